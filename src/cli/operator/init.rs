@@ -76,12 +76,14 @@ pub(crate) struct InitArgs {
     #[arg(long, value_name = "ID", conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild"],
           value_parser = clap::value_parser!(u64).range(1..))]
     renew: Option<u64>,
-    /// Create a new key for the certificate authority of the cluster in DIR. ca.pem then contains the old and the new
-    /// certificate, and you can replace the nodes' certificates one by one
+    /// Create a new key for the certificate authority of the cluster in DIR
+    ///
+    /// ca.pem then contains the old and the new certificate, and you can replace the nodes' certificates one by one.
     #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild", "renew"])]
     renew_authority: bool,
-    /// For a restore by hand: create the configuration and the certificates of all nodes again. `aegis snapshot
-    /// restore` then creates their data folders; `aegis restore` does both
+    /// For a restore by hand: create the configuration and the certificates of all nodes again
+    ///
+    /// `aegis snapshot restore` then creates their data folders. `aegis restore` does both.
     #[arg(long, conflicts_with = "name")]
     rebuild: bool,
 }
