@@ -3,10 +3,11 @@
 
     verify_bundle.py GENESIS.json BUNDLE...
 
-This program was written from docs/certificates.md and docs/counting.md alone, and shares no code with Aegis.
-Get the genesis document from somebody you trust: its SHA-256 is the cluster's id.
+This program was written from docs/certificates.md, docs/counting.md and docs/secret-format.md alone, and shares
+no code with Aegis. Get the genesis document from somebody you trust: its SHA-256 is the cluster's id.
 """
 
+import copy
 import hashlib
 import sys
 from typing import Any, Optional
@@ -16,7 +17,9 @@ from verify_certificate import (
     require, shaped, verify,
 )  # fmt: skip
 from verify_count import Counted, Tally
+from verify_proofs import check_key
 from verify_round import GRACE_MS, LEEWAY_S, Round, instant, result_of
+from verify_secret import DECRYPTION, SecretRound
 from verify_signed import (
     KEY, Cluster, Written, checkpoint, digest, holder, included, integer, root_of, signed,
     tagged, unhex,
@@ -26,14 +29,14 @@ DAY_S = 86_400
 SEATS_MAX = 31
 # In the order of their numbers in the record of a closing.
 OUTCOMES = ["approved", "rejected", "no_quorum", "expired", "cancelled", "contested", "no_consensus"]
-OUTCOMES += ["escalated", "halted"]
+OUTCOMES += ["escalated", "halted", "sealed"]
 
 TERMS = {
     "round": str, "round_of_series": str, "is_second": bool, "opened_at_ms": str, "deadline_ms": str,
     "method": str, "threshold": str, "power": str, "max_rounds": str, "critical": bool,
     "options": [{"id": str, "cost": str}], "budget": str, "electorate_size": str,
     "power_total_ppb": str, "electorate_root": str, "voting_digest": str, "quorum_required": str,
-    "tally_version": str, "policy": {"*": None},
+    "tally_version": str, "joint_key?": str, "policy": {"*": None},
 }  # fmt: skip
 AUDIT_ENTRY = {
     "seq": str, "index": str, "time_ms": str, "principal": str, "kind": str, "payload": str,
@@ -46,7 +49,7 @@ EVIDENCE = {
 BUNDLE = {
     "version": str, "genesis": str, "certificate": str, "document": str, "audit_entry": AUDIT_ENTRY,
     "checkpoint?": {"note": str, "proof": [str]}, "checkpoint_missing?": str, "terms?": TERMS,
-    "ruling?": {"document": str, "statement": str, "key": KEY},
+    "ruling?": {"document": str, "statement": str, "key": KEY}, "decryption?": DECRYPTION,
     "omitted": [{"seat": str, "jws": str, "key": KEY}], "committee_changes": [str],
     "electorate": [{"id": str, "power_ppb": str, "credits": str, "delegate?": str}],
     "ballots": [{"jws": str, "key": KEY, "justification?": str}], "evidence": [EVIDENCE],
@@ -85,16 +88,23 @@ class Closing:
     def check(self) -> str:
         """Checks everything, and describes the outcome."""
         bundle, statement = self.bundle, self.statement
+        is_secret, vote = "joint_key" in bundle.get("terms", {}), None
+        require(is_secret or "decryption" not in bundle, "the vote is not secret, and the bundle has a decryption")
         if "voting" in statement:
             require("terms" in bundle, "voting opened, and the bundle has no terms")
-            tally, outcome, winner, followed = self.check_voting()
+            vote = (SecretRound if is_secret else Round)(bundle, self.cluster, statement)
+            tally, outcome, winner, followed = self.check_voting(vote)
         else:
             tally, outcome, winner, followed = self.check_nothing()
         self.check_successors()
         self.check_audit_entry(self.payload(tally, outcome, followed), outcome)
         self.check_log()
         chosen = f", {winner}" if winner and statement["outcome"] == "approved" else ""
-        return f"{statement['proposal']} is {statement['outcome']}{chosen}"
+        proved = f"{statement['proposal']} is {statement['outcome']}{chosen}"
+        if isinstance(vote, SecretRound):
+            vote.check_proofs()
+            return f"{proved} (a secret vote, whose proofs are not yet reviewed)"
+        return proved
 
     # Voting that never opened
 
@@ -120,34 +130,50 @@ class Closing:
 
     # Voting
 
-    def check_voting(self) -> tuple[Tally, str, Optional[str], bool]:
-        statement, terms = self.statement, self.bundle["terms"]
-        vote = Round(self.bundle, self.cluster, statement)
+    def check_voting(self, vote: Round) -> tuple[Tally, str, Optional[str], bool]:
         # The voters have signed this digest, which includes the whole policy.
-        require(vote.voting_digest() == terms["voting_digest"], "the terms have another voting_digest")
+        require(vote.voting_digest() == vote.terms["voting_digest"], "the terms have another voting_digest")
+        self.check_round(vote)
+        vote.check_terms()
+        vote.take_ballots()
+        self.check_ballots(vote)
+        if isinstance(vote, SecretRound) and "decryption" in self.bundle:
+            counted = self.check_decryption(vote)
+        else:
+            counted = vote.count()
+            self.check_result(vote, counted)
+            by_hand = self.check_outcome(vote, counted)
+            self.check_time(vote, by_hand)
+        self.check_omitted(vote)
+        closed = counted.outcome if self.statement["outcome"] == "contested" else self.statement["outcome"]
+        return counted.tally, closed, counted.winner, self.check_what_follows(vote, closed)
+
+    def check_round(self, vote: Round) -> None:
+        terms = vote.terms
         voting = {"digest": "voting_digest"} | {name: name for name in ("electorate_root", "electorate_size")}
         self.same("voting", {name: terms[term] for name, term in voting.items()})
         self.same("round", terms["round"])
-        vote.check_terms()
-        vote.take_ballots()
+
+    def check_ballots(self, vote: Round) -> None:
         self.same("evidence", vote.weigh_evidence().hex())
-        counted = vote.count()
         jws = [ballot["jws"].encode() for ballot in self.bundle["ballots"]]
         self.same("ballots_count", str(len(jws)))
         self.same("ballots_root", root_of(jws).hex())
+
+    def check_result(self, vote: Round, counted: Counted) -> None:
         self.same("result", digest(as_canonical(vote.full_result(counted)).decode()))
-        by_hand = self.check_outcome(vote, counted)
-        self.check_omitted(vote)
-        self.check_time(vote, by_hand)
+
+    def check_what_follows(self, vote: Round, closed: str) -> bool:
+        """Checks the next round and the time for appeals. Returns true if the outcome leads to another round."""
+        statement, terms = self.statement, vote.terms
         contested = statement["outcome"] == "contested"
-        closed = counted.outcome if contested else statement["outcome"]
         has_next = int(terms["round_of_series"]) < int(terms["max_rounds"])
         followed = closed in ("no_quorum", "no_consensus") and has_next
         self.same("next_round", str(vote.round + 1) if followed and not contested else None)
         window = int(vote.policy["appeal_window_s"]) * 1_000
         is_final = statement["outcome"] != "approved" or terms["is_second"]
         self.same("final_after", str(number(statement["closed_at"]) + (0 if is_final else window)))
-        return counted.tally, closed, counted.winner, followed
+        return followed
 
     def check_outcome(self, vote: Round, counted: Counted) -> bool:
         """Checks the outcome. Returns true if a person decided it, and not the ballots or the clock."""
@@ -202,11 +228,42 @@ class Closing:
         self.same("objections", tagged("aegis/objections/1", *parts).hex())
 
     def check_time(self, vote: Round, by_hand: bool) -> None:
-        policy, closed_at = vote.policy, number(self.statement["closed_at"])
-        early = policy["early_close"] != "never" or policy["tally_closes"]
+        closed_at, early = number(self.statement["closed_at"]), vote.may_close_early()
         early &= self.statement["outcome"] != "contested" or vote.last_counts()
         in_time = by_hand or early or closed_at > vote.deadline_ms + GRACE_MS
         require(in_time, "it closed before its time")
+
+    # The decryption of a secret vote
+
+    def check_decryption(self, vote: SecretRound) -> Counted:
+        decryption = self.bundle["decryption"]
+        check_key(decryption["key_certificate"], vote.key, self.cluster.id, self.committees)
+        sealed = self.sealed_closing(vote)
+        counted = vote.count_decrypted(decryption, sealed.statement)
+        self.check_result(vote, counted)
+        self.same("ruling", None)
+        if self.statement["outcome"] != "cancelled":
+            self.same("outcome", counted.outcome)
+            self.same("supersedes", sealed.statement["ordinal"])
+            sealed.check_time(vote, by_hand=False)
+        return counted
+
+    def sealed_closing(self, vote: SecretRound) -> "Closing":
+        """Verifies and returns the first closing of the round, which says which ballots count."""
+        sealed, counted = copy.copy(self), vote.count()
+        envelope = self.bundle["decryption"]["sealed"].encode()
+        sealed.epoch, sealed.statement = verify(envelope, self.cluster.id, self.committees)
+        require(sealed.statement["outcome"] == "sealed", "the first certificate is not sealed")
+        for member in ("proposal", "proposal_digest"):
+            sealed.same(member, self.statement[member])
+        sealed.check_round(vote)
+        sealed.check_ballots(vote)
+        sealed.check_result(vote, counted)
+        sealed.check_outcome(vote, counted)
+        sealed.check_omitted(vote)
+        sealed.check_what_follows(vote, "sealed")
+        sealed.check_successors()
+        return sealed
 
     # What follows, and where it is recorded
 

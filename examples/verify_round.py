@@ -20,6 +20,7 @@ VOTE = {
     "choice?": str, "approvals?": [str], "ranking?": list, "allocation?": {"*": None},
     "justification_sha256?": str, "jti": str, "iat": Written, "exp?": Written, "seq?": Written,
 }  # fmt: skip
+ANSWERS = ("choice", "approvals", "ranking", "allocation")
 # The claim that contains the answer for each method; `choice` for all others.
 CLAIMS = {
     "approval": "approvals", "budget": "approvals", "quadratic": "allocation",
@@ -43,6 +44,9 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
+    tally_versions: tuple[int, ...] = (1, 2)
+    ballot_form = VOTE
+
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:
         self.bundle, self.cluster, self.statement = bundle, cluster, statement
         self.terms = bundle["terms"]
@@ -52,7 +56,7 @@ class Round:
         self.round, self.series = number(self.terms["round"]), number(self.terms["round_of_series"])
         self.deadline_ms = number(self.terms["deadline_ms"])
         self.tally_version = number(self.terms["tally_version"])
-        require(self.tally_version in (1, 2), "its tally version is not known here")
+        require(self.tally_version in self.tally_versions, "its tally version is not known here")
         self.options = [option["id"] for option in self.terms["options"]]
         self.electors = [self.elector(elector) for elector in bundle["electorate"]]
         self.places = {elector.id: place for place, elector in enumerate(self.electors)}
@@ -159,6 +163,9 @@ class Round:
         expected = opened + time // int(self.terms["max_rounds"])
         require(time >= 0 and self.deadline_ms == expected, "the round has another deadline")
 
+    def may_close_early(self) -> bool:
+        return self.policy["early_close"] != "never" or self.policy["tally_closes"]
+
     def check_elector(self, elector: counting.Elector) -> None:
         per_weight, one = int(self.policy["credits_per_weight"]), ONE
         weight = elector.credits // per_weight
@@ -179,7 +186,8 @@ class Round:
 
     def read_ballot(self, ballot: dict[str, Any]) -> dict[str, Any]:
         """Verifies a ballot of this round, and returns its claims."""
-        claims: dict[str, Any] = signed(ballot["jws"], "aegis-vote+jws", ballot["key"]["public_key"], VOTE)
+        key = ballot["key"]["public_key"]
+        claims: dict[str, Any] = signed(ballot["jws"], "aegis-vote+jws", key, self.ballot_form)
         voter = claims["sub"]
         attested = holder(self.cluster, voter, ballot["key"])
         bound = (claims["aud"], claims["proposal"], claims["digest"], integer(claims["round"]))
@@ -199,7 +207,7 @@ class Round:
             require(is_named, f"{voter} is not a guest, and the document does not name it")
         types = named.get("types") if isinstance(named, dict) else None
         require(types is None or attested["type"] in types, f"{voter} is of a type that has no vote")
-        claims["kid"] = key_of(ballot["key"]["public_key"]).kid
+        claims["kid"] = key_of(key).kid
         claims["marks"], claims["sure"] = self.marks(claims), ppb(claims["confidence"])
         return claims
 
@@ -208,7 +216,7 @@ class Round:
 
     def marks(self, claims: dict[str, Any]) -> counting.Marks:
         """Returns the content of a ballot, if it is valid for the method."""
-        given = [claim for claim in ("choice", "approvals", "ranking", "allocation") if claim in claims]
+        given = [claim for claim in ANSWERS if claim in claims]
         require(len(given) == 1, "a ballot says several things, or nothing")
         claim, said, method = given[0], claims[given[0]], self.terms["method"]
         if said == "abstain":
@@ -368,8 +376,8 @@ class Round:
 
     # The outcome
 
-    def count(self) -> counting.Counted:
-        rules = counting.Rules(
+    def rules(self) -> counting.Rules:
+        return counting.Rules(
             method=self.terms["method"],
             threshold=Fraction(self.terms["threshold"]),
             max_rounds=int(self.terms["max_rounds"]),
@@ -382,7 +390,9 @@ class Round:
             tally_version=self.tally_version,
             policy=self.policy,
         )
-        return counting.count(self.electors, rules)
+
+    def count(self) -> counting.Counted:
+        return counting.count(self.electors, self.rules())
 
     def full_result(self, counted: counting.Counted) -> dict[str, Any]:
         terms, policy = self.terms, self.policy
