@@ -29,6 +29,10 @@ const SIDES = ['for', 'against', 'abstain', 'approve', 'reject'];
  */
 const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ranking', condorcet: 'ranking' };
 
+const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
+const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
+  + 'rule out that the node can read your choice, give the client a `genesis` document that names a committee';
+
 /** @typedef {Record<string, any>} Members */
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {import('./signing.js').Key} Key */
@@ -38,6 +42,11 @@ const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ra
 /**
  * A proposal or an approval that was read. A vote applies to exactly this text and these terms.
  * @typedef {{ id: string, document: Members, terms: Members, ballot: Members, salts?: boolean }} Proposal
+ */
+
+/**
+ * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.
+ * @typedef {{ id: string, code: string, note: string }} Receipt
  */
 
 /**
@@ -74,6 +83,7 @@ export class Client {
   /** @type {(url: string, options: RequestInit) => Promise<Response>} */
   #fetch;
   #hasServed = false;
+  #hasWarned = false;
   #cluster = '';
 
   /**
@@ -204,12 +214,35 @@ export class Client {
    * depending on the method (options with the same rank are in an array of their own); or the credits for each
    * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
    * reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+   * @overload
    * @param {Proposal} proposal
    * @param {Answer} answer
-   * @param {{ reason?: string, confidence?: number }} [options]
+   * @param {{ reason?: string, confidence?: number, secret?: false }} [options]
    * @returns {Promise<string>}
    */
-  async vote(proposal, answer, { reason, confidence = 1 } = {}) {
+  /**
+   * Votes in a secret vote, and returns a receipt. The answer is sent encrypted or not at all, even if a dishonest node
+   * shows the vote as an open one.
+   * @overload
+   * @param {Proposal} proposal
+   * @param {Answer} answer
+   * @param {{ secret: true }} options
+   * @returns {Promise<Receipt>}
+   */
+  /**
+   * @overload
+   * @param {Proposal} proposal
+   * @param {Answer} answer
+   * @param {{ secret: boolean }} options
+   * @returns {Promise<string | Receipt>}
+   */
+  /**
+   * @param {Proposal} proposal
+   * @param {Answer} answer
+   * @param {{ reason?: string, confidence?: number, secret?: boolean }} [options]
+   * @returns {Promise<string | Receipt>}
+   */
+  async vote(proposal, answer, { reason, confidence = 1, secret = false } = {}) {
     if (!proposal.ballot) {
       throw new TypeError("pass what `read` returns: vote(await read('prop_1'), 'for')");
     }
@@ -217,9 +250,16 @@ export class Client {
       if (reason !== undefined || confidence !== 1) {
         throw new TypeError('this vote is secret, so leave out `reason` and `confidence`');
       }
-      const encrypted = await encryptAnswer(proposal, this.agent, answer);
-      const secret = { ...proposal.ballot, encrypted, confidence: '1' };
-      return (await this.#sendSigned('/votes', 'aegis-vote+jws', secret, { proposal_id: proposal.id })).vote_id;
+      const { encrypted, code } = await encryptAnswer(proposal, this.agent, answer);
+      if (!this.#hasWarned && !this.#knowsCommittee()) {
+        console.warn(`${UNVERIFIED_COMMITTEE}; ${UNREVIEWED}`);
+        this.#hasWarned = true;
+      }
+      const id = await this.voteEncrypted(proposal, encrypted);
+      return secret ? { id, code, note: UNREVIEWED } : id;
+    }
+    if (secret) {
+      throw new Mismatch(`the node shows ${proposal.id} as an open vote, so nothing was signed`);
     }
     const several = SEVERAL[proposal.terms.method];
     const said = typeof answer === 'string' && !SIDES.includes(answer) && several ? [answer] : answer;
@@ -234,6 +274,18 @@ export class Client {
       body.justification = signed;
     }
     return (await this.#sendSigned('/votes', 'aegis-vote+jws', claims, body)).vote_id;
+  }
+
+  /**
+   * Casts a ballot that was encrypted before, and returns the vote's id. The voting page needs this to show the code
+   * first.
+   * @param {Proposal} proposal
+   * @param {string} encrypted
+   * @returns {Promise<string>}
+   */
+  async voteEncrypted({ id, ballot }, encrypted) {
+    const claims = { ...ballot, encrypted, confidence: '1' };
+    return (await this.#sendSigned('/votes', 'aegis-vote+jws', claims, { proposal_id: id })).vote_id;
   }
 
   /**
@@ -518,13 +570,17 @@ export class Client {
     }
   }
 
+  #knowsCommittee() {
+    return Boolean(this.genesis && JSON.parse(this.genesis).committee?.length);
+  }
+
   /**
    * Returns the seats of an epoch. Without a genesis document that names a committee, the node is believed.
    * @param {number} epoch
    * @returns {Promise<Members[]>}
    */
   async #seats(epoch) {
-    if (!this.genesis || !JSON.parse(this.genesis).committee?.length) {
+    if (!this.#knowsCommittee()) {
       return (await this.get(`/committee?epoch=${epoch}`)).members;
     }
     const committees = await walk(this.genesis, epoch === 0 ? [] : await this.#committeeChanges());

@@ -2,6 +2,7 @@
 
 /** @typedef {import('./client.js').Asked} Asked */
 /** @typedef {import('./client.js').Proposal} Proposal */
+/** @typedef {import('./client.js').Receipt} Receipt */
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {import('./verifying.js').Decision} Decision */
 

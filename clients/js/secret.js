@@ -1,8 +1,8 @@
-// Secret ballots, which only the committee can count together. docs/secret-ballots.md of Aegis describes the format.
+// Secret ballots, which only the committee can count together. docs/secret-format.md of Aegis describes the format.
 
 import { Invalid } from './errors.js';
 import { GENERATOR, IDENTITY_POINT, Multiplier, ORDER, Point, scalarToHex, toNumber } from './ristretto.js';
-import { check, fromHex, hashedByte, hashedNumber, hashedText, sha256, toBase64url, toHex } from './signing.js';
+import { check, fromBase64url, fromHex, hashedByte, hashedNumber, hashedText, sha256, toBase64url, toHex } from './signing.js';
 import { quorumOf } from './verifying.js';
 
 /**
@@ -19,7 +19,14 @@ import { quorumOf } from './verifying.js';
  * @typedef {'exactly_one' | 'any'} ChoiceRule
  */
 
+/**
+ * An encrypted ballot in base64url, the code by which its voter recognises it, and the seed, which reveals the answer.
+ * @typedef {{ encrypted: string, code: string, seed: string }} EncryptedAnswer
+ */
+
 const OPTIONS_MAX = 21;
+const SEED_BYTES = 16;
+const CODE_BYTES = 10;
 /**
  * Multiplies the generator. It is made when a ballot needs it, since this takes some milliseconds.
  * @type {Multiplier | undefined}
@@ -51,9 +58,11 @@ export async function checkJointKey({ id, record, confirmations }, key, cluster,
     hashedText('aegis/joint-key/record/1'), record.key, hashedByte(record.threshold),
     ...shares.map(([seat, share]) => hashedByte(Number(seat)) + share),
   ];
+  const keys = seats.map((seat) => toHex(fromBase64url(seat.public_key.x))).join('');
+  const committee = await sha256(fromHex(hashedText('aegis/committee/1') + hashedNumber(id.epoch) + hashedList(keys)));
   const parts = [
     hashedText('aegis/joint-key/confirmation/1'), id.cluster, ...[id.incarnation, id.epoch, id.number].map(hashedNumber),
-    await sha256(fromHex(recordParts.join(''))),
+    committee, await sha256(fromHex(recordParts.join(''))),
   ];
   const signed = fromHex(await sha256(fromHex(parts.join(''))));
   const quorum = quorumOf(seats);
@@ -61,7 +70,8 @@ export async function checkJointKey({ id, record, confirmations }, key, cluster,
     const signature = confirmations[seat];
     return signature ? [{ signer, signature }] : [];
   });
-  if (id.cluster !== cluster || record.key !== key || record.threshold !== quorum || signers.length < quorum) {
+  const isOfSeats = id.cluster === cluster && id.committee === committee;
+  if (!isOfSeats || record.key !== key || record.threshold !== quorum || signers.length < quorum) {
     throw new Invalid('the key of this secret vote was not confirmed by a quorum of the committee');
   }
   for (const { signer, signature } of signers) {
@@ -70,11 +80,12 @@ export async function checkJointKey({ id, record, confirmations }, key, cluster,
 }
 
 /**
- * Encrypts an answer to a secret vote, in base64url. The options follow from the terms, which the ballot's digest covers,
- * so a node cannot exchange them.
+ * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, which the ballot's digest
+ * covers, so a node cannot exchange them.
  * @param {import('./client.js').Proposal} proposal
  * @param {string} voter
  * @param {import('./client.js').Answer} answer
+ * @returns {Promise<EncryptedAnswer>}
  */
 export async function encryptAnswer({ id, terms, ballot }, voter, answer) {
   const isApproval = terms.method === 'approval';
@@ -95,21 +106,48 @@ export async function encryptAnswer({ id, terms, ballot }, voter, answer) {
     key: terms.joint_key,
   };
   const choices = options.map((/** @type {string} */ option) => chosen.includes(option));
-  return toBase64url(await encryptBallot(context, isApproval ? 'any' : 'exactly_one', choices));
+  const seed = crypto.getRandomValues(new Uint8Array(SEED_BYTES));
+  const encrypted = await encryptBallot(context, isApproval ? 'any' : 'exactly_one', choices, seed);
+  return { encrypted: toBase64url(encrypted), code: await ballotCode(encrypted), seed: inGroups(toHex(seed)) };
 }
 
-const randomScalar = () => toNumber(toHex(crypto.getRandomValues(new Uint8Array(64))));
+/**
+ * Writes hexadecimal digits in groups of four.
+ * @param {string} hex
+ */
+const inGroups = (hex) => hex.replace(/.{4}(?=.)/g, '$&-');
+
+/**
+ * Returns the code of an encrypted ballot, like `7c1e-40b2-9a55-03fd-e861`.
+ * @param {Uint8Array<ArrayBuffer>} ballot
+ */
+export const ballotCode = async (ballot) => inGroups((await sha256(ballot)).slice(0, 2 * CODE_BYTES));
 
 /**
  * Encrypts the choices of a voter: one for each option, in the order of the options.
  *
- * `random` returns the random scalars. Replace it only in tests, since whoever knows the scalars can read the ballot.
+ * Use each seed once and keep it secret, since whoever knows it can read the ballot.
  * @param {BallotContext} context
  * @param {ChoiceRule} rule
  * @param {boolean[]} choices
- * @param {() => bigint} [random]
+ * @param {Uint8Array} seed
  */
-export async function encryptBallot(context, rule, choices, random = randomScalar) {
+export async function encryptBallot(context, rule, choices, seed) {
+  const record = hashedText('aegis/secret-ballot/seed/1') + await contextDigest(context) + hashedList(toHex(seed));
+  const scalars = await Promise.all(
+    Array.from({ length: 4 * choices.length + 1 }, (_, number) => hashToScalar(record + hashedByte(number))),
+  );
+  return encryptWithScalars(context, rule, choices, () => /** @type {bigint} */ (scalars.shift()));
+}
+
+/**
+ * Encrypts like `encryptBallot`, with the scalars that `random` returns.
+ * @param {BallotContext} context
+ * @param {ChoiceRule} rule
+ * @param {boolean[]} choices
+ * @param {() => bigint} random
+ */
+export async function encryptWithScalars(context, rule, choices, random) {
   const count = choices.filter(Boolean).length;
   if (choices.length < 1 || choices.length > OPTIONS_MAX) {
     throw new RangeError(`a ballot has 1 to ${OPTIONS_MAX} options, not ${choices.length}`);
@@ -227,15 +265,21 @@ function readScalar(hex = '') {
  * @param {Point[]} commitments
  */
 async function challengeOf(context, rule, ciphertexts, commitments) {
-  /** @param {string} hex */
-  const list = (hex) => hashedNumber(hex.length / 2) + hex;
   const parts = [
     hashedText('aegis/secret-ballot/proof/1'), await contextDigest(context), rule === 'exactly_one' ? '01' : '00',
-    list(ciphertexts), list(encode(commitments)),
+    hashedList(ciphertexts), hashedList(encode(commitments)),
   ];
-  const hash = await crypto.subtle.digest('SHA-512', fromHex(parts.join('')));
+  return hashToScalar(parts.join(''));
+}
+
+/** @param {string} hex */
+async function hashToScalar(hex) {
+  const hash = await crypto.subtle.digest('SHA-512', fromHex(hex));
   return toNumber(toHex(new Uint8Array(hash))) % ORDER;
 }
+
+/** @param {string} hex */
+const hashedList = (hex) => hashedNumber(hex.length / 2) + hex;
 
 /** @param {Point[]} points */
 const encode = (points) => points.map((point) => point.toHex()).join('');

@@ -4,8 +4,9 @@ import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { Invalid } from '../../clients/js/errors.js';
 import { Point, toNumber } from '../../clients/js/ristretto.js';
-import { contextDigest, encryptBallot, verifyBallot } from '../../clients/js/secret.js';
+import { ballotCode, contextDigest, encryptBallot, encryptWithScalars, verifyBallot } from '../../clients/js/secret.js';
 
+const SEED = Uint8Array.from(Array(16).keys());
 const vectors = JSON.parse(readFileSync(new URL('../data/secret-ballots.json', import.meta.url), 'utf8'));
 const bytes = (hex) => Uint8Array.from(Buffer.from(hex, 'hex'));
 const contextOf = ({ context: { voting_digest: votingDigest, ...context } }) => ({ votingDigest, ...context });
@@ -20,11 +21,11 @@ for (const vector of vectors.ballots) {
   const context = contextOf(vector);
   assert.equal(await contextDigest(context), vector.context_digest);
   const random = vector.random.map(toNumber);
-  const made = await encryptBallot(context, rule, choices, () => random.shift());
+  const made = await encryptWithScalars(context, rule, choices, () => random.shift());
   assert.equal(Buffer.from(made).toString('hex'), ballot);
   assert.equal(random.length, 0);
   await verifyBallot(made, context, rule, choices.length);
-  await verifyBallot(await encryptBallot(context, rule, choices), context, rule, choices.length);
+  await verifyBallot(await encryptBallot(context, rule, choices, SEED), context, rule, choices.length);
 }
 
 for (const vector of vectors.invalid_ballots) {
@@ -34,9 +35,14 @@ for (const vector of vectors.invalid_ballots) {
 
 const context = contextOf(vectors.ballots[0]);
 for (const choices of [[], [false, false], [true, true], Array(22).fill(false)]) {
-  await assert.rejects(encryptBallot(context, 'exactly_one', choices), RangeError);
+  await assert.rejects(encryptBallot(context, 'exactly_one', choices, SEED), RangeError);
 }
 for (const key of ['00'.repeat(32), '01'.repeat(32), `${context.key}00`, context.key.toUpperCase()]) {
-  await assert.rejects(encryptBallot({ ...context, key }, 'any', [true]), Invalid);
+  await assert.rejects(encryptBallot({ ...context, key }, 'any', [true], SEED), Invalid);
 }
+
+const { seeded } = vectors;
+const made = await encryptBallot(contextOf(seeded), seeded.rule, seeded.choices, bytes(seeded.seed.replaceAll('-', '')));
+assert.deepEqual([Buffer.from(made).toString('hex'), await ballotCode(made)], [seeded.ballot, seeded.code]);
+
 console.log(vectors.ballots.length, 'ballots are valid, and', vectors.invalid_ballots.length, 'are not');

@@ -12,9 +12,10 @@ sys.path.insert(0, str(Path(__file__).parents[2] / "clients/python"))
 from aegis_ledger import Invalid  # noqa: E402
 from aegis_ledger.ristretto import Point  # noqa: E402
 from aegis_ledger.secret import (  # noqa: E402
-    BallotContext, add_ballots, encrypt_ballot, verify_ballot, verify_counts,
+    BallotContext, ballot_code, encrypt_ballot, encrypt_with_scalars, verify_ballot,
 )  # fmt: skip
 
+SEED = bytes(range(16))
 vectors = json.loads((Path(__file__).parents[1] / "data/secret-ballots.json").read_text())
 
 
@@ -35,15 +36,14 @@ for vector in vectors["points"]:
     point = Point.from_bytes(bytes.fromhex(vector["encoding"]))
     assert (point and point.to_bytes().hex()) == (vector["encoding"] if vector["valid"] else None)
 
-ballots = []
 for vector in vectors["ballots"]:
     context, rule, choices = context_of(vector), vector["rule"], vector["choices"]
     assert context.digest().hex() == vector["context_digest"]
     random = [int.from_bytes(bytes.fromhex(scalar), "little") for scalar in vector["random"]]
-    ballot = encrypt_ballot(context, rule, choices, iter(random).__next__)
+    ballot = encrypt_with_scalars(context, rule, choices, iter(random).__next__)
     assert ballot.hex() == vector["ballot"]
-    ballots.append(verify_ballot(ballot, context, rule, len(choices)))
-    verify_ballot(encrypt_ballot(context, rule, choices), context, rule, len(choices))
+    verify_ballot(ballot, context, rule, len(choices))
+    verify_ballot(encrypt_ballot(context, rule, choices, SEED), context, rule, len(choices))
 
 for vector in vectors["invalid_ballots"]:
     ballot, context = bytes.fromhex(vector["ballot"]), context_of(vector)
@@ -53,23 +53,13 @@ for vector in vectors["invalid_ballots"]:
 
 context = context_of(vectors["ballots"][0])
 for choices in ([], [False, False], [True, True], [False] * 22):
-    must_fail(ValueError, f"{choices}", lambda: encrypt_ballot(context, "exactly_one", choices))
+    must_fail(ValueError, f"{choices}", lambda: encrypt_ballot(context, "exactly_one", choices, SEED))
 for no_key in ("00" * 32, "01" * 32, context.key + "00"):
-    must_fail(Invalid, no_key, lambda: encrypt_ballot(context._replace(key=no_key), "any", [True]))
+    must_fail(Invalid, no_key, lambda: encrypt_ballot(context._replace(key=no_key), "any", [True], SEED))
 
-decryption = vectors["decryption"]
-sums = add_ballots(ballots[:3])
-assert [{"pad": pad.to_bytes().hex(), "data": data.to_bytes().hex()} for pad, data in sums] == decryption["sums"]
-counts, partials = decryption["counts"], decryption["partial_decryptions"]
-key, vote = decryption["key"], decryption["context"]
-for seats in (partials, partials[1:], partials[:3]):
-    verify_counts(counts, sums, seats, key, vote)
-must_fail(Invalid, "other counts", lambda: verify_counts([2, 1, 0], sums, partials, key, vote))
-must_fail(Invalid, "no count for the last option", lambda: verify_counts(counts[:2], sums, partials, key, vote))
-must_fail(Invalid, "too few seats", lambda: verify_counts(counts, sums, partials[:2], key, vote))
-must_fail(Invalid, "one seat twice", lambda: verify_counts(counts, sums, [*partials[:2], partials[0]], key, vote))
-false = [decryption["invalid_partial_decryption"], *partials[1:]]
-must_fail(Invalid, "a false partial decryption", lambda: verify_counts(counts, sums, false, key, vote))
-must_fail(Invalid, "another vote", lambda: verify_counts(counts, sums, partials, key, "00" * 32))
+seeded = vectors["seeded"]
+seed = bytes.fromhex(seeded["seed"].replace("-", ""))
+ballot = encrypt_ballot(context_of(seeded), seeded["rule"], seeded["choices"], seed)
+assert (ballot.hex(), ballot_code(ballot)) == (seeded["ballot"], seeded["code"])
 
 print(len(vectors["ballots"]), "ballots are valid, and", len(vectors["invalid_ballots"]), "are not")

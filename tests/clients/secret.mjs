@@ -38,16 +38,33 @@ const withOtherKey = clientOf((answer) => {
   const shares = Object.values(answer.key_certificate.record.public_shares);
   return { ...answer, terms: { ...answer.terms, joint_key: shares[0] } };
 });
+const withOtherCommittee = clientOf((answer) => {
+  const keyId = { ...answer.key_certificate.id, committee: '00'.repeat(32) };
+  return { ...answer, key_certificate: { ...answer.key_certificate, id: keyId } };
+});
 const readable = clientOf((answer) => ({ ...answer, terms: { ...answer.terms, joint_key: undefined } }));
 await assert.rejects(withoutSignatures.read(id), Invalid);
 await assert.rejects(withOneSigner.read(id), Invalid);
+await assert.rejects(withOtherCommittee.read(id), Invalid);
 await assert.rejects(withOtherKey.read(id), Mismatch);
 await assert.rejects(readable.read(id), Mismatch);
 
 await assert.rejects(honest.vote(proposal, 'tea'), RangeError);
 await assert.rejects(honest.vote(proposal, 'for', { reason: 'It tells my choice.' }), TypeError);
+const shownAsOpen = { ...proposal, terms: { ...proposal.terms, joint_key: undefined } };
+await assert.rejects(honest.vote(shownAsOpen, 'for', { secret: true }), Mismatch);
 
-// Without a genesis document, the node is believed.
-assert.equal((await clientOf((answer) => answer, {}).read(id)).terms.joint_key, own);
-const vote = await honest.vote(proposal, 'approve');
-console.log(vote.replace(/_\d+$/, ''));
+// Without a genesis document, the node is believed, and the client says so once. The votes of this client reach no node.
+const believing = new Client(endpoint, agent, key, {
+  fetch: async (url, request) => (request.method === 'POST' ? Response.json({ vote_id: 'unsent' }) : fetch(url, request)),
+});
+assert.equal((await believing.read(id)).terms.joint_key, own);
+const warnings = [];
+console.warn = (warning) => warnings.push(warning);
+assert.deepEqual([await believing.vote(proposal, 'for'), await believing.vote(proposal, 'for')], ['unsent', 'unsent']);
+const receipt = await honest.vote(proposal, 'approve', { secret: true });
+assert.equal(warnings.length, 1);
+assert.match(warnings[0], /the committee that the node names.*not yet reviewed/);
+assert.match(receipt.note, /not yet reviewed/);
+assert.equal((await honest.get(`/agents/${agent}/votes?proposal=${id}`)).votes.at(-1).code, receipt.code);
+console.log(receipt.id.replace(/_\d+$/, ''));

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import sys
+import warnings
 from pathlib import Path
 from typing import Any, Callable
 
@@ -58,6 +59,10 @@ def with_other_key(answer: dict[str, Any]) -> None:
     answer["terms"]["joint_key"] = answer["key_certificate"]["record"]["public_shares"]["0"]
 
 
+def with_other_committee(answer: dict[str, Any]) -> None:
+    answer["key_certificate"]["id"]["committee"] = "00" * 32
+
+
 def readable(answer: dict[str, Any]) -> None:
     del answer["terms"]["joint_key"]
 
@@ -65,6 +70,7 @@ def readable(answer: dict[str, Any]) -> None:
 # A node that names a key of its own, or hides that the vote is secret, gets no ballot.
 must_fail(Invalid, lambda: read_changed(without_signatures))
 must_fail(Invalid, lambda: read_changed(with_one_signer))
+must_fail(Invalid, lambda: read_changed(with_other_committee))
 must_fail(Mismatch, lambda: read_changed(with_other_key))
 must_fail(Mismatch, lambda: read_changed(readable))
 
@@ -72,7 +78,26 @@ honest = Client(endpoint, agent, key, genesis=genesis)
 proposal = honest.read(proposal_id)
 must_fail(ValueError, lambda: honest.vote(proposal, "tea"))
 must_fail(ValueError, lambda: honest.vote(proposal, "for", reason="It tells my choice."))
+shown_as_open = proposal._replace(terms={**proposal.terms, "joint_key": None})
+must_fail(Mismatch, lambda: honest.vote(shown_as_open, "for", secret=True))
 
-# Without a genesis document, the node is believed.
-assert Client(endpoint).read(proposal_id).terms["joint_key"] == proposal.terms["joint_key"]
-print(re.sub(r"_\d+$", "", honest.vote(proposal, "approve")))
+
+class Unsending(Client):
+    """A client whose votes reach no node."""
+
+    def _send_signed(self, *arguments: Any, **options: Any) -> Any:
+        return {"vote_id": "unsent"}
+
+
+# Without a genesis document, the node is believed, and the client says so once.
+believing = Unsending(endpoint, agent, key)
+assert believing.read(proposal_id).terms["joint_key"] == proposal.terms["joint_key"]
+with warnings.catch_warnings(record=True) as warned:
+    warnings.simplefilter("always", UserWarning)
+    assert [believing.vote(proposal, "for") for _ in range(2)] == ["unsent", "unsent"]
+    receipt = honest.vote(proposal, "approve", secret=True)
+(warning,) = [str(found.message) for found in warned]
+assert "the committee that the node names" in warning and "not yet reviewed" in warning
+assert "not yet reviewed" in receipt.note
+assert honest.get(f"/agents/{agent}/votes?proposal={proposal_id}")["votes"][-1]["code"] == receipt.code
+print(re.sub(r"_\d+$", "", receipt.id))

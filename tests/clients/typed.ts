@@ -1,12 +1,13 @@
 // A program in TypeScript that uses the package from the repository. Its types are checked, and it never runs.
 
-import { Client, Key, Refused, type Asked, type Decision, type Proposal } from 'aegis-ledger';
+import { Client, Key, Refused, type Asked, type Decision, type Proposal, type Receipt } from 'aegis-ledger';
 
 export async function decide(agent: Client, id: string): Promise<Decision> {
   const proposal: Proposal = await agent.read(id);
   try {
     const vote: string = await agent.vote(proposal, ['tea', ['milk', 'water']], { reason: 'Thirst' });
-    console.log(vote);
+    const receipt: Receipt = await agent.vote(proposal, 'tea', { secret: true });
+    console.log(vote, receipt.code);
   } catch (error) {
     if (error instanceof Refused && error.status === 409) {
       console.log(error.code.toUpperCase());

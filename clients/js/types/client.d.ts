@@ -67,15 +67,47 @@ export class Client {
      * depending on the method (options with the same rank are in an array of their own); or the credits for each
      * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
      * reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+     * @overload
      * @param {Proposal} proposal
      * @param {Answer} answer
-     * @param {{ reason?: string, confidence?: number }} [options]
+     * @param {{ reason?: string, confidence?: number, secret?: false }} [options]
      * @returns {Promise<string>}
      */
-    vote(proposal: Proposal, answer: Answer, { reason, confidence }?: {
+    vote(proposal: Proposal, answer: Answer, options?: {
         reason?: string;
         confidence?: number;
-    }): Promise<string>;
+        secret?: false;
+    } | undefined): Promise<string>;
+    /**
+     * Votes in a secret vote, and returns a receipt. The answer is sent encrypted or not at all, even if a dishonest node
+     * shows the vote as an open one.
+     * @overload
+     * @param {Proposal} proposal
+     * @param {Answer} answer
+     * @param {{ secret: true }} options
+     * @returns {Promise<Receipt>}
+     */
+    vote(proposal: Proposal, answer: Answer, options: {
+        secret: true;
+    }): Promise<Receipt>;
+    /**
+     * @overload
+     * @param {Proposal} proposal
+     * @param {Answer} answer
+     * @param {{ secret: boolean }} options
+     * @returns {Promise<string | Receipt>}
+     */
+    vote(proposal: Proposal, answer: Answer, options: {
+        secret: boolean;
+    }): Promise<string | Receipt>;
+    /**
+     * Casts a ballot that was encrypted before, and returns the vote's id. The voting page needs this to show the code
+     * first.
+     * @param {Proposal} proposal
+     * @param {string} encrypted
+     * @returns {Promise<string>}
+     */
+    voteEncrypted({ id, ballot }: Proposal, encrypted: string): Promise<string>;
     /**
      * Creates a proposal, and returns its id. `/openapi.json` describes the members as `ProposalRequest`.
      *
@@ -163,6 +195,14 @@ export type Proposal = {
     terms: Members;
     ballot: Members;
     salts?: boolean;
+};
+/**
+ * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.
+ */
+export type Receipt = {
+    id: string;
+    code: string;
+    note: string;
 };
 /**
  * A request for approval, with the exact text that is to be approved.

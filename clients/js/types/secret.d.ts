@@ -12,23 +12,32 @@ export function contextDigest({ cluster, proposal, votingDigest, round, voter, k
  */
 export function checkJointKey({ id, record, confirmations }: Record<string, any>, key: string, cluster: string, seats: Record<string, any>[]): Promise<void>;
 /**
- * Encrypts an answer to a secret vote, in base64url. The options follow from the terms, which the ballot's digest covers,
- * so a node cannot exchange them.
+ * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, which the ballot's digest
+ * covers, so a node cannot exchange them.
  * @param {import('./client.js').Proposal} proposal
  * @param {string} voter
  * @param {import('./client.js').Answer} answer
+ * @returns {Promise<EncryptedAnswer>}
  */
-export function encryptAnswer({ id, terms, ballot }: import("./client.js").Proposal, voter: string, answer: import("./client.js").Answer): Promise<string>;
+export function encryptAnswer({ id, terms, ballot }: import("./client.js").Proposal, voter: string, answer: import("./client.js").Answer): Promise<EncryptedAnswer>;
 /**
  * Encrypts the choices of a voter: one for each option, in the order of the options.
  *
- * `random` returns the random scalars. Replace it only in tests, since whoever knows the scalars can read the ballot.
+ * Use each seed once and keep it secret, since whoever knows it can read the ballot.
  * @param {BallotContext} context
  * @param {ChoiceRule} rule
  * @param {boolean[]} choices
- * @param {() => bigint} [random]
+ * @param {Uint8Array} seed
  */
-export function encryptBallot(context: BallotContext, rule: ChoiceRule, choices: boolean[], random?: () => bigint): Promise<Uint8Array<ArrayBuffer>>;
+export function encryptBallot(context: BallotContext, rule: ChoiceRule, choices: boolean[], seed: Uint8Array): Promise<Uint8Array<ArrayBuffer>>;
+/**
+ * Encrypts like `encryptBallot`, with the scalars that `random` returns.
+ * @param {BallotContext} context
+ * @param {ChoiceRule} rule
+ * @param {boolean[]} choices
+ * @param {() => bigint} random
+ */
+export function encryptWithScalars(context: BallotContext, rule: ChoiceRule, choices: boolean[], random: () => bigint): Promise<Uint8Array<ArrayBuffer>>;
 /**
  * Checks that an encrypted ballot was made for this context, and that its choices follow the rule.
  * @param {Uint8Array} ballot
@@ -37,6 +46,7 @@ export function encryptBallot(context: BallotContext, rule: ChoiceRule, choices:
  * @param {number} options
  */
 export function verifyBallot(ballot: Uint8Array, context: BallotContext, rule: ChoiceRule, options: number): Promise<void>;
+export function ballotCode(ballot: Uint8Array<ArrayBuffer>): Promise<string>;
 /**
  * The voter and the vote that a ballot belongs to. It is invalid for all others. The digests and the joint key have 64
  * hexadecimal digits.
@@ -53,3 +63,11 @@ export type BallotContext = {
  * How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
  */
 export type ChoiceRule = "exactly_one" | "any";
+/**
+ * An encrypted ballot in base64url, the code by which its voter recognises it, and the seed, which reveals the answer.
+ */
+export type EncryptedAnswer = {
+    encrypted: string;
+    code: string;
+    seed: string;
+};

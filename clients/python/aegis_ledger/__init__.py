@@ -1,6 +1,6 @@
 """A client for Aegis clusters, which takes part in decisions and verifies them."""
 
-from .client import Asked, Client, Proposal
+from .client import Asked, Client, Proposal, Receipt
 from .errors import (
     AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Refused, Request, Unanswered, Undecided,
     Unserved,
@@ -10,5 +10,5 @@ from .verifying import Decision, verify
 
 __all__ = [
     "AegisError", "Asked", "BadKey", "Client", "Decision", "Inconclusive", "Invalid", "Key", "Mismatch",
-    "NotApproved", "Proposal", "Refused", "Request", "Unanswered", "Undecided", "Unserved", "verify",
+    "NotApproved", "Proposal", "Receipt", "Refused", "Request", "Unanswered", "Undecided", "Unserved", "verify",
 ]  # fmt: skip

@@ -9,9 +9,10 @@ import secrets
 import ssl
 import time
 import uuid
+import warnings
 from contextlib import suppress
 from http.client import HTTPException, InvalidURL
-from typing import Any, Iterator, Mapping, NamedTuple, Sequence, Union
+from typing import Any, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
 from urllib.parse import quote, urlsplit
 
 from .connections import ANSWER_S, Connections
@@ -38,6 +39,12 @@ SIDES = ("for", "against", "abstain", "approve", "reject")
 # The member of a ballot that holds the answer, for each method that takes several options.
 SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ranking", "condorcet": "ranking"}
 
+UNREVIEWED = "secret votes are an experiment, and their proofs are not yet reviewed"
+UNVERIFIED_COMMITTEE = (
+    "the key of this secret vote was only checked against the committee that the node names; to rule out that "
+    f"the node can read your choice, give the client a `genesis` document that names a committee; {UNREVIEWED}"
+)
+
 Answer = Union[str, Sequence[Union[str, Sequence[str]]], Mapping[str, int]]
 
 
@@ -49,6 +56,14 @@ class Proposal(NamedTuple):
     terms: dict[str, Any]
     ballot: dict[str, Any]
     salts_reasons: bool = False
+
+
+class Receipt(NamedTuple):
+    """The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote."""
+
+    id: str
+    code: str
+    note: str = UNREVIEWED
 
 
 class Asked(NamedTuple):
@@ -84,6 +99,7 @@ class Client:
                 tls.load_verify_locations(ca_file)
         self._connections = Connections(tls)
         self._has_served = False
+        self._has_warned = False
         self._cluster = sha256(genesis) if genesis else ""
 
     # Reading
@@ -148,9 +164,22 @@ class Client:
 
     # Taking part
 
+    @overload
     def vote(
-        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float = 1
-    ) -> str:  # fmt: skip
+        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float = 1,
+        secret: Literal[False] = False,
+    ) -> str: ...  # fmt: skip
+
+    @overload
+    def vote(self, proposal: Proposal, answer: Answer, *, secret: Literal[True]) -> Receipt: ...
+
+    @overload
+    def vote(self, proposal: Proposal, answer: Answer, *, secret: bool) -> str | Receipt: ...
+
+    def vote(
+        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float = 1,
+        secret: bool = False,
+    ) -> str | Receipt:  # fmt: skip
         """Votes on a proposal, and returns the vote's id. If the policy allows it, you can vote again, and the
         last vote counts.
 
@@ -158,15 +187,24 @@ class Client:
         depending on the method (options with the same rank are in a list of their own); or the credits for each
         option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
         reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+
+        A dishonest node could show a secret vote as an open one. With `secret`, the answer is sent encrypted or
+        not at all, and the result is a `Receipt` with the vote's id and the code of the ballot.
         """
         if not isinstance(proposal, Proposal):
             raise TypeError("pass what `read` returns: vote(read('prop_1'), 'for')")
         if proposal.terms.get("joint_key"):
             if reason is not None or confidence != 1:
                 raise ValueError("this vote is secret, so leave out `reason` and `confidence`")
-            encrypted = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer)
-            secret = {**proposal.ballot, "encrypted": encrypted, "confidence": "1"}
-            return self._send_signed("/votes", "aegis-vote+jws", secret, {"proposal_id": proposal.id})["vote_id"]
+            encrypted, code = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer)
+            if not self._has_warned and not self._knows_committee():
+                warnings.warn(UNVERIFIED_COMMITTEE, stacklevel=2)
+                self._has_warned = True
+            ballot = {**proposal.ballot, "encrypted": encrypted, "confidence": "1"}
+            vote = self._send_signed("/votes", "aegis-vote+jws", ballot, {"proposal_id": proposal.id})["vote_id"]
+            return Receipt(vote, code) if secret else vote
+        if secret:
+            raise Mismatch(f"the node shows {proposal.id} as an open vote, so nothing was signed")
         several = SEVERAL.get(proposal.terms["method"])
         if isinstance(answer, str) and answer not in SIDES and several:
             answer = [answer]
@@ -354,9 +392,12 @@ class Client:
                 raise
             return self.get(_path(proposal, "secret-ballot"))
 
+    def _knows_committee(self) -> bool:
+        return bool(self.genesis and json.loads(self.genesis).get("committee"))
+
     def _seats(self, epoch: int) -> list[dict[str, Any]]:
         """Returns the seats of an epoch. The node is believed if no genesis document names a committee."""
-        if not self.genesis or not json.loads(self.genesis).get("committee"):
+        if not self._knows_committee():
             return self.get(f"/committee?epoch={epoch}")["members"]
         committees = walk(self.genesis, self._committee_changes() if epoch else [])
         if epoch >= len(committees):

@@ -1,4 +1,4 @@
-"""Secret ballots, which only the committee can count together. docs/secret-ballots.md of Aegis describes the
+"""Secret ballots, which only the committee can count together. docs/secret-format.md of Aegis describes the
 format."""
 
 from __future__ import annotations
@@ -10,10 +10,12 @@ from typing import Any, Callable, Iterable, Literal, Mapping, NamedTuple, Sequen
 
 from .errors import Invalid
 from .ristretto import GENERATOR, IDENTITY_POINT, ORDER, Multiplier, Point
-from .signing import check, hashed_bytes, hashed_number, to_base64url
+from .signing import check, from_base64url, hashed_bytes, hashed_number, to_base64url
 from .verifying import quorum_of
 
 OPTIONS_MAX = 21
+SEED_BYTES = 16
+CODE_BYTES = 10
 
 # How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
 ChoiceRule = Literal["exactly_one", "any"]
@@ -42,11 +44,11 @@ class BallotContext(NamedTuple):
         return hashlib.sha256(b"".join(parts)).digest()
 
 
-class Ciphertext(NamedTuple):
-    """An encrypted number: of votes of one voter for an option, or of all."""
+class EncryptedAnswer(NamedTuple):
+    """An encrypted ballot in base64url, and the code by which its voter recognises it."""
 
-    pad: Point
-    data: Point
+    encrypted: str
+    code: str
 
 
 def check_joint_key(
@@ -59,24 +61,29 @@ def check_joint_key(
         hashed_bytes(b"aegis/joint-key/record/1"), bytes.fromhex(record["key"]), bytes([record["threshold"]]),
         *(bytes([seat]) + share for seat, share in shares),
     ]  # fmt: skip
+    keys = b"".join(from_base64url(seat["public_key"]["x"]) for seat in seats)
+    committee_parts = [hashed_bytes(b"aegis/committee/1"), hashed_number(key_id["epoch"]), hashed_bytes(keys)]
+    committee = hashlib.sha256(b"".join(committee_parts)).digest()
     parts = [
         hashed_bytes(b"aegis/joint-key/confirmation/1"), bytes.fromhex(key_id["cluster"]),
-        *(hashed_number(key_id[name]) for name in ("incarnation", "epoch", "number")),
+        *(hashed_number(key_id[name]) for name in ("incarnation", "epoch", "number")), committee,
         hashlib.sha256(b"".join(record_parts)).digest(),
     ]  # fmt: skip
     signed = hashlib.sha256(b"".join(parts)).digest()
     quorum = quorum_of(seats)
     signatures = [certificate["confirmations"].get(str(seat)) for seat in range(len(seats))]
     signers = [(seat["public_key"], signature) for seat, signature in zip(seats, signatures) if signature]
-    expected = (cluster, key, quorum)
-    if (key_id["cluster"], record["key"], record["threshold"]) != expected or len(signers) < quorum:
+    found = (key_id["cluster"], key_id.get("committee"), record["key"], record["threshold"])
+    if found != (cluster, committee.hex(), key, quorum) or len(signers) < quorum:
         raise Invalid("the key of this secret vote was not confirmed by a quorum of the committee")
     for public_key, signature in signers:
         check(public_key, bytes.fromhex(signature), signed)
 
 
-def encrypt_answer(claims: Mapping[str, Any], terms: Mapping[str, Any], voter: str, answer: Iterable[Any]) -> str:
-    """Encrypts an answer to a secret vote, in base64url.
+def encrypt_answer(
+    claims: Mapping[str, Any], terms: Mapping[str, Any], voter: str, answer: Iterable[Any]
+) -> EncryptedAnswer:
+    """Encrypts an answer to a secret vote, with a new seed.
 
     The options follow from the terms, which the digest in the claims covers, so a node cannot exchange them.
     """
@@ -96,7 +103,9 @@ def encrypt_answer(claims: Mapping[str, Any], terms: Mapping[str, Any], voter: s
     proposal = int(claims["proposal"].removeprefix("prop_"))
     context = BallotContext(claims["aud"], proposal, claims["digest"], claims["round"], voter, terms["joint_key"])
     choices = [option in chosen for option in options]
-    return to_base64url(encrypt_ballot(context, "any" if is_approval else "exactly_one", choices))
+    rule: ChoiceRule = "any" if is_approval else "exactly_one"
+    ballot = encrypt_ballot(context, rule, choices, secrets.token_bytes(SEED_BYTES))
+    return EncryptedAnswer(to_base64url(ballot), ballot_code(ballot))
 
 
 class _Option(NamedTuple):
@@ -109,17 +118,25 @@ class _Option(NamedTuple):
     response: int
 
 
-def encrypt_ballot(
-    context: BallotContext,
-    rule: ChoiceRule,
-    choices: Sequence[bool],
-    random: Callable[[], int] = lambda: secrets.randbelow(ORDER),
-) -> bytes:
+def encrypt_ballot(context: BallotContext, rule: ChoiceRule, choices: Sequence[bool], seed: bytes) -> bytes:
     """Encrypts the choices of a voter: one for each option, in the order of the options.
 
-    `random` returns the random scalars. Replace it only in tests, since whoever knows the scalars can read the
-    ballot.
+    Use each seed once and keep it secret, since whoever knows it can read the ballot.
     """
+    record = [hashed_bytes(b"aegis/secret-ballot/seed/1"), context.digest(), hashed_bytes(seed)]
+    scalars = (_challenge([*record, bytes([number])]) for number in range(256))
+    return encrypt_with_scalars(context, rule, choices, scalars.__next__)
+
+
+def ballot_code(ballot: bytes) -> str:
+    """Returns the code of an encrypted ballot, like `7c1e-40b2-9a55-03fd-e861`."""
+    return hashlib.sha256(ballot).digest()[:CODE_BYTES].hex("-", 2)
+
+
+def encrypt_with_scalars(
+    context: BallotContext, rule: ChoiceRule, choices: Sequence[bool], random: Callable[[], int]
+) -> bytes:
+    """Encrypts like `encrypt_ballot`, with the scalars that `random` returns."""
     count = sum(choices)
     if not 1 <= len(choices) <= OPTIONS_MAX:
         raise ValueError(f"a ballot has 1 to {OPTIONS_MAX} options, not {len(choices)}")
@@ -156,16 +173,15 @@ def encrypt_ballot(
     return encoded + b"".join((scalar % ORDER).to_bytes(32, "little") for scalar in scalars)
 
 
-def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, options: int) -> list[Ciphertext]:
-    """Checks that an encrypted ballot was made for this context, and that its choices follow the rule. Returns its
-    ciphertexts, one for each option."""
+def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, options: int) -> None:
+    """Checks that an encrypted ballot was made for this context, and that its choices follow the rule."""
     length = 32 * (5 * options + (2 if rule == "exactly_one" else 1))
     if not 1 <= options <= OPTIONS_MAX or len(ballot) != length:
         raise Invalid(f"the encrypted ballot has {len(ballot)} bytes, which is wrong for {options} options")
     fields = [ballot[start:start + 32] for start in range(0, length, 32)]
     end = 2 * options
     points = [_read_point(field) for field in fields[:end]]
-    ciphertexts = [Ciphertext(*pair) for pair in zip(points[::2], points[1::2])]
+    ciphertexts = zip(points[::2], points[1::2])
     challenge, *responses = [_read_scalar(field) for field in fields[end:]]
     g, k = _generator(), Multiplier(_read_key(context.key))
 
@@ -178,73 +194,10 @@ def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, optio
         commitments += recompute(pad, data, first, response_0)
         commitments += recompute(pad, data.minus(GENERATOR), challenge - first, response_1)
     if rule == "exactly_one":
-        ((pad, data),) = add_ballots([[ciphertext] for ciphertext in ciphertexts])
+        pad, data = _sum(points[::2]), _sum(points[1::2])
         commitments += recompute(pad, data.minus(GENERATOR), challenge, responses[-1])
     if _ballot_challenge(context, rule, b"".join(fields[:end]), commitments) != challenge:
         raise Invalid("the proof of the encrypted ballot is not valid for this voter and vote")
-    return ciphertexts
-
-
-def add_ballots(ballots: Iterable[Sequence[Ciphertext]]) -> list[Ciphertext]:
-    """Adds up verified ballots. The sums encrypt the number of votes for each option."""
-    return [Ciphertext(_sum(pads), _sum(data)) for pads, data in (zip(*option) for option in zip(*ballots))]
-
-
-def verify_counts(
-    counts: Sequence[int],
-    sums: Sequence[Ciphertext],
-    partial_decryptions: Sequence[Mapping[str, Any]],
-    key: Mapping[str, Any],
-    context: str,
-) -> None:
-    """Checks that the sums are the encryption of these counts.
-
-    `key` is the record of the joint key, and `context` the digest for which the seats have decrypted the sums.
-    """
-    if len(counts) != len(sums):
-        raise Invalid(f"there are {len(counts)} counts for {len(sums)} options")
-    points = {
-        partial["seat"]: _verify_partial_decryption(partial, sums, key, context) for partial in partial_decryptions
-    }
-    if len(points) < key["threshold"]:
-        raise Invalid(f"{len(points)} seats have decrypted the sums, but {key['threshold']} are needed")
-    seats = sorted(points)[: key["threshold"]]
-    for place, (count, (_, data)) in enumerate(zip(counts, sums)):
-        mask = _sum(points[seat][place].times(_weight(seat, seats)) for seat in seats)
-        if data.minus(mask).to_bytes() != GENERATOR.times(count).to_bytes():
-            raise Invalid(f"option {place} does not have {count} votes")
-
-
-def _verify_partial_decryption(
-    partial: Mapping[str, Any], sums: Sequence[Ciphertext], key: Mapping[str, Any], context: str
-) -> list[Point]:
-    """Checks the partial decryption of a seat, and returns each pad times the seat's share of the key."""
-    seat, pads = partial["seat"], [pad for pad, _ in sums]
-    products = [_read_point(bytes.fromhex(point)) for point in partial["points"]]
-    proof = partial["proof"]
-    challenge, response = (_read_scalar(bytes.fromhex(proof[name])) for name in ("challenge", "response"))
-    share = _read_point(bytes.fromhex(key["public_shares"].get(str(seat), "")))
-    commitments = [
-        base.times(response).minus(product.times(challenge))
-        for base, product in zip([GENERATOR, *pads], [share, *products])
-    ]
-    hashed = [
-        hashed_bytes(b"aegis/secret-ballot/partial-decryption/1"), bytes.fromhex(context), bytes([seat]),
-        share.to_bytes(), *(hashed_bytes(_encode(points)) for points in (pads, products, commitments)),
-    ]  # fmt: skip
-    if len(products) != len(sums) or _challenge(hashed) != challenge:
-        raise Invalid(f"the partial decryption of seat {seat} is false")
-    return products
-
-
-def _weight(seat: int, seats: Iterable[int]) -> int:
-    """Returns the factor of a seat's value when the values of these seats are interpolated at 0 (Lagrange). Seat s
-    has the value of the polynomial at s + 1."""
-    weight = 1
-    for other in seats:
-        if other != seat:
-            weight = weight * (other + 1) * pow(other - seat, -1, ORDER) % ORDER
-    return weight
 
 
 def _sum(points: Iterable[Point]) -> Point:
