@@ -57,6 +57,7 @@ pub(super) struct BallotView {
     pub(super) places: String,
     /// Whether the voter can give a reason. In a secret vote, a reason could tell the answer.
     pub(super) has_reason: bool,
+    pub(super) is_secret: bool,
     /// Says who can see the ballot.
     pub(super) visibility: &'static str,
 }
@@ -144,6 +145,7 @@ impl BallotView {
                 .join(" "),
             options,
             has_reason: !proposal.secret,
+            is_secret: proposal.secret,
             visibility: match proposal.hidden {
                 _ if proposal.secret && is_own => ENCRYPTED_HERE,
                 _ if proposal.secret => ENCRYPTED_IN_BROWSER,

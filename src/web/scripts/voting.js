@@ -1,12 +1,14 @@
 // Reads a ballot from the page, signs it, and sends it.
 
 import { Mismatch } from '../../../clients/js/errors.js';
+import { Challenge } from './challenge.js';
 import { enableRanking, rankingOf } from './ranking.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 import { differences } from './shown.js';
 
 /** @typedef {import('../../../clients/js/client.js').Answer} Answer */
+/** @typedef {import('../../../clients/js/client.js').Client} Client */
 
 /**
  * Returns the answer that the voter has entered, or `undefined` if there is none.
@@ -14,6 +16,9 @@ import { differences } from './shown.js';
  * @returns {Answer | undefined}
  */
 function answerOf(form) {
+  if ('abstains' in form.dataset) {
+    return 'abstain';
+  }
   const data = new FormData(form);
   switch (form.dataset.ballot) {
     case 'several': {
@@ -83,11 +88,35 @@ function summarise(form) {
 }
 
 /**
+ * Reads the proposal, and checks that the page shows it.
+ * @param {HTMLFormElement} form
+ * @param {Client} client
+ */
+async function readShown(form, client) {
+  const proposal = await client.read(form.dataset.proposal ?? '');
+  const different = differences(document, proposal);
+  if (different.length) {
+    throw new Mismatch(`the page does not show what would be signed: ${different.join(', ')}`);
+  }
+  return proposal;
+}
+
+/** @param {HTMLFormElement} form */
+const challengeFor = (form) => new Challenge(form, async () => {
+  const client = await signingClient();
+  if (!client) {
+    throw new Error('this browser has no key');
+  }
+  return { proposal: await readShown(form, client), voter: client.agent };
+});
+
+/**
  * Signs the answer and sends it. Returns whether the vote is recorded.
  * @param {HTMLFormElement} form
  * @param {Answer} answer
+ * @param {Challenge} [challenge] holds the encrypted answer in a secret vote
  */
-async function cast(form, answer) {
+async function cast(form, answer, challenge) {
   const client = await signingClient();
   if (!client) {
     showState(form, 'no-key');
@@ -96,13 +125,15 @@ async function cast(form, answer) {
   const data = new FormData(form);
   const reason = data.get('reason')?.toString().trim() || undefined;
   const confidence = data.has('confidence') ? Number(data.get('confidence')) / 100 : undefined;
+  /** @type {import('./challenge.js').Prepared | undefined} */
+  let ballot;
   const receipt = await untilAnswered(form, client, async () => {
-    const proposal = await client.read(form.dataset.proposal ?? '');
-    const different = differences(document, proposal);
-    if (different.length) {
-      throw new Mismatch(`the page does not show what would be signed: ${different.join(', ')}`);
+    if (!challenge) {
+      return client.vote(await readShown(form, client), answer, { reason, confidence });
     }
-    return client.vote(proposal, answer, { reason, confidence });
+    // Every attempt sends the same ballot.
+    ballot ??= await challenge.take(answer);
+    return client.voteEncrypted(ballot.proposal, ballot.encrypted);
   });
   return receipt !== undefined;
 }
@@ -110,13 +141,24 @@ async function cast(form, answer) {
 /** @param {HTMLFormElement} form */
 function enableVoting(form) {
   let isUnsent = false;
-  const buttons = /** @type {NodeListOf<HTMLButtonElement>} */ (form.querySelectorAll('button[type=submit]'));
+  // Only the page of a secret vote has the modules that encrypt.
+  const challenge = form.querySelector('[data-challenge]') ? challengeFor(form) : undefined;
+  // While an encrypted ballot is sent, its answer and its code must stay as they are.
+  const locked = challenge ? 'button, fieldset' : 'button[type=submit]';
+  const controls = /** @type {NodeListOf<HTMLButtonElement | HTMLFieldSetElement>} */ (form.querySelectorAll(locked));
   const changed = () => {
     isUnsent = answerOf(form) !== undefined;
     summarise(form);
+    challenge?.prepare(answerOf(form));
   };
   enableRanking(form, changed);
-  form.addEventListener('input', changed);
+  form.addEventListener('input', () => {
+    if ('abstains' in form.dataset) {
+      delete form.dataset.abstains;
+      showState(form, '');
+    }
+    changed();
+  });
   // Asks before the voter leaves a ballot that is not sent.
   addEventListener('beforeunload', (event) => { if (isUnsent) event.preventDefault(); });
   form.addEventListener('submit', async (event) => {
@@ -127,20 +169,30 @@ function enableVoting(form) {
       showState(form, 'empty');
       return;
     }
+    // A secret abstention takes two steps, so that the voter can check it like any other answer.
+    if (challenge && pressed?.value && answerOf(form) !== answer) {
+      form.reset();
+      form.dataset.abstains = '';
+      changed();
+      showState(form, 'abstains');
+      return;
+    }
     if (form.dataset.ballot === 'credits' && !pressed?.value
         && credits(form).reduce((sum, [, count]) => sum + count, 0) > Number(form.dataset.credits)) {
       showState(form, 'too-many-credits');
       return;
     }
-    buttons.forEach((button) => { button.disabled = true; });
+    controls.forEach((control) => { control.disabled = true; });
     showState(form, 'sending');
-    const isRecorded = await cast(form, answer);
-    buttons.forEach((button) => { button.disabled = false; });
+    const isRecorded = await cast(form, answer, challenge);
+    controls.forEach((control) => { control.disabled = false; });
     if (isRecorded) {
       isUnsent = false;
       // The node shows the recorded vote.
       history.replaceState(null, '', '#recorded');
       location.reload();
+    } else {
+      challenge?.prepare(answerOf(form));
     }
   });
   changed();

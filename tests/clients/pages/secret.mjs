@@ -1,10 +1,13 @@
-// A member abstains in a secret vote. The page encrypts the answer, and sends nothing that tells it.
+// A member checks the device once, and then abstains in a secret vote. The page encrypts the answer, and sends nothing
+// that tells it.
 //
 // usage: node secret.mjs PAGE AGENT KEY
 //
 // PAGE is the address of the proposal, and KEY the file with the agent's private key.
 
+import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { ballotCode } from '../../../clients/js/secret.js';
 import { Key } from '../../../clients/js/signing.js';
 import { examine, finish, openWindow } from './browser.mjs';
 
@@ -13,7 +16,7 @@ const pem = readFileSync(file, 'utf8');
 const { jwk } = await Key.fromPem(pem);
 const pkcs8 = [...Buffer.from(pem.split('-----')[2], 'base64')];
 // Only the page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 75_000 });
+const page = await openWindow({ bytesMax: 82_000 });
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
 
@@ -43,14 +46,33 @@ const sent = [];
 page.on('request', (request) => { if (request.url().endsWith('/votes')) sent.push(JSON.parse(request.postData())); });
 await page.getByText('whoever runs the node that serves this page').waitFor();
 await page.getByText('not yet reviewed').waitFor();
+const part = (name) => page.locator(`[data-challenge=${name}]`);
+const shownCode = () => part('code').filter({ hasText: /^[0-9a-f]{4}(-[0-9a-f]{4}){4}$/ }).innerText();
+const check = page.getByRole('button', { name: 'Check this device' });
+assert(await check.isHidden());
 await page.getByLabel('Abstain').check();
+const checked = await shownCode();
 await examine(page, 'secret');
+
+await check.press('Enter');
+await page.locator('[data-challenge=checked]:focus').waitFor();
+assert.equal(await part('checked-code').innerText(), checked);
+console.log(`check: ${await part('command').innerText()}\nchecked: ${checked}`);
+const code = await shownCode();
+assert.notEqual(code, checked);
+assert.equal(sent.length, 0);
+await examine(page, 'secret-checked');
+
 await page.getByRole('button', { name: 'Vote', exact: true }).click();
 const recorded = page.locator('#recorded');
 await recorded.waitFor();
-console.log(`voted: ${await recorded.locator('p').first().innerText()}`);
+const [said] = (await recorded.locator('p').first().innerText()).split(/(?<=\.) /);
+console.log(`voted: ${said}`);
 for (const { signature, ...others } of sent) {
   const claims = JSON.parse(Buffer.from(signature.split('.')[1], 'base64url'));
   console.log(`sent: ${Object.keys(others)}\nsigned: ${Object.keys(claims)}`);
+  assert.equal(await ballotCode(Buffer.from(claims.encrypted, 'base64url')), code);
 }
+await recorded.getByText(code).waitFor();
+console.log(`code: ${code}`);
 await finish();
