@@ -4,13 +4,14 @@
 //! they logged, counted and published.
 
 use std::sync::Arc;
+use std::thread;
 use std::time::Instant;
 
 use aegis_committee::{Inbox, SignatureMemory};
 use aegis_crypto::{Fingerprint, Signatures};
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
-    Answer, Archive, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
+    Answer, Archive, Ballot, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
     LedgerTime, Level, LogIndex, Receipt, Record as _, Refusal, query,
 };
 use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
@@ -22,6 +23,11 @@ use crate::traces::{BatchSpans, Traces};
 
 /// The largest command that is certain to be applied quickly, in bytes.
 const BRIEF_BYTES_MAX: usize = 4 << 10;
+/// Like [`BRIEF_BYTES_MAX`], while a secret vote is open. Larger ballots may be encrypted, and have a proof that takes
+/// milliseconds.
+const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
+/// The fewest encrypted ballots in an entry for which starting threads is worth it.
+const PARALLEL_BALLOTS_MIN: usize = 4;
 /// The most agents with which a small command is certain to be applied quickly.
 const BRIEF_AGENTS_MAX: u32 = 10_000;
 /// Computing the mean reputation reads every agent. The pause before the next computation is this many times as long as
@@ -232,6 +238,12 @@ impl Machine for LedgerMachine {
         if let Some(traces) = &mut self.traces {
             traces.begin(index.0, &entry.payload, &command.command);
         }
+        if let Command::Cast(ballots) = &command.command
+            && self.validators.is_some()
+            && ledger.has_secret_vote()
+        {
+            verify_on_all_cores(ledger, ballots);
+        }
         self.has_new_reputations |= ledger.is_unsettled();
         let closings = ledger.core().closings;
         let applied = ledger
@@ -274,11 +286,15 @@ impl Machine for LedgerMachine {
     /// Returns true if the entry is certain to be applied quickly. The work for a small command is limited by the
     /// number of agents, unless votes end before it.
     fn is_brief(&self, entry: &aegis_raft::CommittedEntry) -> bool {
-        entry.payload.len() <= BRIEF_BYTES_MAX
-            && self.ledger.as_ref().is_some_and(|ledger| {
-                ledger.core().agents <= BRIEF_AGENTS_MAX
-                    && !ledger.is_due(LedgerTime(entry.stamp_ms))
-            })
+        self.ledger.as_ref().is_some_and(|ledger| {
+            let bytes_max = match ledger.has_secret_vote() {
+                true => PLAIN_BALLOT_BYTES_MAX,
+                false => BRIEF_BYTES_MAX,
+            };
+            entry.payload.len() <= bytes_max
+                && ledger.core().agents <= BRIEF_AGENTS_MAX
+                && !ledger.is_due(LedgerTime(entry.stamp_ms))
+        })
     }
 
     fn committed(&mut self, _: Position) {
@@ -335,6 +351,23 @@ impl Machine for LedgerMachine {
             }
         }
     }
+}
+
+/// Verifies the proofs of encrypted ballots in parallel, so that the ledger finds them in the cache.
+fn verify_on_all_cores(ledger: &Ledger, ballots: &[Ballot]) {
+    let large = ballots
+        .iter()
+        .filter(|it| it.jws.len() > PLAIN_BALLOT_BYTES_MAX);
+    let large: Vec<&Ballot> = large.collect();
+    if large.len() < PARALLEL_BALLOTS_MIN {
+        return;
+    }
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    thread::scope(|scope| {
+        for piece in large.chunks(large.len().div_ceil(cores)) {
+            scope.spawn(|| piece.iter().for_each(|ballot| ledger.verify_ahead(ballot)));
+        }
+    });
 }
 
 /// Returns the fingerprints of ballots that the ledger has accepted, or refused for good.

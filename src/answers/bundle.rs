@@ -19,6 +19,7 @@
 //! | `electorate` | the electors, sorted by id: objects of `id`, `power_ppb`, `credits` and `delegate` (the index, from 0, of the elector that votes for this one unless it votes itself); empty if voting never opened |
 //! | `ballots` | the ballots, in the order in which they were admitted: objects of `jws` (the exact signed ballot), `key` (the key that signed it) and `justification` (the text whose digest the ballot contains; absent unless it was requested, and if it was erased) |
 //! | `evidence` | the evidence about ballots: objects of `kind`, `agent`, `round`, `ballot` (the number of the ballot in `ballots`, from 1), `excludes`, `figure` and `time_ms`, and for some kinds `other` and `key`; for `equivocation`, these are the contradicting signed ballot and the key that signed it |
+//! | `decryption` | what proves the result of a secret vote, see `docs/secret-format.md`; absent in other votes, and if nothing was decrypted |
 //! | `ruling` | an object of `document`, `statement` and `key`; only present if the policy's arbiter decided |
 //!
 //! A `key` is an object of `public_key`, `attestation` (the registrar's statement that the key belongs to its agent)
@@ -26,8 +27,8 @@
 //!
 //! `terms` has `round`, `round_of_series`, `is_second`, `opened_at_ms`, `deadline_ms`, `method`, `threshold`, `power`,
 //! `max_rounds`, `critical`, `options` (objects of `id` and `cost`), `budget`, `electorate_size`, `power_total_ppb`,
-//! `electorate_root`, `voting_digest`, `quorum_required`, `tally_version` and `policy`. The policy is a
-//! [document](aegis_ledger::Policy) of its own, and the only place where numbers are JSON numbers.
+//! `electorate_root`, `voting_digest`, `quorum_required`, `tally_version`, `policy` and, in a secret vote, `joint_key`.
+//! The policy is a [document](aegis_ledger::Policy) of its own. Only there and in `decryption`, numbers are JSON numbers.
 //!
 //! # Verification, step by step
 //! A bundle is valid only if every step succeeds.
@@ -59,6 +60,7 @@
 //! the voters signed: the voting digest covers the whole policy.
 
 use aegis_crypto::json::{self, JsonError, Limits, present};
+use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
     AgentId, Alternative, AuditEntry, BoundKey, Elector, EvidenceKind, EvidenceRecord, FrozenTerms,
@@ -67,6 +69,8 @@ use aegis_ledger::{
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::secret::BundleDecryption;
 
 /// The version of the bundle format that this code writes and reads.
 pub const VERSION: u32 = 1;
@@ -103,6 +107,9 @@ pub struct Bundle {
     /// The ruling of the policy's arbiter. Absent unless the arbiter decided.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub ruling: Option<BundleRuling>,
+    /// What proves the result of a secret vote. Absent in other votes, and if nothing was decrypted.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    pub decryption: Option<BundleDecryption>,
     /// The ballots that are missing from a contested closing, sorted by the seats that objected. Empty for other
     /// closings.
     pub omitted: Vec<BundleOmission>,
@@ -318,6 +325,10 @@ pub struct BundleTerms {
     /// The policy with all its rules, as `GET /policies` returns it.
     #[schema(value_type = super::schema::PolicyRules)]
     pub policy: Policy,
+    /// The joint key to which the ballots are encrypted. Absent unless the vote is secret.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub joint_key: Option<JointKey>,
 }
 
 impl BundleTerms {
@@ -346,6 +357,7 @@ impl BundleTerms {
             quorum_required: frozen.quorum_required,
             tally_version: frozen.tally_version,
             policy: frozen.policy,
+            joint_key: frozen.joint_key,
         }
     }
 
@@ -376,7 +388,7 @@ impl BundleTerms {
             voting_digest: self.voting_digest,
             quorum_required: self.quorum_required,
             tally_version: self.tally_version,
-            joint_key: None,
+            joint_key: self.joint_key,
         }
     }
 }

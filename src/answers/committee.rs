@@ -34,6 +34,20 @@ pub struct CommitteeOverview {
     pub watermarks: Option<Watermarks>,
     pub certified_through: Option<u64>,
     pub stable_checkpoint: Option<u64>,
+    /// Absent if the cluster has no joint keys, and in answers of older nodes.
+    #[serde(default)]
+    pub joint_keys: Option<JointKeyCounts>,
+}
+
+/// The numbers of joint keys for secret votes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct JointKeyCounts {
+    /// The keys that the next secret votes can use.
+    pub ready: usize,
+    /// The keys of secret votes that have no result yet.
+    pub in_use: usize,
+    /// The keys in use of which a seat of the present committee has no share yet.
+    pub lacking_shares: usize,
 }
 
 /// A seat of the committee.

@@ -28,8 +28,8 @@ pub use cluster::{
     LevelStatus, LevelUnknown, NewKeyOfDecider, NodeNumber,
 };
 pub use committee::{
-    CommitteeEvidence, CommitteeOverview, CommitteeSummary, SeatContradiction, SeatStatus,
-    Watermarks,
+    CommitteeEvidence, CommitteeOverview, CommitteeSummary, JointKeyCounts, SeatContradiction,
+    SeatStatus, Watermarks,
 };
 pub use problem::ProblemDocument;
 pub use proposals::{
@@ -39,5 +39,5 @@ pub use proposals::{
 };
 pub use requests::{BallotForm, RegistrationBody, VoteBody};
 pub use search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
-pub use secret::KeyCertificateBody;
+pub use secret::{BundleDecryption, KeyCertificateBody, SECRET_VOTE};
 pub use text::plain;

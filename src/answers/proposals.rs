@@ -235,6 +235,8 @@ pub struct AcceptedVote {
     pub ranking: Option<Vec<Rank>>,
     pub allocation: Option<BTreeMap<String, u32>>,
     pub justification: Option<String>,
+    /// The code of the encrypted ballot, in a secret vote.
+    pub code: Option<String>,
 }
 
 /// The open votes in which an agent can take part.

@@ -256,6 +256,8 @@ pub struct JointKeyIdSchema {
     epoch: u64,
     /// The number of the key, from 1.
     number: u64,
+    /// The digest of that committee's epoch and keys.
+    committee: String,
 }
 
 /// What the seats have confirmed. Points have 64 hexadecimal digits.
@@ -268,6 +270,18 @@ pub struct KeyRecordSchema {
     threshold: u8,
     /// For each seat, the public part of its share.
     public_shares: BTreeMap<String, String>,
+}
+
+/// A seat's contribution to the decryption of the sums. Points and scalars have 64 hexadecimal digits.
+#[derive(ToSchema)]
+#[schema(as = PartialDecryption)]
+pub struct PartialDecryptionSchema {
+    /// The number of the seat, from 0.
+    seat: u8,
+    /// One point for each option.
+    points: Vec<String>,
+    /// The scalars `challenge` and `response`, which prove that the points are right.
+    proof: BTreeMap<String, String>,
 }
 
 /// How many options a voter can choose in a secret vote.

@@ -1,14 +1,17 @@
-//! The certificate of the joint key to which the ballots of a secret vote are encrypted.
+//! The proofs of a secret vote: the certificate of its joint key, and the decryption of its ballots.
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::secret::KeyRecord;
+use aegis_crypto::secret::{KeyRecord, PartialDecryption};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{JointKeyId, KeyCertificate, SeatSignature};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::schema;
+
+/// Says what readers should know about every secret vote.
+pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
 
 /// A joint key, confirmed by a quorum of the committee. Check it before you encrypt a ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -21,6 +24,20 @@ pub struct KeyCertificateBody {
     /// For each seat that has confirmed the key, its Ed25519 signature in 128 hexadecimal digits.
     #[schema(value_type = BTreeMap<String, String>)]
     pub confirmations: BTreeMap<SeatNo, String>,
+}
+
+/// What proves the result of a secret vote, together with its ballots.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BundleDecryption {
+    pub key_certificate: KeyCertificateBody,
+    /// The exact envelope of the certificate that says which ballots count.
+    pub sealed: String,
+    /// The shares with which the seats have decrypted.
+    #[schema(value_type = schema::KeyRecordSchema)]
+    pub shares: KeyRecord,
+    #[schema(value_type = Vec<schema::PartialDecryptionSchema>)]
+    pub partial_decryptions: Vec<PartialDecryption>,
 }
 
 impl From<KeyCertificate> for KeyCertificateBody {

@@ -12,8 +12,8 @@ use crate::{
     operator::init, operator::restore, operator::serve, operator::snapshot, operator::space,
     operator::status, operator::token, services::analyser, services::enrolment, services::gate,
     services::mcp, services::notify, services::ui, tools::bench, tools::completions, tools::count,
-    tools::demo, tools::dev, tools::import, voter::acts, voter::approvals, voter::results,
-    voter::search, voter::vote,
+    tools::demo, tools::dev, tools::import, voter::acts, voter::approvals, voter::ballot,
+    voter::results, voter::search, voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose
@@ -56,6 +56,9 @@ pub(crate) enum CliCommand {
     Propose(Box<propose::ProposeArgs>),
     /// Sign and send your vote
     Vote(vote::VoteArgs),
+    /// Check an encrypted ballot, and find it on every node
+    #[command(subcommand)]
+    Ballot(ballot::BallotCommand),
     /// Run a command only after named people or agents approve it
     Gate(gate::GateArgs),
     /// Let a language model propose, vote and ask for approvals (MCP)
@@ -140,6 +143,7 @@ impl CliCommand {
             Self::Token(command) => block_on(token::run(context, &command)),
             Self::Propose(args) => block_on(propose::run(context, *args)),
             Self::Vote(args) => block_on(vote::run(context, args)),
+            Self::Ballot(command) => block_on(ballot::run(context, &command)),
             Self::Gate(args) => block_on(gate::run(context, args)),
             Self::Mcp(args) => block_on(mcp::run(context, &args)),
             Self::Notify(command) => block_on(notify::run(context, &command)),

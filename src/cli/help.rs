@@ -11,6 +11,7 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
         &[
             "propose",
             "vote",
+            "ballot",
             "ui",
             "proposals",
             "results",

@@ -4,6 +4,7 @@
 //! from the proposal's text and the terms of the vote. If the node's form has another digest, nothing is signed.
 
 use aegis_answers::{BallotForm, KeyCertificateBody, plain};
+use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Committee, Digest};
 use aegis_ledger::{AgentId, BallotAnswer, KeyCertificate, Terms, salted};
 use serde::Deserialize;
@@ -156,20 +157,18 @@ impl CheckedBallotForm {
         certificate.map(|certificate| certificate.id.epoch)
     }
 
-    /// Encrypts an answer, so that the seats could only read it together. Returns the answer as it is if the vote is not
-    /// secret. `committee` must be that of the [key's epoch](Self::key_epoch).
+    /// Encrypts an answer, so that the seats could only read it together. `committee` must be that of the
+    /// [key's epoch](Self::key_epoch).
     pub fn encrypt(
         &self,
         committee: &Committee,
         voter: &AgentId,
-        said: BallotAnswer,
-    ) -> Result<BallotAnswer, EncryptionError> {
-        match (&self.key_certificate, self.terms.ballot_form()) {
-            (Some(certificate), Some(form)) => {
-                encrypt(&self.form, &form, certificate, committee, voter, &said)
-            }
-            _ => Ok(said),
-        }
+        said: &BallotAnswer,
+        seed: &BallotSeed,
+    ) -> Result<EncryptedBallot, EncryptionError> {
+        let secret = self.key_certificate.as_ref().zip(self.terms.ballot_form());
+        let (certificate, form) = secret.ok_or(EncryptionError::NotSecret)?;
+        encrypt(&self.form, &form, certificate, committee, voter, said, seed)
     }
 }
 

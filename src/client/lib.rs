@@ -23,5 +23,5 @@ pub use error::ClientError;
 pub use nodes::{AnswerStream, BASE, Client, FetchedPage, NodeAnswer, segment};
 pub use orders::OrderRequest;
 pub use pause::{pause_for, until_answered};
-pub use secret::{EncryptionError, ballot_code};
+pub use secret::EncryptionError;
 pub use statements::{NewAgent, Signer, VoterInput, named_order, signed_document};

@@ -1,19 +1,20 @@
 //! Encrypts ballots in secret votes.
 
 use aegis_answers::{BallotForm as SignedForm, KeyCertificateBody};
-use aegis_crypto::secret::{BallotContext, ChoiceRule, EncryptBallotError, EncryptedBallot};
-use aegis_crypto::{Committee, Digest, Signatures};
+use aegis_crypto::secret::{
+    BallotContext, BallotSeed, ChoiceRule, EncryptBallotError, EncryptedBallot,
+};
+use aegis_crypto::{Committee, Signatures};
 use aegis_ledger::{
     AgentId, BallotAnswer, BallotForm, Choice, IdError, KeyCertificate, KeyCertificateError,
     ProposalNo, Terms,
 };
 
-/// The number of hexadecimal digits in the code of a ballot.
-const CODE_DIGITS: usize = 20;
-
 /// Why a ballot cannot be encrypted.
 #[derive(Debug, thiserror::Error)]
 pub enum EncryptionError {
+    #[error("the vote is not secret")]
+    NotSecret,
     #[error("nothing was signed, since the committee has not confirmed the key of this vote")]
     Key(#[from] KeyCertificateError),
     #[error("{found:?} is no option of this vote; the options are: {options}")]
@@ -52,7 +53,8 @@ pub(crate) fn encrypt(
     committee: &Committee,
     voter: &AgentId,
     said: &BallotAnswer,
-) -> Result<BallotAnswer, EncryptionError> {
+    seed: &BallotSeed,
+) -> Result<EncryptedBallot, EncryptionError> {
     certificate.verify(ballot.aud, committee, &Signatures::default())?;
     let proposal: ProposalNo = ballot.proposal.parse()?;
     let context = BallotContext {
@@ -63,8 +65,10 @@ pub(crate) fn encrypt(
         voter: voter.as_str(),
         key: form.key,
     };
-    let ballot = EncryptedBallot::encrypt(&context, form.rule, &choices(form, said)?)?;
-    Ok(BallotAnswer::Encrypted(ballot))
+    let choices = choices(form, said)?;
+    Ok(EncryptedBallot::from_seed(
+        &context, form.rule, &choices, seed,
+    )?)
 }
 
 /// Returns for each option whether the answer chooses it.
@@ -99,20 +103,9 @@ fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, Encrypti
         .collect())
 }
 
-/// Returns the code of an encrypted ballot: the beginning of its SHA-256. With the code, a voter finds the ballot that
-/// they have cast among those that are shown. It does not tell the choice.
-#[must_use]
-pub fn ballot_code(ballot: &EncryptedBallot) -> String {
-    let digest = Digest::of(ballot.as_bytes()).to_string();
-    let digits: Vec<char> = digest.chars().take(CODE_DIGITS).collect();
-    let groups = digits
-        .chunks(4)
-        .map(|group| group.iter().collect::<String>());
-    groups.collect::<Vec<_>>().join("-")
-}
-
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::Digest;
     use aegis_crypto::secret::JointKey;
 
     use super::*;
@@ -183,11 +176,5 @@ mod tests {
                 .unwrap_err()
                 .contains("missing")
         );
-    }
-
-    #[test]
-    fn the_code_of_a_ballot_begins_its_digest() {
-        let ballot = EncryptedBallot::from_bytes(b"abc".to_vec());
-        assert_eq!(ballot_code(&ballot), "ba78-16bf-8f01-cfea-4141");
     }
 }

@@ -242,7 +242,8 @@ impl StoredKeySecret {
 /// The part of a joint key's id that differs between the keys of a cluster.
 fn joint_key_bytes(key: &JointKeyId) -> Vec<u8> {
     let numbers = [key.incarnation, key.epoch, key.number];
-    numbers.map(u64::to_be_bytes).concat()
+    let numbers = numbers.map(u64::to_be_bytes);
+    [numbers.as_flattened(), key.committee.as_bytes()].concat()
 }
 
 /// Why evidence was not saved.
@@ -333,6 +334,7 @@ pub(crate) mod tests {
             incarnation: 0,
             epoch: 1,
             number,
+            committee: Digest::ZERO,
         };
         let [old, new] = [1, 2].map(key);
         let stored = StoredKeySecret {

@@ -19,6 +19,7 @@ use aegis_storage::Store;
 use futures::future::{self, Either};
 use tokio::task::spawn_blocking;
 
+use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 use crate::inbox::Inbox;
 use crate::record::{RecordError, Recorder};
@@ -104,8 +105,9 @@ impl SecretVoting {
     /// Carries out a task. Returns false if it must be repeated.
     async fn carry_out(&mut self, task: SeatTask) -> Result<bool, ValidatorError> {
         let (secrets, key) = (Arc::clone(&self.secrets), task.key);
-        let contribution = match spawn_blocking(move || secrets.contribution(&task)).await?? {
+        let contribution = match spawn_blocking(move || secrets.contribution(&task)).await? {
             Ok(contribution) => contribution,
+            Err(CannotContribute::Failed(error)) => return Err(error),
             Err(reason) => {
                 if self.given_up.insert(key) {
                     tracing::warn!(

@@ -12,6 +12,7 @@ use std::num::NonZeroU8;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use crate::digest::{Digest, Hasher};
 use crate::key::{Kid, PublicKey};
 
 /// The maximum number of seats in a committee.
@@ -209,6 +210,16 @@ impl Committee {
     #[must_use]
     pub fn keys(&self) -> &[PublicKey] {
         &self.keys
+    }
+
+    /// Returns the digest of the epoch and of the seats' keys, in the order of the seats.
+    #[must_use]
+    pub fn digest(&self) -> Digest {
+        let keys: Vec<u8> = self.keys.iter().flat_map(PublicKey::to_bytes).collect();
+        Hasher::tagged("aegis/committee/1")
+            .u64(self.epoch)
+            .bytes(&keys)
+            .finish()
     }
 
     /// Returns the seat that has this key.

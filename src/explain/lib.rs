@@ -16,6 +16,7 @@ mod sentence;
 mod tests;
 mod texts;
 
+pub use aegis_answers::SECRET_VOTE;
 pub use bottleneck::bottleneck;
 pub use cluster::{ClusterHealth, cluster_health};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
@@ -23,7 +24,7 @@ pub use diagnosis::{Finding, NodeReading, diagnose, read_metrics};
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
 };
-pub use results::{SECRET_VOTE, hidden, percent, quorum, series_text, support, tie, why_left_out};
+pub use results::{hidden, percent, quorum, series_text, support, tie, why_left_out};
 pub use rules::rules;
 pub use sentence::{capitalised, sentence};
 pub use texts::DecisionTexts;

@@ -116,9 +116,6 @@ pub fn tie(results: &Results, outcome: Option<&str>) -> Option<String> {
     Some(format!("`for` and `against` are equal: a tie {rule}."))
 }
 
-/// Says what readers should know about every secret vote.
-pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
-
 /// Says how long the votes on a proposal with this status stay hidden.
 #[must_use]
 pub fn hidden(status: &str) -> &'static str {

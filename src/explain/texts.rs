@@ -8,8 +8,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::num::ParseIntError;
 
+use aegis_answers::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
-use aegis_ledger::{Approval, Method, Outcome, Ppb};
+use aegis_ledger::{Approval, Method, Outcome, Ppb, SECRET_TALLY_VERSION};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
@@ -64,6 +65,7 @@ struct Rules {
     options: Vec<OptionName>,
     policy: AppliedPolicy,
     quorum_required: Number,
+    tally_version: Number,
     threshold: String,
 }
 
@@ -200,7 +202,9 @@ impl DecisionTexts {
                 format!("{}, version {}", policy.name, policy.version),
             ),
         ];
-        chosen.into_iter().chain(rest).collect()
+        let is_secret = rules.tally_version == Number(SECRET_TALLY_VERSION.into());
+        let secret = is_secret.then(|| ("ballots", SECRET_VOTE.to_owned()));
+        chosen.into_iter().chain(rest).chain(secret).collect()
     }
 }
 

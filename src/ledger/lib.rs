@@ -117,7 +117,7 @@ pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_M
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::decryption::DECRYPTION_S_MAX;
 pub use secret::making::KEY_STEP_MS;
-pub use secret::stock::KEYS_READY_MAX;
+pub use secret::supply::KEYS_READY_MAX;
 pub use secret::tasks::{DealtShares, SeatAction, SeatTask};
 pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
 pub use tables::ballot_form::BallotForm;
@@ -125,10 +125,10 @@ pub use tables::epochs::Epoch;
 pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord,
-    Appellant, BallotKey, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange,
-    CommitteeRecord, CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord,
-    FrozenTerms, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord,
-    KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord,
+    Appellant, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord,
+    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord, FrozenTerms,
+    HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower,
+    OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares,
     ProposalRecord, Record, Report, RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord,
     SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord,
     TokenRole, UncertifiedRecord, WaitingRound, key,

@@ -11,7 +11,8 @@ use aegis_ledger::{
 use crate::approvers::{ApprovalAnswers, Approvers};
 use crate::bundle::BundleReader;
 use crate::checks::{Checks, VerifyError};
-use crate::epochs::Decision;
+use crate::decryption;
+use crate::epochs::{Decision, Epochs};
 use crate::fault::{CheckFault, same};
 use crate::findings::{Findings, check_ruling};
 use crate::presented::{PreparedBallot, verified_ahead};
@@ -34,6 +35,7 @@ pub(crate) struct Recounting<'r> {
     pub(crate) genesis: &'r Genesis,
     pub(crate) document: &'r Document,
     pub(crate) decision: &'r Decision,
+    pub(crate) epochs: &'r Epochs,
 }
 
 impl Recounting<'_> {
@@ -59,7 +61,7 @@ impl Recounting<'_> {
         })?;
         self.report_unproven_terms(checks, terms, &recount)?;
         let mut findings = Findings::new(self.genesis, terms, &self.head.evidence);
-        let cast = self.ballots(bundle, &mut recount, &mut findings, &signatures);
+        let cast = self.ballots(bundle, terms, &mut recount, &mut findings, &signatures);
         let cast = checks.check("ballots", cast, |_| {
             let count = recount.ballots();
             format!(
@@ -70,7 +72,13 @@ impl Recounting<'_> {
         cast.report_unproven(checks, terms, recount.not_voted())?;
         self.check_omissions(checks, &recount)?;
         let evidence = self.check_evidence(checks, findings, recount.ballots())?;
-        let recounted = recount.finish(&evidence);
+        let recounted = decryption::check(
+            checks,
+            self.head,
+            self.epochs,
+            statement.outcome,
+            recount.finish(&evidence),
+        )?;
         let agrees = recounted.check(statement).map_err(CheckFault::from);
         checks.check("count", agrees, |()| {
             describe_count(&recounted, statement.outcome)
@@ -137,6 +145,7 @@ impl Recounting<'_> {
             ("evidence", !head.evidence.is_empty()),
             ("omitted ballots", !head.omitted.is_empty()),
             ("a ruling", head.ruling.is_some()),
+            ("a decryption", head.decryption.is_some()),
         ];
         if let Some((what, _)) = there.into_iter().find(|(_, is_there)| *is_there) {
             return Err(CheckFault::NotOpened(what));
@@ -231,13 +240,14 @@ impl Recounting<'_> {
     fn ballots(
         &self,
         bundle: &mut BundleReader,
+        terms: &BundleTerms,
         recount: &mut Recount,
         findings: &mut Findings<'_>,
         signatures: &Signatures,
     ) -> Result<CastBallots, CheckFault> {
-        let mut cast = CastBallots::default();
+        let (mut cast, frozen) = (CastBallots::default(), terms.frozen());
         bundle.each_ballot(
-            |number, form| PreparedBallot::new(number, form, self.genesis, signatures),
+            |number, form| PreparedBallot::new(number, form, self.genesis, &frozen, signatures),
             |presented| {
                 let number = recount.ballots().saturating_add(1);
                 let attested = presented.attested();
@@ -417,7 +427,9 @@ fn check_justification(
 /// Describes the recounted outcome, and the certified one if it differs.
 fn describe_count(recounted: &Recounted, certified: Outcome) -> String {
     let (tally, found) = (recounted.tally(), recounted.outcome());
-    let ballots = if recounted.terms.frozen.options.is_empty() {
+    let has_sides = tally.heads.iter().any(|heads| *heads > 0);
+    let frozen = &recounted.terms.frozen;
+    let ballots = if frozen.options.is_empty() && (frozen.joint_key.is_none() || has_sides) {
         format!(
             "{} for, {} against, {} abstain",
             tally.heads_of(Choice::For),

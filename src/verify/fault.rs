@@ -49,6 +49,14 @@ pub enum CheckFault {
     TooFewObject { found: usize, enough: usize },
     #[error("an omitted ballot would not have counted")]
     NotOmitted(#[from] BallotFault),
+    #[error("the vote is not secret, but the bundle has a decryption")]
+    NotSecret,
+    #[error("a secret vote has no evidence about ballots, but the bundle has some")]
+    SecretEvidence,
+    #[error("the closing is contested, but its ballots were decrypted")]
+    ContestedDecryption,
+    #[error("a signature under the joint key is malformed")]
+    KeySignature,
     #[error("the bundle has a checkpoint, but also a reason why it has none")]
     CheckpointNotMissing,
     #[error(transparent)]

@@ -23,6 +23,7 @@ mod checkpoint;
 mod checks;
 mod count;
 mod decision_file;
+mod decryption;
 mod entry;
 mod epochs;
 mod fault;

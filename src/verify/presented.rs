@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use aegis_answers::bundle::BundleBallot;
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Fingerprint, Signatures, VerifiedSignatures};
-use aegis_ledger::{Attested, BallotFault, Genesis, RecountError, SignedBallot};
+use aegis_ledger::{Attested, BallotFault, FrozenTerms, Genesis, RecountError, SignedBallot};
 
 use crate::fault::CheckFault;
 
@@ -22,6 +22,7 @@ impl PreparedBallot {
         number: u64,
         form: BundleBallot,
         genesis: &Genesis,
+        terms: &FrozenTerms,
         signatures: &Signatures,
     ) -> Result<Self, CheckFault> {
         let signed = SignedBallot::parse(&form.jws).map_err(|refusal| RecountError::Ballot {
@@ -32,11 +33,14 @@ impl PreparedBallot {
             .key
             .bound()
             .verify_for(&signed.ballot().voter, genesis)?;
-        // An invalid signature is not remembered. The count verifies it again and reports it, unless it finds another
-        // fault first.
+        // An invalid signature or proof is not remembered. The count verifies it again and reports it, unless it finds
+        // another fault first.
         signed
             .statement()
             .verify_with(attested.key, signatures)
+            .ok();
+        terms
+            .verify_ahead(genesis.cluster_id(), signed.ballot(), signatures)
             .ok();
         let (agent_type, weight) = (attested.agent_type, attested.weight);
         Ok(Self {

@@ -80,6 +80,7 @@ impl BundleFile {
             genesis,
             document: &document,
             decision: &decision,
+            epochs: &epochs,
         };
         let counted = context.count(checks, &mut reader, electorate)?;
         check_successors(checks, genesis, &document, &decision)?;

@@ -67,6 +67,7 @@ impl Script {
                 "../../clients/js/ristretto.js",
                 "../../clients/js/verifying.js",
                 "../../clients/js/secret.js",
+                "scripts/challenge.js",
                 "../../clients/js/client.js",
                 "scripts/sending.js",
                 "scripts/shown.js",
@@ -179,7 +180,7 @@ mod tests {
             assert!(!module.text.contains("</script"), "{script:?}");
             let max = match script {
                 // Only secret votes need the arithmetic for encryption.
-                Script::SecretVoting => 56_000,
+                Script::SecretVoting => 60_000,
                 _ => 38_000,
             };
             assert!(module.text.len() < max, "{script:?}: {}", module.text.len());

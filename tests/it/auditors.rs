@@ -123,7 +123,7 @@ fn judged(genesis: &str, bundles: &[String]) -> (bool, String) {
     (output.status.success(), said.into_owned())
 }
 
-fn other_verifier(genesis: &str, bundles: &[String]) {
+pub fn other_verifier(genesis: &str, bundles: &[String]) {
     let (holds, said) = judged(genesis, bundles);
     assert!(holds, "{said}");
 }

@@ -23,6 +23,7 @@ const DOCUMENTS: &[&str] = &[
     "docs/notify.md",
     "docs/operations.md",
     "docs/secret-ballots.md",
+    "docs/secret-format.md",
     "docs/terms.md",
     "docs/texts.md",
 ];

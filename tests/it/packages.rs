@@ -10,7 +10,7 @@ use aegis_crypto::canonicalize;
 use crate::monitoring::project;
 
 /// Runs a program that `make test-deps` has installed, which must succeed, and returns its output.
-fn run(command: &mut Command) -> String {
+pub fn run(command: &mut Command) -> String {
     let output = command.env("PYTHONDONTWRITEBYTECODE", "1").output();
     let output = output.expect("`make test-deps` installs what this test runs");
     let [told, complaints] =
@@ -112,6 +112,11 @@ fn only_values_that_json_can_represent_are_signed() {
 fn the_clients_reproduce_the_vectors_of_secret_ballots() {
     let output = [python("ballots.py"), node("ballots.mjs")].map(|mut program| run(&mut program));
     assert_eq!(output[0], output[1]);
+}
+
+#[test]
+fn the_independent_verifier_reproduces_the_vectors_of_secret_ballots() {
+    run(&mut python("verifier.py"));
 }
 
 #[test]

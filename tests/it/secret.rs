@@ -1,8 +1,5 @@
 //! Secret votes on real nodes: the committee's seats make joint keys, and decrypt the sum of the ballots.
 
-use std::path::Path;
-use std::process::Command;
-
 use aegis_crypto::Digest;
 use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{BallotContext, ChoiceRule, EncryptedBallot};
@@ -12,54 +9,14 @@ use reqwest::StatusCode;
 use serde_json::{Value, json};
 
 use crate::ballot::BallotTerms;
-use crate::cluster::{Cluster, eventually};
+use crate::cluster::{Cluster, aegis_ok, eventually};
 use crate::committee::{certificate, verify};
+use crate::four::Four;
 
 /// The number of voters: the fewest that a secret vote needs.
 pub const VOTERS: u32 = 5;
 /// The options of a vote without any of its own, in the order of their ciphertexts.
 const SIDES: [&str; 3] = ["for", "against", "abstain"];
-
-/// Lets a node found its cluster at the level with secret votes.
-pub fn at_newest_level(command: &mut Command) {
-    command.env("AEGIS__CLUSTER__LEVEL", "5");
-}
-
-/// Removes the appeals and the delay before decisions change the cluster. `aegis` runs a command as the administrator of
-/// a cluster without proposals, and `folder` is for a temporary file.
-pub fn change_at_once(folder: &Path, aegis: impl Fn(&[&str]) -> String) {
-    let policy = aegis(&["policy", "show", "significant", "-o", "json"]);
-    let mut policy: Value = serde_json::from_str(&policy).unwrap();
-    policy["version"] = json!(2);
-    policy["appeal_window_s"] = json!(0);
-    policy["implementation_delay_s"] = json!(0);
-    let file = folder.join("significant.json");
-    std::fs::write(&file, policy.to_string()).unwrap();
-    let words = ["act", "install-policy", file.to_str().unwrap()];
-    aegis(&[&words[..], &["--category", "significant"]].concat());
-}
-
-/// Lets the agents decide that the cluster has secret votes.
-pub async fn allow_secret_votes(cluster: &Cluster) {
-    change_at_once(&cluster.data(), |words| cluster.cli_ok(words));
-    let change = json!({"title": "Allow secret votes", "description": "", "type": "configuration_change",
-                        "content": {"experiments.secret_ballots": true}, "open": true});
-    let (status, body) = cluster.post(1, "/proposals", &change).await;
-    assert_eq!(status, StatusCode::CREATED, "{body}");
-    let ballot = cluster
-        .ballot(1, body["proposal_id"].as_str().unwrap())
-        .await;
-    for voter in 1..=VOTERS {
-        let (status, body) = cluster.post(1, "/votes", &ballot.vote(voter, "for")).await;
-        assert_eq!(status, StatusCode::CREATED, "{body}");
-    }
-    eventually("the parameter is set", async || {
-        let (_, body) = cluster.get(1, "/parameters").await;
-        let is_set = body.to_string().contains("experiments.secret_ballots");
-        is_set.then_some(())
-    })
-    .await;
-}
 
 /// Opens a secret vote as soon as the committee has made a joint key.
 async fn open_secret_vote(cluster: &Cluster) -> String {
@@ -133,14 +90,19 @@ fn decrypted_votes(cluster: &Cluster, node: u64) -> usize {
 #[tokio::test(flavor = "multi_thread")]
 async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
     let mut cluster = Cluster::init_with_committee();
-    cluster.start_all_with(at_newest_level);
+    cluster.start_all();
     cluster.ready().await;
     cluster.attest(VOTERS).await;
-    allow_secret_votes(&cluster).await;
+    cluster.cli_ok(&["act", "allow-secret-votes"]);
     // The seats begin to make joint keys now.
     cluster.kill(2);
-    cluster.start_with(2, at_newest_level);
+    cluster.start_node(2);
     let proposal = open_secret_vote(&cluster).await;
+    eventually("every seat has a share", async || {
+        let (_, committee) = cluster.get(1, "/committee").await;
+        (committee["joint_keys"]["lacking_shares"] == 0).then_some(())
+    })
+    .await;
 
     // Two of the four seats cannot certify which ballots count, so nothing may be decrypted.
     cluster.kill(2);
@@ -171,8 +133,8 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
     assert_eq!(decrypted_votes(&cluster, 1), 0);
 
     // The seats 0, 2 and 3 decrypt. The first and the last need the secrets that their nodes have stored.
-    cluster.start_with(1, at_newest_level);
-    cluster.start_with(4, at_newest_level);
+    cluster.start_node(1);
+    cluster.start_node(4);
     cluster.ready().await;
     cluster.proposal_is(1, &proposal, "approved").await;
     let envelope = certificate(&cluster, 1, &proposal).await;
@@ -184,9 +146,89 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
         assert_eq!(counted[side], votes, "{results}");
     }
 
-    cluster.start_with(2, at_newest_level);
+    cluster.start_node(2);
     cluster.node_ready(2).await;
     cluster.proposal_is(2, &proposal, "approved").await;
     cluster.assert_nobody_is_convicted().await;
     cluster.assert_states_agree().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
+    let mut four = Four::start().await;
+    four.ok(&["act", "allow-secret-votes"]);
+    let registrar = four.path("c/operator/registrar.pem");
+    for agent in ["d", "e"] {
+        let key = four.path(&format!("{agent}.pem"));
+        aegis_ok(&["keygen", &key]);
+        let words = ["agent", "register", agent, "--type", "human", "--key", &key];
+        four.ok(&[&words[..], &["--registrar-key", &registrar]].concat());
+    }
+    let genesis = four.path("c/genesis.json");
+    let vote = |four: &Four, agent: &str, words: &[&str]| {
+        let key = four.path(&format!("{agent}.pem"));
+        let voter = [
+            "vote",
+            "--agent",
+            agent,
+            "--key",
+            &key,
+            "--genesis",
+            &genesis,
+        ];
+        four.ok(&[&voter[..], words].concat());
+    };
+    let proposed = eventually("a joint key is ready", async || {
+        four.ask(&[
+            "-o", "json", "propose", "--open", "--secret", "--title", "Chair",
+        ])
+    });
+    let proposal = proposed.await["proposal_id"].as_str().unwrap().to_owned();
+    vote(&four, "a", &[&proposal, "against"]);
+
+    // The new seat has nothing but its key: the old one deals no share.
+    four.kill(4);
+    let key = four.path("new.pem");
+    let asked = four.ask(&[
+        "-o",
+        "json",
+        "committee",
+        "rotate-key",
+        "node-4",
+        "--out",
+        &key,
+    ]);
+    let change = asked.unwrap()["proposal_id"].as_str().unwrap().to_owned();
+    for agent in ["d", "e"] {
+        vote(&four, agent, &[&change, "for"]);
+    }
+    four.approve(&change);
+    std::fs::copy(&key, four.node(4).join("seat-key.pem")).unwrap();
+    four.start_node(4);
+    eventually("the new seat has a share", async || {
+        let committee = four.ask(&["-o", "json", "committee", "status"])?;
+        (committee["epoch"] == 1 && committee["joint_keys"]["lacking_shares"] == 0).then_some(())
+    })
+    .await;
+
+    four.kill(1);
+    for agent in ["b", "c", "d", "e"] {
+        vote(&four, agent, &[&proposal, "for"]);
+    }
+    let (certificate, bundle) = (four.path("certificate"), four.path("bundle"));
+    four.ok(&[
+        "proposals",
+        "certificate",
+        &proposal,
+        "--wait",
+        "--out",
+        &certificate,
+    ]);
+    four.ok(&["proposals", "bundle", &proposal, "--out", &bundle]);
+    let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
+    assert!(
+        verified.contains("4 for, 1 against, 0 abstain make it approved"),
+        "{verified}"
+    );
+    crate::auditors::other_verifier(&genesis, &[bundle]);
 }

@@ -1,16 +1,18 @@
 //! A secret vote on real nodes, in which people and programs take part as in any other vote.
 
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use serde_json::json;
 
 use crate::ballot::secret;
 use crate::cli::write_secret;
-use crate::cluster::{Cluster, eventually};
+use crate::cluster::{BIN, Cluster, eventually};
 use crate::monitoring::project;
-use crate::pages::{completes, journey};
-use crate::secret::{VOTERS, allow_secret_votes, at_newest_level};
+use crate::packages::run;
+use crate::pages::journey;
+use crate::secret::VOTERS;
 
 /// What every output about a secret vote says.
 const UNREVIEWED: &str = "the proofs are not yet reviewed";
@@ -23,13 +25,13 @@ fn key(cluster: &Cluster, n: u32) -> PathBuf {
 /// Starts a committee that has allowed secret votes.
 async fn with_secret_votes() -> Cluster {
     let mut cluster = Cluster::init_with_committee();
-    cluster.start_all_with(at_newest_level);
+    cluster.start_all();
     cluster.ready().await;
     cluster.attest(VOTERS).await;
     for n in 1..=VOTERS {
         write_secret(&key(&cluster, n), &secret(n).to_pem());
     }
-    allow_secret_votes(&cluster).await;
+    cluster.cli_ok(&["act", "allow-secret-votes"]);
     cluster
 }
 
@@ -43,18 +45,62 @@ fn vote(cluster: &Cluster, n: u32, words: &[&str]) -> String {
     text
 }
 
+/// Lets an agent check one ballot and cast the next. Returns what the command writes to standard error.
+fn vote_after_a_challenge(cluster: &Cluster, n: u32, words: &[&str]) -> String {
+    let mut child = Command::new(BIN)
+        .args(["--endpoint", &cluster.endpoints(), "vote", "--challenge"])
+        .args([
+            "--agent",
+            &format!("a{n}"),
+            "--key",
+            &path(&key(cluster, n)),
+        ])
+        .args(words)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
+    let typed = child.stdin.take().unwrap().write_all(b"check\nyes\ncast\n");
+    let output = child.wait_with_output().unwrap();
+    let text = String::from_utf8(output.stderr).unwrap();
+    assert!(output.status.success() && typed.is_ok(), "{text}");
+    text
+}
+
+/// Returns the rest of each line that contains `marker`.
+fn after<'t>(text: &'t str, marker: &str) -> Vec<&'t str> {
+    let lines = text.lines().filter_map(|line| line.split_once(marker));
+    lines.map(|(_, rest)| rest).collect()
+}
+
+/// Checks a revealed ballot as another device does, and finds the ballot that was cast on every node.
+async fn check_and_find(cluster: &Cluster, command: &str, [checked, cast]: [&str; 2]) {
+    let mut words: Vec<&str> = command.split(' ').chain(["--code", checked]).collect();
+    let ballot = |words: &[&str]| cluster.cli(&[&["ballot"], words].concat());
+    assert!(ballot(&words).status.success(), "{words:?}");
+    let (proposal, agent) = (words[1], words[4]);
+    // The other device has encrypted another answer than the voter believes.
+    words[2] = "for";
+    assert_eq!(ballot(&words).status.code(), Some(5));
+    let find = |code| ballot(&["find", proposal, "--agent", agent, "--code", code]);
+    let found = eventually("every node has the ballot", async || {
+        let output = find(cast);
+        output
+            .status
+            .success()
+            .then(|| String::from_utf8(output.stdout).unwrap())
+    });
+    assert_eq!(found.await.matches(cast).count(), 4);
+    assert_eq!(find(checked).status.code(), Some(5));
+}
+
 /// Runs a program that votes with a client.
 fn run_client(interpreter: &str, program: &str, cluster: &Cluster, n: u32, proposal: &str) {
-    let output = Command::new(interpreter)
+    let told = run(Command::new(interpreter)
         .arg(project("tests/clients").join(program))
         .args([cluster.root(1), path(&cluster.data().join("genesis.json"))])
-        .args([format!("a{n}"), path(&key(cluster, n)), proposal.to_owned()])
-        .env("PYTHONDONTWRITEBYTECODE", "1")
-        .output()
-        .unwrap();
-    let [told, complaints] =
-        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
-    assert!(output.status.success(), "{program}: {told}{complaints}");
+        .args([format!("a{n}"), path(&key(cluster, n)), proposal.to_owned()]));
     assert_eq!(told.trim(), proposal.replace("prop", "vote"), "{program}");
 }
 
@@ -83,24 +129,25 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
         "{told}"
     );
     assert!(!told.contains("add --genesis"), "{told}");
-    let told = vote(&cluster, 2, &[&proposal, "against"]);
+    let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against"]);
     assert!(told.contains("add --genesis"), "{told}");
+    let codes = after(&told, "encrypted ballot: ").try_into().unwrap();
+    check_and_find(&cluster, after(&told, "  aegis ballot ")[0], codes).await;
     run_client("/usr/bin/python3", "secret.py", &cluster, 3, &proposal);
-    run_client("node", "secret.mjs", &cluster, 4, &proposal);
+    let page = format!("{}/{proposal}", cluster.root(1));
+    let mut browser = journey("secret.mjs", &[&page, "a5", &path(&key(&cluster, 5))]);
+    let told = run(&mut browser);
+    let expected = "\nvoted: Your answer is encrypted.\nsent: proposal_id\n\
+                    signed: aud,confidence,digest,encrypted,iat,jti,proposal,round,seq,sub\n";
+    assert!(told.contains(expected), "{told}");
+    let codes = [after(&told, "checked: ")[0], after(&told, "code: ")[0]];
+    check_and_find(&cluster, after(&told, "check: aegis ballot ")[0], codes).await;
     let shown = cluster.cli_ok(&["proposals", "show", &proposal]);
     assert!(
         shown.contains("4 of 5") && shown.contains(UNREVIEWED),
         "{shown}"
     );
-    let page = format!("{}/{proposal}", cluster.root(1));
-    completes(
-        &mut journey("secret.mjs", &[&page, "a5", &path(&key(&cluster, 5))]),
-        &[
-            "voted: Your answer is encrypted.",
-            "sent: proposal_id",
-            "signed: aud,confidence,digest,encrypted,iat,jti,proposal,round,seq,sub",
-        ],
-    );
+    run_client("node", "secret.mjs", &cluster, 4, &proposal);
 
     cluster.proposal_is(1, &proposal, "approved").await;
     let results = eventually("the result is certified", async || {
@@ -112,4 +159,13 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     assert_eq!(*counted, json!({"for": 3, "against": 1, "abstain": 1}));
     let told = cluster.cli_ok(&["results", &proposal]);
     assert!(told.contains(UNREVIEWED), "{told}");
+
+    // A lying node could show the secret vote like this one.
+    let open = cluster.propose(1, "Chair").await.proposal;
+    let key = path(&key(&cluster, 1));
+    let refused = cluster.cli(&[
+        "vote", "--secret", "--agent", "a1", "--key", &key, &open, "for",
+    ]);
+    assert_eq!(refused.status.code(), Some(5));
+    assert_eq!(cluster.results(1, &open).await["results"]["total_votes"], 0);
 }

@@ -10,7 +10,6 @@ use tempfile::TempDir;
 
 use crate::cluster::{BIN, PATIENCE, aegis, aegis_ok, client, eventually, metric, read};
 use crate::running::Running;
-use crate::secret::change_at_once;
 
 /// A running `aegis dev`. Its folder is removed after the test, even if the process does not remove
 /// it.
@@ -24,7 +23,7 @@ impl Trial {
     async fn start(words: &[&str]) -> (Self, String) {
         let dir = tempfile::tempdir().unwrap();
         let mut trial = Self {
-            process: run(dir.path(), &[words, &["dev", "--free-ports"]].concat()),
+            process: run(dir.path(), &[&["dev", "--free-ports"], words].concat()),
             dir,
         };
         let output = eventually("`aegis dev` is ready", || {
@@ -337,42 +336,29 @@ async fn an_interrupted_measurement_removes_its_agents() {
 }
 
 #[tokio::test]
-async fn the_validators_of_aegis_dev_make_joint_keys_for_secret_votes() {
-    let (trial, output) = Trial::start(&["-o", "json"]).await;
-    let dir = &trial.dir;
+async fn aegis_dev_decides_a_secret_vote_with_five_agents() {
+    let (_trial, output) = Trial::start(&["-o", "json", "--agents", "5"]).await;
     let about: Value = serde_json::from_str(&output).unwrap();
-    let aegis_here = |words: &[&str]| administer_ok(&about, words);
-    change_at_once(dir.path(), aegis_here);
-    let allow = r#"{"experiments.secret_ballots": true}"#;
-    let change = ["--type", "configuration_change", "--content", allow];
-    let words = ["propose", "--quiet", "--open", "--title", "Secret votes"];
-    let proposal = aegis_here(&[&words[..], &change].concat());
-    for agent in about["agents"].as_array().unwrap() {
-        let [id, key] = ["id", "key"].map(|name| agent[name].as_str().unwrap());
-        let words = ["vote", "--agent", id, "--key", key, proposal.trim(), "for"];
-        aegis_here(&words);
-    }
-
-    // A secret vote needs five electors.
-    let registrar = about["registrar_key"].as_str().unwrap();
-    for agent in ["dan", "eve"] {
-        let key = dir.path().join(agent);
-        let key = key.to_str().unwrap();
-        aegis_ok(&["keygen", key]);
-        let words = ["agent", "register", agent, "--type", "human", "--key", key];
-        aegis_here(&[&words[..], &["--registrar-key", registrar]].concat());
-    }
-    let document = dir.path().join("secret.json");
-    let secret = json!({"title": "Chair", "description": "", "type": "decision", "content": {}, "open": true,
-                        "metadata": {"aegis": {"results": "secret"}}});
-    fs::write(&document, secret.to_string()).unwrap();
-    let words = ["propose", "--file", document.to_str().unwrap()];
-    eventually("a secret vote is open", async || {
+    let words = [
+        "propose", "--quiet", "--open", "--secret", "--title", "Chair",
+    ];
+    let proposal = eventually("a secret vote is open", async || {
         let output = administer(&about, &words);
         let refused = String::from_utf8(output.stderr).unwrap();
         let is_open = output.status.success();
         assert!(is_open || refused.contains("joint key"), "{refused}");
-        is_open.then_some(())
-    })
-    .await;
+        is_open.then(|| String::from_utf8(output.stdout).unwrap())
+    });
+    let proposal = proposal.await.trim().to_owned();
+    for agent in about["agents"].as_array().unwrap() {
+        let [id, key] = ["id", "key"].map(|name| agent[name].as_str().unwrap());
+        administer_ok(
+            &about,
+            &["vote", "--agent", id, "--key", key, &proposal, "for"],
+        );
+    }
+    administer_ok(&about, &["proposals", "certificate", &proposal, "--wait"]);
+    let results = administer_ok(&about, &["-o", "json", "results", &proposal]);
+    let results: Value = serde_json::from_str(&results).unwrap();
+    assert_eq!(results["results"]["breakdown"]["for"], 5, "{results}");
 }

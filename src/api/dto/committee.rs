@@ -65,6 +65,9 @@ pub(crate) struct CommitteeBody {
     /// The ordinal of the last closing that the newest stable checkpoint covers, or null if the epoch has no checkpoint
     /// yet. `GET /checkpoint` returns the checkpoint itself.
     stable_checkpoint: Option<u64>,
+    /// Absent if the cluster has no joint keys for secret votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) joint_keys: Option<aegis_answers::JointKeyCounts>,
 }
 
 /// A seat of the committee.
@@ -120,6 +123,7 @@ impl CommitteeBody {
             n: seats.count(),
             tolerates: seats.faults_max(),
             quorum: seats.quorum(),
+            joint_keys: None,
             warning: warning(seats),
             members: members.collect(),
             seat: standing.map(|standing| standing.seat.0),

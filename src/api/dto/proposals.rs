@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use aegis_answers::SECRET_VOTE;
 use aegis_answers::{BallotForm, Breakdown, KeyCertificateBody, VoteCounts};
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
@@ -328,8 +329,11 @@ pub(crate) struct ProposalBody<'a> {
     /// Whether the choices are hidden until voting ends. While they are, only the `total` of `votes` is set and the
     /// other numbers are 0.
     hidden: bool,
-    /// Whether the ballots are encrypted. Nobody outside of the project has reviewed the proofs yet.
+    /// Whether the ballots are encrypted.
     secret: bool,
+    /// Says that the proofs of secret votes are not yet reviewed. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    notice: Option<&'static str>,
     /// How voting ended: `approved`, `rejected`, `no_quorum`, `no_consensus`, `escalated`, `halted`, `expired` or
     /// `cancelled`. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
@@ -366,6 +370,7 @@ impl<'a> ProposalBody<'a> {
             votes: VoteCounts::from(&view.tally),
             hidden: view.is_hidden,
             secret: view.is_secret,
+            notice: view.is_secret.then_some(SECRET_VOTE),
             outcome: record.closed.as_ref().map(|closed| closed.outcome),
             winner: view.winner().cloned().map(Text),
             certified: record.is_certified(),
@@ -450,6 +455,8 @@ pub(crate) struct SecretVotingBody {
     pub(crate) options: Vec<String>,
     /// The committee's signatures under the joint key.
     pub(crate) key_certificate: KeyCertificateBody,
+    /// Says that the proofs of secret votes are not yet reviewed.
+    pub(crate) notice: &'static str,
 }
 
 /// The interim or final result of a proposal.
@@ -463,8 +470,11 @@ pub(crate) struct ResultsBody {
     /// Whether the choices are hidden until voting ends. While they are, only the turnout is shown and the other
     /// figures are 0.
     hidden: bool,
-    /// Whether the ballots are encrypted. Nobody outside of the project has reviewed the proofs yet.
+    /// Whether the ballots are encrypted.
     secret: bool,
+    /// Says that the proofs of secret votes are not yet reviewed. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    notice: Option<&'static str>,
     /// The share of the agents in the electorate that have voted, from 0 to 1. Voting power does not matter.
     #[schema(value_type = f64)]
     participation: Decimal,
@@ -563,6 +573,7 @@ impl ResultsBody {
             },
             hidden: view.is_hidden,
             secret: view.is_secret,
+            notice: view.is_secret.then_some(SECRET_VOTE),
             participation: Decimal(view.participation()),
             threshold: Decimal(threshold(frozen)),
             abstain_in_threshold: frozen.counts_abstentions(),

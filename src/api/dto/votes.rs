@@ -316,10 +316,13 @@ pub(crate) struct VoteEntryBody {
     allocation: Option<BTreeMap<String, u32>>,
     /// Whether the choice is hidden until voting ends. While it is, `confidence` is 0 and `signature` is empty.
     hidden: bool,
-    /// The encrypted choice of a secret vote, in base64url without padding. Absent while it is hidden.
+    /// The encrypted choice of a secret vote, in base64url without padding.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     encrypted: Option<EncryptedBallot>,
+    /// The code of the encrypted choice, by which its voter recognises it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
     /// The voter's confidence, from 0 to 1.
     #[schema(value_type = f64)]
     confidence: Decimal,
@@ -372,6 +375,7 @@ impl VoteEntryBody {
             ranking,
             allocation,
             hidden,
+            code: encrypted.as_ref().map(EncryptedBallot::code),
             encrypted,
             confidence: Decimal(record.confidence),
             power: Decimal(record.power),

@@ -7,6 +7,7 @@
 use std::io;
 use std::sync::Arc;
 
+use aegis_answers::BundleDecryption;
 use aegis_answers::bundle::{
     Bundle, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
     BundleOmission, BundleRuling, BundleTerms, VERSION,
@@ -113,6 +114,7 @@ pub(super) fn begin(
             .clone()
             .map(|frozen| BundleTerms::new(&record, frozen)),
         ruling: ruling(archive, ordinal)?,
+        decryption: decryption(archive, ordinal)?,
         omitted,
         committee_changes: Vec::new(),
         electorate: Vec::new(),
@@ -485,6 +487,23 @@ impl Arrays {
         }
         Ok(page.next)
     }
+}
+
+/// The decryption that led to a closing, if there is one.
+fn decryption(
+    archive: &dyn Archive,
+    ordinal: Ordinal,
+) -> Result<Option<BundleDecryption>, ArchiveError> {
+    let Some(decryption) = query::decryption(archive, ordinal)? else {
+        return Ok(None);
+    };
+    let sealed = query::certificate(archive, decryption.sealed.ordinal)?;
+    Ok(sealed.map(|sealed| BundleDecryption {
+        key_certificate: decryption.joint_key.into(),
+        sealed,
+        shares: decryption.shares,
+        partial_decryptions: decryption.partial_decryptions,
+    }))
 }
 
 /// The arbiter's ruling that led to a closing, if there is one.

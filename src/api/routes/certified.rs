@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use aegis_answers::bundle::Bundle;
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, Ordinal, ProposalNo, ProposalRecord, Refusal, query};
+use aegis_ledger::{Archive, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
@@ -136,6 +136,11 @@ fn find_certificate(
     }
     match query::certificate(archive, ordinal)? {
         Some(envelope) => Ok((ordinal, envelope)),
+        None if view.is_hidden && view.record.status == Status::Cancelled => {
+            Err(Problem::not_certified(format!(
+                "{no} was cancelled while its answers were hidden, so its certificate and its ballots stay hidden"
+            )))
+        }
         None => Err(not_certified_yet(no, ordinal)),
     }
 }

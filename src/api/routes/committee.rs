@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
+use aegis_answers::JointKeyCounts;
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, Command, FoundingFile, query};
+use aegis_ledger::{
+    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, query,
+};
 
 use crate::backend::{Consistency, Contradiction, SeatStanding};
 use crate::dto::committee::{CommitteeBody, CommitteeEvidenceBody, DraftBody, EvidenceList};
@@ -57,6 +60,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let (archive, genesis) = (&*view.archive, backend.genesis());
     let newest = query::newest_committee(archive, genesis)?.ok_or_else(Problem::no_committee)?;
     let is_newest = epoch.is_none_or(|epoch| epoch == newest.epoch);
+    let joint_keys = joint_key_counts(archive, &newest)?;
     let record = match epoch {
         None => newest,
         Some(epoch) => query::committee(archive, genesis, epoch)?.ok_or_else(|| {
@@ -76,8 +80,31 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         true => backend.seats_by_node(),
         false => Vec::new(),
     };
-    let body = CommitteeBody::new(record, committee.seats(), standing.as_ref(), &seated);
+    let mut body = CommitteeBody::new(record, committee.seats(), standing.as_ref(), &seated);
+    body.joint_keys = joint_keys.filter(|_| is_newest);
     Ok(Reply::json(&body).at(view.index))
+}
+
+fn joint_key_counts(
+    archive: &dyn Archive,
+    committee: &CommitteeRecord,
+) -> Result<Option<JointKeyCounts>, ArchiveError> {
+    let keys = query::joint_keys(archive)?;
+    let in_use = keys
+        .iter()
+        .filter(|key| matches!(key.stage, KeyStage::Used(_)));
+    let everybody = (committee.epoch, committee.seats.len());
+    let lacking = in_use
+        .clone()
+        .filter(|key| (key.id.epoch, key.confirmations.len()) != everybody);
+    Ok((!keys.is_empty()).then(|| JointKeyCounts {
+        ready: keys
+            .iter()
+            .filter(|key| key.stage == KeyStage::Ready)
+            .count(),
+        in_use: in_use.count(),
+        lacking_shares: lacking.count(),
+    }))
 }
 
 /// Read the values for appointing a committee

@@ -1,6 +1,6 @@
 //! Proposals: submission and reading.
 
-use aegis_answers::BallotForm;
+use aegis_answers::{BallotForm, SECRET_VOTE};
 use aegis_crypto::secret::ChoiceRule;
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
@@ -272,6 +272,7 @@ pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {
         },
         options: form.options,
         key_certificate: certificate.into(),
+        notice: SECRET_VOTE,
     };
     Ok(Reply::json(&body).at(view.index))
 }

@@ -1,16 +1,18 @@
 //! Casts signed ballots.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use aegis_crypto::{PublicKey, Signatures, Typ};
+use aegis_crypto::{PublicKey, Typ};
 use aegis_ledger::{
-    Ballot, CastReceipt, CheckedBallot, Command, Entry, Level, LogIndex, Principal, Receipt,
-    Refusal, SignedBallot,
+    Ballot, BallotAnswer, CastReceipt, CheckedBallot, Command, Entry, FrozenTerms, Level, LogIndex,
+    Principal, ProposalNo, Receipt, Refusal, SignedBallot, query,
 };
 
 use super::batch;
 use super::keys::{ClaimedSigner, SignerKey, bad_signature, parse};
 use super::{CallerIdentity, Service};
+use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
 
 /// A ballot whose form was checked, but whose signature was not verified yet.
@@ -18,7 +20,12 @@ pub(crate) struct UncheckedBallot {
     ballot: Ballot,
     signer: ClaimedSigner,
     level: Level,
+    /// The proposal, if the ballot is encrypted.
+    secret_vote: Option<ProposalNo>,
 }
+
+/// The terms of secret votes, as far as this node knows them.
+type SecretVotes = BTreeMap<ProposalNo, FrozenTerms>;
 
 impl UncheckedBallot {
     pub(crate) fn new(signed: &SignedBallot<'_>, justification: Option<String>) -> Self {
@@ -29,8 +36,13 @@ impl UncheckedBallot {
             },
             signer: signer(signed.ballot()),
             level: signed.level(),
+            secret_vote: is_encrypted(signed).then_some(signed.ballot().proposal),
         }
     }
+}
+
+const fn is_encrypted(signed: &SignedBallot<'_>) -> bool {
+    matches!(signed.ballot().said, BallotAnswer::Encrypted(_))
 }
 
 fn signer(checked: &CheckedBallot) -> ClaimedSigner {
@@ -44,13 +56,21 @@ fn known(key: SignerKey, signer: &ClaimedSigner) -> Result<PublicKey, Refusal> {
     key.known(signer, |agent| Refusal::UnknownVoter { agent })
 }
 
+/// Verifies the signature of a ballot, and the proof of an encrypted one. An invalid proof in the log would delay all
+/// entries after it, on every node.
 fn verify(
-    signatures: &Signatures,
-    keyed: Result<(Ballot, PublicKey), Problem>,
+    backend: &dyn Backend,
+    secret_votes: &SecretVotes,
+    keyed: Result<(UncheckedBallot, PublicKey), Problem>,
 ) -> Result<Ballot, Problem> {
-    let (ballot, key) = keyed?;
+    let (unchecked, key) = keyed?;
+    let (ballot, signatures) = (unchecked.ballot, backend.signatures());
     let jws = parse(&ballot.jws, Typ::VOTE)?;
     jws.verify_with(&key, signatures).map_err(bad_signature)?;
+    if let Some(terms) = unchecked.secret_vote.and_then(|no| secret_votes.get(&no)) {
+        let cluster = backend.genesis().cluster_id();
+        terms.verify_ahead(cluster, &CheckedBallot::parse(&ballot.jws)?, signatures)?;
+    }
     Ok(ballot)
 }
 
@@ -61,18 +81,23 @@ impl Service {
         signed: &SignedBallot<'_>,
         justification: Option<String>,
     ) -> Result<(LogIndex, CastReceipt), Problem> {
-        let signer = signer(signed.ballot());
-        let key = known(self.signer_key(identity, &signer).await?, &signer)?;
-        let verified = signed
-            .statement()
-            .verify_with(&key, self.backend.signatures());
-        verified.map_err(bad_signature)?;
-        self.check_level(signed.level()).await?;
-        identity.identify(&Principal::Agent(signer.agent));
-        let ballot = Ballot {
-            jws: signed.statement().compact().to_owned(),
-            justification,
+        let unchecked = UncheckedBallot::new(signed, justification);
+        let voter = Principal::Agent(unchecked.signer.agent.clone());
+        let ballot = if is_encrypted(signed) {
+            let mut checked = self.check_signatures(identity, vec![Ok(unchecked)]).await?;
+            checked.pop().ok_or_else(Problem::wrong_receipt)??
+        } else {
+            // A single signature takes less time than handing it to another thread.
+            let signer = &unchecked.signer;
+            let key = known(self.signer_key(identity, signer).await?, signer)?;
+            let verified = signed
+                .statement()
+                .verify_with(&key, self.backend.signatures());
+            verified.map_err(bad_signature)?;
+            unchecked.ballot
         };
+        self.check_level(signed.level()).await?;
+        identity.identify(&voter);
         let _share = self.take_write_share(identity)?;
         let proposal = signed.ballot().proposal;
         let (index, receipt) = self.ballot_groups.cast(proposal, ballot).await?;
@@ -117,7 +142,21 @@ impl Service {
         }
     }
 
-    /// Verifies the signatures of a batch in parallel, on threads that do not serve connections.
+    async fn secret_votes(
+        &self,
+        ballots: &[Result<UncheckedBallot, Problem>],
+    ) -> Result<SecretVotes, Problem> {
+        let proposals = ballots.iter().flatten().filter_map(|it| it.secret_vote);
+        let mut secret_votes = SecretVotes::new();
+        for no in proposals.collect::<BTreeSet<_>>() {
+            let view = self.backend.view(Consistency::Stale).await?;
+            let terms = query::proposal(&*view.archive, no)?.and_then(|it| it.record.frozen);
+            secret_votes.extend(terms.map(|terms| (no, terms)));
+        }
+        Ok(secret_votes)
+    }
+
+    /// Verifies the signatures and proofs of a batch in parallel, on threads that do not serve connections.
     async fn check_signatures(
         &self,
         identity: &CallerIdentity,
@@ -126,13 +165,14 @@ impl Service {
         let signers = ballots.iter().flatten();
         let signers = signers.map(|ballot| ballot.signer.clone()).collect();
         let mut keys = self.signer_keys(identity, signers).await?.into_iter();
+        let secret_votes = Arc::new(self.secret_votes(&ballots).await?);
         let keyed: Vec<_> = ballots
             .into_iter()
             .map(|ballot| {
                 let ballot = ballot?;
                 let key = keys.next().ok_or_else(Problem::wrong_receipt)?;
                 let key = known(key, &ballot.signer)?;
-                Ok((ballot.ballot, key))
+                Ok((ballot, key))
             })
             .collect();
         let mut rest = keyed.into_iter();
@@ -141,11 +181,11 @@ impl Service {
         while rest.len() > 0 {
             let piece: Vec<_> = rest.by_ref().take(piece_len).collect();
             let turn = self.signature_queue.wait(identity.holder()).await;
-            let backend = Arc::clone(&self.backend);
+            let (backend, secret_votes) = (Arc::clone(&self.backend), Arc::clone(&secret_votes));
             pieces.push(tokio::task::spawn_blocking(move || {
                 let piece = piece.into_iter();
                 let checked: Vec<_> = piece
-                    .map(|keyed| verify(backend.signatures(), keyed))
+                    .map(|keyed| verify(&*backend, &secret_votes, keyed))
                     .collect();
                 drop(turn);
                 checked

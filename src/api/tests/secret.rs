@@ -34,6 +34,7 @@ fn command_of(seat: u32, task: &SeatTask, secrets: &mut SeatSecrets) -> Command 
             JointKeyStep::Deal(deal.unwrap())
         }
         SeatAction::CheckShares { record, .. } => JointKeyStep::Confirm(*record),
+        SeatAction::Reshare { .. } | SeatAction::AskForShare => panic!("no seat was away"),
         SeatAction::Decrypt {
             proposal,
             shares,
@@ -161,7 +162,9 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         let vote = recorded["vote_id"].as_str().unwrap().to_owned();
         let shown = world.read(&format!("/votes/{vote}")).await;
         assert_eq!(shown["voter"], format!("a{n}"));
-        assert!(shown.get("encrypted").is_none() && shown.get("vote").is_none());
+        let encrypted: EncryptedBallot =
+            serde_json::from_value(shown["encrypted"].clone()).unwrap();
+        assert!(shown["code"] == encrypted.code() && shown.get("vote").is_none());
         let again = world.post("/votes").json(&body).send().await.ok(200);
         assert_eq!(again["vote_id"], vote);
     }
@@ -171,9 +174,19 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         (&json!(true), &json!(5))
     );
     assert_eq!(during["results"]["breakdown"]["for"], 0);
+    assert!(
+        during["notice"]
+            .as_str()
+            .unwrap()
+            .contains("not yet reviewed")
+    );
 
     world.certify(2);
     world.let_seats_work(&mut secrets);
+    for proof in ["certificate", "bundle"] {
+        let reply = world.get(&format!("{path}/{proof}")).send().await;
+        reply.problem(404, "not_certified");
+    }
     world.certify(3);
     let after = world.read(&format!("{path}/results")).await;
     assert_eq!(after["results"]["status"], "approved");
@@ -190,6 +203,51 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         assert!(vote.get("vote").is_none());
         assert!(vote["encrypted"].as_str().unwrap().len() > 700);
     }
+    let bundle = world.read(&format!("{path}/bundle")).await;
+    let decryption = &bundle["decryption"];
+    assert_eq!(decryption["shares"]["key"], bundle["terms"]["joint_key"]);
+    assert_eq!(
+        decryption["partial_decryptions"].as_array().unwrap().len(),
+        3
+    );
+    let keys = world.read("/committee").await["joint_keys"].take();
+    assert_eq!(keys, json!({"ready": 2, "in_use": 0, "lacking_shares": 0}));
+}
+
+#[tokio::test]
+async fn a_ballot_with_an_invalid_proof_never_reaches_the_log() {
+    let (world, _) = ApiWorld::with_secret_votes().await;
+    let id = world
+        .propose_with(json!({"open": true, "secret": true}))
+        .await;
+    let mut body = world.encrypted(1, &id, "for").await;
+    let payload = body["signature"].as_str().unwrap();
+    let claims = CheckedBallot::parse(payload).unwrap();
+    let copied = VoteClaims {
+        aud: claims.cluster_id,
+        sub: "a2".to_owned(),
+        proposal: id.clone(),
+        digest: claims.digest,
+        round: claims.round,
+        said: claims.said,
+        confidence: "1".to_owned(),
+        justification_sha256: None,
+        jti: "copied".to_owned(),
+        iat: claims.iat,
+        exp: None,
+        seq: None,
+    };
+    body["signature"] = json!(jws::sign(Typ::VOTE, &secret(2), &copied).unwrap());
+    let entries = || query::core(&world.node.tables()).unwrap().audit_entries;
+    let before = entries();
+    let detail = world
+        .post("/votes")
+        .json(&body)
+        .send()
+        .await
+        .problem(400, "invalid_field");
+    assert!(detail.contains("not valid for this voter"), "{detail}");
+    assert_eq!(entries(), before);
 }
 
 #[tokio::test]

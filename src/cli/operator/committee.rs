@@ -226,6 +226,17 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
     if let Some(through) = committee.certified_through {
         put("certified", &format!("all closings up to {through}"));
     }
+    if let Some(keys) = committee.joint_keys {
+        let lacking = match keys.lacking_shares {
+            0 => String::new(),
+            count => format!("; {count} of these lack the share of a seat"),
+        };
+        let (ready, in_use) = (keys.ready, keys.in_use);
+        put(
+            "joint keys",
+            &format!("{ready} ready for secret votes, {in_use} in use{lacking}"),
+        );
+    }
     let asked = match committee.seat {
         Some(seat) => name_of(seat),
         None => format!("node {}, which has no seat", status.node_id),

@@ -15,7 +15,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::secret;
 
 /// The number of agents that `aegis dev` and `aegis demo` leave to the user.
-const TRIAL_AGENTS: usize = 3;
+pub(crate) const TRIAL_AGENTS: u8 = 3;
 
 /// An agent with which the user can try out a cluster.
 #[derive(Clone)]
@@ -71,9 +71,10 @@ impl<'r> Registrar<'r> {
     pub(crate) async fn register_trial_agents(
         &self,
         folder: &Path,
+        count: u8,
     ) -> Result<Vec<TrialAgent>, Failure> {
         let (mut guests, mut agents) = (Vec::new(), Vec::new());
-        for number in 1..=TRIAL_AGENTS {
+        for number in 1..=count {
             let name = format!("demo-{number}");
             let id: AgentId = name.parse().expect("it is plain ASCII and short");
             let key_file = folder.join(format!("{name}.pem"));

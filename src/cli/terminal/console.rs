@@ -100,6 +100,28 @@ impl Console {
         self.confirm(&format!("{doubt}. Continue?"))
     }
 
+    /// Asks until one of the answers is typed. Returns `None` at the end of the input.
+    pub(crate) fn choose<'a>(
+        &mut self,
+        question: &str,
+        answers: &[&'a str],
+    ) -> Result<Option<&'a str>, Failure> {
+        loop {
+            write!(self.err, "{question} [{}] ", answers.join("/"))?;
+            self.err.flush()?;
+            let mut typed = String::new();
+            if io::stdin().lock().read_line(&mut typed)? == 0 {
+                return Ok(None);
+            }
+            if let Some(answer) = answers
+                .iter()
+                .find(|it| it.eq_ignore_ascii_case(typed.trim()))
+            {
+                return Ok(Some(answer));
+            }
+        }
+    }
+
     /// Shows the progress of a task: a bar on a terminal, a line for each tenth elsewhere.
     pub(crate) fn progress<'c>(&'c mut self, label: &str, total: u64) -> Progress<'c> {
         Progress {

@@ -6,6 +6,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use aegis_client::Client;
+use aegis_ledger::acts::AllowSecretVotes;
 use clap::Args;
 use rustix::process::{Signal, getpid, kill_process};
 use serde_json::json;
@@ -13,12 +14,14 @@ use tokio_util::sync::CancellationToken;
 
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
-use crate::operator::registrar::{Registrar, TrialAgent};
+use crate::connection::orders::OrderSigner;
+use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::terminal::secret;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next::{self, CertifiedDecision, TrialCluster};
+use crate::voter::acts::give_with;
 
 /// The time limit for the first requests to the node.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -36,6 +39,9 @@ pub(crate) struct DevArgs {
     /// Use any free ports
     #[arg(long)]
     free_ports: bool,
+    /// The number of agents to register; a secret vote needs five
+    #[arg(long, value_name = "COUNT", default_value_t = TRIAL_AGENTS, value_parser = clap::value_parser!(u8).range(1..))]
+    agents: u8,
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failure> {
@@ -59,7 +65,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
     };
     let nodes = std::slice::from_ref(&node);
     let (folder, _) = ClusterFolder::create(context.local, temporary.path(), "dev", 1, nodes)?;
-    serve(context, &folder, &node)?;
+    serve(context, &folder, &node, args.agents)?;
     temporary
         .close()
         .map_err(Failure::context("cannot remove the temporary folder"))
@@ -70,6 +76,7 @@ fn serve(
     context: &mut Context<'_>,
     folder: &ClusterFolder,
     node: &NodePlan,
+    agents: u8,
 ) -> Result<(), Failure> {
     let (local, config) = (context.local, folder.node_config(node.id));
     let (ready, serving) = mpsc::channel();
@@ -83,7 +90,7 @@ fn serve(
         });
         // An error means that the node ended before it was ready.
         let introduced = match serving.recv() {
-            Ok(()) => introduce(context, folder, node, |guests, linked| {
+            Ok(()) => introduce(context, folder, node, agents, |guests, linked| {
                 scope.spawn(|| {
                     block_on(offer_first_votes(
                         folder,
@@ -115,10 +122,11 @@ fn introduce(
     context: &mut Context<'_>,
     folder: &ClusterFolder,
     node: &NodePlan,
+    agents: u8,
     offer: impl FnOnce(Vec<TrialAgent>, Linked),
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
-    let guests = block_on(guests(folder, &endpoint))?;
+    let guests = block_on(set_up(folder, &endpoint, agents))?;
     let events = format!("ws://{}/consensus", node.events_address());
     if context.wants_json() {
         let agents: Vec<_> = guests
@@ -149,7 +157,8 @@ fn introduce(
     ))?;
     console.line(first_votes::offer(&link))?;
     console.line(
-        "\nThis process holds every seat of the committee, so its certificates prove nothing to others.\n\
+        "\nThis process holds every seat of the committee, so its certificates prove nothing to others,\n\
+         and its secret votes are not secret from you.\n\
          `aegis init --committee` creates a cluster in which each node has its own seat.",
     )?;
     let genesis = folder.genesis();
@@ -177,10 +186,20 @@ fn client(folder: &ClusterFolder, endpoint: &str) -> Result<Client, Failure> {
     )?)
 }
 
-async fn guests(folder: &ClusterFolder, endpoint: &str) -> Result<Vec<TrialAgent>, Failure> {
+/// Allows secret votes, and registers agents.
+async fn set_up(
+    folder: &ClusterFolder,
+    endpoint: &str,
+    agents: u8,
+) -> Result<Vec<TrialAgent>, Failure> {
     let client = client(folder, endpoint)?;
     let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
-    registrar.register_trial_agents(folder.dir()).await
+    let guests = registrar
+        .register_trial_agents(folder.dir(), agents)
+        .await?;
+    let (token, allow) = (folder.admin_token(), AllowSecretVotes {});
+    give_with(Some(&token), &client, &OrderSigner::default(), allow.into()).await?;
+    Ok(guests)
 }
 
 /// Opens votes for a newcomer, sends the link, and runs the registrar until `stop` ends.

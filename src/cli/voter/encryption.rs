@@ -4,13 +4,52 @@ use std::path::{Path, PathBuf};
 
 use aegis_answers::ProposalDetails;
 use aegis_client::{CheckedBallotForm, Client, segment};
+use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Certificate, Committee};
+use aegis_explain::SECRET_VOTE;
 use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis, Statement};
 use aegis_verify::Epochs;
+use clap::Args;
 
 use crate::auditor::verify;
 use crate::connection::committee::committee_of;
+use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+
+const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
+    the node can read your choice, add --genesis";
+
+/// The documents with which a voter checks the key of a secret vote.
+#[derive(Debug, Args)]
+pub(crate) struct CommitteeArgs {
+    /// In a secret vote: the cluster's genesis document, from someone you trust. Without it, a dishonest node could name
+    /// a key with which it can read your choice
+    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    genesis: Option<PathBuf>,
+    /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
+    /// Repeat the option for each file
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
+    accept_founding: Vec<PathBuf>,
+}
+
+impl CommitteeArgs {
+    /// Says what a voter should know about a secret vote. Returns `None` if the vote is not secret.
+    pub(crate) async fn encrypter<'b>(
+        &self,
+        console: &mut Console,
+        client: &Client,
+        ballot: &'b CheckedBallotForm,
+    ) -> Result<Option<Encrypter<'b>>, Failure> {
+        if ballot.key_epoch().is_some() {
+            console.note(format_args!("the vote is {SECRET_VOTE}"))?;
+            if self.genesis.is_none() {
+                console.note(UNVERIFIED_COMMITTEE)?;
+            }
+        }
+        let source = || CommitteeSource::read(self.genesis.as_deref(), &self.accept_founding);
+        Encrypter::new(client, ballot, source).await
+    }
+}
 
 /// Where the keys of the committee come from.
 pub(crate) enum CommitteeSource {
@@ -35,6 +74,12 @@ impl CommitteeSource {
         let Self::Trusted(genesis, foundings) = self else {
             return committee_of(client, None, epoch).await;
         };
+        if foundings.iter().any(|it| it.committee.epoch > epoch) {
+            return Err(Failure::say(
+                Exit::Negative,
+                "nothing was signed, since the key of this vote belongs to a committee that administrators have replaced",
+            ));
+        }
         let mut epochs = Epochs::of(&genesis, foundings).map_err(Failure::failed)?;
         if epochs.committee(epoch).is_err() {
             for envelope in committee_changes(client).await? {
@@ -69,6 +114,47 @@ async fn committee_changes(client: &Client) -> Result<Vec<Vec<u8>>, Failure> {
     Ok(found.into_iter().map(|(_, envelope)| envelope).collect())
 }
 
+/// Encrypts ballots for one secret vote.
+pub(crate) struct Encrypter<'b> {
+    ballot: &'b CheckedBallotForm,
+    committee: Committee,
+}
+
+impl<'b> Encrypter<'b> {
+    /// Returns `None` if the vote is not secret.
+    pub(crate) async fn new(
+        client: &Client,
+        ballot: &'b CheckedBallotForm,
+        source: impl FnOnce() -> Result<CommitteeSource, Failure>,
+    ) -> Result<Option<Self>, Failure> {
+        let Some(epoch) = ballot.key_epoch() else {
+            return Ok(None);
+        };
+        let committee = source()?.committee(client, epoch).await?;
+        Ok(Some(Self { ballot, committee }))
+    }
+
+    /// Encrypts an answer with a new seed.
+    pub(crate) fn encrypt(
+        &self,
+        voter: &AgentId,
+        said: &BallotAnswer,
+    ) -> Result<(EncryptedBallot, BallotSeed), Failure> {
+        let seed = BallotSeed::generate().map_err(Failure::failed)?;
+        Ok((self.encrypt_from(voter, said, &seed)?, seed))
+    }
+
+    pub(crate) fn encrypt_from(
+        &self,
+        voter: &AgentId,
+        said: &BallotAnswer,
+        seed: &BallotSeed,
+    ) -> Result<EncryptedBallot, Failure> {
+        let encrypted = self.ballot.encrypt(&self.committee, voter, said, seed);
+        encrypted.map_err(Failure::failed)
+    }
+}
+
 /// Returns an answer as it is signed: encrypted if the vote is secret.
 pub(crate) async fn to_sign(
     client: &Client,
@@ -77,12 +163,10 @@ pub(crate) async fn to_sign(
     said: BallotAnswer,
     source: impl FnOnce() -> Result<CommitteeSource, Failure>,
 ) -> Result<BallotAnswer, Failure> {
-    let Some(epoch) = ballot.key_epoch() else {
-        return Ok(said);
-    };
-    let committee = source()?.committee(client, epoch).await?;
-    let encrypted = ballot.encrypt(&committee, voter, said);
-    encrypted.map_err(|error| Failure::new(Exit::Failed, error))
+    Ok(match Encrypter::new(client, ballot, source).await? {
+        Some(encrypter) => BallotAnswer::Encrypted(encrypter.encrypt(voter, &said)?.0),
+        None => said,
+    })
 }
 
 /// Fails if a ballot has a reason or a confidence, although the vote is secret. They would tell something about the

@@ -2,6 +2,7 @@
 
 pub(crate) mod acts;
 pub(crate) mod approvals;
+pub(crate) mod ballot;
 pub(crate) mod encryption;
 pub(crate) mod results;
 pub(crate) mod search;

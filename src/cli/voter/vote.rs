@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use aegis_answers::VoteReceipt;
-use aegis_client::{CheckedBallotForm, Signer, VoterInput, ballot_code};
+use aegis_client::{CheckedBallotForm, Signer, VoterInput};
+use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
-use aegis_explain::SECRET_VOTE;
 use aegis_ledger::{
     AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, Ppb, Rank,
 };
@@ -13,17 +13,14 @@ use clap::Args;
 
 use crate::connection::context::Context;
 use crate::connection::home;
-use crate::terminal::console::plain;
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
-use crate::voter::encryption::{self, CommitteeSource};
+use crate::terminal::shell::quoted;
+use crate::voter::encryption::{self, CommitteeArgs, Encrypter};
 
 /// Answers that mean the same with every method.
 const SIDES: [&str; 5] = ["for", "against", "abstain", "approve", "reject"];
-
-/// A warning in secret votes.
-const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
-    the node can read your choice, add --genesis";
 
 #[derive(Debug, Args)]
 pub(crate) struct VoteArgs {
@@ -53,14 +50,15 @@ pub(crate) struct VoteArgs {
     /// Vote only if the proposal's text has this SHA-256, which `aegis propose` prints
     #[arg(long, value_name = "SHA256")]
     digest: Option<Digest>,
-    /// In a secret vote: the cluster's genesis document, from someone you trust. Without it, a dishonest node could name
-    /// a key with which it can read your choice
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
-    genesis: Option<PathBuf>,
-    /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
-    /// Repeat the option for each file
-    #[arg(long, value_name = "FILE", hide_short_help = true)]
-    accept_founding: Vec<PathBuf>,
+    /// Vote only if your choice can be encrypted. Without it, a dishonest node could show a secret vote as an open one
+    #[arg(long)]
+    secret: bool,
+    /// In a secret vote: show the code of the encrypted ballot first, and ask whether to cast it or to check it on
+    /// another device
+    #[arg(long)]
+    challenge: bool,
+    #[command(flatten)]
+    committee: CommitteeArgs,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result<(), Failure> {
@@ -82,14 +80,15 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     context
         .console
         .note(format_args!("{}  {title}", args.proposal))?;
-    let is_secret = ballot.key_epoch().is_some();
-    if is_secret {
-        context
-            .console
-            .note(format_args!("the vote is {SECRET_VOTE}"))?;
-        if args.genesis.is_none() {
-            context.console.note(UNVERIFIED_COMMITTEE)?;
-        }
+    let encrypter = args
+        .committee
+        .encrypter(&mut context.console, &client, &ballot)
+        .await?;
+    if encrypter.is_none() && (args.secret || args.challenge) {
+        return Err(Failure::say(
+            Exit::Negative,
+            "the node shows this vote as an open one, in which everybody can read your choice; nothing was signed",
+        ));
     }
     encryption::check_plain(&ballot, args.reason.as_deref(), args.confidence.as_str())?;
     if let Some(doubt) = doubt(&ballot.terms.method, &args)
@@ -99,8 +98,12 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     }
     let said = meant(&ballot.terms.method, &args.said);
     let reason = ballot.reason(args.reason.as_deref());
-    let source = || CommitteeSource::read(args.genesis.as_deref(), &args.accept_founding);
-    let signed = encryption::to_sign(&client, &ballot, &args.agent, said.clone(), source).await?;
+    let signed = match &encrypter {
+        None => said,
+        Some(encrypter) => {
+            BallotAnswer::Encrypted(encrypt(&mut context.console, encrypter, &args, &said)?)
+        }
+    };
     let answer = VoterInput {
         said: signed.clone(),
         confidence: args.confidence.clone(),
@@ -112,7 +115,12 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         key: &key,
     };
     let receipt = signer.cast(&client, &ballot.form, &answer).await?;
+    let code = match &signed {
+        BallotAnswer::Encrypted(ballot) => Some(format!("code {}", ballot.code())),
+        _ => None,
+    };
     if context.wants_json() {
+        code.map_or(Ok(()), |code| context.console.note(code))?;
         return context.show_json(&receipt);
     }
     let receipt: VoteReceipt = receipt.read()?;
@@ -124,11 +132,38 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         written(&signed),
         args.proposal,
     ))?;
-    match &signed {
-        BallotAnswer::Encrypted(ballot) => context
-            .console
-            .line(format_args!("code {}", ballot_code(ballot))),
-        _ => Ok(()),
+    code.map_or(Ok(()), |code| context.console.line(code))
+}
+
+/// Encrypts an answer. With `--challenge`, the voter can have any number of ballots revealed before casting one. This
+/// program has shown a ballot's code before it learns whether the ballot is checked, so it cannot cheat unnoticed.
+fn encrypt(
+    console: &mut Console,
+    encrypter: &Encrypter<'_>,
+    args: &VoteArgs,
+    said: &BallotAnswer,
+) -> Result<EncryptedBallot, Failure> {
+    loop {
+        let (ballot, seed) = encrypter.encrypt(&args.agent, said)?;
+        if !args.challenge {
+            return Ok(ballot);
+        }
+        let code = ballot.code();
+        console.note(format_args!(
+            "Write down the code of your encrypted ballot: {code}"
+        ))?;
+        match console.choose("Cast it, or check it?", &["cast", "check"])? {
+            Some("cast") => return Ok(ballot),
+            Some(_) => console.note(format_args!(
+                "This ballot is discarded. Run this on another device; it must show the code that you wrote down:\n  \
+                 aegis ballot check {} {} --agent {} --seed {}\n",
+                quoted(&args.proposal),
+                quoted(&written(&args.said)),
+                quoted(args.agent.as_str()),
+                seed.reveal()
+            ))?,
+            None => return Err(Failure::say(Exit::Failed, "nothing was signed")),
+        }
     }
 }
 
@@ -204,7 +239,7 @@ pub(crate) fn parse_said(text: &str) -> Result<BallotAnswer, String> {
 }
 
 /// Formats an answer as people type it.
-fn written(said: &BallotAnswer) -> String {
+pub(crate) fn written(said: &BallotAnswer) -> String {
     let rank = |rank: &Rank| match rank {
         Rank::One(option) => option.clone(),
         Rank::Equal(options) => options.join("="),

@@ -1,10 +1,12 @@
 //! What a seat contributes to joint keys and decryptions, and the secrets that it needs for this.
 
 use aegis_crypto::secret::{
-    Ciphertexts, Complaint, Deal, DealError, KeySecret, PartialDecryption, WrongShare,
+    Ciphertexts, Complaint, Deal, DealError, KeySecret, PartialDecryption, RandomError, WrongShare,
 };
 use aegis_crypto::{Digest, Hasher, SecretKey};
-use aegis_ledger::{Command, DealtShares, JointKeyMessage, JointKeyStep, SeatAction, SeatTask};
+use aegis_ledger::{
+    Command, DealtShares, JointKeyId, JointKeyMessage, JointKeyStep, SeatAction, SeatTask,
+};
 use thiserror::Error;
 
 use crate::disk::{SafetyDisk, StoredKeySecret};
@@ -23,6 +25,24 @@ pub(crate) enum CannotContribute {
     /// The difference between two sums would reveal ballots.
     #[error("the seat has already decrypted other ballots with this joint key")]
     KeyUsed,
+    /// The node itself has failed, and must stop.
+    #[error(transparent)]
+    Failed(#[from] ValidatorError),
+}
+
+impl From<RandomError> for CannotContribute {
+    fn from(error: RandomError) -> Self {
+        Self::Failed(error.into())
+    }
+}
+
+impl From<DealError> for CannotContribute {
+    fn from(error: DealError) -> Self {
+        match error {
+            DealError::Random(error) => error.into(),
+            error => Self::OtherSecret(error),
+        }
+    }
 }
 
 /// The key and the records with which a seat makes its contributions.
@@ -34,88 +54,90 @@ pub(crate) struct SeatSecrets {
 
 impl SeatSecrets {
     /// Returns the command with which the seat carries out a task.
-    pub(super) fn contribution(
-        &self,
-        task: &SeatTask,
-    ) -> Result<Result<Command, CannotContribute>, ValidatorError> {
-        let stored = match (self.disk.key_secret(&task.key)?, &task.action) {
-            (Some(stored), _) => stored,
-            (None, SeatAction::Announce { .. }) => {
-                let secret = KeySecret::generate()?;
-                self.save(task, secret, None)?
-            }
-            (None, _) => return Ok(Err(CannotContribute::SecretLost)),
-        };
-        let secret = &stored.secret;
-        let step = match &task.action {
+    pub(super) fn contribution(&self, task: &SeatTask) -> Result<Command, CannotContribute> {
+        let SeatTask { key, seat, action } = task;
+        let step = match action {
             SeatAction::Announce { threshold } => {
-                JointKeyStep::Announce(secret.announce(&task.key.context(), *threshold))
+                let secret = self.secret_to_announce(key)?;
+                JointKeyStep::Announce(secret.announce(&key.context(), *threshold))
             }
-            SeatAction::Deal { setup } => match Deal::new(setup, task.seat, secret) {
-                Ok(deal) => JointKeyStep::Deal(deal),
-                Err(DealError::Random(error)) => return Err(error.into()),
-                Err(error) => return Ok(Err(CannotContribute::OtherSecret(error))),
-            },
+            SeatAction::Deal { setup } => {
+                JointKeyStep::Deal(Deal::new(setup, *seat, &self.stored(key)?.secret)?)
+            }
+            SeatAction::Reshare {
+                setup,
+                previous,
+                shares,
+            } => {
+                let share = shares.share(*seat, &self.stored(previous)?.secret)?;
+                JointKeyStep::Deal(Deal::reshare(setup, &share)?)
+            }
             SeatAction::CheckShares { shares, record } => {
-                match shares.wrong_deal(task.seat, secret) {
+                let secret = self.stored(key)?.secret;
+                match shares.wrong_deal(*seat, &secret) {
                     None => JointKeyStep::Confirm(*record),
                     Some(deal) => {
-                        let complaint = Complaint::new(&shares.setup, deal, task.seat, secret)?;
-                        JointKeyStep::Complain(complaint)
+                        JointKeyStep::Complain(Complaint::new(&shares.setup, deal, *seat, &secret)?)
                     }
                 }
             }
+            SeatAction::AskForShare => JointKeyStep::AskForShare,
             SeatAction::Decrypt {
                 proposal,
                 shares,
                 sums,
                 context,
             } => {
-                let decrypted = self.decrypt(task, stored, shares, sums, context)?;
-                return Ok(decrypted.map(|partial_decryption| Command::Decrypt {
+                return Ok(Command::Decrypt {
                     proposal: *proposal,
-                    partial_decryption: Box::new(partial_decryption),
-                }));
+                    partial_decryption: Box::new(self.decrypt(task, shares, sums, context)?),
+                });
             }
         };
-        let message = JointKeyMessage::sign(&task.key, task.seat, step, &self.key);
-        Ok(Ok(Command::JointKey(Box::new(message))))
+        let message = JointKeyMessage::sign(key, *seat, step, &self.key);
+        Ok(Command::JointKey(Box::new(message)))
+    }
+
+    /// Returns the stored secret, or stores a new one.
+    fn secret_to_announce(&self, key: &JointKeyId) -> Result<KeySecret, ValidatorError> {
+        if let Some(stored) = self.disk.key_secret(key)? {
+            return Ok(stored.secret);
+        }
+        let stored = StoredKeySecret {
+            secret: KeySecret::generate()?,
+            decrypted: None,
+        };
+        self.save(key, &stored)?;
+        Ok(stored.secret)
     }
 
     /// Decrypts a sum, after it has saved that the joint key is used for this sum.
     fn decrypt(
         &self,
         task: &SeatTask,
-        stored: StoredKeySecret,
         shares: &DealtShares,
         sums: &Ciphertexts,
         context: &Digest,
-    ) -> Result<Result<PartialDecryption, CannotContribute>, ValidatorError> {
-        let share = match shares.share(task.seat, &stored.secret) {
-            Ok(share) => share,
-            Err(error) => return Ok(Err(error.into())),
-        };
+    ) -> Result<PartialDecryption, CannotContribute> {
+        let mut stored = self.stored(&task.key)?;
+        let share = shares.share(task.seat, &stored.secret)?;
         let sum = digest(sums, context);
-        match stored.decrypted {
-            None => {
-                self.save(task, stored.secret.clone(), Some(sum))?;
-            }
+        match stored.decrypted.replace(sum) {
+            None => self.save(&task.key, &stored)?,
             Some(decrypted) if decrypted == sum => {}
-            Some(_) => return Ok(Err(CannotContribute::KeyUsed)),
+            Some(_) => return Err(CannotContribute::KeyUsed),
         }
-        Ok(Ok(PartialDecryption::new(&share, sums, context)?))
+        Ok(PartialDecryption::new(&share, sums, context)?)
     }
 
-    fn save(
-        &self,
-        task: &SeatTask,
-        secret: KeySecret,
-        decrypted: Option<Digest>,
-    ) -> Result<StoredKeySecret, ValidatorError> {
-        let stored = StoredKeySecret { secret, decrypted };
-        let saved = self.disk.save_key_secret(&task.key, &stored);
-        saved.map_err(ValidatorError::KeySecret)?;
-        Ok(stored)
+    fn stored(&self, key: &JointKeyId) -> Result<StoredKeySecret, CannotContribute> {
+        let stored = self.disk.key_secret(key).map_err(ValidatorError::from)?;
+        stored.ok_or(CannotContribute::SecretLost)
+    }
+
+    fn save(&self, key: &JointKeyId, stored: &StoredKeySecret) -> Result<(), ValidatorError> {
+        let saved = self.disk.save_key_secret(key, stored);
+        saved.map_err(ValidatorError::KeySecret)
     }
 }
 

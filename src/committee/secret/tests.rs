@@ -24,6 +24,7 @@ const KEY: JointKeyId = JointKeyId {
     incarnation: 0,
     epoch: 0,
     number: 1,
+    committee: Digest::ZERO,
 };
 
 /// The data folders of the seats.
@@ -54,7 +55,7 @@ impl Folders {
             seat,
             action,
         };
-        secrets.contribution(&task).unwrap()
+        secrets.contribution(&task)
     }
 
     /// Lets every seat take a step towards the joint key.

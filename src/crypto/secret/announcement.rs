@@ -11,6 +11,7 @@ use thiserror::Error;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use super::encoding::Point;
+use super::joint_key::KeyRecord;
 use super::random::RandomError;
 use super::scalar_hasher::ScalarHasher;
 use crate::committee::{SEATS_MAX, SeatNo};
@@ -38,6 +39,8 @@ pub struct KeySetup {
     threshold: u8,
     context: Digest,
     announcements: BTreeMap<SeatNo, Announcement>,
+    /// The key whose holders deal new shares of it. `None` if the seats make a new key.
+    previous: Option<KeyRecord>,
     /// The digest of the other fields, to which all later proofs are bound.
     digest: Digest,
 }
@@ -155,8 +158,28 @@ impl KeySetup {
             threshold,
             context,
             announcements,
+            previous: None,
             digest,
         })
+    }
+
+    /// Turns this into the setup for new shares of an existing key. The dealers are the seats of `previous`, with the
+    /// numbers that they have there. The seats that have made announcements only receive shares.
+    #[must_use]
+    pub fn resharing(self, previous: KeyRecord) -> Self {
+        let digest = Hasher::tagged("aegis/joint-key/resharing/1")
+            .digest(&self.digest)
+            .digest(&previous.digest())
+            .finish();
+        Self {
+            previous: Some(previous),
+            digest,
+            ..self
+        }
+    }
+
+    pub(super) const fn previous(&self) -> Option<&KeyRecord> {
+        self.previous.as_ref()
     }
 
     #[must_use]
@@ -184,11 +207,16 @@ impl KeySetup {
             .map(|(seat, announcement)| (*seat, &announcement.reception_key.0))
     }
 
-    /// Returns true if the seat has announced these commitments.
-    pub(super) fn has_announced(&self, seat: SeatNo, commitments: &[Point]) -> bool {
+    /// Returns true if the seat has committed itself to this deal: by its announcement or, for new shares of an existing
+    /// key, by its public share.
+    pub(super) fn is_committed(&self, dealer: SeatNo, commitments: &[Point]) -> bool {
+        if let Some(previous) = &self.previous {
+            let constant = commitments.first().map(|point| &point.0);
+            return constant.is_some() && constant == previous.public_share(dealer);
+        }
         let digest = commitments_digest(&self.context, commitments);
         self.announcements
-            .get(&seat)
+            .get(&dealer)
             .is_some_and(|announcement| announcement.commitments == digest)
     }
 

@@ -23,9 +23,11 @@ use super::OPTIONS_MAX;
 use super::ciphertexts::{Ciphertext, Ciphertexts};
 use super::context::{BallotContext, ChoiceRule};
 use super::encoding::{Point, PublicScalar, encode};
-use super::random::{OperatingSystem, RandomError, ScalarSource};
+use super::random::{RandomError, ScalarSource};
 use super::scalar_hasher::ScalarHasher;
+use super::seed::{BallotSeed, in_groups};
 use crate::base64url;
+use crate::digest::Digest;
 use crate::json;
 
 /// A ballot as a voter sends it: the ciphertexts and the proof that they are well formed. In JSON, it is written in
@@ -69,7 +71,20 @@ impl EncryptedBallot {
         rule: ChoiceRule,
         choices: &[bool],
     ) -> Result<Self, EncryptBallotError> {
-        Self::encrypt_with(context, rule, choices, &mut OperatingSystem)
+        Self::from_seed(context, rule, choices, &BallotSeed::generate()?)
+    }
+
+    /// Like [`encrypt`](Self::encrypt), but the same seed always gives the same ballot.
+    ///
+    /// # Errors
+    /// Fails if the choices break the rule.
+    pub fn from_seed(
+        context: &BallotContext<'_>,
+        rule: ChoiceRule,
+        choices: &[bool],
+        seed: &BallotSeed,
+    ) -> Result<Self, EncryptBallotError> {
+        Self::encrypt_with(context, rule, choices, &mut seed.scalars(&context.digest()))
     }
 
     /// Takes four scalars for each option from `random` and, with [`ChoiceRule::ExactlyOne`], one more at the end.
@@ -130,6 +145,15 @@ impl EncryptedBallot {
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
+    }
+
+    /// Returns the beginning of the ballot's SHA-256, by which a voter recognises the ballot. It does not tell the
+    /// choice.
+    #[must_use]
+    pub fn code(&self) -> String {
+        let digest = Digest::of(&self.0);
+        let (code, _) = digest.as_bytes().split_at(CODE_LEN);
+        in_groups(code)
     }
 
     /// Returns the ciphertexts of a ballot whose proof was verified before.
@@ -236,6 +260,7 @@ fn challenge(
         .finish()
 }
 
+const CODE_LEN: usize = 10;
 const NUMBER_LEN: usize = 32;
 const CIPHERTEXT_LEN: usize = 2 * NUMBER_LEN;
 

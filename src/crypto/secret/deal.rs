@@ -1,7 +1,8 @@
 //! The second step to a joint key: each seat deals shares of a random polynomial (Pedersen).
 //!
 //! A dealer commits to the coefficients of its polynomial, and encrypts to each seat the polynomial's value for this
-//! seat. The value at 0 is the dealer's part of the joint secret.
+//! seat. The value at 0 is the dealer's part of the joint secret. To give other seats shares of an existing key, each
+//! holder deals a polynomial whose value at 0 is its own share (Desmedt and Jajodia).
 
 use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::scalar::Scalar;
@@ -11,6 +12,7 @@ use zeroize::Zeroizing;
 
 use super::announcement::{KeySecret, KeySetup, commitments};
 use super::encoding::{Point, PublicScalar};
+use super::joint_key::KeyShare;
 use super::random::{OperatingSystem, RandomError, ScalarSource};
 use super::scalar_hasher::ScalarHasher;
 use super::share::{committed_value, mask, value};
@@ -51,8 +53,8 @@ struct Proof {
 /// Why a deal cannot be made or must not be used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum DealError {
-    #[error("seat {dealer} has not announced these commitments")]
-    NotAnnounced { dealer: SeatNo },
+    #[error("seat {dealer} deals another secret than it has committed itself to")]
+    OtherSecret { dealer: SeatNo },
     #[error("the deal has {found} commitments instead of {expected}")]
     Commitments { expected: usize, found: usize },
     #[error("the deal has {found} shares instead of {expected}")]
@@ -88,10 +90,34 @@ impl Deal {
         random: &mut impl ScalarSource,
     ) -> Result<Self, DealError> {
         let polynomial = secret.polynomial(setup.context(), setup.threshold());
+        Self::of_polynomial(setup, dealer, &polynomial, random)
+    }
+
+    /// Deals the seat's share of an existing key, for a [resharing](KeySetup::resharing).
+    ///
+    /// # Errors
+    /// Fails if the share belongs to another key, or if the operating system returns no random bytes.
+    pub fn reshare(setup: &KeySetup, share: &KeyShare) -> Result<Self, DealError> {
+        let random = &mut OperatingSystem;
+        // The vector has its full size from the start, since a growing one would leave copies of the secrets in memory.
+        let mut polynomial = Zeroizing::new(Vec::with_capacity(setup.threshold().into()));
+        polynomial.push(*share.secret());
+        for _ in 1..setup.threshold() {
+            polynomial.push(random.scalar()?);
+        }
+        Self::of_polynomial(setup, share.seat(), &polynomial, random)
+    }
+
+    fn of_polynomial(
+        setup: &KeySetup,
+        dealer: SeatNo,
+        polynomial: &[Scalar],
+        random: &mut impl ScalarSource,
+    ) -> Result<Self, DealError> {
         let ephemeral_secret = Zeroizing::new(random.scalar()?);
-        let contents = Contents::new(setup, dealer, &polynomial, &ephemeral_secret);
-        if !setup.has_announced(dealer, &contents.commitments) {
-            return Err(DealError::NotAnnounced { dealer });
+        let contents = Contents::new(setup, dealer, polynomial, &ephemeral_secret);
+        if !setup.is_committed(dealer, &contents.commitments) {
+            return Err(DealError::OtherSecret { dealer });
         }
         let constant = polynomial
             .first()
@@ -120,8 +146,8 @@ impl Deal {
         if expected != found {
             return Err(DealError::Shares { expected, found });
         }
-        if !setup.has_announced(dealer, self.commitments()) {
-            return Err(DealError::NotAnnounced { dealer });
+        if !setup.is_committed(dealer, self.commitments()) {
+            return Err(DealError::OtherSecret { dealer });
         }
         if !self.proof.verify(setup, &self.contents) {
             return Err(DealError::Proof { dealer });

@@ -15,7 +15,7 @@ use super::equal_logarithms::EqualLogarithms;
 use super::joint_key::{KeyRecord, KeyShare};
 use super::random::{OperatingSystem, RandomError, ScalarSource};
 use super::scalar_hasher::ScalarHasher;
-use super::share::coordinate;
+use super::share::lagrange_factors;
 use crate::committee::SeatNo;
 use crate::digest::Digest;
 
@@ -48,6 +48,9 @@ pub enum CombineError {
         expected: usize,
         found: usize,
     },
+    /// With such shares, a committee could prove any result.
+    #[error("the public shares of these seats do not add up to the joint key")]
+    OtherKey,
 }
 
 /// A decrypted sum: the number of votes for an option, times G.
@@ -132,7 +135,8 @@ impl KeyRecord {
     /// than the threshold, those of the first seats are used.
     ///
     /// # Errors
-    /// Fails if there are fewer partial decryptions than the threshold, or if one is for other sums.
+    /// Fails if there are fewer partial decryptions than the threshold, if one is for other sums, or if the public
+    /// shares do not belong to the joint key.
     pub fn combine<'a>(
         &self,
         sums: &Ciphertexts,
@@ -158,29 +162,22 @@ impl KeyRecord {
             return Err(CombineError::TooFew { needed, found });
         }
         let seats: Vec<SeatNo> = by_seat.keys().copied().take(needed).collect();
-        let weights: Vec<Scalar> = seats.iter().map(|seat| weight(&seats, *seat)).collect();
+        let factors = lagrange_factors(&seats);
+        let shares = seats.iter().map(|seat| self.public_share(*seat).copied());
+        if RistrettoPoint::optional_multiscalar_mul(&factors, shares) != Some(*self.key().point()) {
+            return Err(CombineError::OtherKey);
+        }
         let decrypt = |(index, sum): (usize, &Ciphertext)| {
             let points = by_seat.values().take(needed);
             let points: Vec<RistrettoPoint> = points
                 .filter_map(|partial| partial.points.get(index))
                 .map(|point| point.0)
                 .collect();
-            let mask = RistrettoPoint::vartime_multiscalar_mul(&weights, points);
+            let mask = RistrettoPoint::vartime_multiscalar_mul(&factors, points);
             DecryptedSum(Point(sum.data.0 - mask))
         };
         Ok(sums.0.iter().enumerate().map(decrypt).collect())
     }
-}
-
-/// Returns the factor of a seat's value when the values of these seats are interpolated at 0 (Lagrange).
-fn weight(seats: &[SeatNo], seat: SeatNo) -> Scalar {
-    let x = Scalar::from(coordinate(seat));
-    let others = seats.iter().filter(|other| **other != seat);
-    let (numerator, denominator) = others.map(|other| Scalar::from(coordinate(*other))).fold(
-        (Scalar::ONE, Scalar::ONE),
-        |(numerator, denominator), other| (numerator * other, denominator * (other - x)),
-    );
-    numerator * denominator.invert()
 }
 
 impl DecryptedSum {

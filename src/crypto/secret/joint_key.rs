@@ -1,19 +1,15 @@
 //! Joint keys, and the shares with which the seats decrypt.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 
 use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::scalar::Scalar;
-use curve25519_dalek::traits::{Identity as _, IsIdentity as _};
+use curve25519_dalek::traits::IsIdentity as _;
 use serde::{Deserialize, Deserializer, Serialize};
-use thiserror::Error;
 use zeroize::Zeroizing;
 
-use super::announcement::{KeySecret, KeySetup};
-use super::deal::{Deal, WrongShare};
 use super::encoding::Point;
-use super::share::committed_value;
 use crate::committee::SeatNo;
 use crate::digest::{Digest, Hasher};
 use crate::json;
@@ -25,29 +21,17 @@ pub struct JointKey(Point);
 /// A joint key and what is needed to check who decrypts with it. The seats should sign it before anybody uses the key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyRecord {
-    key: JointKey,
+    pub(super) key: JointKey,
     /// The number of seats that can decrypt together.
-    threshold: u8,
+    pub(super) threshold: u8,
     /// For each seat its share of the secret, times G.
-    public_shares: BTreeMap<SeatNo, Point>,
-}
-
-/// Why deals do not result in a joint key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-pub enum KeyRecordError {
-    /// If all dealers were dishonest, they would know the secret.
-    #[error("a joint key needs {needed} deals, but there are {found}")]
-    TooFewDeals { needed: usize, found: usize },
-    #[error("there are two deals of seat {dealer}")]
-    SameDealer { dealer: SeatNo },
-    #[error("the deals add up to the identity point, which is no key")]
-    Identity,
+    pub(super) public_shares: BTreeMap<SeatNo, Point>,
 }
 
 /// A seat's share of the joint secret. It is wiped from memory when it is dropped.
 pub struct KeyShare {
-    seat: SeatNo,
-    secret: Zeroizing<Scalar>,
+    pub(super) seat: SeatNo,
+    pub(super) secret: Zeroizing<Scalar>,
 }
 
 impl JointKey {
@@ -62,7 +46,7 @@ impl JointKey {
         self.0.to_bytes()
     }
 
-    fn new(point: Point) -> Option<Self> {
+    pub(super) fn new(point: Point) -> Option<Self> {
         (!point.0.is_identity()).then_some(Self(point))
     }
 
@@ -79,40 +63,6 @@ impl<'de> Deserialize<'de> for JointKey {
 }
 
 impl KeyRecord {
-    /// Adds up the deals that everybody accepts. Each must have passed [`Deal::check`], and no valid complaint may be
-    /// against it.
-    ///
-    /// # Errors
-    /// Fails if there are fewer deals than the threshold.
-    pub fn from_deals<'a>(
-        setup: &KeySetup,
-        deals: impl IntoIterator<Item = &'a Deal>,
-    ) -> Result<Self, KeyRecordError> {
-        let threshold = setup.threshold();
-        let mut dealers = BTreeSet::new();
-        let mut sums = vec![Point(RistrettoPoint::identity()); threshold.into()];
-        for deal in deals {
-            let dealer = deal.dealer();
-            if !dealers.insert(dealer) {
-                return Err(KeyRecordError::SameDealer { dealer });
-            }
-            for (sum, commitment) in sums.iter_mut().zip(deal.commitments()) {
-                sum.0 += commitment.0;
-            }
-        }
-        let (needed, found) = (threshold.into(), dealers.len());
-        if found < needed {
-            return Err(KeyRecordError::TooFewDeals { needed, found });
-        }
-        let constant = sums.first().copied().and_then(JointKey::new);
-        let public_share = |seat| (seat, Point(committed_value(&sums, seat)));
-        Ok(Self {
-            key: constant.ok_or(KeyRecordError::Identity)?,
-            threshold,
-            public_shares: setup.seats().map(public_share).collect(),
-        })
-    }
-
     #[must_use]
     pub const fn key(&self) -> JointKey {
         self.key
@@ -148,23 +98,6 @@ impl KeyRecord {
 }
 
 impl KeyShare {
-    /// Decrypts and adds up the shares of a seat. `deals` must be the same as for the [`KeyRecord`].
-    ///
-    /// # Errors
-    /// Fails if a deal has no valid share for the seat.
-    pub fn from_deals<'a>(
-        setup: &KeySetup,
-        deals: impl IntoIterator<Item = &'a Deal>,
-        seat: SeatNo,
-        secret: &KeySecret,
-    ) -> Result<Self, WrongShare> {
-        let mut sum = Zeroizing::new(Scalar::ZERO);
-        for deal in deals {
-            *sum += *deal.share(setup, seat, secret)?;
-        }
-        Ok(Self { seat, secret: sum })
-    }
-
     #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.seat

@@ -13,7 +13,7 @@ use super::scalar_hasher::ScalarHasher;
 use crate::committee::SeatNo;
 
 /// The number for which a seat receives the value of the polynomial. The value at 0 is the secret itself.
-pub(super) const fn coordinate(seat: SeatNo) -> u8 {
+const fn coordinate(seat: SeatNo) -> u8 {
     seat.0.saturating_add(1)
 }
 
@@ -36,6 +36,20 @@ pub(super) fn committed_value(commitments: &[Point], seat: SeatNo) -> RistrettoP
         .fold(RistrettoPoint::identity(), |value, commitment| {
             small_multiple(&value, x) + commitment.0
         })
+}
+
+/// Returns the factor of each seat's value when the values of these seats are interpolated at 0.
+pub(super) fn lagrange_factors(seats: &[SeatNo]) -> Vec<Scalar> {
+    let factor = |seat: &SeatNo| {
+        let x = Scalar::from(coordinate(*seat));
+        let others = seats.iter().filter(|other| *other != seat);
+        let (numerator, denominator) = others.map(|other| Scalar::from(coordinate(*other))).fold(
+            (Scalar::ONE, Scalar::ONE),
+            |(numerator, denominator), other| (numerator * other, denominator * (other - x)),
+        );
+        numerator * denominator.invert()
+    };
+    seats.iter().map(factor).collect()
 }
 
 /// Multiplies a point by a small public number, which is much faster than by a scalar.

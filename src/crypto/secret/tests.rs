@@ -1,6 +1,7 @@
 mod ballots;
 mod decryption;
 mod joint_keys;
+mod resharing;
 mod vectors;
 
 use std::collections::BTreeMap;

@@ -627,11 +627,7 @@ impl Ledger {
             }
         }
         self.agenda.enter(tx, record.clone());
-        match record.status {
-            // The ballots of a secret vote were never decrypted.
-            Status::Voting => tx.put(key::proposal(no), &record),
-            _ => self.move_to(tx, &mut record, Status::Voting),
-        }
+        self.keep_voting(tx, &mut record);
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.hides_answers(tx, no)?;
         let earlier = record.earlier_ballots;

@@ -220,11 +220,7 @@ impl Operation for DecideAppeal {
             let ordinal = closed.map_or(Ordinal(0), |closed| closed.ordinal);
             ledger.undo_accuracy_changes(tx, no)?;
             ledger.begin_round(tx, record, ordinal, RoundCause::Appeal)?;
-            // A secret vote may have to wait for a joint key.
-            match ledger.agenda.voting(no) {
-                Some(_) => Status::Voting,
-                None => Status::Appealed,
-            }
+            Status::Voting
         } else {
             let executed = record.executed_at.is_some();
             ledger.implement(tx, record, at)?;
@@ -286,17 +282,6 @@ impl Ledger {
         let appeal = appeal.ok_or_else(|| crate::ArchiveError {
             reason: format!("{no} has the status `appealed` and no record of an appeal"),
         })?;
-        let frozen = record.frozen.as_ref();
-        let is_secret = frozen.is_some_and(|frozen| frozen.joint_key.is_some());
-        // The reviewers have decided, and the second secret vote waits for a joint key.
-        if is_secret && appeal.decision.is_some() {
-            return Err(Refusal::IllegalTransition {
-                proposal: no,
-                status: record.status,
-                action: Reason::Reviewed,
-            }
-            .into());
-        }
         Ok((record, appeal))
     }
 }

@@ -10,7 +10,6 @@ use crate::authority::permission::Subject;
 use crate::authority::signed::check_times;
 use crate::decisions::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::decisions::eligibility::{can_vote_with, check_standing};
-use crate::decisions::encrypted::SumChange;
 use crate::documents::ballot::{Ballot, CheckedBallot, SignedBallot, Stance};
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::state::spaces::SpaceRecord;
@@ -49,8 +48,8 @@ struct NewBallot {
     contradicted: Option<(VoteId, BallotRecord)>,
     /// Whether the new ballot may follow the earlier ones.
     order: Result<(), Refusal>,
-    /// What the ballot changes in the sum of a secret vote.
-    sum_change: Option<SumChange>,
+    /// The ballot that counts so far, if the vote is secret.
+    replaced: Option<BallotRecord>,
 }
 
 /// The earlier ballots of a voter on a proposal that matter when the voter casts a new one.
@@ -107,13 +106,11 @@ impl Ledger {
             marks,
             bytes,
             last_cast,
-            sum_change,
+            replaced,
             ..
         } = *new_ballot;
         self.check_ballot_in(&checked.voter, &ballot, bytes, last_cast, tx.time)?;
-        if let Some(change) = sum_change {
-            change.apply(tx, checked.proposal)?;
-        }
+        self.add_to_sum(tx, checked, replaced.as_ref())?;
         Ok(self.accept(tx, elector, marks, signed.into(), ballot, bytes)?)
     }
 
@@ -158,10 +155,11 @@ impl Ledger {
         let contradicts = earlier.is_contradicted(&voting.frozen, checked, &marks);
         let order = earlier.check_order(&voting.frozen, checked, voter, &marks, contradicts);
         let order = order.and_then(|()| voting.check_replacements(elector));
-        let sum_change = match order {
-            Ok(()) => self.sum_change(checked, voting, &earlier)?,
-            Err(_) => None,
-        };
+        let replaced = earlier
+            .counted
+            .as_ref()
+            .filter(|_| voting.frozen.joint_key.is_some());
+        let replaced = replaced.map(|(_, record)| record.clone());
         Ok(BallotCheck::New(Box::new(NewBallot {
             elector,
             marks,
@@ -169,23 +167,8 @@ impl Ledger {
             last_cast: earlier.counted.as_ref().map(|(_, record)| record.time),
             contradicted: earlier.counted.filter(|_| contradicts),
             order,
-            sum_change,
+            replaced,
         })))
-    }
-
-    /// Verifies an encrypted ballot. Returns `None` if the vote is not secret.
-    fn sum_change(
-        &self,
-        checked: &CheckedBallot,
-        voting: &Voting,
-        earlier: &EarlierBallots,
-    ) -> Result<Option<SumChange>, Refusal> {
-        let cluster = self.trust.cluster_id;
-        let frozen = &voting.frozen;
-        let added = frozen.verify_encrypted(cluster, checked, &self.signatures)?;
-        let replaced = earlier.counted.as_ref().map(|(_, record)| record);
-        let change = added.map(|added| SumChange::new(frozen, added, replaced));
-        change.transpose()
     }
 
     /// Finds the voter, and checks that the ballot is meant for this cluster and that the voter may act on the

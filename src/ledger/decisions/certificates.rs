@@ -17,8 +17,7 @@ use crate::tables::record::{
 use crate::tables::statement::{self, Statement, objections_digest};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::Ordinal;
-use crate::types::kinds::RoundCause;
-use crate::types::kinds::{Outcome, ProposalType};
+use crate::types::kinds::{Outcome, ProposalType, RoundCause};
 use crate::types::principal::Principal;
 
 /// The maximum number of characters of a value that a refusal quotes.
@@ -168,7 +167,7 @@ impl Ledger {
             return self.begin_round(tx, record, ordinal, RoundCause::Replacement);
         }
         tx.put(row_key, &record);
-        // The seats decrypt the ballots now. If the cluster was restored since, the vote is repeated instead.
+        // The seats decrypt the ballots now. After a restore or a founding, the vote is repeated instead.
         if outcome == Outcome::Sealed && record.next_at.is_none() {
             return Ok(());
         }

@@ -4,25 +4,16 @@ use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{BallotProofError, Ciphertexts, EncryptedBallot};
 use aegis_crypto::{Digest, Signatures};
 
-use crate::documents::ballot::CheckedBallot;
+use crate::documents::ballot::{Ballot, CheckedBallot};
+use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::ballot_form::BallotForm;
-use crate::tables::record::EncryptedSum;
-use crate::tables::record::{BallotRecord, FrozenTerms, key};
-use crate::tables::transaction::Transaction;
+use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms, key};
+use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Marks;
-use crate::types::ids::ProposalNo;
 use crate::types::number::Ppb;
-
-/// What an accepted ballot changes in the sum.
-#[derive(Debug)]
-pub(crate) struct SumChange {
-    added: Ciphertexts,
-    /// The ciphertexts of the ballot that this one replaces.
-    removed: Option<Ciphertexts>,
-}
 
 impl FrozenTerms {
     /// Verifies the proof of an encrypted ballot, and returns its ciphertexts. Returns `None` if neither the vote nor
@@ -58,6 +49,23 @@ impl FrozenTerms {
         verified.map(Some).map_err(invalid)
     }
 
+    /// Verifies the proof of a ballot before the ledger applies it, so that the ledger finds it in the cache. A ballot
+    /// for another round passes, since the ledger refuses it without looking at its proof.
+    ///
+    /// # Errors
+    /// Fails if the ballot can never count in this vote.
+    pub fn verify_ahead(
+        &self,
+        cluster: Digest,
+        ballot: &CheckedBallot,
+        signatures: &Signatures,
+    ) -> Result<(), Refusal> {
+        match self.joint_key.is_some() && ballot.digest == self.voting_digest {
+            true => self.verify_encrypted(cluster, ballot, signatures).map(drop),
+            false => Ok(()),
+        }
+    }
+
     /// Returns the ciphertexts of a ballot that was verified before.
     pub(crate) fn ciphertexts(&self, said: &BallotAnswer) -> Result<Ciphertexts, Refusal> {
         match (said, self.ballot_form()) {
@@ -74,40 +82,59 @@ fn invalid(error: BallotProofError) -> Refusal {
     Refusal::invalid("encrypted", Reason::EncryptedBallot(error))
 }
 
-impl SumChange {
-    /// `replaced` is the ballot that counted so far.
-    pub(crate) fn new(
-        frozen: &FrozenTerms,
-        added: Ciphertexts,
-        replaced: Option<&BallotRecord>,
-    ) -> Result<Self, Refusal> {
-        let removed = replaced.map(|ballot| {
-            let before = CheckedBallot::parse(&ballot.jws)?;
-            frozen.ciphertexts(&before.said)
-        });
-        Ok(Self {
-            added,
-            removed: removed.transpose()?,
-        })
+impl Ledger {
+    /// Returns true while a secret vote is open or being decrypted.
+    #[must_use]
+    pub fn has_secret_vote(&self) -> bool {
+        self.key_stock.is_in_use()
     }
 
-    pub(crate) fn apply(
+    /// Puts the proof of an encrypted ballot into the cache, if it is valid. Several threads can do this at once, and
+    /// the result of applying the ballot does not depend on it.
+    pub fn verify_ahead(&self, ballot: &Ballot) {
+        if let Ok(ballot) = CheckedBallot::parse(&ballot.jws)
+            && let Some((_, voting)) = self.agenda.voting(ballot.proposal)
+        {
+            let cluster = self.trust.cluster_id;
+            // An invalid ballot is refused when it is applied.
+            drop(
+                voting
+                    .frozen
+                    .verify_ahead(cluster, &ballot, &self.signatures),
+            );
+        }
+    }
+
+    /// In a secret vote, verifies a ballot's proof and adds the ballot to the sum. `replaced` is the ballot that counted
+    /// so far. This is the last check of a ballot, since it takes much longer than all others.
+    pub(crate) fn add_to_sum(
         &self,
         tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
-        let corrupt = |reason: String| ArchiveError {
-            reason: format!("the sum of the encrypted ballots on {no}: {reason}"),
+        ballot: &CheckedBallot,
+        replaced: Option<&BallotRecord>,
+    ) -> Result<(), CommandError> {
+        let no = ballot.proposal;
+        let Some((_, voting)) = self.agenda.voting(no) else {
+            return Ok(());
         };
-        let row_key = key::proposal(no);
-        let sum = tx.read::<EncryptedSum>(&row_key)?;
-        let mut sum = sum.ok_or_else(|| corrupt("it is missing".to_owned()))?;
-        let added = sum.0.add(&self.added);
-        let removed = self.removed.as_ref().map(|before| sum.0.remove(before));
-        added
-            .and(removed.unwrap_or(Ok(())))
-            .map_err(|error| corrupt(error.to_string()))?;
-        tx.put(row_key, &sum);
+        let (frozen, cluster) = (&voting.frozen, self.trust.cluster_id);
+        let Some(added) = frozen.verify_encrypted(cluster, ballot, &self.signatures)? else {
+            return Ok(());
+        };
+        let corrupt = |reason: &dyn ToString| ArchiveError {
+            reason: format!(
+                "the sum of the encrypted ballots on {no}: {}",
+                reason.to_string()
+            ),
+        };
+        let sum = tx.read::<EncryptedSum>(&key::proposal(no))?;
+        let mut sum = sum.ok_or_else(|| corrupt(&"it is missing"))?;
+        sum.0.add(&added).map_err(|error| corrupt(&error))?;
+        if let Some(replaced) = replaced {
+            let removed = frozen.ciphertexts(&CheckedBallot::parse(&replaced.jws)?.said)?;
+            sum.0.remove(&removed).map_err(|error| corrupt(&error))?;
+        }
+        tx.put(key::proposal(no), &sum);
         Ok(())
     }
 }

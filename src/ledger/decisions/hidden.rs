@@ -8,7 +8,8 @@
 //! followed by another round is not the end. The answers of a cancelled vote stay hidden for ever. Otherwise its author
 //! could look at the count, and ask the same question again.
 //!
-//! In a [secret vote](crate::secret), the tables contain no answers at all. Everything else is the same.
+//! In a [secret vote](crate::secret), the tables contain no answers at all, and the encrypted ballots are shown.
+//! Everything else is the same.
 
 use std::borrow::Cow;
 
@@ -185,7 +186,12 @@ impl<'a> HiddenAnswerFilter<'a> {
             }
             Table::Ballots => {
                 let ballot = BallotRecord::decode(value)?;
-                if ballot.round >= hidden.from_round && self.reader != Some(&ballot.voter) {
+                // Voters look for their encrypted ballots on every node.
+                let is_readable = ballot.marks != Marks::Encrypted;
+                if is_readable
+                    && ballot.round >= hidden.from_round
+                    && self.reader != Some(&ballot.voter)
+                {
                     return Ok(Some(ballot.without_answer().encode().into()));
                 }
                 true

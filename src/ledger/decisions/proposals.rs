@@ -307,10 +307,11 @@ impl Ledger {
             (Step::Cancel, Status::Halted) if waits => {
                 return Err(Refusal::NotCertified { proposal: no }.into());
             }
-            // The ballots of a secret vote are counted, or the vote waits for another joint key.
-            (Step::Cancel, Status::Voting) if record.closed.is_some() => {
+            (Step::Cancel, _) if self.key_stock.is_awaited_by(no) => {
                 self.cancel_waiting_vote(tx, record)?
             }
+            // The ballots of a secret vote are being decrypted.
+            (Step::Cancel, Status::Voting) if record.closed.is_some() => return Err(illegal.into()),
             (Step::Cancel, status) if status.is_active() => {
                 self.close(tx, no, Outcome::Cancelled)?;
                 Status::Cancelled

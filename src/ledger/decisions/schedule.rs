@@ -26,6 +26,11 @@ use crate::types::kinds::Outcome;
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
 
+/// The pause between the attempts to open a secret vote for which no joint key is ready.
+const JOINT_KEY_PAUSE_MS: u64 = 5_000;
+/// How long after its set time a secret vote waits for a joint key.
+const JOINT_KEY_WAIT_MS_MAX: u64 = 3_600_000;
+
 /// The results of scheduled actions on a proposal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleRecord {
@@ -76,7 +81,12 @@ impl Ledger {
         let Some(waiting) = self.agenda.get(no) else {
             return Ok(());
         };
-        let record = waiting.record.clone();
+        let mut record = waiting.record.clone();
+        if self.waits_for_joint_key(tx, no)? {
+            record.next_at = Some(tx.time.plus_ms(JOINT_KEY_PAUSE_MS));
+            self.agenda.update_record(tx, record);
+            return Ok(());
+        }
         let (digest, planned) = (record.digest, record.next_at.unwrap_or(tx.time));
         let opened = outcome_of(self.open_scheduled(tx, record))?;
         let space = tx.space_of(no)?;
@@ -98,6 +108,20 @@ impl Ledger {
             self.continue_series(tx, no, planned)?;
         }
         self.close(tx, no, Outcome::Expired)
+    }
+
+    /// Returns true if a secret vote should open later, because other votes have just taken the keys that were ready.
+    fn waits_for_joint_key(
+        &self,
+        tx: &Transaction<'_>,
+        no: ProposalNo,
+    ) -> Result<bool, ArchiveError> {
+        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let opens_at = settings
+            .filter(ProposalSettings::is_secret)
+            .and_then(|it| it.opens_at);
+        let may_wait = opens_at.is_some_and(|at| tx.time < at.plus_ms(JOINT_KEY_WAIT_MS_MAX));
+        Ok(may_wait && self.key_stock.is_allowed() && self.key_stock.next_key().is_none())
     }
 
     /// Opens voting if the author may still propose.

@@ -249,7 +249,7 @@ impl Ledger {
                 let mut before = Vec::with_capacity(parameters.len());
                 for (name, value) in parameters {
                     if name.as_str() == SECRET_BALLOTS_PARAMETER {
-                        self.key_stock.is_allowed = allows_secret_votes(value.as_ref());
+                        self.key_stock.parameter = value.as_ref().map(allows_secret_votes);
                     }
                     let was = set(tx, proposal, &name, value)?;
                     before.push((name, was));

@@ -33,6 +33,7 @@ pub use crate::people::keys::{AddKey, EndKey};
 pub use crate::people::names::{RenameAgent, RenameSpace};
 pub use crate::people::operators::{AppointOperator, DismissOperator};
 pub use crate::people::spaces::{ChoosePolicy, CreateSpace, GrantRole, LimitSpace};
+pub use crate::secret::rules::AllowSecretVotes;
 pub use crate::texts::orders::{
     EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure,
 };
@@ -155,6 +156,9 @@ acts! {
     WithdrawErasure,
     SetRetention,
     RemoveSpace,
+
+    // Secret votes.
+    AllowSecretVotes,
 }
 
 impl Act {

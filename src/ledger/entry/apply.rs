@@ -249,7 +249,7 @@ impl Ledger {
         if self.core.level.ends_approvals_with_a_restore() {
             self.core.proposals_restored = self.core.proposals;
         }
-        self.renew_joint_keys(tx)?;
+        self.resume_joint_keys(tx);
         Ok(Receipt::Done)
     }
 

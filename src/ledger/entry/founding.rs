@@ -27,8 +27,7 @@ use crate::tables::genesis::{Genesis, TrustRoot};
 use crate::tables::record::{CommitteeRecord, CoreRecord, ProposalRecord, Record, SeatRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::Ordinal;
-use crate::types::kinds::Outcome;
-use crate::types::kinds::RoundCause;
+use crate::types::kinds::{Outcome, RoundCause};
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::AuthorizedGroup;
@@ -220,6 +219,7 @@ impl Ledger {
             self.certified_from = since;
             self.repeat_undecided_rounds(tx)?;
         }
+        self.repeat_secret_votes(tx)?;
         Ok(Receipt::Done)
     }
 

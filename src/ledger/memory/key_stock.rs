@@ -1,14 +1,15 @@
 //! The joint keys of the committee that secret votes use or will use.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use aegis_crypto::secret::JointKey;
+
 use crate::tables::archive::{Archive, ArchiveError, Table};
-use crate::tables::record::{
-    BallotKey, JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, key,
-};
+use crate::tables::record::{JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::condition::Scalar;
-use crate::types::ids::Name;
+use crate::types::ids::{Name, ProposalNo};
 
 /// The parameter that allows secret votes. They stay an experiment until somebody outside the project has reviewed the
 /// proofs.
@@ -17,15 +18,15 @@ pub const SECRET_BALLOTS_PARAMETER: &str = "experiments.secret_ballots";
 /// The joint keys that somebody still needs.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct KeyStock {
-    /// Whether the parameter allows secret votes.
-    pub(crate) is_allowed: bool,
+    /// Whether the parameter allows secret votes. `None` if no decision has set it.
+    pub(crate) parameter: Option<bool>,
     pub(crate) queue: KeyQueueRecord,
     pub(crate) keys: BTreeMap<u64, JointKeyRecord>,
 }
 
 /// Returns true if this value of [`SECRET_BALLOTS_PARAMETER`] allows secret votes.
-pub(crate) fn allows_secret_votes(value: Option<&Scalar>) -> bool {
-    value.is_some_and(|value| value.as_json() == "true")
+pub(crate) fn allows_secret_votes(value: &Scalar) -> bool {
+    value.as_json() == "true"
 }
 
 impl KeyStock {
@@ -39,10 +40,14 @@ impl KeyStock {
             Ok(())
         })?;
         Ok(Self {
-            is_allowed: allows_secret_votes(setting.as_ref().map(|setting| &setting.value)),
+            parameter: setting.map(|setting| allows_secret_votes(&setting.value)),
             queue: KeyQueueRecord::read(archive, &[])?.unwrap_or_default(),
             keys,
         })
+    }
+
+    pub(crate) fn is_allowed(&self) -> bool {
+        self.parameter.unwrap_or(self.queue.is_allowed_at_start)
     }
 
     pub(crate) fn put(&mut self, tx: &mut Transaction<'_>, joint_key: JointKeyRecord) {
@@ -51,7 +56,7 @@ impl KeyStock {
         self.keys.insert(number, joint_key);
     }
 
-    /// Deletes a joint key. The seats then delete their secrets, so nobody can decrypt with it any more.
+    /// Deletes the shares with this number. The seats then delete their secrets.
     pub(crate) fn delete(&mut self, tx: &mut Transaction<'_>, number: u64) {
         if self.keys.remove(&number).is_some() {
             tx.delete(Table::JointKeys, key::number(number));
@@ -66,13 +71,56 @@ impl KeyStock {
         self.keys.get(&number)
     }
 
-    /// Returns the first key that a vote can use.
-    pub(crate) fn ready(&self) -> Option<BallotKey> {
+    /// Deletes all records for which `is_useless` is true.
+    pub(crate) fn delete_all(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        is_useless: impl Fn(&JointKeyRecord) -> bool,
+    ) {
+        self.keys.retain(|number, joint_key| {
+            let is_useless = is_useless(joint_key);
+            if is_useless {
+                tx.delete(Table::JointKeys, key::number(*number));
+            }
+            !is_useless
+        });
+    }
+
+    /// Returns the keys that a vote can use, the best one first. Votes survive more failures if more seats have shares.
+    pub(crate) fn ready(&self) -> Vec<&JointKeyRecord> {
+        let keys = self.keys.values();
+        let mut ready: Vec<_> = keys.filter(|it| it.stage == KeyStage::Ready).collect();
+        ready.sort_by_key(|it| (Reverse(it.confirmations.len()), it.is_share_wanted));
+        ready
+    }
+
+    /// Returns the key that the next secret vote uses.
+    pub(crate) fn next_key(&self) -> Option<JointKey> {
+        self.ready().first()?.key()
+    }
+
+    /// Returns the shares of a key that is ready or in use.
+    pub(crate) fn shares_of(&self, key: JointKey) -> Option<&JointKeyRecord> {
         let mut keys = self.keys.values();
-        let ready = keys.find(|joint_key| joint_key.stage == KeyStage::Ready)?;
-        let (number, record) = (ready.id.number, ready.record.as_ref()?);
-        let key = record.key();
-        Some(BallotKey { number, key })
+        keys.find(|it| !it.is_being_made() && it.key() == Some(key))
+    }
+
+    /// Returns true if the seats are making new shares of this key.
+    pub(crate) fn is_reshared(&self, joint_key: &JointKeyRecord) -> bool {
+        let mut previous = self.keys.values().filter_map(|it| it.previous.as_ref());
+        previous.any(|previous| previous.id == joint_key.id)
+    }
+
+    /// Returns true if a secret vote is repeated as soon as a joint key is ready.
+    pub(crate) fn is_awaited_by(&self, no: ProposalNo) -> bool {
+        self.queue.waiting.iter().any(|round| round.proposal == no)
+    }
+
+    pub(crate) fn stop_waiting(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) {
+        if self.is_awaited_by(no) {
+            self.queue.waiting.retain(|round| round.proposal != no);
+            self.put_queue(tx);
+        }
     }
 
     /// Returns true if a secret vote uses a joint key.
@@ -80,10 +128,10 @@ impl KeyStock {
         self.keys.values().any(JointKeyRecord::is_used)
     }
 
+    /// Returns the new key that the seats are making.
     pub(crate) fn being_made(&self) -> Option<&JointKeyRecord> {
-        self.keys
-            .values()
-            .find(|joint_key| joint_key.is_being_made())
+        let mut keys = self.keys.values();
+        keys.find(|it| it.is_being_made() && it.previous.is_none())
     }
 
     pub(crate) fn correct_time(&mut self, tx: &mut Transaction<'_>) {

@@ -163,8 +163,8 @@ impl Recounted {
         let ruling = statement.ruling.filter(|_| self.is_arbitrated(statement));
         let is_first = terms.round == 1 && !self.is_by_hand(statement);
         let supersedes = match &self.sealed {
-            Some(sealed) => Some(sealed.ordinal),
-            None => statement.supersedes.filter(|_| !is_first),
+            Some(sealed) if !self.is_by_hand(statement) => Some(sealed.ordinal),
+            _ => statement.supersedes.filter(|_| !is_first),
         };
         compare(
             [

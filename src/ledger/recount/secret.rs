@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::secret::{Ciphertexts, CombineError, FalsePartialDecryption, PartialDecryption};
+use aegis_crypto::secret::{
+    Ciphertexts, CombineError, FalsePartialDecryption, KeyRecord, PartialDecryption,
+};
 use aegis_crypto::{Committee, Digest, Signatures};
 
 use super::{RecountError, Recounted};
@@ -60,6 +62,9 @@ pub struct Decryption {
     pub joint_key: KeyCertificate,
     /// The statement about the closing that sealed the round. Its certificate must have been verified.
     pub sealed: Statement,
+    /// The shares with which the seats have decrypted. They differ from those in the certificate if the seats have got
+    /// new ones since. They need no signatures, since only shares of the joint key add up to it.
+    pub shares: KeyRecord,
     pub partial_decryptions: Vec<PartialDecryption>,
 }
 
@@ -93,17 +98,17 @@ impl Decryption {
         committee: &Committee,
         signatures: &Signatures,
     ) -> Result<Vec<u64>, DecryptionFault> {
-        let record = &self.joint_key.record;
+        let record = &self.shares;
         let cluster = recounted.terms.cluster;
         self.joint_key
             .verify(cluster, committee, signatures)
             .map_err(DecryptionFault::Certificate)?;
         let joint_key = recounted.terms.frozen.joint_key;
-        if joint_key.map(|joint_key| joint_key.key) != Some(record.key()) {
+        if [joint_key; 2] != [&self.joint_key.record, record].map(|it| Some(it.key())) {
             return Err(DecryptionFault::OtherKey);
         }
         let sums = recounted.sums.as_ref();
-        let is_sealed = recounted.outcome() == Outcome::Sealed;
+        let is_sealed = [recounted.outcome(), self.sealed.outcome] == [Outcome::Sealed; 2];
         let sums = sums
             .filter(|_| is_sealed)
             .ok_or(DecryptionFault::NotSealed)?;

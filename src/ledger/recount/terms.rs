@@ -7,6 +7,7 @@ use crate::authority::attested::Attested;
 use crate::decisions::proposals::{OpeningRules, round_ends};
 use crate::documents::document::{Document, Electorate};
 use crate::rules::policy::Policy;
+use crate::secret::rules::check_secret_rules;
 use crate::tables::record::FrozenTerms;
 use crate::types::choice::Alternative;
 use crate::types::ids::AgentId;
@@ -102,6 +103,10 @@ impl Recount {
         let level = Level::of_tally(frozen.tally_version);
         let of_document = OpeningRules::of(&frozen.policy, document, level);
         let of_document = of_document.map_err(RecountError::Opening)?;
+        if frozen.joint_key.is_some() {
+            check_secret_rules(&of_document, document, &frozen.policy)
+                .map_err(RecountError::Opening)?;
+        }
         let is_critical = document.category == Category::Critical;
         let quorum = frozen.quorum_of(document.quorum);
         compare(

@@ -628,6 +628,17 @@ pub enum Reason {
     Decrypted,
     #[error("the partial decryption of seat {0} is false")]
     FalsePartialDecryption(SeatNo),
+    #[error(
+        "nobody knows who abstains in a secret vote, so abstentions must count towards the quorum; set \
+         `abstain_counts_quorum` in the policy"
+    )]
+    SecretAbstentions,
+    #[error("allow secret votes")]
+    AllowSecretVotes,
+    #[error(
+        "there are proposals already; propose a `configuration_change` that sets `experiments.secret_ballots` to true"
+    )]
+    SecretNeedsDecision,
 }
 
 /// A property of a space that can have a limit.

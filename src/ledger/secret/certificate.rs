@@ -27,6 +27,8 @@ pub enum KeyCertificateError {
     Cluster { found: Digest, expected: Digest },
     #[error("the joint key belongs to epoch {found}, not to epoch {expected}")]
     Epoch { found: u64, expected: u64 },
+    #[error("the joint key was made by the committee {found}, not by {expected}")]
+    Committee { found: Digest, expected: Digest },
     #[error("{found} seats can decrypt with the joint key, but a quorum has {expected}")]
     Threshold { found: u8, expected: u8 },
     #[error("seat {seat} has not confirmed the joint key")]
@@ -59,6 +61,10 @@ impl KeyCertificate {
         if id.epoch != committee.epoch() {
             let (found, expected) = (id.epoch, committee.epoch());
             return Err(KeyCertificateError::Epoch { found, expected });
+        }
+        if id.committee != committee.digest() {
+            let (found, expected) = (id.committee, committee.digest());
+            return Err(KeyCertificateError::Committee { found, expected });
         }
         let expected = committee.seats().quorum();
         if record.threshold() != expected {

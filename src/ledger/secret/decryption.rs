@@ -1,6 +1,5 @@
 //! The decryption of a sealed round, and its second closing.
 
-use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Ciphertexts, KeyRecord, PartialDecryption};
 
 use super::counting::count_decrypted;
@@ -10,8 +9,8 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{BallotKey, EncryptedSum, PartialDecryptionsRecord};
 use crate::tables::record::{ClosingRecord, ProposalRecord, RoundRecord, Tally, key};
+use crate::tables::record::{EncryptedSum, PartialDecryptionsRecord};
 use crate::tables::statement;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{Ordinal, ProposalNo};
@@ -28,13 +27,6 @@ impl ProposalRecord {
     }
 }
 
-impl PartialDecryptionsRecord {
-    pub(crate) fn has(&self, seat: SeatNo) -> bool {
-        let mut all = self.partial_decryptions.iter();
-        all.any(|partial| partial.seat() == seat)
-    }
-}
-
 /// How long the seats have to decrypt the ballots of a secret vote, in seconds. Then an administrator can have it
 /// repeated. With enough seats, decryption takes less than a second.
 pub const DECRYPTION_S_MAX: u64 = 86_400;
@@ -42,12 +34,14 @@ pub const DECRYPTION_S_MAX: u64 = 86_400;
 /// Combines partial decryptions, and returns the number of votes for each option. `turnout` has the number of voters.
 /// Returns `None` if there are too few partial decryptions.
 fn decrypt(
-    joint_key: &KeyRecord,
+    collected: &PartialDecryptionsRecord,
     sums: &Ciphertexts,
-    partial_decryptions: &[PartialDecryption],
     turnout: &Tally,
 ) -> Option<Vec<u64>> {
-    let decrypted = joint_key.combine(sums, partial_decryptions).ok()?;
+    let decrypted = collected
+        .shares
+        .combine(sums, &collected.partial_decryptions)
+        .ok()?;
     let voters = turnout.heads_cast();
     decrypted.iter().map(|sum| sum.count(voters)).collect()
 }
@@ -91,18 +85,22 @@ impl Ledger {
         }
         let row_key = key::number(sealed.0);
         let collected = tx.read::<PartialDecryptionsRecord>(&row_key)?;
-        let mut collected = collected.unwrap_or_default();
+        // Partial decryptions with earlier shares cannot be combined with this one.
+        let collected = collected.filter(|collected| collected.shares == joint_key);
+        let mut collected = collected.unwrap_or(PartialDecryptionsRecord {
+            shares: joint_key,
+            partial_decryptions: Vec::new(),
+        });
         if collected.has(partial.seat()) {
             return Ok(Receipt::Done);
         }
         collected.partial_decryptions.push(partial);
         tx.put(row_key, &collected);
-        let partial_decryptions = &collected.partial_decryptions;
-        if partial_decryptions.len() >= usize::from(joint_key.threshold()) {
+        if collected.is_complete() {
             let closing = tx.read::<ClosingRecord>(&key::number(sealed.0))?;
             let closing = closing.ok_or_else(|| missing(no, "record of its closing"))?;
             // All ballots and partial decryptions were verified, so the sums are at most the number of ballots.
-            let votes = decrypt(&joint_key, &sums, partial_decryptions, &closing.tally);
+            let votes = decrypt(&collected, &sums, &closing.tally);
             let votes = votes.ok_or_else(|| missing(no, "possible result"))?;
             self.close_decrypted(tx, record, sealed, closing, &votes)?;
         }
@@ -111,8 +109,8 @@ impl Ledger {
 
     /// Returns the joint key of a proposal's present round, unless it was deleted.
     fn joint_key_of(&self, record: &ProposalRecord) -> Option<KeyRecord> {
-        let BallotKey { number, .. } = record.frozen.as_ref()?.joint_key?;
-        self.key_stock.get(number)?.record.clone()
+        let key = record.frozen.as_ref()?.joint_key?;
+        self.key_stock.shares_of(key)?.record.clone()
     }
 
     /// Returns a sealed vote that the seats have not decrypted in time, because too many of them have lost their

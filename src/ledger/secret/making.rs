@@ -1,20 +1,19 @@
-//! How the seats make a joint key, step by step.
+//! How the seats make the shares of a joint key, step by step.
 //!
-//! A step ends when all seats have taken it, or after [`KEY_STEP_MS`] of ledger time. Seats that have not announced a deal
-//! by then get no share. A key for which fewer seats than the threshold take a step is given up.
-//!
-//! A valid complaint removes the deal that it is about, and all seats confirm the key anew. It is accepted until a vote
-//! uses the key.
+//! A step ends when all seats have taken it, or when enough have and [`KEY_STEP_MS`] of ledger time are over. Seats that
+//! have not announced themselves by then get no share. A valid complaint removes the deal that it is about, and all
+//! seats confirm the key anew.
 
 use std::collections::BTreeMap;
 
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Complaint, Deal, KeyRecord, KeySetup, Verdict};
+use aegis_crypto::{Digest, Hasher};
 
 use crate::refusals::reason::Reason;
-use crate::tables::record::{JointKeyRecord, KeyStage};
+use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
 use crate::types::ids::LedgerTime;
-use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};
+use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep};
 
 /// How long a step waits for the other seats, in milliseconds of ledger time.
 pub const KEY_STEP_MS: u64 = 10_000;
@@ -26,8 +25,20 @@ pub(crate) enum Progress {
     GivenUp,
 }
 
+/// The numbers of seats that have taken the present step, that must take it, and that can.
+struct StepCount {
+    taken: usize,
+    needed: usize,
+    all: usize,
+}
+
 impl JointKeyRecord {
-    pub(crate) const fn begin(id: JointKeyId, threshold: u8, now: LedgerTime) -> Self {
+    pub(crate) const fn begin(
+        id: JointKeyId,
+        threshold: u8,
+        previous: Option<PreviousShares>,
+        now: LedgerTime,
+    ) -> Self {
         Self {
             id,
             stage: KeyStage::Announcing,
@@ -37,32 +48,57 @@ impl JointKeyRecord {
             deals: BTreeMap::new(),
             record: None,
             confirmations: BTreeMap::new(),
+            previous,
+            is_share_wanted: false,
         }
     }
 
     /// What all deals have in common. `None` while seats can still announce theirs.
     pub(crate) fn setup(&self) -> Option<KeySetup> {
-        match self.stage {
-            KeyStage::Announcing => None,
-            _ => KeySetup::new(
-                self.id.context(),
-                self.threshold,
-                self.announcements.clone(),
-            )
-            .ok(),
+        if self.stage == KeyStage::Announcing {
+            return None;
+        }
+        let announcements = self.announcements.iter();
+        let announcements = announcements.map(|(seat, (it, _))| (*seat, it.clone()));
+        let setup = KeySetup::new(self.id.context(), self.threshold, announcements.collect());
+        Some(match &self.previous {
+            None => setup.ok()?,
+            Some(previous) => setup.ok()?.resharing(previous.record.clone()),
+        })
+    }
+
+    /// Returns the digest with which the seats confirm their shares.
+    ///
+    /// Seats that only receive shares cannot know who else has the key. Their confirmations have another digest, so that
+    /// nobody can present them to voters as the certificate of a key.
+    pub(crate) fn digest_to_confirm(&self, record: &KeyRecord) -> Digest {
+        match self.previous {
+            None => record.digest(),
+            Some(_) => Hasher::tagged("aegis/joint-key/new-shares/1")
+                .digest(&record.digest())
+                .finish(),
         }
     }
 
-    /// Returns true if the key waits for nothing from this seat.
-    pub(crate) fn has_taken_step(&self, seat: SeatNo) -> bool {
+    /// Returns true if the present step waits for this seat. A dealer has the number of the
+    /// [dealing epoch](Self::dealing_epoch).
+    pub(crate) fn waits_for(&self, seat: SeatNo) -> bool {
         let is_member = self.announcements.contains_key(&seat);
         match self.stage {
-            KeyStage::Announcing => is_member,
-            KeyStage::Dealing => !is_member || self.deals.contains_key(&seat),
-            KeyStage::Confirming => !is_member || self.confirmations.contains_key(&seat),
-            KeyStage::Ready => true,
-            KeyStage::Used(_) => !is_member,
+            KeyStage::Announcing => !is_member,
+            KeyStage::Dealing => {
+                let previous = self.previous.as_ref();
+                let holds = |it: &PreviousShares| it.record.seats().any(|holder| holder == seat);
+                previous.map_or(is_member, holds) && !self.deals.contains_key(&seat)
+            }
+            KeyStage::Confirming => is_member && !self.confirmations.contains_key(&seat),
+            KeyStage::Ready | KeyStage::Used(_) => false,
         }
+    }
+
+    /// Returns true if the key is finished, the seat has not confirmed a share, and no seat has asked for one yet.
+    pub(crate) fn lacks_share_of(&self, seat: SeatNo) -> bool {
+        !self.is_being_made() && !self.is_share_wanted && !self.confirmations.contains_key(&seat)
     }
 
     /// Applies a message whose signature was verified. A repeated message has no effect.
@@ -78,19 +114,24 @@ impl JointKeyRecord {
                 let alone = BTreeMap::from([(seat, announcement.clone())]);
                 KeySetup::new(self.id.context(), 1, alone)
                     .map_err(|_| Reason::InvalidKeyMessage(seat))?;
-                self.announcements.entry(seat).or_insert(announcement);
+                let signed = (announcement, signature);
+                self.announcements.entry(seat).or_insert(signed);
                 Ok(())
             }
             (KeyStage::Dealing, JointKeyStep::Deal(deal)) => self.take_deal(seat, deal),
-            (KeyStage::Confirming | KeyStage::Ready, JointKeyStep::Complain(complaint)) => {
+            (KeyStage::Confirming, JointKeyStep::Complain(complaint)) => {
                 self.take_complaint(seat, &complaint, now)
             }
             (KeyStage::Confirming, JointKeyStep::Confirm(digest)) => {
-                let is_same = self.record.as_ref().map(KeyRecord::digest) == Some(digest);
-                if !is_same || !self.announcements.contains_key(&seat) {
+                let expected = self.record.as_ref().map(|it| self.digest_to_confirm(it));
+                if expected != Some(digest) || !self.announcements.contains_key(&seat) {
                     return Err(Reason::InvalidKeyMessage(seat));
                 }
                 self.confirmations.insert(seat, signature);
+                Ok(())
+            }
+            (KeyStage::Ready | KeyStage::Used(_), JointKeyStep::AskForShare) => {
+                self.is_share_wanted |= self.lacks_share_of(seat);
                 Ok(())
             }
             _ => Err(Reason::KeyStepOver(self.id.number)),
@@ -121,37 +162,62 @@ impl JointKeyRecord {
             return Err(false_complaint());
         }
         self.deals.remove(&dealer);
-        self.add_up_deals(&setup);
-        self.enter(KeyStage::Confirming, now);
+        self.add_up_deals(now);
         Ok(())
     }
 
-    /// Ends the present step if all seats have taken it, or if its time is over. `seats` is the size of the committee.
-    pub(crate) fn advance(&mut self, seats: u8, now: LedgerTime) -> Progress {
+    /// `seats` is the size of the committee. Returns `None` if the key is finished.
+    fn step_count(&self, seats: u8) -> Option<StepCount> {
         let members = self.announcements.len();
-        let (taken, all) = match self.stage {
-            KeyStage::Announcing => (members, seats.into()),
-            KeyStage::Dealing => (self.deals.len(), members),
-            // Too many deals were wrong.
-            KeyStage::Confirming if self.record.is_none() => return Progress::GivenUp,
-            KeyStage::Confirming => (self.confirmations.len(), members),
-            KeyStage::Ready | KeyStage::Used(_) => return Progress::Continues,
+        // New shares for the same committee must not leave out a seat that has one now.
+        let is_repair = self.previous.is_some() && self.dealing_epoch() == self.id.epoch;
+        let holders = if is_repair { seats } else { self.threshold };
+        let (taken, needed, all) = match (self.stage, &self.previous) {
+            (KeyStage::Announcing, _) => (members, holders, seats.into()),
+            (KeyStage::Dealing, None) => (self.deals.len(), self.threshold, members),
+            (KeyStage::Dealing, Some(PreviousShares { record, .. })) => {
+                (self.deals.len(), record.threshold(), record.seats().len())
+            }
+            (KeyStage::Confirming, _) => (self.confirmations.len(), holders, members),
+            (KeyStage::Ready | KeyStage::Used(_), _) => return None,
         };
-        let is_over = now >= self.since.plus_ms(KEY_STEP_MS);
+        let needed = needed.into();
+        Some(StepCount { taken, needed, all })
+    }
+
+    /// Returns when the present step ends, unless all seats take it earlier.
+    ///
+    /// Returns `None` if it waits for seats that a new attempt would need as well. So a cluster in which too many seats
+    /// are away does not fill its log with attempts.
+    pub(crate) fn step_ends_at(&self, seats: u8) -> Option<LedgerTime> {
+        let StepCount { taken, needed, .. } = self.step_count(seats)?;
+        let can_do_without = match self.stage {
+            KeyStage::Announcing => false,
+            KeyStage::Dealing => self.previous.is_none(),
+            _ => true,
+        };
+        (taken >= needed || can_do_without).then(|| self.since.plus_ms(KEY_STEP_MS))
+    }
+
+    /// Ends the present step if all seats have taken it, or if its time is over.
+    pub(crate) fn advance(&mut self, seats: u8, now: LedgerTime) -> Progress {
+        let Some(StepCount { taken, needed, all }) = self.step_count(seats) else {
+            return Progress::Continues;
+        };
+        // Too many deals were wrong.
+        if self.stage == KeyStage::Confirming && self.record.is_none() {
+            return Progress::GivenUp;
+        }
+        let is_over = self.step_ends_at(seats).is_some_and(|end| now >= end);
         if taken < all && !is_over {
             return Progress::Continues;
         }
-        if taken < self.threshold.into() {
+        if taken < needed {
             return Progress::GivenUp;
         }
         match self.stage {
             KeyStage::Announcing => self.enter(KeyStage::Dealing, now),
-            KeyStage::Dealing => {
-                if let Some(setup) = self.setup() {
-                    self.add_up_deals(&setup);
-                }
-                self.enter(KeyStage::Confirming, now);
-            }
+            KeyStage::Dealing => self.add_up_deals(now),
             _ => self.enter(KeyStage::Ready, now),
         }
         self.advance(seats, now)
@@ -161,8 +227,10 @@ impl JointKeyRecord {
         (self.stage, self.since) = (stage, now);
     }
 
-    fn add_up_deals(&mut self, setup: &KeySetup) {
-        self.record = KeyRecord::from_deals(setup, self.deals.values()).ok();
-        self.confirmations = BTreeMap::<SeatNo, SeatSignature>::new();
+    fn add_up_deals(&mut self, now: LedgerTime) {
+        let add_up = |setup| KeyRecord::from_deals(&setup, self.deals.values()).ok();
+        self.record = self.setup().and_then(add_up);
+        self.confirmations.clear();
+        self.enter(KeyStage::Confirming, now);
     }
 }

@@ -1,7 +1,8 @@
 //! Secret votes: ballots are encrypted to a key that no seat of the committee has alone, and only their sum is ever
-//! decrypted. [`aegis_crypto::secret`] has the cryptography, and `docs/secret-ballots.md` the formats.
+//! decrypted. [`aegis_crypto::secret`] has the cryptography, and `docs/secret-format.md` the formats.
 //!
 //! 1. The seats make [joint keys](crate::JointKeyRecord) through the log, before anybody needs them.
+//!    Seats that join later get shares of the keys that are in use.
 //!    [`query::seat_tasks`] says what a seat should do next.
 //! 2. A secret vote takes one of the keys when it opens. The voting digest covers the key, so a ballot for another key
 //!    is invalid. The ledger adds up the encrypted ballots as they arrive.
@@ -22,4 +23,6 @@ pub(crate) mod decryption;
 pub(crate) mod making;
 pub(crate) mod rules;
 pub(crate) mod stock;
+pub(crate) mod supply;
 pub(crate) mod tasks;
+pub(crate) mod verified;

@@ -1,18 +1,64 @@
 //! Which votes can be secret.
 
+use crate::authority::operation::{Caller, Operation, OperationSpec, input};
+use crate::authority::permission::PermissionSubject;
 use crate::decisions::proposals::OpeningRules;
 use crate::documents::document::Document;
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::memory::state::Ledger;
+use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
 use crate::rules::secret::KEY_SEATS_MIN;
+use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::kinds::{Category, Method, PowerSource};
+use crate::types::level::Level;
 use crate::types::number::Ppb;
+use crate::types::principal::AuthorizedGroup;
 
 /// The maximum number of options in a secret vote. An abstention needs another ciphertext.
 const OPTIONS_MAX: usize = aegis_crypto::secret::OPTIONS_MAX - 1;
+
+input! {
+    /// Allow secret votes, whose proofs are not yet reviewed
+    ///
+    /// This is possible only before the first proposal. Later, submit a proposal of the type `configuration_change` that
+    /// sets the parameter `experiments.secret_ballots`.
+    AllowSecretVotes {}
+}
+
+impl Operation for AllowSecretVotes {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Five,
+        ..OperationSpec::new::<Self>(
+            "allow_secret_votes",
+            "POST /experiments/secret-ballots",
+            AuthorizedGroup::Administrator,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        Self::admit(
+            ledger,
+            tx,
+            caller,
+            PermissionSubject::Nothing,
+            Reason::AllowSecretVotes,
+        )?;
+        if ledger.core.proposals > 0 {
+            return Err(Refusal::violation("bootstrap", Reason::SecretNeedsDecision).into());
+        }
+        ledger.key_stock.queue.is_allowed_at_start = true;
+        ledger.key_stock.put_queue(tx);
+        Ok(Receipt::Done)
+    }
+}
 
 impl ProposalSettings {
     pub(crate) fn is_secret(&self) -> bool {
@@ -36,31 +82,48 @@ impl Ledger {
             .committee
             .as_ref()
             .map_or(0, |committee| committee.seats.len());
-        let is_counted_in_sums = matches!(
-            rules.method,
-            Method::SimpleMajority | Method::SuperMajority | Method::Plurality | Method::Approval
-        );
-        let needs_trusted = document.category == Category::Critical && !policy.trusted.is_empty();
-        let reason = if !self.key_stock.is_allowed {
-            Reason::SecretNotAllowed
+        let reason = if !self.key_stock.is_allowed() {
+            Some(Reason::SecretNotAllowed)
         } else if seats < usize::from(KEY_SEATS_MIN) {
-            Reason::SecretNeedsSeats { min: KEY_SEATS_MIN }
-        } else if !is_counted_in_sums {
-            Reason::SecretMethod(rules.method)
-        } else if document.options.len() > OPTIONS_MAX {
-            let (found, max) = (document.options.len(), OPTIONS_MAX);
-            Reason::Options { found, max }
+            Some(Reason::SecretNeedsSeats { min: KEY_SEATS_MIN })
         } else if settings.repeats.is_some() {
-            Reason::SecretRecurs
-        } else if rules.max_rounds > 1 {
-            Reason::SecretRounds
-        } else if rules.power != PowerSource::Equal {
-            Reason::SecretPower(rules.power)
-        } else if needs_trusted || policy.reputation_threshold > Ppb(0) {
-            Reason::SecretExclusions
+            Some(Reason::SecretRecurs)
         } else {
-            return Ok(());
+            None
         };
-        Err(Refusal::invalid("metadata.aegis.results", reason))
+        reason.map_or_else(|| check_secret_rules(&rules, document, policy), refuse)
     }
+}
+
+/// Checks that the outcome of a vote follows from the sums of its ballots alone.
+pub(crate) fn check_secret_rules(
+    rules: &OpeningRules,
+    document: &Document,
+    policy: &Policy,
+) -> Result<(), Refusal> {
+    let is_counted_in_sums = matches!(
+        rules.method,
+        Method::SimpleMajority | Method::SuperMajority | Method::Plurality | Method::Approval
+    );
+    let needs_trusted = document.category == Category::Critical && !policy.trusted.is_empty();
+    refuse(if !is_counted_in_sums {
+        Reason::SecretMethod(rules.method)
+    } else if document.options.len() > OPTIONS_MAX {
+        let (found, max) = (document.options.len(), OPTIONS_MAX);
+        Reason::Options { found, max }
+    } else if rules.max_rounds > 1 {
+        Reason::SecretRounds
+    } else if rules.power != PowerSource::Equal {
+        Reason::SecretPower(rules.power)
+    } else if needs_trusted || policy.reputation_threshold > Ppb(0) {
+        Reason::SecretExclusions
+    } else if !policy.abstain_counts_quorum {
+        Reason::SecretAbstentions
+    } else {
+        return Ok(());
+    })
+}
+
+fn refuse(reason: Reason) -> Result<(), Refusal> {
+    Err(Refusal::invalid("metadata.aegis.results", reason))
 }

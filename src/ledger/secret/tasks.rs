@@ -1,16 +1,18 @@
 //! What a seat should do next for joint keys and secret votes.
 
 use aegis_crypto::committee::SeatNo;
-use aegis_crypto::secret::{Ciphertexts, Deal, KeySecret, KeySetup, KeyShare, WrongShare};
+use aegis_crypto::secret::{
+    Ciphertexts, Deal, KeyRecord, KeySecret, KeySetup, KeyShare, WrongShare,
+};
 use aegis_crypto::{Digest, PublicKey};
 
+use super::verified::KeyVerifier;
 use crate::memory::state::Ledger;
 use crate::tables::archive::{Archive, ArchiveError, Change, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord};
+use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
 use crate::tables::record::{ProposalRecord, Record, key};
-use crate::tables::statement;
 use crate::types::ids::ProposalNo;
 use crate::types::joint_key::JointKeyId;
 
@@ -19,19 +21,28 @@ use crate::types::joint_key::JointKeyId;
 pub struct SeatTask {
     /// The joint key to which the task belongs. The seat has one [`KeySecret`] for each key.
     pub key: JointKeyId,
-    /// The seat's number in the committee of the key's epoch.
+    /// The seat's number in the committee of the key's epoch. For [`SeatAction::Reshare`], it is the number that the
+    /// seat has in the epoch of its share.
     pub seat: SeatNo,
     pub action: SeatAction,
 }
 
-/// What to submit. Everything except [`Self::Announce`] needs the secret that the seat has announced. A seat that has
-/// lost the secret should do nothing.
+/// What to submit. Everything except [`Self::Announce`] and [`Self::AskForShare`] needs the secret that the seat has
+/// announced. A seat that has lost the secret should do nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SeatAction {
     /// Generate a secret, store it, and submit [`JointKeyStep::Announce`](crate::types::joint_key::JointKeyStep::Announce).
     Announce { threshold: u8 },
     /// Submit [`JointKeyStep::Deal`](crate::types::joint_key::JointKeyStep::Deal).
     Deal { setup: KeySetup },
+    /// Submit a [deal of the share](Deal::reshare) that the seat has under the id `previous`.
+    Reshare {
+        setup: Box<KeySetup>,
+        previous: JointKeyId,
+        shares: DealtShares,
+    },
+    /// Submit [`JointKeyStep::AskForShare`](crate::types::joint_key::JointKeyStep::AskForShare).
+    AskForShare,
     /// Submit [`JointKeyStep::Complain`](crate::types::joint_key::JointKeyStep::Complain) about the first
     /// [wrong deal](DealtShares::wrong_deal). If there is none, submit
     /// [`JointKeyStep::Confirm`](crate::types::joint_key::JointKeyStep::Confirm).
@@ -93,15 +104,25 @@ pub fn seat_tasks(
     seat_key: &PublicKey,
 ) -> Result<Vec<SeatTask>, ArchiveError> {
     let mut keys = joint_keys(archive)?;
-    keys.sort_by_key(|key| !matches!(key.stage, KeyStage::Used(_)));
+    keys.sort_by_key(|key| !key.is_used());
     let mut tasks = Vec::new();
-    for joint_key in keys {
-        let committee = epochs::committee(archive, genesis.trust(), joint_key.id.epoch)?;
+    for joint_key in &keys {
+        let epoch = match joint_key.stage {
+            KeyStage::Dealing => joint_key.dealing_epoch(),
+            _ => joint_key.id.epoch,
+        };
+        let trust = genesis.trust();
+        let committee = epochs::committee(archive, trust, epoch)?;
         let committee = committee.and_then(|record| record.committee().ok());
         let Some(seat) = committee.and_then(|committee| committee.seat_of(seat_key)) else {
             continue;
         };
-        if let Some(action) = action(archive, &joint_key, seat)? {
+        let verifier = KeyVerifier {
+            archive,
+            trust,
+            joint_key,
+        };
+        if let Some(action) = action(&verifier, seat)? {
             let key = joint_key.id;
             tasks.push(SeatTask { key, seat, action });
         }
@@ -121,61 +142,75 @@ impl Ledger {
     }
 }
 
-fn action(
-    archive: &dyn Archive,
-    joint_key: &JointKeyRecord,
-    seat: SeatNo,
-) -> Result<Option<SeatAction>, ArchiveError> {
-    if joint_key.has_taken_step(seat) {
-        return Ok(None);
+fn action(verifier: &KeyVerifier<'_>, seat: SeatNo) -> Result<Option<SeatAction>, ArchiveError> {
+    let joint_key = verifier.joint_key;
+    if joint_key.lacks_share_of(seat) {
+        return Ok(Some(SeatAction::AskForShare));
     }
-    let Some(setup) = joint_key.setup() else {
-        let threshold = joint_key.threshold;
-        return Ok(Some(SeatAction::Announce { threshold }));
-    };
-    let shares = || DealtShares {
-        setup: setup.clone(),
-        deals: joint_key.deals.values().cloned().collect(),
-    };
-    Ok(match joint_key.stage {
-        KeyStage::Announcing | KeyStage::Ready => None,
-        KeyStage::Dealing => Some(SeatAction::Deal { setup }),
-        KeyStage::Confirming => joint_key
-            .record
-            .as_ref()
-            .map(|record| SeatAction::CheckShares {
-                shares: shares(),
-                record: record.digest(),
-            }),
-        KeyStage::Used(proposal) => {
-            sealed_sum(archive, proposal, seat)?.map(|(sums, context)| SeatAction::Decrypt {
-                proposal,
-                shares: shares(),
-                sums,
-                context,
-            })
+    Ok(Some(match joint_key.stage {
+        KeyStage::Used(proposal) => return decryption(verifier, proposal, seat),
+        _ if !joint_key.waits_for(seat) => return Ok(None),
+        KeyStage::Announcing => SeatAction::Announce {
+            threshold: joint_key.threshold,
+        },
+        KeyStage::Dealing => deal(verifier)?,
+        KeyStage::Confirming | KeyStage::Ready => {
+            let (shares, record) = dealt_shares(verifier)?;
+            let record = joint_key.digest_to_confirm(&record);
+            SeatAction::CheckShares { shares, record }
         }
+    }))
+}
+
+fn dealt_shares(verifier: &KeyVerifier<'_>) -> Result<(DealtShares, KeyRecord), ArchiveError> {
+    let setup = verifier.setup()?;
+    let (deals, record) = verifier.deals(&setup)?;
+    Ok((DealtShares { setup, deals }, record))
+}
+
+fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
+    let setup = verifier.setup()?;
+    let Some(previous) = &verifier.joint_key.previous else {
+        return Ok(SeatAction::Deal { setup });
+    };
+    let held = JointKeyRecord::read(verifier.archive, &key::number(previous.id.number))?;
+    // The new seats must descend from the committee that the seat's own secret is bound to.
+    let held = held.filter(|held| held.id.committee == verifier.joint_key.id.committee);
+    let joint_key = &verifier.require(held, "previous shares")?;
+    let (shares, _) = dealt_shares(&KeyVerifier {
+        joint_key,
+        ..*verifier
+    })?;
+    Ok(SeatAction::Reshare {
+        setup: Box::new(setup),
+        previous: joint_key.id,
+        shares,
     })
 }
 
-/// Returns the sum that a seat should decrypt, and the context of the decryption. Returns `None` if the committee has
-/// not certified yet which ballots count, or if the seat has already decrypted the sum.
-fn sealed_sum(
-    archive: &dyn Archive,
-    no: ProposalNo,
+/// Returns `None` if the committee has not certified yet which ballots count, if the seat has no share, or if it has
+/// already decrypted the sum.
+fn decryption(
+    verifier: &KeyVerifier<'_>,
+    proposal: ProposalNo,
     seat: SeatNo,
-) -> Result<Option<(Ciphertexts, Digest)>, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
-    let Some(sealed) = record.and_then(|record| record.sealed_by()) else {
-        return Ok(None);
-    };
-    let Some(context) = statement::certified_digest(archive, sealed)? else {
+) -> Result<Option<SeatAction>, ArchiveError> {
+    let (archive, joint_key) = (verifier.archive, verifier.joint_key);
+    let record = ProposalRecord::read(archive, &key::proposal(proposal))?;
+    let Some((sealed, record)) = record.and_then(|it| Some((it.sealed_by()?, it))) else {
         return Ok(None);
     };
     let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
-    if collected.is_some_and(|collected| collected.has(seat)) {
+    let collected = collected.filter(|it| Some(&it.shares) == joint_key.record.as_ref());
+    if collected.is_some_and(|it| it.has(seat)) || !joint_key.announcements.contains_key(&seat) {
         return Ok(None);
     }
-    let sum = EncryptedSum::read(archive, &key::proposal(no))?;
-    Ok(sum.map(|EncryptedSum(sums)| (sums, context)))
+    let (shares, key_record) = dealt_shares(verifier)?;
+    let (sums, context) = verifier.sealed_sum(&record, sealed, &key_record)?;
+    Ok(Some(SeatAction::Decrypt {
+        proposal,
+        shares,
+        sums,
+        context,
+    }))
 }

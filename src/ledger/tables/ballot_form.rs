@@ -53,7 +53,7 @@ impl FrozenTerms {
     /// Returns the form of the ballots, or `None` if the vote is not secret.
     #[must_use]
     pub fn ballot_form(&self) -> Option<BallotForm> {
-        let key = self.joint_key?.key;
+        let key = self.joint_key?;
         let is_approval = self.method == Method::Approval;
         let options = self.options.iter().map(|option| option.id.to_string());
         Some(BallotForm::new(key, is_approval, options.collect()))
@@ -74,7 +74,7 @@ impl FrozenTerms {
             voting_digest: self.voting_digest,
             round,
             voter: voter.as_str(),
-            key: self.joint_key?.key,
+            key: self.joint_key?,
         })
     }
 }

@@ -39,8 +39,8 @@ pub use committee::{CommitteeChange, CommitteeRecord, SeatRecord};
 pub use core::CoreRecord;
 pub use effect::Effect;
 pub use joint_key::{
-    BallotKey, EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
-    WaitingRound,
+    EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
+    PreviousShares, WaitingRound,
 };
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{

@@ -95,7 +95,7 @@ impl FrozenTerms {
             budget: self.budget,
             electorate_root: self.electorate_root,
             deadline_ms: self.deadline.0,
-            joint_key: self.joint_key.map(|joint_key| joint_key.key),
+            joint_key: self.joint_key,
         }
     }
 

@@ -389,7 +389,7 @@ fn act(act: impl Into<Act>) -> CalledOperation {
 /// Returns the status that a proposal must have for an operation. Returns `None` if there must be no proposal yet.
 fn status_for(kind: &str) -> Option<Status> {
     Some(match kind {
-        "install_policy" => return None,
+        "install_policy" | "allow_secret_votes" => return None,
         "open" | "review" => Status::Draft,
         "execute" => Status::Implementation,
         "appeal" | "verify_outcome" | "judge" => Status::Approved,
@@ -499,6 +499,7 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             misbehaved: false,
             severe: false,
         }),
+        "allow_secret_votes" => act(acts::AllowSecretVotes {}),
         "reset_reputations" => act(acts::ResetReputations {}),
         "install_policy" => act(acts::InstallPolicy {
             policy: Box::new(Policy::initial(Category::Standard)),

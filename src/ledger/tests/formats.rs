@@ -238,6 +238,7 @@ fn the_digests_that_identify_a_joint_key_have_not_changed() {
         incarnation: 1,
         epoch: 2,
         number: 3,
+        committee: Digest::of("committee"),
     };
     let digests = [
         record.digest(),
@@ -248,8 +249,8 @@ fn the_digests_that_identify_a_joint_key_have_not_changed() {
         digests.map(|digest| digest.to_string()),
         [
             "0ee0ef225a56c8782efef9d73b57e8afb0dcc0b51d68bc4fb92a8baccba36b75",
-            "244d2bf5b628458fd40847461deadbec44c37a8f1ffd5e7fd3757aa3a93ae9db",
-            "f7c6acb150612f7f111e2b0dd2474930b2873973916f26058e69a6daaf9bebe9",
+            "674156ab4997c395c5eb992cf3c7a5e67fe605e84177452defe73defd322b4a6",
+            "262e632af026983c6432c2f131a4e03bbd2491d3c46f7aaaf20b13608f92d7f5",
         ]
     );
 }

@@ -41,6 +41,25 @@ fn found(world: &mut World, statements: Vec<String>) -> Result<Receipt, Refusal>
     world.admin(Command::FoundCommittee { statements })
 }
 
+/// Otherwise administrators could read the ballots, by appointing themselves to get shares of the key.
+#[test]
+fn a_founded_committee_repeats_secret_votes_with_its_own_keys() {
+    let (mut world, mut seats) = crate::secret::world(5);
+    let all = [(); 2].map(|()| world.propose_secret(json!({})).unwrap());
+    crate::secret::vote(&mut world, all[0]);
+    world.recount_and_certify(all[0]);
+    let statement = sign(&claims(&world), ADMINISTRATOR);
+    found(&mut world, vec![statement]).unwrap();
+    assert!(all.iter().all(|no| world.key_in_use(*no).is_none()));
+    world.recount_and_certify(all[1]);
+    seats.work(&mut world);
+    for no in all {
+        assert_eq!(world.key_in_use(no).unwrap().previous, None);
+        crate::secret::vote(&mut world, no);
+        crate::secret::decrypt(&mut world, &mut seats, no);
+    }
+}
+
 /// Creates a cluster in which closing 1 is certified and closing 2 is not.
 fn world() -> World {
     let mut world = World::with_committee(4).and_agents(3);

@@ -14,7 +14,7 @@ use crate::world::*;
 const LIAR: u8 = 3;
 
 /// A dealer who deals nobody a right share, but proves everything else.
-struct LyingDealer {
+pub struct LyingDealer {
     polynomial: Vec<Scalar>,
     ephemeral: Scalar,
 }
@@ -35,7 +35,7 @@ fn text(scalar: &Scalar) -> String {
 }
 
 impl LyingDealer {
-    fn new(threshold: u8) -> Self {
+    pub fn new(threshold: u8) -> Self {
         Self {
             polynomial: (1..=threshold)
                 .map(|n| Scalar::from(u64::from(n)))
@@ -49,7 +49,7 @@ impl LyingDealer {
     }
 
     /// Announces the lying deal, with the reception key of an honest secret.
-    fn announce(&self, id: &JointKeyId, secret: &KeySecret, threshold: u8) -> Announcement {
+    pub fn announce(&self, id: &JointKeyId, secret: &KeySecret, threshold: u8) -> Announcement {
         let hasher = Hasher::tagged("aegis/joint-key/commitments/1").digest(&id.context());
         let commitments = self.commitments();
         let digest = commitments.iter().fold(hasher, Hasher::digest).finish();
@@ -59,7 +59,7 @@ impl LyingDealer {
         serde_json::from_value(announcement).unwrap()
     }
 
-    fn deal(&self, joint_key: &JointKeyRecord) -> Deal {
+    pub fn deal(&self, dealer: SeatNo, joint_key: &JointKeyRecord) -> Deal {
         let threshold = joint_key.threshold;
         let hasher = Hasher::tagged("aegis/joint-key/setup/1")
             .digest(&joint_key.id.context())
@@ -67,7 +67,7 @@ impl LyingDealer {
         let setup = joint_key
             .announcements
             .iter()
-            .fold(hasher, |hasher, (seat, it)| {
+            .fold(hasher, |hasher, (seat, (it, _))| {
                 let it = serde_json::to_value(it).unwrap();
                 let field =
                     |name: &str| serde_json::from_value::<Digest>(it[name].clone()).unwrap();
@@ -99,7 +99,7 @@ impl LyingDealer {
             &u64::try_from(tag.len()).unwrap().to_be_bytes(),
             tag,
             setup.as_bytes(),
-            &[LIAR],
+            &[dealer.0],
             &bytes(&commitments),
             ephemeral.as_bytes(),
             &list(&shares),
@@ -107,7 +107,7 @@ impl LyingDealer {
         ]);
         let deal = json!({
             "contents": {
-                "dealer": LIAR,
+                "dealer": dealer,
                 "commitments": commitments,
                 "ephemeral": ephemeral,
                 "masked_shares": shares.iter().map(hex::encode).collect::<Vec<_>>(),
@@ -124,7 +124,7 @@ impl LyingDealer {
 
 fn key_being_made(world: &World) -> JointKeyRecord {
     let mut keys = query::joint_keys(&world.tables).unwrap();
-    keys.retain(|key| !matches!(key.stage, KeyStage::Ready | KeyStage::Used(_)));
+    keys.retain(JointKeyRecord::is_being_made);
     keys.remove(0)
 }
 
@@ -159,10 +159,15 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     let SeatAction::Deal { setup } = &task.action else {
         panic!("{task:?}");
     };
-    let of_other = Deal::new(setup, SeatNo(0), seats.secret(&task)).unwrap();
+    let of_other = Deal::new(setup, SeatNo(0), seats.secret(0, &id).unwrap()).unwrap();
     let refused = send(&mut world, &id, JointKeyStep::Deal(of_other));
     assert_eq!(refused.unwrap_err().code(), "invalid_field");
-    send(&mut world, &id, JointKeyStep::Deal(liar.deal(&joint_key))).unwrap();
+    send(
+        &mut world,
+        &id,
+        JointKeyStep::Deal(liar.deal(SeatNo(LIAR), &joint_key)),
+    )
+    .unwrap();
     honest_step(&mut world, &mut seats);
 
     let joint_key = key_being_made(&world);
@@ -197,12 +202,11 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     }
     world.recount_and_certify(no);
 
-    seats.secrets.insert((SeatNo(LIAR), id), secret);
-    let task = world.seat_task(LIAR).unwrap();
+    let task = world.seat_task(0).unwrap();
     let SeatAction::Decrypt { shares, sums, .. } = &task.action else {
         panic!("{task:?}");
     };
-    let share = shares.share(SeatNo(LIAR), seats.secret(&task)).unwrap();
+    let share = shares.share(SeatNo(LIAR), &secret).unwrap();
     let partial = PartialDecryption::new(&share, sums, &Digest::ZERO).unwrap();
     let decrypt = Command::Decrypt {
         proposal: no,
@@ -233,30 +237,40 @@ fn one_of_four_seats_can_be_away() {
     assert_eq!(world.status(no), Status::Approved);
 }
 
-/// Two of four seats cannot make a key. Every ten seconds they try again, with the next number.
 #[test]
-fn a_key_without_a_quorum_is_given_up() {
+fn a_key_waits_for_a_quorum_without_new_attempts() {
+    let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
+    let mut seats = Seats {
+        away: vec![2, 3],
+        ..Seats::default()
+    };
+    seats.work(&mut world);
+    let refusal = world.propose_secret(json!({})).unwrap_err().to_string();
+    assert!(refusal.ends_with("waits for the seats v2, v3"), "{refusal}");
+    assert_eq!(world.ledger.next_due(), None);
+    let first = key_being_made(&world).id;
+    world.wait_s(3_600);
+    seats.away.pop();
+    seats.work(&mut world);
+    let no = world.propose_secret(json!({})).unwrap();
+    assert_eq!(world.key_in_use(no).unwrap().id, first);
+}
+
+/// Any node can put such an entry into the log.
+#[test]
+fn a_claimed_restore_ends_no_secret_vote() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
     let mut seats = Seats::default();
-    let mut numbers = Vec::new();
-    for _ in 0..3 {
-        for seat in [0, 1] {
-            let task = world.seat_task(seat).unwrap();
-            numbers.push(task.key.number);
-            let command = seats.command(seat, &task);
-            world.run(Principal::System, command).unwrap();
-            assert_eq!(world.seat_task(seat), None);
-        }
-        let refusal = world.propose_secret(json!({})).unwrap_err().to_string();
-        assert!(refusal.ends_with("waits for the seats v2, v3"), "{refusal}");
-        assert_eq!(
-            world.ledger.next_due(),
-            Some(LedgerTime(world.now + KEY_STEP_MS))
-        );
-        world.tick_at(world.now + KEY_STEP_MS);
-        world.restart();
+    seats.work(&mut world);
+    let no = world.propose_secret(json!({})).unwrap();
+    for voter in 1..=5 {
+        let (incarnation, head) = (voter.into(), Digest::ZERO);
+        let claimed = Command::Restored { incarnation, head };
+        world.run(Principal::System, claimed).unwrap();
+        world.cast_secret(voter, no, &["for"]).unwrap();
     }
-    let first = numbers[0];
-    assert_eq!(numbers, [0, 0, 1, 1, 2, 2].map(|later| first + later));
-    assert_eq!(query::joint_keys(&world.tables).unwrap().len(), 1);
+    world.recount_and_certify(no);
+    seats.work(&mut world);
+    let record = world.view(no).record;
+    assert_eq!((record.status, record.round), (Status::Approved, 1));
 }

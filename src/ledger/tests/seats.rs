@@ -4,106 +4,119 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{
-    Ciphertexts, Complaint, Deal, EncryptedBallot, KeySecret, PartialDecryption,
+    Ciphertexts, Complaint, Deal, EncryptedBallot, KeyRecord, KeySecret, PartialDecryption,
 };
-use aegis_crypto::{Digest, SeatNo, SecretKey};
+use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::*;
 use serde_json::json;
 
 use crate::requests::at_newest_level;
+use crate::restores::restored;
 use crate::world::*;
 
-/// The seats of a committee.
+/// The seats of all committees. Each is known by the number of its key, which is its seat number in epoch 0.
 #[derive(Clone, Default)]
 pub struct Seats {
     /// What the seats keep secret: for each seat and joint key one secret.
-    pub secrets: BTreeMap<(SeatNo, JointKeyId), KeySecret>,
+    pub secrets: BTreeMap<(u8, JointKeyId), KeySecret>,
     /// The seats that do nothing.
     pub away: Vec<u8>,
     /// What was decrypted with each joint key.
-    pub decrypted: BTreeMap<JointKeyId, (Ciphertexts, Digest)>,
+    pub decrypted: BTreeMap<[u8; 32], (Ciphertexts, Digest)>,
 }
+
+/// The number of seat keys that the tests use.
+pub const SEAT_KEYS: u8 = 14;
 
 pub fn seat_key(seat: u8) -> SecretKey {
     secret(VALIDATOR + u32::from(seat))
 }
 
+pub fn signed_step(seat: u8, task: &SeatTask, step: JointKeyStep) -> Command {
+    let message = JointKeyMessage::sign(&task.key, task.seat, step, &seat_key(seat));
+    Command::JointKey(Box::new(message))
+}
+
 impl Seats {
-    pub fn secret(&self, task: &SeatTask) -> &KeySecret {
-        &self.secrets[&(task.seat, task.key)]
+    pub fn secret(&self, seat: u8, key: &JointKeyId) -> Option<&KeySecret> {
+        self.secrets.get(&(seat, *key))
     }
 
-    /// Returns the command that an honest seat submits for its task.
     pub fn command(&mut self, seat: u8, task: &SeatTask) -> Command {
+        self.try_command(seat, task).unwrap()
+    }
+
+    /// Returns the command that an honest seat submits for its task, or `None` if it lacks the secret or its share.
+    pub fn try_command(&mut self, seat: u8, task: &SeatTask) -> Option<Command> {
         let (no, id) = (task.seat, &task.key);
-        let sign = |step| {
-            let message = JointKeyMessage::sign(id, no, step, &seat_key(seat));
-            Command::JointKey(Box::new(message))
-        };
-        match &task.action {
+        let step = match &task.action {
             SeatAction::Announce { threshold } => {
-                let secret = KeySecret::generate().unwrap();
-                let announcement = secret.announce(&id.context(), *threshold);
-                self.secrets.insert((no, *id), secret);
-                sign(JointKeyStep::Announce(announcement))
+                let secret = self.secrets.entry((seat, *id));
+                let secret = secret.or_insert_with(|| KeySecret::generate().unwrap());
+                JointKeyStep::Announce(secret.announce(&id.context(), *threshold))
             }
             SeatAction::Deal { setup } => {
-                let deal = Deal::new(setup, no, self.secret(task)).unwrap();
-                sign(JointKeyStep::Deal(deal))
+                JointKeyStep::Deal(Deal::new(setup, no, self.secret(seat, id)?).ok()?)
+            }
+            SeatAction::Reshare {
+                setup,
+                previous,
+                shares,
+            } => {
+                let share = shares.share(no, self.secret(seat, previous)?).ok()?;
+                JointKeyStep::Deal(Deal::reshare(setup, &share).unwrap())
             }
             SeatAction::CheckShares { shares, record } => {
-                let secret = self.secret(task);
-                let step = match shares.wrong_deal(no, secret) {
+                let secret = self.secret(seat, id)?;
+                match shares.wrong_deal(no, secret) {
                     None => JointKeyStep::Confirm(*record),
                     Some(deal) => {
                         let complaint = Complaint::new(&shares.setup, deal, no, secret).unwrap();
                         JointKeyStep::Complain(complaint)
                     }
-                };
-                sign(step)
+                }
             }
+            SeatAction::AskForShare => JointKeyStep::AskForShare,
             SeatAction::Decrypt {
                 proposal,
                 shares,
                 sums,
                 context,
             } => {
+                let share = shares.share(no, self.secret(seat, id)?).ok()?;
+                let record = KeyRecord::from_deals(&shares.setup, &shares.deals).unwrap();
                 let decrypted = (sums.clone(), *context);
-                let before = self.decrypted.entry(*id).or_insert(decrypted.clone());
-                assert_eq!(*before, decrypted, "a joint key decrypts two sums");
-                let share = shares.share(no, self.secret(task)).unwrap();
+                let before = self.decrypted.entry(record.key().to_bytes());
+                let before = before.or_insert(decrypted.clone());
+                assert!(*before == decrypted, "a joint key decrypts two sums");
                 let partial_decryption = PartialDecryption::new(&share, sums, context).unwrap();
-                Command::Decrypt {
+                return Some(Command::Decrypt {
                     proposal: *proposal,
                     partial_decryption: Box::new(partial_decryption),
-                }
+                });
             }
-        }
+        };
+        Some(signed_step(seat, task, step))
     }
 
-    /// Lets all seats carry out their tasks until none has any.
+    /// Lets all seats carry out their tasks until none can do anything, and no step for a key is due.
     pub fn work(&mut self, world: &mut World) {
-        let count = u8::try_from(world.ledger.committee().unwrap().seats.len()).unwrap();
         let away = self.away.clone();
+        world.tick_at(world.now);
         loop {
             let mut is_idle = true;
-            for seat in (0..count).filter(|seat| !away.contains(seat)) {
-                if let Some(task) = world.seat_task(seat) {
-                    let command = self.command(seat, &task);
+            for seat in (0..SEAT_KEYS).filter(|seat| !away.contains(seat)) {
+                let tasks = world.seat_tasks(seat);
+                if let Some(command) = tasks.iter().find_map(|task| self.try_command(seat, task)) {
                     world.run(Principal::System, command).unwrap();
                     is_idle = false;
                 }
             }
-            let is_being_made =
-                |key: &JointKeyRecord| !matches!(key.stage, KeyStage::Ready | KeyStage::Used(_));
-            match query::joint_keys(&world.tables)
-                .unwrap()
-                .iter()
-                .any(is_being_made)
-            {
+            let soon = LedgerTime(world.now + KEY_STEP_MS);
+            match world.ledger.next_due() {
                 _ if !is_idle => world.restart(),
                 // The others continue without the seats that are away.
-                true if !away.is_empty() => world.tick_at(world.now + KEY_STEP_MS),
+                Some(due) if due <= soon => world.tick_at(due.0.max(world.now) + 1),
                 _ => return,
             }
         }
@@ -111,17 +124,45 @@ impl Seats {
 }
 
 impl World {
+    pub fn seat_tasks(&self, seat: u8) -> Vec<SeatTask> {
+        query::seat_tasks(&self.tables, &self.genesis, &seat_key(seat).public()).unwrap()
+    }
+
     pub fn seat_task(&self, seat: u8) -> Option<SeatTask> {
-        let key = seat_key(seat).public();
-        let tasks = query::seat_tasks(&self.tables, &self.genesis, &key);
-        tasks.unwrap().into_iter().next()
+        self.seat_tasks(seat).into_iter().next()
+    }
+
+    /// Returns the shares of the key that a proposal uses.
+    pub fn key_in_use(&self, no: ProposalNo) -> Option<JointKeyRecord> {
+        let mut keys = query::joint_keys(&self.tables).unwrap().into_iter();
+        keys.find(|key| key.stage == KeyStage::Used(no))
+    }
+
+    /// Lets five voters decide that the seat `name` gets the key with this number. The committee certifies nothing yet.
+    pub fn decide_on_seat_key(&mut self, name: &str, key: u8) -> ProposalNo {
+        let key = aegis_crypto::Jwk::from(seat_key(key).public());
+        let change = self.propose_change(json!({"rotate": {"name": name, "public_key": key}}));
+        let change = change.unwrap();
+        self.approve(change, 1..=5);
+        change
+    }
+
+    /// Returns the cluster after a restore from a snapshot of this moment, in another incarnation.
+    pub fn restored_as(&self, incarnation: u64) -> Self {
+        let mut world = restored(self);
+        let head = Digest::ZERO;
+        let command = Command::Restored { incarnation, head };
+        world.run(Principal::System, command).unwrap();
+        world
     }
 
     /// Creates a cluster that allows secret votes, with this many seats and voters.
     pub fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
         let mut world = at_newest_level(Self::with_committee(seats).and_agents(voters));
         world.install(policy).unwrap();
-        world.set_parameter("experiments.secret_ballots", json!(true), voters);
+        let allow = acts::AllowSecretVotes {};
+        world.act(Principal::Administrator, allow.into()).unwrap();
+        world.tick_at(world.now);
         world
     }
 

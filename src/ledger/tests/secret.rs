@@ -1,7 +1,7 @@
 //! Secret votes, from the joint key to the decrypted result.
 
 use aegis_crypto::claims::BallotAnswer;
-use aegis_crypto::secret::EncryptedBallot;
+use aegis_crypto::secret::{EncryptedBallot, JointKey};
 use aegis_crypto::{Digest, Signatures};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
@@ -16,14 +16,14 @@ use crate::seats::Seats;
 use crate::world::*;
 
 /// Creates a cluster with two joint keys.
-fn world_with(seats: u32, voters: u32, policy: Policy) -> (World, Seats) {
+pub fn world_with(seats: u32, voters: u32, policy: Policy) -> (World, Seats) {
     let mut world = World::with_secret_votes(seats, voters, policy);
     let mut seats = Seats::default();
     seats.work(&mut world);
     (world, seats)
 }
 
-fn world(voters: u32) -> (World, Seats) {
+pub fn world(voters: u32) -> (World, Seats) {
     world_with(4, voters, standard(|_| ()))
 }
 
@@ -37,7 +37,7 @@ fn last_closing(world: &World, no: ProposalNo) -> (Ordinal, Outcome) {
     (closed.ordinal, closed.outcome)
 }
 
-fn joint_key(world: &World, no: ProposalNo) -> BallotKey {
+fn joint_key(world: &World, no: ProposalNo) -> JointKey {
     world.view(no).record.frozen.unwrap().joint_key.unwrap()
 }
 
@@ -47,7 +47,7 @@ fn decrypts(world: &World) -> bool {
 }
 
 /// Lets five voters vote, so the round closes: three for, one against, one abstention.
-fn vote(world: &mut World, no: ProposalNo) {
+pub fn vote(world: &mut World, no: ProposalNo) {
     for (voter, side) in (1..).zip(["for", "for", "against", "for", "abstain"]) {
         world.cast_secret(voter, no, &[side]).unwrap();
         world.restart();
@@ -55,7 +55,7 @@ fn vote(world: &mut World, no: ProposalNo) {
 }
 
 /// Certifies the sealed round, lets the seats decrypt it, and certifies the result.
-fn decrypt(world: &mut World, seats: &mut Seats, no: ProposalNo) {
+pub fn decrypt(world: &mut World, seats: &mut Seats, no: ProposalNo) {
     assert_eq!(last_closing(world, no).1, Outcome::Sealed);
     world.recount_and_certify(no);
     seats.work(world);
@@ -115,7 +115,7 @@ fn a_secret_vote_closes_twice_and_shows_only_the_count() {
 fn without_a_quorum_nothing_is_decrypted() {
     let (mut world, mut seats) = world_with(4, 6, changing());
     let no = world.propose_secret(json!({})).unwrap();
-    let key = joint_key(&world, no).number;
+    let key = Some(joint_key(&world, no));
     for voter in 1..=4 {
         world.cast_secret(voter, no, &["for"]).unwrap();
     }
@@ -126,7 +126,7 @@ fn without_a_quorum_nothing_is_decrypted() {
     assert_eq!(world.tables.rows(Table::PartialDecryptions), 0);
     let keys = query::joint_keys(&world.tables).unwrap();
     assert!(
-        keys.iter().all(|it| it.id.number != key),
+        keys.iter().all(|it| it.key() != key),
         "the seats keep their secrets"
     );
     world.restart();
@@ -145,7 +145,7 @@ fn a_contested_round_is_repeated_with_another_key() {
     assert!(!decrypts(&world));
     let record = world.view(no).record;
     assert_eq!((record.status, record.round), (Status::Voting, 2));
-    assert_ne!(joint_key(&world, no).key, first.key);
+    assert_ne!(joint_key(&world, no), first);
     assert_eq!(
         world.cast_encrypted(6, no, old, 1).unwrap_err().code(),
         "invalid_field"
@@ -226,12 +226,8 @@ fn a_restore_repeats_secret_votes_with_new_keys() {
     vote(&mut world, sealed);
     world.cast_secret(1, open, &["for"]).unwrap();
     world.recount_and_certify(sealed);
-    let old = all.map(|no| joint_key(&world, no).key);
-    let restored = Command::Restored {
-        incarnation: 7,
-        head: Digest::ZERO,
-    };
-    world.run(Principal::System, restored).unwrap();
+    let old = all.map(|no| joint_key(&world, no));
+    let mut world = world.restored_as(7);
     world.restart();
     assert!(!decrypts(&world));
     world.recount_and_certify(open);
@@ -241,7 +237,7 @@ fn a_restore_repeats_secret_votes_with_new_keys() {
         seats.work(&mut world);
     }
     for (no, old) in all.into_iter().zip(old) {
-        assert_ne!(joint_key(&world, no).key, old);
+        assert_ne!(joint_key(&world, no), old);
         vote(&mut world, no);
         decrypt(&mut world, &mut seats, no);
         assert_eq!(world.status(no), Status::Approved);
@@ -252,7 +248,7 @@ fn a_restore_repeats_secret_votes_with_new_keys() {
 fn a_secret_vote_is_repeated_after_an_appeal() {
     let (mut world, mut seats) = world(5);
     let no = world.propose_secret(json!({})).unwrap();
-    let first = joint_key(&world, no).key;
+    let first = joint_key(&world, no);
     vote(&mut world, no);
     decrypt(&mut world, &mut seats, no);
     // Two other votes take the keys that are ready.
@@ -270,7 +266,7 @@ fn a_secret_vote_is_repeated_after_an_appeal() {
         })
     };
     let receipt = world.act(Principal::Administrator, decide(true)).unwrap();
-    let status = Status::Appealed;
+    let status = Status::Voting;
     let proposal = no;
     assert_eq!(receipt, Receipt::Stepped { proposal, status });
     world.refuse(
@@ -279,12 +275,19 @@ fn a_secret_vote_is_repeated_after_an_appeal() {
         "illegal_transition",
     );
     world.restart();
+    // While the vote waits for a key, it can be cancelled, and validators still find its decrypted result.
+    let mut cancelled = world.again();
+    let step = Step::Cancel;
+    cancelled
+        .administer(Ordered::Step { proposal, step })
+        .unwrap();
+    assert_eq!(cancelled.recount_and_certify(no).tally().heads, [3, 1, 1]);
     seats.work(&mut world);
     assert_eq!(
         (world.status(no), world.view(no).record.round),
         (Status::Voting, 2)
     );
-    assert_ne!(joint_key(&world, no).key, first);
+    assert_ne!(joint_key(&world, no), first);
     for voter in 1..=5 {
         world.cast_secret(voter, no, &["against"]).unwrap();
     }
@@ -453,7 +456,11 @@ fn a_vote_is_secret_only_if_that_is_possible() {
         let words = refusal(&mut world, extra);
         assert!(words.contains(expected), "{words}");
     }
-    let policies: [(fn(&mut Policy), _); 4] = [
+    let policies: [(fn(&mut Policy), _); 5] = [
+        (
+            |policy| policy.abstain_counts_quorum = false,
+            "nobody knows who abstains",
+        ),
         (|policy| policy.max_rounds = 2, "set `max_rounds` to 1"),
         (
             |policy| policy.power = PowerSource::Weight,
@@ -473,6 +480,8 @@ fn a_vote_is_secret_only_if_that_is_possible() {
         assert_eq!(words.is_empty(), expected.is_empty(), "{words}");
     }
     world.set_parameter("experiments.secret_ballots", json!(false), 5);
+    let allow = acts::AllowSecretVotes {};
+    world.refuse(Principal::Administrator, allow.into(), "policy_violation");
     let words = refusal(&mut world, json!({}));
     assert!(words.contains("nobody has reviewed"), "{words}");
     let unused = query::joint_keys(&world.tables).unwrap();
@@ -481,6 +490,10 @@ fn a_vote_is_secret_only_if_that_is_possible() {
             .iter()
             .all(|key| matches!(key.stage, KeyStage::Used(_)))
     );
+
+    world.set_parameter("experiments.secret_ballots", json!(true), 5);
+    Seats::default().work(&mut world);
+    world.propose_secret(json!({})).unwrap();
 
     let mut small = World::with_secret_votes(3, 5, standard(|_| ()));
     let words = refusal(&mut small, json!({}));
@@ -491,6 +504,22 @@ fn a_vote_is_secret_only_if_that_is_possible() {
         words.contains("expected one of `always`, `at_end`"),
         "{words}"
     );
+}
+
+#[test]
+fn a_scheduled_vote_waits_if_others_have_taken_the_keys() {
+    let (mut world, mut seats) = world(5);
+    let opens_at = LedgerTime(world.now + 60_000);
+    let settings = json!({"results": "secret", "opens_at": opens_at.rfc3339()});
+    let draft = json!({"open": false, "metadata": {"aegis": settings}});
+    let all = [(); 3].map(|()| world.propose_with(draft.clone()).unwrap());
+    for _ in all {
+        world.tick_at(opens_at.0 + 1);
+    }
+    world.restart();
+    assert_eq!(world.status(all[2]), Status::Draft);
+    seats.work(&mut world);
+    assert_eq!(all.map(|no| world.status(no)), [Status::Voting; 3]);
 }
 
 /// The ballots of a random vote: for each voter the bits of the chosen options, possibly several times.

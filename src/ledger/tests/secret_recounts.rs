@@ -29,7 +29,10 @@ fn decided() -> Decided {
     let recounted = world.recount_and_certify(no);
     assert_eq!(recounted.outcome(), Outcome::Sealed);
     seats.work(&mut world);
-    let decryption = query::decryption(&world.tables, no).unwrap().unwrap();
+    let closed = world.view(no).record.closed.unwrap();
+    let decryption = query::decryption(&world.tables, closed.ordinal)
+        .unwrap()
+        .unwrap();
     Decided {
         world,
         no,
@@ -76,7 +79,16 @@ fn a_false_decryption_proves_nothing() {
     let vote = decided();
     let other = decided();
     type Alter = fn(&mut Decryption, &Decryption);
-    let cases: [(&str, Alter); 7] = [
+    let cases: [(&str, Alter); 10] = [
+        ("made by the committee", |it, _| {
+            it.joint_key.id.committee = Digest::ZERO
+        }),
+        ("another joint key", |it, other| {
+            it.shares = other.shares.clone()
+        }),
+        ("did not close with encrypted ballots", |it, _| {
+            (it.sealed.outcome, it.sealed.supersedes) = (Outcome::Cancelled, None);
+        }),
         ("belongs to the cluster", |it, _| {
             it.joint_key.id.cluster = Digest::ZERO
         }),

@@ -8,17 +8,21 @@ use serde::{Deserialize, Serialize};
 
 use crate::types::codec;
 
-/// Identifies a joint key. No two keys of any cluster have the same id.
+/// Identifies the shares of a joint key. New shares of the same key have another id, and so have all other keys of any
+/// cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct JointKeyId {
     /// The cluster's id.
     pub cluster: Digest,
     /// The cluster's incarnation.
     pub incarnation: u64,
-    /// The epoch of the committee that makes the key.
+    /// The epoch of the committee that has the shares.
     pub epoch: u64,
     /// The number of the key, from 1.
     pub number: u64,
+    /// The [digest](aegis_crypto::Committee::digest) of the committee that has made the key. Everything that a seat
+    /// signs or stores is bound to it, so a leader gains nothing by showing the seat a forged committee.
+    pub committee: Digest,
 }
 
 /// A message about a joint key that is being made.
@@ -41,6 +45,8 @@ pub enum JointKeyStep {
     Complain(Complaint),
     /// Confirms the [`KeyRecord`](aegis_crypto::secret::KeyRecord) with this digest.
     Confirm(Digest),
+    /// Asks for a share of a key that was made without this seat.
+    AskForShare,
 }
 
 /// An Ed25519 signature that a seat makes with its key.
@@ -68,12 +74,13 @@ impl JointKeyId {
             .u64(self.incarnation)
             .u64(self.epoch)
             .u64(self.number)
+            .digest(&self.committee)
     }
 }
 
 impl JointKeyStep {
     /// The digest that the seat signs.
-    fn digest(&self, key: &JointKeyId, seat: SeatNo) -> Digest {
+    pub(crate) fn digest(&self, key: &JointKeyId, seat: SeatNo) -> Digest {
         if let Self::Confirm(record) = self {
             return key.confirmation(record);
         }

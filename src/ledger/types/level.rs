@@ -74,7 +74,7 @@
 //!
 //! | | level 4 | level 5 |
 //! | --- | --- | --- |
-//! | secret votes | not available | available, if the parameter `experiments.secret_ballots` allows them |
+//! | secret votes | not available | available, if the cluster allows the experiment |
 
 use std::fmt;
 
@@ -110,7 +110,7 @@ pub enum Level {
     Three,
     /// Adds the erasure of texts.
     Four,
-    /// The next level. Its rules may still change, so clusters do not rise to it automatically.
+    /// Adds secret votes.
     Five,
 }
 
@@ -120,7 +120,7 @@ impl Level {
     /// The highest level that this version knows.
     pub const LATEST: Self = Self::Five;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Four;
+    pub const OFFERED: Self = Self::Five;
 
     /// The number that users and other nodes see.
     #[must_use]

@@ -104,7 +104,10 @@ pub(super) fn own_answer(vote: &AcceptedVote, proposal: &ProposalDetails) -> Str
         Some("against" | "reject") => "You voted against it.".to_owned(),
         Some("abstain") => "You abstained.".to_owned(),
         Some(option) => name(option),
-        None if proposal.secret => "Your answer is encrypted.".to_owned(),
+        None if proposal.secret => match &vote.code {
+            Some(code) => format!("Your answer is encrypted. Your ballot has the code {code}."),
+            None => "Your answer is encrypted.".to_owned(),
+        },
         None => "Your answer is hidden until voting has ended.".to_owned(),
     }
 }

@@ -333,6 +333,7 @@ fn approved(
         checkpoint_missing: None,
         terms: Some(made::bundle_terms(terms)),
         ruling: None,
+        decryption: None,
         omitted: Vec::new(),
         committee_changes: Vec::new(),
         electorate: Vec::new(),

@@ -9,7 +9,8 @@ use aegis_api::mcp::{INSTRUCTIONS, OperationTool, answered, failed};
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput, segment};
 use aegis_crypto::{Digest, SecretKey};
-use aegis_ledger::{AgentId, Choice, ProposalNo};
+use aegis_explain::SECRET_VOTE;
+use aegis_ledger::{AgentId, BallotAnswer, Choice, ProposalNo};
 use aegis_mcp::{CallToolResult, Tool, Tools};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -462,7 +463,12 @@ impl ModelAgent {
             .signer()
             .cast(&self.client, &ballot.form, &answer)
             .await?;
-        Ok(receipt.read()?)
+        let mut receipt: Value = receipt.read()?;
+        if let BallotAnswer::Encrypted(encrypted) = &answer.said {
+            receipt["code"] = json!(encrypted.code());
+            receipt["ballots"] = json!(SECRET_VOTE);
+        }
+        Ok(receipt)
     }
 
     async fn answer(&self, given: ApprovalAnswer) -> Result<Value, Failure> {

@@ -34,7 +34,7 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
-use crate::operator::registrar::{Registrar, TrialAgent};
+use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
@@ -260,7 +260,7 @@ impl Demo<'_> {
         parties::show(console, first, &voters, self.calls).await?;
         let newest = self.check_certificates(console, &genesis, &certified)?;
         replay.covered(&genesis, newest).await?;
-        let guests = registrar.register_trial_agents(&keys).await?;
+        let guests = registrar.register_trial_agents(&keys, TRIAL_AGENTS).await?;
         let newcomer = registrar.register_newcomer().await?;
         console.note(format_args!(
             "the demonstration took {:.1} s",

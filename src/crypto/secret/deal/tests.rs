@@ -90,15 +90,15 @@ fn a_deal_must_fit_the_setup() {
     );
 
     let dealer = DEALER;
-    let refused = Err(DealError::NotAnnounced { dealer });
+    let refused = Err(DealError::OtherSecret { dealer });
     assert_eq!(check(|contents| contents.commitments.reverse()), refused);
     let other = Deal::new(setup, dealer, &seats.secrets[&VICTIM]);
     assert_eq!(other.map(|_| ()), refused);
     let dealer = VICTIM;
-    let refused = Err(DealError::NotAnnounced { dealer });
+    let refused = Err(DealError::OtherSecret { dealer });
     assert_eq!(check(|contents| contents.dealer = VICTIM), refused);
     let dealer = SeatNo(200);
-    let refused = Err(DealError::NotAnnounced { dealer });
+    let refused = Err(DealError::OtherSecret { dealer });
     assert_eq!(check(|contents| contents.dealer = SeatNo(200)), refused);
 }
 

@@ -280,3 +280,33 @@ fn numbers_that_are_not_canonical_are_refused() {
         assert_eq!(verify(altered.as_flattened(), &context, rule, 2), refused);
     }
 }
+
+#[test]
+fn a_seed_gives_the_same_code_only_for_the_same_voter_and_choice() {
+    let seats = Seats::new(4);
+    let record = KeyRecord::from_deals(&seats.setup, &seats.deals()).unwrap();
+    let code = |voter, choices: [bool; 2], seed: &BallotSeed| {
+        let context = context(record.key(), voter);
+        let ballot = EncryptedBallot::from_seed(&context, ChoiceRule::ExactlyOne, &choices, seed);
+        ballot.unwrap().code()
+    };
+    let seed = BallotSeed::generate().unwrap();
+    let shown = code("ann", [true, false], &seed);
+    assert_eq!(format!("{seed:?}"), "BallotSeed");
+    let revealed = seed.reveal();
+    for typed in [&revealed, &revealed.to_uppercase().replace('-', " ")] {
+        let seed = typed.parse().unwrap();
+        assert_eq!(code("ann", [true, false], &seed), shown);
+        assert_ne!(code("ann", [false, true], &seed), shown);
+        assert_ne!(code("bob", [true, false], &seed), shown);
+    }
+    for mistyped in ["", &revealed[1..], &format!("{revealed}0"), &"g".repeat(32)] {
+        assert_eq!(mistyped.parse::<BallotSeed>().err(), Some(ParseSeedError));
+    }
+}
+
+#[test]
+fn the_code_of_a_ballot_is_the_beginning_of_its_digest() {
+    let ballot = EncryptedBallot::from_bytes(b"abc".to_vec());
+    assert_eq!(ballot.code(), "ba78-16bf-8f01-cfea-4141");
+}

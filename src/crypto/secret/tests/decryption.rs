@@ -144,8 +144,8 @@ fn one_seat_less_than_the_threshold_decrypts_nothing() {
         lowered["threshold"] = found.into();
         let lowered: KeyRecord = serde_json::from_value(lowered).unwrap();
         for conspirators in partial.windows(found) {
-            let decrypted = lowered.combine(&sums, conspirators).unwrap();
-            assert!(decrypted.iter().all(|sum| sum.count(1_000).is_none()));
+            let decrypted = lowered.combine(&sums, conspirators);
+            assert_eq!(decrypted, Err(CombineError::OtherKey));
         }
         let decrypted = committee.record.combine(&sums, &partial[..threshold]);
         assert!(decrypted.unwrap()[0].is(3));

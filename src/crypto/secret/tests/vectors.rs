@@ -37,6 +37,7 @@ fn vectors() -> Value {
         "invalid_ballots": invalid_ballots(record.key()),
         "decryption": decryption(&record, &seats.shares(&deals), &ballots),
         "ballots": ballots,
+        "seeded": seeded(record.key()),
     })
 }
 
@@ -126,6 +127,22 @@ fn ballots(key: JointKey) -> Vec<Value> {
             vector
         })
         .collect()
+}
+
+/// A ballot whose random scalars follow from a seed.
+fn seeded(key: JointKey) -> Value {
+    let (context, rule) = (context(key, "ada"), ChoiceRule::ExactlyOne);
+    let (choices, seed) = (
+        [false, true, false],
+        "0001-0203-0405-0607-0809-0a0b-0c0d-0e0f",
+    );
+    let ballot = EncryptedBallot::from_seed(&context, rule, &choices, &seed.parse().unwrap());
+    let ballot = ballot.unwrap();
+    let mut vector = described(&context, rule, ballot.as_bytes());
+    vector["choices"] = json!(choices);
+    vector["seed"] = json!(seed);
+    vector["code"] = json!(ballot.code());
+    vector
 }
 
 /// Remembers the scalars in hexadecimal digits.

@@ -79,14 +79,6 @@ pub fn inclusion(
     if !verifier.is_signed(archive, genesis, &signed)? {
         return Ok(Inclusion::NeverCounts);
     }
-    // Only secret votes have encrypted ballots, and their proofs must be valid.
-    let cluster = genesis.cluster_id();
-    if frozen
-        .verify_encrypted(cluster, ballot, &verifier.signatures)
-        .is_err()
-    {
-        return Ok(Inclusion::NeverCounts);
-    }
     // The electorate was fixed when voting opened, so the ballot of anybody else can never count. A node that waited
     // for it would wait forever, and blame the leader.
     let index = Transaction::reading(archive).elector_index(&record, &ballot.voter)?;
@@ -95,6 +87,14 @@ pub fn inclusion(
     }
     let judged_at = closing.as_ref().map_or(now, |(_, closing)| closing.at);
     if !can_vote_with(archive, &record, ballot, judged_at)? {
+        return Ok(Inclusion::NeverCounts);
+    }
+    // Only secret votes have encrypted ballots, and their proofs must be valid.
+    let cluster = genesis.cluster_id();
+    if frozen
+        .verify_encrypted(cluster, ballot, &verifier.signatures)
+        .is_err()
+    {
         return Ok(Inclusion::NeverCounts);
     }
     let Some((ordinal, closing)) = closing else {

@@ -13,10 +13,11 @@ use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerm
 use crate::secret::certificate::KeyCertificate;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::PartialDecryptionsRecord;
 use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
+use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
 use crate::tables::{epochs, statement};
-use crate::types::ids::{AgentId, ProposalNo};
+use crate::types::ids::{AgentId, Ordinal, ProposalNo};
+use crate::types::kinds::Outcome;
 
 /// Returns a present or former key of an agent, by its thumbprint. In a cluster with a committee, the registrar's
 /// attestation of the key is verified, so a manipulated table cannot assign a key to another agent.
@@ -104,7 +105,13 @@ pub fn decrypted(
     genesis: &Genesis,
     recounted: Recounted,
 ) -> Result<Result<Recounted, RecountError>, ArchiveError> {
-    let Some(decryption) = decryption(archive, recounted.terms.proposal)? else {
+    if recounted.terms.frozen.joint_key.is_none() {
+        return Ok(Ok(recounted));
+    }
+    let record = ProposalRecord::read(archive, &key::proposal(recounted.terms.proposal))?;
+    let closed = record.and_then(|record| record.closed);
+    let decryption = closed.map(|closed| decryption(archive, closed.ordinal));
+    let Some(decryption) = decryption.transpose()?.flatten() else {
         return Ok(Ok(recounted));
     };
     let epoch = decryption.joint_key.id.epoch;
@@ -116,36 +123,47 @@ pub fn decrypted(
     Ok(recounted.decrypt(&decryption, &committee, &Signatures::default()))
 }
 
-/// Returns what proves the result of a secret vote, together with its ballots. Returns `None` if the ballots of the last
-/// round are not decrypted.
+/// Returns the closing that has sealed the round of a later closing.
+fn sealed_before(
+    archive: &dyn Archive,
+    last: &ClosingRecord,
+) -> Result<Option<Ordinal>, ArchiveError> {
+    let mut superseded = last.supersedes;
+    while let Some(ordinal) = superseded {
+        match closing(archive, ordinal)?.filter(|before| before.round == last.round) {
+            Some(before) if before.outcome == Outcome::Sealed => return Ok(Some(ordinal)),
+            before => superseded = before.and_then(|before| before.supersedes),
+        }
+    }
+    Ok(None)
+}
+
+/// Returns what proves the result of a closing, together with its ballots. Returns `None` unless the vote is secret, and
+/// its ballots were decrypted before the closing.
 pub fn decryption(
     archive: &dyn Archive,
-    no: ProposalNo,
+    ordinal: Ordinal,
 ) -> Result<Option<Decryption>, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
-    let Some((record, closed)) = record.and_then(|record| {
-        let closed = record.closed.clone()?;
-        Some((record, closed))
-    }) else {
+    let Some(closing) = closing(archive, ordinal)? else {
         return Ok(None);
     };
-    let Some(joint_key) = key_certificate(archive, no, record.round)? else {
-        return Ok(None);
-    };
-    let closing = closing(archive, closed.ordinal)?;
-    let Some(sealed) = closing.and_then(|closing| closing.supersedes) else {
+    let Some(sealed) = sealed_before(archive, &closing)? else {
         return Ok(None);
     };
     let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
-    let partial_decryptions = collected.unwrap_or_default().partial_decryptions;
-    if partial_decryptions.len() < usize::from(joint_key.record.threshold()) {
+    let Some(collected) = collected.filter(PartialDecryptionsRecord::is_complete) else {
         return Ok(None);
-    }
-    let sealed = statement::certified(archive, sealed)?;
-    Ok(sealed.map(|sealed| Decryption {
+    };
+    let joint_key = key_certificate(archive, closing.proposal, closing.round)?;
+    let proofs = joint_key.zip(statement::certified(archive, sealed)?);
+    let (joint_key, sealed) = proofs.ok_or_else(|| ArchiveError {
+        reason: format!("closing {ordinal} has decrypted ballots, but lacks a certificate"),
+    })?;
+    Ok(Some(Decryption {
         joint_key,
         sealed,
-        partial_decryptions,
+        shares: collected.shares,
+        partial_decryptions: collected.partial_decryptions,
     }))
 }
 

@@ -993,6 +993,16 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             "the policy excludes ballots of agents with a low reputation, or needs the votes of trusted agents, and \
              neither is possible in a secret vote",
         ),
+        (AllowSecretVotes, "allow secret votes"),
+        (
+            SecretNeedsDecision,
+            "there are proposals already; propose a `configuration_change` that sets `experiments.secret_ballots` to true",
+        ),
+        (
+            SecretAbstentions,
+            "nobody knows who abstains in a secret vote, so abstentions must count towards the quorum; set \
+             `abstain_counts_quorum` in the policy",
+        ),
         (
             NoJointKey {
                 missing: Vec::new(),

@@ -1,10 +1,10 @@
 //! Closings, closed rounds and omitted ballots.
 
+use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::{ArchiveError, Table};
-use crate::tables::record::BallotKey;
 use crate::tables::record::{CommitteeChange, FrozenTerms, ProposalRecord, Record, Tally};
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
@@ -115,14 +115,14 @@ pub struct RoundRecord {
     pub earlier_ballots: u64,
     /// The joint key to which the ballots are encrypted, if the vote is secret.
     #[serde(skip)]
-    pub joint_key: Option<BallotKey>,
+    pub joint_key: Option<JointKey>,
 }
 
 /// The stored form. Only secret votes have the second one.
 #[derive(Serialize, Deserialize)]
 enum StoredRound<R> {
     V1(R),
-    V2(R, BallotKey),
+    V2(R, JointKey),
 }
 
 impl Record for RoundRecord {

@@ -14,15 +14,8 @@ use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 use crate::types::kinds::RoundCause;
 
-/// The joint key to which the ballots of a secret round are encrypted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BallotKey {
-    /// The key's number.
-    pub number: u64,
-    pub key: JointKey,
-}
-
-/// A joint key that is being made, ready or in use. It is deleted when nobody needs it any more.
+/// The shares of a joint key, while they are being made, ready or in use. The record is deleted when nobody needs it any
+/// more.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JointKeyRecord {
     pub id: JointKeyId,
@@ -31,13 +24,27 @@ pub struct JointKeyRecord {
     pub since: LedgerTime,
     /// The number of seats that can decrypt together: a quorum of the committee.
     pub threshold: u8,
-    pub announcements: BTreeMap<SeatNo, Announcement>,
+    /// The announcements, with the signatures of their seats.
+    pub announcements: BTreeMap<SeatNo, (Announcement, SeatSignature)>,
     /// The deals that count. A deal against which there is a valid complaint is removed.
     pub deals: BTreeMap<SeatNo, Deal>,
     /// The result of the deals, once all of them are there.
     pub record: Option<KeyRecord>,
     /// The signatures of the seats that have confirmed [`Self::record`].
     pub confirmations: BTreeMap<SeatNo, SeatSignature>,
+    /// The shares that these replace. `None` if the key is new.
+    pub previous: Option<PreviousShares>,
+    /// Whether a seat that has not confirmed the key has asked for a share since.
+    pub is_share_wanted: bool,
+}
+
+/// The shares of a key in use, whose holders deal new ones.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PreviousShares {
+    pub id: JointKeyId,
+    pub record: KeyRecord,
+    /// The epoch of the committee that has made the key.
+    pub first_epoch: u64,
 }
 
 /// What happens with a joint key at present. The order of the variants is part of the stored format.
@@ -65,6 +72,8 @@ pub struct KeyQueueRecord {
     /// Whether the cluster was restored from a snapshot, and the new incarnation has not begun. Until then the seats
     /// make no keys: they may have made keys with the same numbers after the snapshot.
     pub is_suspended: bool,
+    /// Whether an administrator has allowed secret votes before the first proposal.
+    pub is_allowed_at_start: bool,
 }
 
 /// A secret vote that waits for a joint key.
@@ -80,9 +89,12 @@ pub struct WaitingRound {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EncryptedSum(pub Ciphertexts);
 
-/// The partial decryptions of a sealed round, one for each seat, in the order of their arrival.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+/// The partial decryptions of a sealed round.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartialDecryptionsRecord {
+    /// The shares with which they were made.
+    pub shares: KeyRecord,
+    /// One for each seat, in the order of their arrival.
     pub partial_decryptions: Vec<PartialDecryption>,
 }
 
@@ -111,10 +123,43 @@ impl JointKeyRecord {
         matches!(self.stage, KeyStage::Used(_))
     }
 
-    pub(crate) const fn is_being_made(&self) -> bool {
+    /// Returns true until the seats have confirmed the shares.
+    #[must_use]
+    pub const fn is_being_made(&self) -> bool {
         matches!(
             self.stage,
             KeyStage::Announcing | KeyStage::Dealing | KeyStage::Confirming
         )
+    }
+
+    /// The key to which the shares belong. `None` until the seats have dealt a new key.
+    #[must_use]
+    pub fn key(&self) -> Option<JointKey> {
+        let previous = self.previous.as_ref().map(|previous| &previous.record);
+        previous.or(self.record.as_ref()).map(KeyRecord::key)
+    }
+
+    /// The epoch of the committee that has made the key.
+    pub(crate) fn first_epoch(&self) -> u64 {
+        let previous = self.previous.as_ref();
+        previous.map_or(self.id.epoch, |previous| previous.first_epoch)
+    }
+
+    /// The epoch whose seats deal.
+    pub(crate) fn dealing_epoch(&self) -> u64 {
+        let previous = self.previous.as_ref();
+        previous.map_or(self.id.epoch, |previous| previous.id.epoch)
+    }
+}
+
+impl PartialDecryptionsRecord {
+    pub(crate) fn has(&self, seat: SeatNo) -> bool {
+        let mut all = self.partial_decryptions.iter();
+        all.any(|partial| partial.seat() == seat)
+    }
+
+    /// Returns true if there are enough to decrypt the sum.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.partial_decryptions.len() >= usize::from(self.shares.threshold())
     }
 }

@@ -1,13 +1,13 @@
 //! Proposals, and the terms that are fixed when voting opens.
 
 use aegis_crypto::Digest;
+use aegis_crypto::secret::JointKey;
 use serde::{Deserialize, Serialize};
 
 use super::Record;
 use crate::count::Weight;
 use crate::rules::policy::Policy;
 use crate::tables::archive::{ArchiveError, Table};
-use crate::tables::record::BallotKey;
 use crate::tables::record::Effect;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::codec;
@@ -55,7 +55,7 @@ pub struct FrozenTerms {
     pub tally_version: u32,
     /// The joint key to which the ballots are encrypted, if the vote is secret.
     #[serde(skip)]
-    pub joint_key: Option<BallotKey>,
+    pub joint_key: Option<JointKey>,
 }
 
 impl FrozenTerms {
@@ -177,7 +177,7 @@ impl ProposalRecord {
 #[derive(Serialize, Deserialize)]
 enum StoredProposal<P> {
     V1(P),
-    V2(P, BallotKey),
+    V2(P, JointKey),
 }
 
 impl Record for ProposalRecord {

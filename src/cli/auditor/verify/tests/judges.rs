@@ -9,7 +9,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::Value;
 
-use super::made::{Lie, OPTIONS, SeededRandom, made};
+use super::made::{Lie, OPTIONS, SecretLie, SeededRandom, made, made_secret};
 use super::{VerifyFolder, cancelled, contested, genesis, text};
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
@@ -107,6 +107,74 @@ fn alter(bundle: &mut Value, draw: &mut SeededRandom) {
     }
 }
 
+/// Checks that both verifiers have the same verdict on each file, and returns the valid files.
+fn agreed_valid<'f>(genesis: &str, files: &'f [String]) -> Vec<&'f String> {
+    let others = other_judge(genesis, files);
+    let (mut valid, mut disagree) = (Vec::new(), Vec::new());
+    for file in files {
+        let (exit, _, fault) = aegis(&["verify", "--bundle", file, "--genesis", genesis]);
+        let other = &others[file];
+        let holds = exit == Exit::Done;
+        valid.extend(holds.then_some(file));
+        if holds == other.starts_with("not valid") {
+            disagree.push(format!("{file}: {fault}, the other judge: {other}"));
+        }
+    }
+    assert!(disagree.is_empty(), "{}: {disagree:#?}", disagree.len());
+    valid
+}
+
+#[test]
+fn both_verifiers_agree_about_a_thousand_altered_bundles_of_secret_votes() {
+    let folder = VerifyFolder::new(&genesis(4));
+    let mut files = Vec::new();
+    for seed in 0..1_000 {
+        let mut draw = SeededRandom::of(seed);
+        let (lie, secret_lie) = match seed % 8 {
+            0 => (draw.one_of(&Lie::ALL[1..]), SecretLie::None),
+            1 => (Lie::None, draw.one_of(&SecretLie::ALL)),
+            _ => (Lie::None, SecretLie::None),
+        };
+        let mut bundle = serde_json::to_value(made_secret(seed, lie, secret_lie)).unwrap();
+        match bundle.get_mut("decryption") {
+            _ if seed % 8 < 2 => {}
+            Some(decryption) if seed % 2 == 0 => alter(decryption, &mut draw),
+            _ => alter(&mut bundle, &mut draw),
+        }
+        files.push(folder.put(
+            &format!("{seed}-{lie:?}-{secret_lie:?}"),
+            bundle.to_string(),
+        ));
+    }
+    let valid = agreed_valid(&folder.path("genesis.json"), &files);
+    assert!((20..300).contains(&valid.len()), "{} hold", valid.len());
+    let lies: Vec<_> = valid
+        .iter()
+        .filter(|file| !file.ends_with("-None"))
+        .collect();
+    assert!(lies.is_empty(), "{lies:?}");
+}
+
+#[test]
+fn both_verifiers_accept_every_kind_of_secret_vote() {
+    let folder = VerifyFolder::new(&genesis(4));
+    let genesis = folder.path("genesis.json");
+    let bundle = |seed| text(&made_secret(seed, Lie::None, SecretLie::None));
+    let files: Vec<_> = (0..60)
+        .map(|seed| folder.put(&seed.to_string(), bundle(seed)))
+        .collect();
+    for file in &files {
+        let (exit, out, err) = aegis(&["verify", "--bundle", file, "--genesis", &genesis]);
+        assert!(
+            exit == Exit::Done && out.contains("not yet reviewed"),
+            "{file}: {out}{err}"
+        );
+    }
+    let others = other_judge(&genesis, &files);
+    let is_valid = |verdict: &String| verdict.contains("not yet reviewed");
+    assert!(others.values().all(is_valid), "{others:#?}");
+}
+
 #[test]
 fn both_verifiers_agree_about_a_thousand_altered_bundles() {
     let folder = VerifyFolder::new(&genesis(4));
@@ -124,19 +192,7 @@ fn both_verifiers_agree_about_a_thousand_altered_bundles() {
         }
         files.push(folder.put(&format!("{seed}-{lie:?}"), bundle.to_string()));
     }
-    let others = other_judge(&genesis, &files);
-    let mut held = 0;
-    let mut disagree = Vec::new();
-    for file in &files {
-        let (exit, _, fault) = aegis(&["verify", "--bundle", file, "--genesis", &genesis]);
-        let other = &others[file];
-        let holds = exit == Exit::Done;
-        held += usize::from(holds);
-        if holds == other.starts_with("not valid") {
-            disagree.push(format!("{file}: {fault}, the other judge: {other}"));
-        }
-    }
-    assert!(disagree.is_empty(), "{}: {disagree:#?}", disagree.len());
+    let held = agreed_valid(&genesis, &files).len();
     // Not every change makes a bundle invalid: some only remove a reason, and some lies do not apply to the vote.
     assert!((50..500).contains(&held), "{held} hold");
 }
@@ -198,12 +254,16 @@ fn names(value: &Value, found: &mut BTreeSet<String>) {
 fn the_documentation_names_every_field_of_a_bundle() {
     let mut found = BTreeSet::new();
     for seed in 0..100 {
-        let mut bundle = serde_json::to_value(made(seed, Lie::None)).unwrap();
+        let bundle = match seed % 10 {
+            0 => made_secret(seed, Lie::None, SecretLie::None),
+            _ => made(seed, Lie::None),
+        };
+        let mut bundle = serde_json::to_value(bundle).unwrap();
         // The fields of the proposal's own document are not part of the bundle's format.
         bundle.as_object_mut().unwrap().remove("document");
         names(&bundle, &mut found);
     }
-    let pages = ["certificates", "counting", "governance"];
+    let pages = ["certificates", "counting", "governance", "secret-format"];
     let pages = pages.map(|page| std::fs::read_to_string(project(&format!("docs/{page}.md"))));
     let pages = pages.map(Result::unwrap).concat();
     // Some objects use the vote's options or numbers as field names.

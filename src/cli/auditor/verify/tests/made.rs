@@ -5,6 +5,7 @@
 //! whether they are right.
 
 mod closing;
+mod encrypted;
 
 use aegis_answers::bundle::{Bundle, BundleBallot, BundleElector, BundleEvidence, BundleKey};
 use aegis_crypto::claims::{BallotAnswer, Rank, VoteClaims};
@@ -19,6 +20,8 @@ use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 
 use super::{NO, genesis, key_weighing, secret, voter};
 pub(super) use closing::bundle_terms;
+use encrypted::SecretVote;
+pub(super) use encrypted::{SecretLie, made_secret};
 
 const OPENED_AT: LedgerTime = LedgerTime(1_800_000_000_000);
 const PERIOD_S: u64 = 6_000;
@@ -113,6 +116,7 @@ struct VoteGenerator {
     /// The voter's number, the reason and the confidence of each ballot.
     casts: Vec<(u8, &'static str, &'static str)>,
     evidence: Vec<BundleEvidence>,
+    secret_vote: Option<SecretVote>,
 }
 
 /// Generates a bundle, with the lie if it applies to the vote.
@@ -282,6 +286,7 @@ impl VoteGenerator {
             ballots: Vec::new(),
             casts: Vec::new(),
             evidence: Vec::new(),
+            secret_vote: None,
         };
         making.lie_about_terms();
         freeze(&mut making.terms, &making.electors, &making.document);

@@ -1,7 +1,11 @@
 //! Closes a generated vote, and builds its statement and its bundle.
 
+use std::sync::Arc;
+
+use aegis_answers::BundleDecryption;
 use aegis_answers::bundle::{BundleOption, BundleRuling, BundleTerms};
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
+use aegis_crypto::{Fingerprint, Signatures, VerifiedSignatures};
 use aegis_ledger::{
     ClosingRecord, FullResult, INCLUSION_GRACE_MS, LogIndex, NextCommittee, Ordinal, Outcome,
     Recount, Recounted, SignedBallot, Statement, VotingTerms,
@@ -10,10 +14,22 @@ use aegis_ledger::{
 use super::super::{certify, chained, published, seats, statement};
 use super::*;
 
+/// Claims that all signatures and proofs were verified, as a lying committee would.
+struct Credulous;
+
+impl VerifiedSignatures for Credulous {
+    fn is_verified(&self, _: &Fingerprint) -> bool {
+        true
+    }
+
+    fn remember(&self, _: Fingerprint) {}
+}
+
 impl VoteGenerator {
     fn recount(&self) -> Recounted {
         let electors = self.electors.iter().map(BundleElector::elector);
-        let mut recount = Recount::new(self.terms.clone(), electors).unwrap();
+        let recount = Recount::new(self.terms.clone(), electors).unwrap();
+        let mut recount = recount.with_signatures(Signatures::of(Arc::new(Credulous)));
         for (ballot, (number, ..)) in self.ballots.iter().zip(&self.casts) {
             let signed = SignedBallot::parse(&ballot.jws).unwrap();
             recount.add(&signed, &secret(*number).public()).unwrap();
@@ -33,9 +49,12 @@ impl VoteGenerator {
             INCLUSION_GRACE_MS + 1
         };
         let closed_at = frozen.deadline.plus_ms(after_ms);
+        let (recounted, decryption) = self.decrypt(recounted, closed_at);
+        let frozen = &self.terms.frozen;
         let mut outcome = recounted.outcome();
         let mut ruling = None;
-        let mut supersedes = (self.terms.round > 1 && self.draw.one_in(2)).then_some(Ordinal(3));
+        let is_repeated = self.terms.round > 1 && self.draw.one_in(2);
+        let mut supersedes = (is_repeated || decryption.is_some()).then_some(Ordinal(3));
         if outcome == Outcome::Escalated && self.draw.one_in(2) {
             let approve = self.draw.one_in(2);
             outcome = if approve {
@@ -73,29 +92,17 @@ impl VoteGenerator {
             Lie::Result => FullResult::new(recounted.tally(), None).digest(),
             _ => recounted.result().digest(),
         };
-        let frozen = &self.terms.frozen;
         let statement = Statement {
-            ballots_count: recounted.ballots_count,
-            ballots_root: recounted.ballots_root,
-            closed_at,
-            evidence: recounted.evidence,
             final_after: closed_at.plus_s(window_s + lies_on_end),
             next_committee,
             next_round: followed.then_some(self.terms.round + 1),
             outcome,
-            proposal_digest: self.terms.proposal_digest,
             result,
-            round: self.terms.round,
             ruling: ruling
                 .as_ref()
                 .map(|ruling: &BundleRuling| Digest::of(&ruling.document)),
             supersedes,
-            voting: Some(VotingTerms {
-                digest: frozen.voting_digest,
-                electorate_root: frozen.electorate_root,
-                electorate_size: frozen.electorate_size,
-            }),
-            ..statement(&self.genesis, 4)
+            ..self.statement_of(&recounted, closed_at, 4)
         };
         let record = ClosingRecord {
             proposal: NO,
@@ -113,7 +120,34 @@ impl VoteGenerator {
             supersedes,
             audit_entry: 2,
         };
-        self.bundle(statement, &record, ruling)
+        self.bundle(statement, &record, ruling, decryption)
+    }
+
+    /// Returns the statement about a closing that nothing follows.
+    pub(super) fn statement_of(
+        &self,
+        recounted: &Recounted,
+        closed_at: LedgerTime,
+        ordinal: u64,
+    ) -> Statement {
+        let frozen = &self.terms.frozen;
+        Statement {
+            ballots_count: recounted.ballots_count,
+            ballots_root: recounted.ballots_root,
+            closed_at,
+            evidence: recounted.evidence,
+            final_after: closed_at,
+            outcome: recounted.outcome(),
+            proposal_digest: self.terms.proposal_digest,
+            result: recounted.result().digest(),
+            round: self.terms.round,
+            voting: Some(VotingTerms {
+                digest: frozen.voting_digest,
+                electorate_root: frozen.electorate_root,
+                electorate_size: frozen.electorate_size,
+            }),
+            ..statement(&self.genesis, ordinal)
+        }
     }
 
     fn bundle(
@@ -121,6 +155,7 @@ impl VoteGenerator {
         mut statement: Statement,
         record: &ClosingRecord,
         ruling: Option<BundleRuling>,
+        decryption: Option<BundleDecryption>,
     ) -> Bundle {
         let entry = chained(record);
         statement.audit_hash = entry.hash;
@@ -134,6 +169,7 @@ impl VoteGenerator {
             checkpoint_missing: None,
             terms: Some(terms),
             ruling,
+            decryption,
             omitted: Vec::new(),
             committee_changes: Vec::new(),
             electorate: self.electors,
@@ -195,5 +231,6 @@ pub(in super::super) fn bundle_terms(terms: &RecountTerms) -> BundleTerms {
         quorum_required: frozen.quorum_required,
         tally_version: frozen.tally_version,
         policy: frozen.policy,
+        joint_key: frozen.joint_key,
     }
 }
