@@ -272,7 +272,10 @@ impl DecisionMeasurement<'_> {
         };
         let electorate = named.iter().map(|voter| voter.id.as_str()).collect();
         let title = format!("Decision {number}");
-        let proposal = self.opened.open(self.client, title, electorate).await?;
+        let proposal = self
+            .opened
+            .open(self.client, title, electorate, false)
+            .await?;
         let ballot = CheckedBallotForm::read(self.client, &proposal).await?;
         Ok(ballot.form)
     }

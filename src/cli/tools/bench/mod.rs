@@ -95,8 +95,11 @@ struct VotesArgs {
     #[arg(long, value_name = "N", default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1..))]
     ballots: u32,
     /// The number of agents that vote. Each of them casts one ballot on each proposal
-    #[arg(long, value_name = "N", default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=1_000))]
+    #[arg(long, value_name = "N", default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     agents: u32,
+    /// Encrypt the ballots. There is only one proposal then, so --agents limits the number of ballots
+    #[arg(long)]
+    secret: bool,
     /// Also append the results to this Markdown file
     #[arg(long, value_name = "FILE")]
     markdown: Option<PathBuf>,
@@ -222,6 +225,7 @@ async fn votes(
     let ballots = BallotPlan {
         ballots: usize::try_from(args.ballots).map_err(Failure::failed)?,
         batch: usize::try_from(args.batch).map_err(Failure::failed)?,
+        is_secret: args.secret,
     };
     let bodies = ballots
         .prepare(&mut context.console, client, agents, opened)

@@ -27,11 +27,15 @@ impl OpenedProposals {
         client: &Client,
         title: String,
         electorate: Vec<&str>,
+        is_secret: bool,
     ) -> Result<String, Failure> {
-        let document: Value = json!({
+        let mut document: Value = json!({
             "title": title, "description": "A measurement.", "type": "decision", "content": {},
             "electorate": electorate, "voting_period_s": PERIOD_S, "open": true,
         });
+        if is_secret {
+            document["secret"] = true.into();
+        }
         let receipt: ProposalReceipt = client.post_once("/proposals", &document).await?.read()?;
         self.add(&receipt.proposal_id)?;
         Ok(receipt.proposal_id)

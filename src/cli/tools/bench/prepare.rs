@@ -4,7 +4,7 @@ use std::num::NonZeroUsize;
 
 use aegis_answers::{BallotForm, VoteBody};
 use aegis_client::{CheckedBallotForm, Client, VoterInput};
-use aegis_ledger::Choice;
+use aegis_ledger::{AgentId, BallotAnswer, Choice};
 use bytes::Bytes;
 use serde::Serialize;
 
@@ -12,6 +12,10 @@ use super::opened::OpenedProposals;
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
 use crate::tools::temporary::{TemporaryAgent, TemporaryAgents};
+use crate::voter::encryption::{CommitteeSource, Encrypter};
+
+/// Returns the answer that a voter signs.
+type Answers<'a> = &'a (dyn Fn(&AgentId) -> Result<BallotAnswer, Failure> + Sync);
 
 /// How many ballots to sign, and how many to send in one request.
 pub(crate) struct BallotPlan {
@@ -19,6 +23,7 @@ pub(crate) struct BallotPlan {
     pub(crate) ballots: usize,
     /// The number of ballots in a request.
     pub(crate) batch: usize,
+    pub(crate) is_secret: bool,
 }
 
 #[derive(Serialize)]
@@ -36,8 +41,19 @@ impl BallotPlan {
         opened: &OpenedProposals,
     ) -> Result<Vec<Bytes>, Failure> {
         let forms = self.open_proposals(console, client, agents, opened).await?;
-        console.note(format_args!("signing {} ballots", self.ballots))?;
-        Ok(self.sign(agents.all(), &forms))
+        let count = self.ballots.min(forms.len() * agents.all().len());
+        console.note(format_args!("signing {count} ballots"))?;
+        let encrypter = match forms.first() {
+            Some(first) => Encrypter::new(client, first, || Ok(CommitteeSource::Nodes)).await?,
+            None => None,
+        };
+        let said = BallotAnswer::from(Choice::For.as_str());
+        let answer = |voter: &AgentId| match &encrypter {
+            Some(encrypter) => Ok(BallotAnswer::Encrypted(encrypter.encrypt(voter, &said)?.0)),
+            None => Ok(said.clone()),
+        };
+        let forms: Vec<_> = forms.iter().map(|checked| checked.form.clone()).collect();
+        self.sign(agents.all(), &forms, &answer)
     }
 
     async fn open_proposals(
@@ -46,8 +62,11 @@ impl BallotPlan {
         client: &Client,
         agents: &TemporaryAgents<'_>,
         opened: &OpenedProposals,
-    ) -> Result<Vec<BallotForm>, Failure> {
-        let proposals = self.ballots.div_ceil(agents.all().len().max(1));
+    ) -> Result<Vec<CheckedBallotForm>, Failure> {
+        let proposals = match self.is_secret {
+            true => 1,
+            false => self.ballots.div_ceil(agents.all().len().max(1)),
+        };
         let total = u64::try_from(proposals).unwrap_or(u64::MAX);
         let mut progress = console.progress("proposals", total);
         let mut forms = Vec::with_capacity(proposals);
@@ -55,16 +74,20 @@ impl BallotPlan {
             // The other agents are guests of the host, so naming the host includes them in the electorate.
             let everyone = vec![agents.host()?.id.as_str()];
             let title = format!("Measurement {number}");
-            let proposal = opened.open(client, title, everyone).await?;
-            let ballot = CheckedBallotForm::read(client, &proposal).await?;
-            forms.push(ballot.form);
+            let proposal = opened.open(client, title, everyone, self.is_secret).await?;
+            forms.push(CheckedBallotForm::read(client, &proposal).await?);
             progress.at(number)?;
         }
         Ok(forms)
     }
 
     /// Signs the ballots on all cores. The result is in the order in which they are sent: proposal by proposal.
-    fn sign(&self, voters: &[TemporaryAgent], forms: &[BallotForm]) -> Vec<Bytes> {
+    fn sign(
+        &self,
+        voters: &[TemporaryAgent],
+        forms: &[BallotForm],
+        answer: Answers<'_>,
+    ) -> Result<Vec<Bytes>, Failure> {
         let pairs: Vec<(&BallotForm, &TemporaryAgent)> = forms
             .iter()
             .flat_map(|form| voters.iter().map(move |voter| (form, voter)))
@@ -80,7 +103,7 @@ impl BallotPlan {
                     scope.spawn(|| {
                         share
                             .iter()
-                            .map(|votes| self.body(votes))
+                            .map(|votes| self.body(votes, answer))
                             .collect::<Vec<_>>()
                     })
                 })
@@ -95,10 +118,18 @@ impl BallotPlan {
         })
     }
 
-    fn body(&self, pairs: &[(&BallotForm, &TemporaryAgent)]) -> Bytes {
+    fn body(
+        &self,
+        pairs: &[(&BallotForm, &TemporaryAgent)],
+        answer: Answers<'_>,
+    ) -> Result<Bytes, Failure> {
         let mut votes: Vec<VoteBody<'_>> = Vec::with_capacity(pairs.len());
         for (form, voter) in pairs {
-            votes.push(voter.signer().vote(form, &VoterInput::plain(Choice::For)));
+            let input = VoterInput {
+                said: answer(&voter.id)?,
+                ..VoterInput::plain(Choice::For)
+            };
+            votes.push(voter.signer().vote(form, &input));
         }
         let body = match votes.pop() {
             Some(only) if votes.is_empty() && self.batch == 1 => serde_json::to_vec(&only),
@@ -107,7 +138,7 @@ impl BallotPlan {
                 serde_json::to_vec(&BallotBatch { votes })
             }
         };
-        body.expect("ballots serialize").into()
+        Ok(body.expect("ballots serialize").into())
     }
 }
 
@@ -121,7 +152,11 @@ mod tests {
     use super::*;
 
     fn bodies(ballots: usize, batch: usize) -> Vec<Value> {
-        let prepared = BallotPlan { ballots, batch };
+        let prepared = BallotPlan {
+            ballots,
+            batch,
+            is_secret: false,
+        };
         let voters = (1..=5).map(|number| TemporaryAgent {
             id: format!("bench:{number}").parse().unwrap(),
             key: SecretKey::generate().unwrap(),
@@ -135,7 +170,9 @@ mod tests {
                 round: 1,
             })
             .collect();
-        let bodies = prepared.sign(&voters, &forms);
+        let bodies = prepared
+            .sign(&voters, &forms, &|_| Ok("for".into()))
+            .unwrap();
         bodies
             .iter()
             .map(|body| serde_json::from_slice(body).unwrap())
