@@ -6,7 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_api::{Absence, ChangeError, KeptBack, Leadership, MemberRole, NodeNumber};
+use aegis_api::{ChangeError, KeptBack, Leadership, MemberRole, NodeNumber};
 use aegis_committee::{MESSAGES, NOTICES, SeatHandle};
 use aegis_ledger::codec;
 use aegis_peers::{
@@ -20,6 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::autopilot::Autopilot;
 use crate::level::{LEVEL, Levels, RaiseLevelError};
+use crate::readings::{OwnReading, READING};
 
 /// The method with which a node forwards a command to the leader.
 pub const ORDER: PeerMethod = PeerMethod::call("/admin/order", Lane::Control, 4 << 10, 64 << 10);
@@ -173,11 +174,6 @@ pub struct Orders {
 impl Orders {
     pub(crate) const fn new(operations: Operations, peers: Peers) -> Self {
         Self { operations, peers }
-    }
-
-    /// Returns the last time during which a node did not answer this leader.
-    pub(crate) fn last_absence(&self, node: NodeNumber) -> Option<Absence> {
-        self.operations.autopilot.last_absence(node)
     }
 
     /// Carries out a command if this node leads; otherwise forwards it to the leader.
@@ -429,20 +425,26 @@ impl From<OrderEffect> for Option<Leadership> {
     }
 }
 
-/// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level, and
-/// messages of the committee.
+/// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level and
+/// about its health, and messages of the committee.
 pub struct NodeService {
     operations: Operations,
     inner: Arc<dyn PeerService>,
     seat: Option<SeatHandle>,
+    reading: OwnReading,
 }
 
 impl NodeService {
-    pub(crate) fn new(operations: Operations, seat: Option<SeatHandle>) -> Self {
+    pub(crate) fn new(
+        operations: Operations,
+        seat: Option<SeatHandle>,
+        reading: OwnReading,
+    ) -> Self {
         Self {
             inner: operations.raft.service(),
             operations,
             seat,
+            reading,
         }
     }
 }
@@ -456,6 +458,9 @@ impl PeerService for NodeService {
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         if method == LEVEL {
             return future::ready(self.operations.levels.answer(&body)).boxed();
+        }
+        if method == READING {
+            return self.reading.clone().answer().boxed();
         }
         if method != ORDER {
             return self.inner.call(from, method, body);

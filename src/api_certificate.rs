@@ -40,6 +40,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// The certificate and key for connections from clients.
 #[derive(Debug)]
 pub struct ApiCertificate {
+    node: u64,
     certificate: PathBuf,
     key: PathBuf,
     provider: Arc<CryptoProvider>,
@@ -61,6 +62,7 @@ impl ApiCertificate {
         let provider = Arc::new(aws_lc_rs::default_provider());
         let current = read(certificate, key, &provider)?;
         Ok(Arc::new(Self {
+            node: config.node.id,
             certificate: certificate.clone(),
             key: key.clone(),
             provider,
@@ -83,15 +85,17 @@ impl ApiCertificate {
     pub fn alarm(&self) -> Option<Alarm> {
         let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
         let validity = validity(&current, &self.certificate).ok()?;
-        is_late(&validity, SystemTime::now()).then(|| Alarm::new(
-            "certificate_ends",
-            format!(
-                "clients will refuse this node from {} on, when the certificate {} expires: renew it with \
-                 `aegis init --renew`, or find out why the program that renews it has not done so",
+        is_late(&validity, SystemTime::now()).then(|| {
+            let problem = format!(
+                "clients will refuse this node from {} on, when the certificate {} expires",
                 format_time(*validity.end()),
                 self.certificate.display()
-            ),
-        ))
+            );
+            Alarm::new("certificate_ends", problem).with_remedy(format!(
+                "renew it with `aegis init --renew {}`, or find out why the program that renews it has not done so",
+                self.node
+            ))
+        })
     }
 
     /// Creates the TLS configuration for clients' connections, which always uses the newest certificate.

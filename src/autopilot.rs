@@ -4,25 +4,24 @@
 //! the cluster. When it returns, it receives the log, and is a standby itself.
 
 mod plan;
+mod steps;
+mod zones;
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use aegis_answers::{Absence, AutopilotStatus, NodeNumber, SilentVoter, Standby};
+use aegis_answers::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
 use aegis_config::AutopilotConfig;
 use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState, RaftNode};
-use jiff::{SignedDuration, Timestamp, Unit};
 use tokio::time::{MissedTickBehavior, interval};
 
 use crate::level::Levels;
 use plan::{DeadVoter, Observations, SeenMember};
+use steps::StepLog;
 
 /// How often the leader checks which members answer.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// A shorter silence is not reported as an absence. A restart takes less.
-const ABSENCE_MIN: Duration = Duration::from_secs(10);
 
 pub(crate) struct Autopilot {
     raft: Arc<RaftNode>,
@@ -31,7 +30,6 @@ pub(crate) struct Autopilot {
     /// The most log entries that a standby may lack.
     lag_max: u64,
     seen: Mutex<Observations>,
-    absences: Mutex<BTreeMap<NodeNumber, Absence>>,
 }
 
 impl Autopilot {
@@ -47,7 +45,6 @@ impl Autopilot {
             config,
             lag_max,
             seen: Mutex::default(),
-            absences: Mutex::default(),
         }
     }
 
@@ -64,11 +61,17 @@ impl Autopilot {
     pub(crate) async fn run(self: Arc<Self>) {
         let mut ticks = interval(CHECK_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut steps = StepLog::default();
         loop {
-            self.raft.leads(true).await;
             ticks.tick().await;
+            if !self.raft.is_leader() {
+                steps = StepLog::default();
+                continue;
+            }
             self.observe();
-            let due = self.seen().due(self.wait(), Instant::now());
+            let now = Instant::now();
+            steps.update(&self.seen().dead_voters(self.wait(), now), &self.config);
+            let due = self.seen().due(self.wait(), now);
             if let Some((dead, standby)) = due.filter(|_| self.config.replace) {
                 self.replace(dead, standby).await;
             }
@@ -77,16 +80,10 @@ impl Autopilot {
 
     async fn replace(&self, dead: NodeId, standby: NodeId) {
         let (node, by) = (dead.get(), standby.get());
-        tracing::warn!(
-            node,
-            by,
-            silent_s = self.config.wait_s,
-            "replacing a voting node that does not answer by a standby"
-        );
         match self.raft.replace_voter(dead, standby).await {
-            Ok(()) => tracing::warn!(node, by, "the standby votes now"),
+            Ok(()) => tracing::warn!(node, by, "autopilot: the standby votes now"),
             Err(error) => {
-                tracing::error!(node, by, %error, "the voting node was not replaced; will retry")
+                tracing::error!(node, by, %error, "autopilot: the voting node was not replaced; will retry")
             }
         }
     }
@@ -95,28 +92,7 @@ impl Autopilot {
         let status = self.raft.status();
         let members = status.members.iter().map(|member| self.see(member));
         let members = members.collect();
-        let returned = self.seen().observe(status.term, members, Instant::now());
-        for (node, silent_for) in returned {
-            if silent_for >= ABSENCE_MIN {
-                self.record_absence(node, silent_for);
-            }
-        }
-    }
-
-    fn record_absence(&self, node: NodeId, silent_for: Duration) {
-        let until = Timestamp::now();
-        let until = until.round(Unit::Second).unwrap_or(until);
-        let length = SignedDuration::try_from(silent_for).unwrap_or(SignedDuration::ZERO);
-        let from = (until - length).round(Unit::Second).unwrap_or(until);
-        tracing::warn!(node = node.get(), %from, "a node answers again");
-        let mut absences = self.absences.lock().unwrap_or_else(PoisonError::into_inner);
-        absences.insert(number(node), Absence { from, until });
-    }
-
-    /// Returns the last absence of a node that this leader has seen.
-    pub(crate) fn last_absence(&self, node: NodeNumber) -> Option<Absence> {
-        let absences = self.absences.lock().unwrap_or_else(PoisonError::into_inner);
-        absences.get(&node).copied()
+        self.seen().observe(status.term, members, Instant::now());
     }
 
     fn see(&self, member: &RaftMember) -> SeenMember {

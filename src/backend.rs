@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_api::{
-    Alarm, AutopilotStatus, Backend, ChangeError, Consistency, Contradiction, HealthPart,
-    Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus,
-    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction,
+    HealthPart, Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole,
+    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::{BallotForwarder, SeatHandle};
 use aegis_crypto::{Digest, SeatNo, Signatures};
@@ -32,6 +32,7 @@ use crate::leaderless;
 use crate::level::Levels;
 use crate::machine::LedgerProgress;
 use crate::observe;
+use crate::readings::ReadingCollector;
 use crate::traces::Traces;
 
 /// Clients are told to retry after this time when a queue is full.
@@ -51,6 +52,7 @@ pub struct NodeBackend {
     admission: Arc<AdmissionControl>,
     raft: Arc<RaftNode>,
     orders: Orders,
+    readings: ReadingCollector,
     levels: Arc<Levels>,
     progress: LedgerProgress,
     seats: Vec<SeatHandle>,
@@ -127,6 +129,8 @@ pub struct BackendParts {
     pub raft: Arc<RaftNode>,
     /// Carries out changes of the cluster.
     pub orders: Orders,
+    /// Asks all members about their health.
+    pub readings: ReadingCollector,
     /// Tracks the cluster's level.
     pub levels: Arc<Levels>,
     /// Reports the ledger's progress.
@@ -158,6 +162,7 @@ impl NodeBackend {
             admission,
             raft,
             orders,
+            readings,
             levels,
             progress,
             seats,
@@ -176,6 +181,7 @@ impl NodeBackend {
             admission,
             raft,
             orders,
+            readings,
             levels,
             progress,
             seats,
@@ -219,46 +225,104 @@ impl NodeBackend {
                 .iter()
                 .find(|(other, other_seat)| other_seat == seat && other < node);
             if let Some((other, _)) = other {
-                alarms.push(Alarm::new("shared_seat", format!(
-                        "nodes {other} and {node} both have the key of committee seat {seat} and may sign \
-                         contradicting messages: stop one of the two nodes, and give the seat a new key"
-                    )));
+                let problem = format!(
+                    "nodes {other} and {node} both have the key of committee seat {seat} and may sign \
+                     contradicting messages"
+                );
+                let remedy = "stop one of the two nodes, and give the seat a new key";
+                alarms.push(Alarm::new("shared_seat", problem).with_remedy(remedy));
             }
         }
         let clock = self.raft.clock_error();
         if let Some(error) = clock.filter(|error| !error.is_tolerated) {
-            alarms.push(Alarm::new("clock_off", format!(
-                    "{error}: correct the clock (`chronyc tracking` shows why it is off); no restart is needed"
-                )));
+            let remedy =
+                "correct the clock (`chronyc tracking` shows why it is off); no restart is needed";
+            alarms.push(Alarm::new("clock_off", error.to_string()).with_remedy(remedy));
         }
         if let Some(ahead) = self.ledger_ahead() {
-            alarms.push(Alarm::new("ledger_time_ahead", format!(
-                    "ledger time is {} s ahead of the nodes' clocks, because a clock was wrong when entries \
-                     were written: until the clocks catch up, ledger time does not advance and no deadline \
-                     passes; `aegis cluster correct-time` corrects it now",
-                    ahead.as_secs()
-                )));
+            let problem = format!(
+                "ledger time is {} s ahead of the nodes' clocks, because a clock was wrong when entries were \
+                 written, and no deadline passes until the clocks catch up",
+                ahead.as_secs()
+            );
+            let remedy = "run `aegis cluster correct-time` to correct it now";
+            alarms.push(Alarm::new("ledger_time_ahead", problem).with_remedy(remedy));
         }
-        if self.store.is_low_on_space() {
-            alarms.push(Alarm::new("low_space", "free disk space is below `storage.free_floor_mib`: free some space or enlarge the \
-                         disk, or this node may stop; meanwhile a node with more space leads, if there is one"));
-        }
-        if let Some(detail) = self.raft.status().no_space_for_snapshot {
-            alarms.push(Alarm::new("no_space_for_snapshot", format!(
-                    "this node is too far behind the leader's log and has no space for a snapshot: {detail}"
-                )));
-        }
+        alarms.extend(self.disk_alarms());
         alarms.extend(self.api_certificate.alarm());
-        alarms.extend(self.admission.distrusted().into_iter().map(|(node, fault)| Alarm::new("distrusted_node", format!(
-                "this node does not accept node {node} as leader, because validators reported it \
-                 ({}): check that node, then run `aegis committee trust {node}`",
+        for (node, fault) in self.admission.distrusted() {
+            let problem = format!(
+                "this node does not accept node {node} as leader, because validators reported it ({})",
                 fault.name()
-            ))));
+            );
+            let remedy = format!("check that node, then run `aegis committee trust {node}`");
+            alarms.push(Alarm::new("distrusted_node", problem).with_remedy(remedy));
+        }
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .date(&mut alarms);
         alarms
+    }
+
+    fn disk_alarms(&self) -> Vec<Alarm> {
+        let mut alarms = Vec::new();
+        if self.store.is_low_on_space() {
+            let problem = "free disk space is below `storage.free_floor_mib`";
+            let remedy = "free some space or enlarge the disk, or this node may stop; meanwhile a node with more \
+                          space leads, if there is one";
+            alarms.push(Alarm::new("low_space", problem).with_remedy(remedy));
+        }
+        if let Some(detail) = self.raft.status().no_space_for_snapshot {
+            let problem = format!(
+                "this node is too far behind the leader's log and has no space for a snapshot: {detail}"
+            );
+            alarms.push(Alarm::new("no_space_for_snapshot", problem));
+        }
+        if let Some(stall) = self.raft.disk_stall() {
+            let problem = format!(
+                "the disk has not finished a write for {} s",
+                stall.as_secs()
+            );
+            let remedy =
+                "check the disk (`dmesg` shows its errors); the node continues when the disk does";
+            alarms.push(Alarm::new("disk_stalled", problem).with_remedy(remedy));
+        }
+        alarms
+    }
+
+    /// Adds what this node knows about the members to what Raft knows.
+    fn describe(&self, members: &[aegis_raft::RaftMember]) -> Vec<Member> {
+        let seats_by_node = self.seats_by_node();
+        let describe = |known: &aegis_raft::RaftMember| {
+            let member = member(known);
+            let report = self.levels.standby_report(known.id);
+            let contact = self.levels.contact(known.id);
+            let learns = member.role == aegis_api::MemberRole::Learner;
+            let standby = learns && report.is_standby;
+            // A witness that replaced another is in no node's configuration, but holds a committee seat.
+            let is_seated = seats_by_node.iter().any(|(node, _)| *node == member.id);
+            Member {
+                witness: learns && !standby && (self.is_witness(member.id) || is_seated),
+                standby,
+                zone: report.zone,
+                silent_since: contact.as_ref().and_then(|contact| contact.silent_since()),
+                last_absence: contact.and_then(|contact| contact.last_absence()),
+                ..member
+            }
+        };
+        members.iter().map(describe).collect()
+    }
+
+    fn no_leader_to_write_to(&self) -> SubmitError {
+        let retry_after = LEADER_RETRY;
+        match self.raft.status().leaderless {
+            Some(leaderless) => SubmitError::Leaderless {
+                detail: leaderless::describe(&leaderless, Timestamp::now()),
+                retry_after,
+            },
+            None => SubmitError::NoLeader { retry_after },
+        }
     }
 
     /// Returns how far ledger time is ahead of the nodes' clocks, if that is more than `LEDGER_AHEAD_MAX`.
@@ -319,9 +383,7 @@ impl Backend for NodeBackend {
                     aegis_raft::RaftSubmitError::Busy { .. } => SubmitError::Busy {
                         retry_after: BUSY_RETRY,
                     },
-                    aegis_raft::RaftSubmitError::NoLeader { .. } => SubmitError::NoLeader {
-                        retry_after: LEADER_RETRY,
-                    },
+                    aegis_raft::RaftSubmitError::NoLeader { .. } => self.no_leader_to_write_to(),
                     aegis_raft::RaftSubmitError::Declined(decline) => to_submit_error(decline),
                     aegis_raft::RaftSubmitError::Stopping => SubmitError::Stopping,
                     aegis_raft::RaftSubmitError::Unknown { .. } => SubmitError::Unknown,
@@ -396,15 +458,6 @@ impl Backend for NodeBackend {
     fn status(&self) -> NodeStatus {
         let status = self.raft.status();
         let index = |index: Option<u64>| LogIndex(index.unwrap_or(0));
-        let seats_by_node = self.seats_by_node();
-        let members = status.members.iter().map(member).map(|member| Member {
-            // A witness that replaced another is in no node's configuration, but holds a committee seat.
-            witness: member.role == aegis_api::MemberRole::Learner
-                && (self.is_witness(member.id)
-                    || seats_by_node.iter().any(|(node, _)| *node == member.id)),
-            last_absence: self.orders.last_absence(member.id),
-            ..member
-        });
         NodeStatus {
             id: NodeNumber(status.id.get()),
             name: self.name.clone(),
@@ -423,13 +476,17 @@ impl Backend for NodeBackend {
             last_index: index(status.last_index),
             committed_index: index(status.committed_index),
             applied_index: index(status.applied_index),
-            members: members.collect(),
+            members: self.describe(&status.members),
             free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
             disk_encryption: self.disk_encryption,
             alarms: self.alarms(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             level: self.levels.standing(),
         }
+    }
+
+    fn readings(&self) -> BoxFuture<'_, ClusterReadings> {
+        self.readings.collect().boxed()
     }
 
     fn seat(&self) -> Option<SeatStanding> {
@@ -471,7 +528,7 @@ impl Backend for NodeBackend {
     fn members(&self) -> BoxFuture<'_, Result<Vec<Member>, ChangeError>> {
         async move {
             match self.orders.submit(AdminOrder::Members).await? {
-                OrderEffect::Members(members) => Ok(members.iter().map(member).collect()),
+                OrderEffect::Members(members) => Ok(self.describe(&members)),
                 _ => Err(unexpected_answer()),
             }
         }
@@ -778,6 +835,9 @@ fn member(member: &aegis_raft::RaftMember) -> Member {
         witness: false,
         lag: member.lag,
         last_contact_ms: member.silent_for.map(millis),
+        standby: false,
+        zone: None,
+        silent_since: None,
         last_absence: None,
     }
 }

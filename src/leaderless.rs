@@ -8,6 +8,8 @@ use aegis_raft::Leaderless;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+const MEANWHILE: &str = "Meanwhile this node accepts no writes, and answers only stale reads.";
+
 /// Returns a text like "No leader since 13:27 UTC. Of 3 voters only node 1 answers: bring back node 2 or 3." It also says
 /// what still works.
 pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
@@ -25,7 +27,8 @@ pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
         .filter(|missing| *missing > 0)
     else {
         return format!(
-            "No leader since {since}, although {} of {voters} voters answer: look for the reason in their logs.",
+            "No leader since {since}, although {} of {voters} voters answer: look for the reason in their logs. \
+             {MEANWHILE}",
             answering.len()
         );
     };
@@ -44,10 +47,7 @@ pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
     } else {
         format!("{missing} of the {}", nodes(silent, "and"))
     };
-    format!(
-        "No leader since {since}. {who_answers}: bring back {to_bring_back}. Until then, this side accepts no \
-         writes, and answers only stale reads."
-    )
+    format!("No leader since {since}. {who_answers}: bring back {to_bring_back}. {MEANWHILE}")
 }
 
 /// Formats the time of day in UTC, with the date unless it is today.
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(
             description("2027-01-30T23:59:00Z", &[1, 2], &[3]),
             "No leader since 2027-01-30 23:59 UTC, although 2 of 3 voters answer: look for the \
-             reason in their logs."
+             reason in their logs. Meanwhile this node accepts no writes, and answers only stale reads."
         );
     }
 }

@@ -22,8 +22,10 @@ use aegis_raft::{RaftMemberRole, RaftNode};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::join_all;
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::contacts::Contact;
 use crate::observe;
 
 /// The method by which nodes ask each other about the level.
@@ -136,6 +138,7 @@ pub struct Levels {
     founding: Option<Level>,
     autopilot: AutopilotConfig,
     last_reports: Mutex<BTreeMap<aegis_peers::NodeId, LastReport>>,
+    contacts: Mutex<BTreeMap<aegis_peers::NodeId, Contact>>,
 }
 
 impl Levels {
@@ -158,6 +161,7 @@ impl Levels {
             founding,
             autopilot,
             last_reports: Mutex::default(),
+            contacts: Mutex::default(),
         }
     }
 
@@ -246,6 +250,20 @@ impl Levels {
         report.map_or_else(StandbyReport::default, |last| last.standby.clone())
     }
 
+    /// Returns how a member has answered this node's questions; `None` if it was not asked yet.
+    pub(crate) fn contact(&self, node: aegis_peers::NodeId) -> Option<Contact> {
+        let contacts = self.contacts.lock().unwrap_or_else(PoisonError::into_inner);
+        contacts.get(&node).cloned()
+    }
+
+    fn record_contact(&self, node: aegis_peers::NodeId, round_trip: Option<Duration>) {
+        let now = Timestamp::now();
+        let mut contacts = self.contacts.lock().unwrap_or_else(PoisonError::into_inner);
+        let contact = contacts.entry(node).or_insert_with(|| Contact::new(now));
+        contact.record(round_trip, now);
+        observe::round_trip(node, contact.round_trip());
+    }
+
     fn own_report(&self) -> LevelReport {
         LevelReport {
             supported: self.known.number(),
@@ -318,8 +336,8 @@ impl Levels {
             }
             reply => reply,
         };
-        let took = reply.is_ok().then(|| asked_at.elapsed());
-        observe::round_trip(node, took);
+        let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
+        self.record_contact(node, answered.then(|| asked_at.elapsed()));
         let oldest = || (LevelReport::OLDEST, StandbyReport::default());
         match reply {
             // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that

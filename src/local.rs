@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use aegis_cli::{
     AfterSnapshot, Credential, Exit, Failure, FormerMember, Local, ReadyCallback, RestoreResult,
-    SeenBy, SnapshotSummary,
+    SeenBy, SnapshotSummary, StartOutlook,
 };
 use aegis_config::{Config, ConfigError, LogFormat, LogLevel};
 use aegis_crypto::{Committee, Digest, SeatNo};
@@ -24,7 +24,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use crate::node::{Node, NodeEnd, check_files};
 use crate::telemetry::{self, Logs};
 use crate::traces::Traces;
-use crate::{random, restore};
+use crate::{random, restore, start_check};
 
 /// Implements [`Local`] in this binary.
 pub struct NodeCommands;
@@ -35,6 +35,11 @@ impl Local for NodeCommands {
         check_files(&config).map_err(|error| {
             Failure::new(Exit::Negative, error.context(path.display().to_string()))
         })
+    }
+
+    fn check_start(&self, path: &Path) -> Result<StartOutlook, Failure> {
+        self.check_config(path)?;
+        start_check::outlook(&load(path)?).map_err(|error| Failure::new(Exit::Negative, error))
     }
 
     fn serve(&self, config: &Path, ready: ReadyCallback) -> Result<(), Failure> {

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::NodeReading;
 use aegis_api::metrics::Exporter;
 use aegis_cli::secret;
 use aegis_committee::{BallotForwarder, BallotForwarderConfig, DistrustedNodes, MESSAGES, NOTICES};
@@ -27,6 +28,7 @@ use aegis_storage::{DiskEncryption, Store};
 use anyhow::{Context, Result, bail, ensure};
 use tokio::net::TcpListener;
 use tokio::runtime::Handle;
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
@@ -37,12 +39,13 @@ use crate::autopilot::Autopilot;
 use crate::backend::{self, NodeBackend};
 use crate::cleaning::FileCleaner;
 use crate::edge::{self, ServerTasks};
+use crate::hand_over::hand_over_when_disk_is_unusable;
 use crate::leader_tasks::LeaderTasks;
 use crate::level::{LEVEL, Levels};
 use crate::machine::{LedgerMachine, ValidatorLinks};
 use crate::observe::{self, Observers};
+use crate::readings::{OwnReading, READING, ReadingCollector};
 use crate::seat::{self, NodeSeats};
-use crate::space::hand_over_when_disk_is_full;
 use crate::traces::Traces;
 
 /// How long a stopping leader waits for its successor. A transfer usually takes a small part of this time. If the
@@ -123,7 +126,7 @@ impl Node {
         let genesis = Arc::new(read_genesis(&config.cluster.genesis)?);
         let credentials = credentials(&config, &genesis)?;
         observe::certificate_ends(credentials.not_after());
-        observe::election_timeout(Duration::from_millis(config.raft.election_timeout_ms_min));
+        observe::settings(&config);
         let api_certificate = ApiCertificate::read(&config)?;
         api_certificate.announce()?;
         let store = open_store(&config, &genesis, &observers)?;
@@ -235,7 +238,23 @@ impl Node {
             levels: Arc::clone(&levels),
             autopilot: Arc::clone(&autopilot),
         };
-        let service = NodeService::new(operations.clone(), seats.handle_for_nodes());
+        let (alarms, sampled_alarms) = watch::channel(Vec::new());
+        let reading = OwnReading {
+            fixed: NodeReading {
+                id: config.node.id,
+                name: config.node.name.clone(),
+                version: env!("CARGO_PKG_VERSION").to_owned(),
+                disk_encryption: Some(disk_encryption.to_owned()),
+                ..NodeReading::default()
+            },
+            alarms: sampled_alarms,
+            metrics: metrics.clone(),
+        };
+        let service = NodeService::new(
+            operations.clone(),
+            seats.handle_for_nodes(),
+            reading.clone(),
+        );
         let server = serve_peers(&config, endpoint, service, stop_peers.clone()).await?;
         if config.is_founder() {
             let founded = raft
@@ -247,6 +266,7 @@ impl Node {
             }
         }
         let witnesses = founders(&config, FoundingRole::Witness)?;
+        let readings = ReadingCollector::new(reading, Arc::clone(&raft), peers.clone());
         let orders = Orders::new(operations, peers);
         let backend = Arc::new(NodeBackend::new(backend::BackendParts {
             genesis,
@@ -256,6 +276,7 @@ impl Node {
             admission,
             raft: Arc::clone(&raft),
             orders,
+            readings,
             levels: Arc::clone(&levels),
             progress: progress.clone(),
             seats: seats.seat_handles(),
@@ -273,6 +294,8 @@ impl Node {
             store: store.clone(),
             backend: Arc::clone(&backend),
             metrics: metrics.clone(),
+            syncs: observers.recent_syncs(),
+            alarms,
         };
         let stop_edge = CancellationToken::new();
         let serving = serve_edge(
@@ -307,7 +330,7 @@ impl Node {
             tokio::spawn(leader_tasks.add_witnesses(witnesses)),
             tokio::spawn(until_stopped(
                 stop_tasks.clone(),
-                hand_over_when_disk_is_full(Arc::clone(&raft), Arc::clone(&levels), store),
+                hand_over_when_disk_is_unusable(Arc::clone(&raft), Arc::clone(&levels), store),
             )),
             tokio::spawn(until_stopped(stop_tasks.clone(), levels.follow())),
             tokio::spawn(until_stopped(stop_tasks.clone(), autopilot.run())),
@@ -475,7 +498,11 @@ fn credentials(config: &Config, genesis: &Genesis) -> Result<Credentials> {
 }
 
 /// Opens the data folder that `aegis init` or a restore created.
-fn open_store(config: &Config, genesis: &Genesis, observers: &Observers) -> Result<Store> {
+pub(crate) fn open_store(
+    config: &Config,
+    genesis: &Genesis,
+    observers: &Observers,
+) -> Result<Store> {
     let dir = &config.storage.dir;
     check_store(dir)?;
     let options = storage_options(&config.storage, observers);
@@ -544,6 +571,7 @@ async fn serve_peers(
         .and_then(|methods| methods.and(MESSAGES))
         .and_then(|methods| methods.and(NOTICES))
         .and_then(|methods| methods.and(LEVEL))
+        .and_then(|methods| methods.and(READING))
         .context("two methods have the same path")?;
     let listen = listenable(config.peers.listen);
     let server = PeerServer::bind(listen, endpoint, methods, Arc::new(service))
@@ -555,7 +583,7 @@ async fn serve_peers(
 }
 
 /// Replaces `[::]`, which means all addresses, with `0.0.0.0` on systems without IPv6.
-fn listenable(address: SocketAddr) -> SocketAddr {
+pub(crate) fn listenable(address: SocketAddr) -> SocketAddr {
     let all = SocketAddr::new(Ipv6Addr::UNSPECIFIED.into(), 0);
     if address.ip() != all.ip() || std::net::TcpListener::bind(all).is_ok() {
         return address;

@@ -6,11 +6,13 @@ mod machine;
 mod peers;
 mod sample;
 mod seat;
+mod syncs;
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use aegis_api::metrics as catalogue;
+use aegis_config::Config;
 use aegis_ledger::{
     Choice, CoreRecord, Event, EventKind, EvidenceKind, Marks, Outcome, Ppb, Status,
 };
@@ -22,6 +24,7 @@ use crate::traces::Traces;
 use peers::PeerMetrics;
 pub(crate) use sample::{Sources, watch};
 use seat::SeatMetrics;
+use syncs::LongestSync;
 
 /// A whole number as a metric's value. Beyond 2^53 the last digits are lost, which no
 /// graph shows.
@@ -67,6 +70,10 @@ impl Observers {
     #[must_use]
     pub fn storage(&self) -> Arc<dyn aegis_storage::StoreObserver> {
         Arc::clone(&self.storage) as Arc<dyn aegis_storage::StoreObserver>
+    }
+
+    pub(crate) fn recent_syncs(&self) -> LongestSync {
+        self.storage.longest.clone()
     }
 
     /// The observer of the connections to other nodes.
@@ -165,10 +172,28 @@ pub(crate) fn round_trip(peer: NodeId, took: Option<Duration>) {
     round_trip.set(took.map_or(catalogue::NO_VALUE, |took| took.as_secs_f64()));
 }
 
-/// Records after how long without a leader this node starts an election.
-pub(crate) fn election_timeout(shortest: Duration) {
-    let timeout = catalogue::ELECTION_TIMEOUT.with([]);
-    timeout.set(shortest.as_secs_f64());
+/// Shows the settings that `aegis doctor` compares with those of other nodes, and with measurements.
+pub(crate) fn settings(config: &Config) {
+    let Config {
+        api,
+        raft,
+        committee,
+        autopilot,
+        ..
+    } = config;
+    for (key, setting) in [
+        ("api.open_reads", api.open_reads.into()),
+        ("autopilot.replace", autopilot.replace.into()),
+        ("autopilot.wait_s", autopilot.wait_s),
+        ("committee.complaint_ms", committee.complaint_ms),
+        ("raft.clock_tolerance_ms", raft.clock_tolerance_ms),
+        ("raft.election_timeout_ms_max", raft.election_timeout_ms_max),
+        ("raft.election_timeout_ms_min", raft.election_timeout_ms_min),
+        ("raft.heartbeat_ms", raft.heartbeat_ms),
+        ("raft.promote_lag_max", raft.promote_lag_max),
+    ] {
+        catalogue::SETTING.with([("key", key)]).set(value(setting));
+    }
 }
 
 pub(crate) fn set_time(gauge: &catalogue::Gauge, at: SystemTime) {
@@ -178,12 +203,14 @@ pub(crate) fn set_time(gauge: &catalogue::Gauge, at: SystemTime) {
 
 struct StorageObserver {
     sync: Histogram,
+    longest: LongestSync,
 }
 
 impl StorageObserver {
     fn new() -> Self {
         Self {
             sync: catalogue::FSYNC_DURATION.with([]),
+            longest: LongestSync::default(),
         }
     }
 }
@@ -191,6 +218,7 @@ impl StorageObserver {
 impl aegis_storage::StoreObserver for StorageObserver {
     fn synced(&self, report: &SyncedReport) {
         self.sync.record(report.duration.as_secs_f64());
+        self.longest.record(report.duration);
     }
 
     fn applied(&self, _: &AppliedReport) {}

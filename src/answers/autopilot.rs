@@ -55,15 +55,23 @@ pub struct SilentVoter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ReplacementObstacle {
+    /// Too few voting nodes answer the leader.
+    NoMajority,
     /// No standby is ready.
     NoStandby,
     /// After the replacement, the loss of a single zone could stop the cluster, which it could not before.
     ZoneRisk,
+    /// The same could happen, depending on the zones of nodes that have not told theirs.
+    ZoneUnknown,
 }
 
 impl fmt::Display for ReplacementObstacle {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
+            Self::NoMajority => "too few voting nodes answer",
+            Self::ZoneUnknown => {
+                "the zone of some nodes is unknown, so the loss of one zone might stop the cluster afterwards"
+            }
             Self::NoStandby => "no standby is ready",
             Self::ZoneRisk => {
                 "with any of the standbys, the loss of one zone could stop the cluster"

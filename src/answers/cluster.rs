@@ -93,7 +93,7 @@ pub struct LevelStatus {
 }
 
 /// A node of the cluster.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 pub struct ClusterNode {
     pub id: u64,
     pub name: String,
@@ -110,9 +110,18 @@ pub struct ClusterNode {
     /// Absent in answers of older nodes.
     #[serde(default)]
     pub last_absence: Option<Absence>,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    pub silent_since: Option<Timestamp>,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    pub standby: bool,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    pub zone: Option<String>,
 }
 
-/// A time during which a node did not answer the leader.
+/// A time during which a node did not answer another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Absence {
     #[schema(value_type = String)]
@@ -122,12 +131,21 @@ pub struct Absence {
 }
 
 impl ClusterNode {
-    /// Returns the role to show. The API calls a witness a learner, but a witness never gets a vote.
+    /// Returns the role to show. The API calls witnesses and standbys learners.
     pub fn shown_role(&self) -> &str {
-        match self.witness {
-            true => "witness",
-            false => &self.role,
+        match self {
+            Self { witness: true, .. } => "witness",
+            Self { standby: true, .. } => "standby",
+            Self { role, .. } => role,
         }
+    }
+
+    pub fn votes(&self) -> bool {
+        self.role == "voter"
+    }
+
+    pub fn is_silent(&self) -> bool {
+        self.state == "silent"
     }
 }
 
@@ -138,6 +156,9 @@ pub struct Alarm {
     pub code: String,
     /// What is wrong and what to do.
     pub detail: String,
+    /// What to do: the end of `detail`. Null if `detail` cannot be divided like this. Absent in answers of older nodes.
+    #[serde(default)]
+    pub remedy: Option<String>,
     /// Since when the alarm has been raised. Absent in answers of older nodes.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
@@ -149,8 +170,28 @@ impl Alarm {
         Self {
             code: code.into(),
             detail: detail.into(),
+            remedy: None,
             since: None,
         }
+    }
+
+    /// Adds what to do about the problem.
+    #[must_use]
+    pub fn with_remedy(self, remedy: impl Into<String>) -> Self {
+        let remedy = remedy.into();
+        Self {
+            detail: format!("{}: {remedy}", self.detail),
+            remedy: Some(remedy),
+            ..self
+        }
+    }
+
+    /// Returns what is wrong, without the remedy.
+    pub fn problem(&self) -> &str {
+        let remedy = self.remedy.as_deref();
+        let problem =
+            remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
+        problem.unwrap_or(&self.detail)
     }
 }
 

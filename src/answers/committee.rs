@@ -15,6 +15,9 @@ pub struct CommitteeSummary {
     /// Absent in answers of older nodes.
     #[serde(default)]
     pub silent_seats: Vec<String>,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    pub seats: Option<u8>,
 }
 
 /// A committee, and the state of the answering node's seat.

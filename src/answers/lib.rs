@@ -13,6 +13,7 @@ mod cluster;
 mod committee;
 mod problem;
 mod proposals;
+mod readings;
 mod requests;
 pub mod schema;
 mod search;
@@ -37,6 +38,7 @@ pub use proposals::{
     OmittedVoter, OpenVote, OpenVotes, OptionsResult, Proposal, ProposalDetails, ProposalReceipt,
     Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts, VoteReceipt, VoteShares,
 };
+pub use readings::{ClusterReadings, NodeReading};
 pub use requests::{BallotForm, RegistrationBody, VoteBody};
 pub use search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 pub use secret::KeyCertificateBody;

@@ -7,12 +7,15 @@
 use std::io;
 use std::time::Duration;
 
-pub use aegis_answers::{Absence, Alarm, AutopilotStatus, Hindrance, KeptBack, NodeNumber};
+pub use aegis_answers::{
+    Absence, Alarm, AutopilotStatus, ClusterReadings, Hindrance, KeptBack, NodeNumber,
+};
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use utoipa::ToSchema;
@@ -54,6 +57,9 @@ pub trait Backend: Send + Sync + 'static {
 
     /// The state of the node and its cluster, as far as the node knows.
     fn status(&self) -> NodeStatus;
+
+    /// What this node and the members that answer it report about their health.
+    fn readings(&self) -> BoxFuture<'_, ClusterReadings>;
 
     /// The state of this node's seat in the committee; `None` if it has no seat.
     fn seat(&self) -> Option<SeatStanding>;
@@ -152,6 +158,14 @@ pub enum SubmitError {
     /// No leader accepted the entry in time; nothing was written.
     #[error("no leader accepted the write")]
     NoLeader {
+        /// How long to wait before trying again.
+        retry_after: Duration,
+    },
+    /// No leader has answered for longer than an election takes; nothing was written.
+    #[error("{detail}")]
+    Leaderless {
+        /// The error message, which names the voting nodes that must run again.
+        detail: String,
         /// How long to wait before trying again.
         retry_after: Duration,
     },
@@ -279,8 +293,16 @@ pub struct Member {
     pub lag: Option<u64>,
     /// The time since the member last answered the leader, in milliseconds. Null if unknown: only the leader knows it.
     pub last_contact_ms: Option<u64>,
-    /// The last time during which the member did not answer the leader for ten seconds or more. Null if there was none
-    /// since this node began to lead, or if this node does not lead.
+    /// Whether the member is a standby: a learner that can get the vote of a dead node.
+    pub standby: bool,
+    /// The member's zone. Null if it has none, or has not answered the node that was asked since that node started.
+    pub zone: Option<String>,
+    /// The time since which the member has not answered the node that was asked. Null if it answers, and during the
+    /// first seconds of its silence.
+    #[schema(value_type = Option<String>)]
+    pub silent_since: Option<Timestamp>,
+    /// The last time during which the member did not answer the node that was asked for ten seconds or more. Null if
+    /// there was none since that node started.
     pub last_absence: Option<Absence>,
 }
 

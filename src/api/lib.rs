@@ -29,10 +29,10 @@ mod standalone;
 
 pub use aegis_answers::bundle;
 pub use backend::{
-    Absence, Alarm, AutopilotStatus, Backend, ChangeError, Consistency, Contradiction, HealthPart,
-    Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, Member, MemberRole, MemberState,
-    NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus, ReadError, SeatStanding,
-    SnapshotError, SnapshotStream, SubmitError,
+    Absence, Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency,
+    Contradiction, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, Member,
+    MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus,
+    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};

@@ -166,9 +166,9 @@ catalogue! {
     Gauge CLOCK_OFFSET = "aegis_clock_offset_seconds", Seconds;
         "Seconds by which this node's clock is ahead of most other nodes' clocks; negative if it is behind."
     Gauge PEER_ROUND_TRIP = "aegis_peer_round_trip_seconds", Seconds;
-        "Time that the last question to another node and its answer took."
-    Gauge ELECTION_TIMEOUT = "aegis_election_timeout_seconds", Seconds;
-        "The shortest time without a leader after which this node starts an election (`raft.election_timeout_ms_min`)."
+        "The shortest time that a question to another node and its answer took in the last half minute."
+    Gauge SETTING = "aegis_setting", Count;
+        "The value of a configuration key that has to fit those of other nodes; 1 for true and 0 for false."
     Counter PEER_FAILURES = "aegis_peer_failures_total", Count;
         "Failed connections and calls between this node and others."
     Gauge PROPOSALS_PENDING = "aegis_proposals_pending", Count;
@@ -177,6 +177,8 @@ catalogue! {
         "Raft: writes that this node refused, that failed, or whose outcome is unknown."
     Histogram FSYNC_DURATION = "aegis_fsync_duration_seconds", Seconds, SYNC_SECONDS;
         "Duration of a synced write to the log."
+    Gauge FSYNC_RECENT = "aegis_fsync_recent_seconds", Seconds;
+        "The longest synced write of a typical second, among the last 30 seconds with writes. Absent if there were hardly any in ten minutes."
     Histogram APPLY_DURATION = "aegis_apply_duration_seconds", Seconds, APPLY_SECONDS;
         "Time to apply a batch of entries and write its changes."
     Histogram SNAPSHOT_DURATION = "aegis_snapshot_duration_seconds", Seconds, SNAPSHOT_SECONDS;

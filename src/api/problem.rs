@@ -383,6 +383,14 @@ impl From<SubmitError> for Problem {
                 "no leader accepted the write, and nothing was written; send it again",
                 retry_after,
             ),
+            SubmitError::Leaderless {
+                detail,
+                retry_after,
+            } => Self::unavailable(
+                "no_leader",
+                format!("no leader accepted the write, and nothing was written. {detail}"),
+                retry_after,
+            ),
             SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
                 "outcome_unknown",
@@ -430,11 +438,7 @@ impl From<ReadError> for Problem {
                 retry_after,
             } => Self {
                 leaderless_s: Some(lasted.as_secs()),
-                ..Self::unavailable(
-                    "no_leader",
-                    format!("{detail} Until then, this node only answers stale reads."),
-                    retry_after,
-                )
+                ..Self::unavailable("no_leader", detail, retry_after)
             },
             ReadError::Behind {
                 entries,

@@ -139,6 +139,9 @@ mod tests {
                 state: *state,
                 lag: None,
                 last_contact_ms: None,
+                standby: false,
+                zone: None,
+                silent_since: None,
                 last_absence: None,
             })
             .collect()

@@ -147,6 +147,7 @@ pub(crate) fn table() -> Vec<Route> {
         get("/checkpoint", handler!(committee::checkpoint)),
         get("/tlog/checkpoint", handler!(committee::head)),
         get("/status", handler!(node::status)),
+        get("/status/nodes", handler!(node::readings)),
         get("/genesis", handler!(node::genesis)),
         root("/health", handler!(node::health)),
         root("/livez", handler!(node::livez)),

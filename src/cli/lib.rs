@@ -32,7 +32,7 @@ use terminal::console::Console;
 pub use terminal::failure::{Exit, Failure};
 pub use terminal::local::{
     AfterSnapshot, Credential, FormerMember, Local, ReadyCallback, RestoreResult, SeenBy,
-    SnapshotSummary,
+    SnapshotSummary, StartOutlook,
 };
 pub use terminal::secret;
 use terminal::thumbprint;

@@ -26,6 +26,11 @@ impl Local for MockLocal {
         }
     }
 
+    fn check_start(&self, config: &Path) -> Result<crate::StartOutlook, Failure> {
+        self.check_config(config)
+            .map(|()| crate::StartOutlook::Ready)
+    }
+
     fn serve(&self, config: &Path, ready: ReadyCallback) -> Result<(), Failure> {
         ready();
         self.check_config(config)

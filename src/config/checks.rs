@@ -81,6 +81,10 @@ impl Config {
                     checks.fault(&key(field), format!("{address} is used twice"));
                 }
             }
+            if member.id == self.node.id && member.witness && self.autopilot.standby {
+                let reason = "this node is a witness, and a witness never gets a vote";
+                checks.fault("autopilot.standby", reason.to_owned());
+            }
             if member.id == self.node.id && member.name != self.node.name {
                 checks.fault(
                     &key("name"),

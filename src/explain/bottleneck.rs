@@ -1,6 +1,6 @@
 //! Names what limited a cluster during a measurement.
 
-use crate::diagnosis::NodeReading;
+use aegis_answers::NodeReading;
 
 /// A part that was busy for a smaller share of the time did not limit the others.
 const BUSY: f64 = 0.75;
@@ -10,7 +10,10 @@ const BUSY: f64 = 0.75;
 #[must_use]
 pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64) -> Option<String> {
     let mut parts = Vec::new();
-    for (before, after) in before.iter().zip(after) {
+    for after in after {
+        let Some(before) = before.iter().find(|before| before.name == after.name) else {
+            continue;
+        };
         let used = |metric: &str| {
             let used = after.metrics.get(metric)? - before.metrics.get(metric)?;
             Some(used / elapsed_s)

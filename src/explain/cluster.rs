@@ -1,72 +1,92 @@
 //! Says in one sentence how a cluster is doing.
 
 use aegis_answers::{ClusterNode, ClusterStatus};
+use aegis_crypto::SeatCount;
 
-/// Whether a cluster can decide, and what to do if not.
+/// Whether a cluster can decide, and how many more failures it survives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterHealth {
-    /// Whether the cluster can decide, and has no alarm.
+    /// Whether the cluster can decide, and nothing needs attention.
     pub is_good: bool,
     pub headline: String,
-    /// More about the headline; can be empty.
+    /// Which voting nodes answer, and what the nodes on each side of a broken network can do.
     pub detail: String,
 }
 
-/// Summarises the answer of one node.
+/// Summarises the answer of one node. `problems` is the number of things that are known to need attention.
 #[must_use]
-pub fn cluster_health(status: &ClusterStatus) -> ClusterHealth {
-    let voters: Vec<&ClusterNode> = status
-        .members
-        .iter()
-        .filter(|member| member.role == "voter")
-        .collect();
-    let silent: Vec<&str> = voters
-        .iter()
-        .filter(|member| member.state == "silent")
-        .map(|member| member.name.as_str())
-        .collect();
-    let needed = voters.len() / 2 + 1;
-    let answering = voters.len().saturating_sub(silent.len());
-    let asked = format!("{answering} of {} voting nodes answer.", voters.len());
-    let names = silent.join(", ");
-    if status.leader.is_none() {
-        return match answering < needed {
-            true => ClusterHealth {
-                is_good: false,
-                headline: "Nothing can be decided now.".to_owned(),
-                detail: format!(
-                    "{asked} Nothing is lost, and this side can still be read (`--stale`). Start the others \
-                     again, or repair the network to them: {names}."
-                ),
-            },
-            false => ClusterHealth {
-                is_good: false,
-                headline: "The cluster is choosing a leader.".to_owned(),
-                detail: "Nothing is lost. This usually takes a few seconds.".to_owned(),
-            },
-        };
-    }
-    let works = match status.alarms.len() {
-        0 => "Everything works.".to_owned(),
-        1 => "The cluster works, but one thing needs attention.".to_owned(),
-        alarms => format!("The cluster works, but {alarms} things need attention."),
+pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth {
+    let voters = status.members.iter().filter(|member| member.votes());
+    let silent = voters.clone().filter(|member| member.is_silent());
+    let silent: Vec<&ClusterNode> = silent.collect();
+    let voters = voters.count();
+    let answering = voters - silent.len();
+    let spare = answering.checked_sub(voters / 2 + 1);
+    let count = format!("{answering} of {voters} voting nodes answer");
+    let names: Vec<_> = silent.iter().map(|member| member.name.as_str()).collect();
+    let names = names.join(", ");
+    let bad = |headline: &str, detail: String| ClusterHealth {
+        is_good: false,
+        headline: headline.to_owned(),
+        detail,
     };
-    let spare = match answering.saturating_sub(needed) {
-        _ if voters.len() == 1 => "It has only one voting node.".to_owned(),
-        0 => "It stops if another voting node fails.".to_owned(),
-        1 => "It survives the loss of one node.".to_owned(),
-        spare => format!("It survives the loss of {spare} nodes."),
+    let (Some(_), Some(spare)) = (status.leader, spare) else {
+        return match spare {
+            None => bad(
+                "Nothing can be decided now.",
+                format!(
+                    "Only {count}; silent: {names}. Nothing is lost. The nodes that answer accept no writes, and can \
+                     be read with `--stale`. If the silent ones are only cut off, they may go on deciding."
+                ),
+            ),
+            Some(_) => bad(
+                "The cluster is choosing a leader.",
+                "Nothing is lost. This usually takes a few seconds.".to_owned(),
+            ),
+        };
+    };
+    let detail = match silent.is_empty() {
+        true => format!("{count}."),
+        false => format!(
+            "{count}, and accept reads and writes. Silent: {names}. A node that is only cut off accepts no writes, \
+             and can be read with `--stale`."
+        ),
+    };
+    let survives = match (spare, spare_seats(status)) {
+        (_, Some(..0)) => {
+            let headline = "The cluster accepts votes, but certifies no decision, because too many seats are silent.";
+            return bad(headline, detail);
+        }
+        _ if voters == 1 => "has only one voting node".to_owned(),
+        (0, _) => "stops if another voting node fails".to_owned(),
+        (_, Some(0)) => "stops certifying decisions if another node with a seat fails".to_owned(),
+        (1, _) | (_, Some(1)) => "survives the loss of one node".to_owned(),
+        (spare, seats) => {
+            let seats = seats.map_or(spare, isize::unsigned_abs);
+            format!("survives the loss of {} nodes", spare.min(seats))
+        }
+    };
+    let is_good = problems == 0 && silent.is_empty();
+    let headline = match problems {
+        0 if is_good => format!("The cluster is healthy and {survives}."),
+        0 => format!("The cluster works, and {survives}."),
+        1 => format!("The cluster works, but one thing needs attention; it {survives}."),
+        _ => format!("The cluster works, but {problems} things need attention; it {survives}."),
     };
     ClusterHealth {
-        is_good: status.alarms.is_empty() && silent.is_empty(),
-        headline: format!("{works} {spare}"),
-        detail: match silent.is_empty() {
-            true => asked,
-            false => format!(
-                "{asked} Silent: {names}. If they are only cut off, they can be read, but accept no writes."
-            ),
-        },
+        is_good,
+        headline,
+        detail,
     }
+}
+
+/// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.
+fn spare_seats(status: &ClusterStatus) -> Option<isize> {
+    let committee = status.committee.as_ref()?;
+    let seats = committee.seats?;
+    let quorum = SeatCount::new(seats.into())?.quorum();
+    let silent = isize::try_from(committee.silent_seats.len()).ok()?;
+    Some(isize::from(seats) - isize::from(quorum) - silent)
 }
 
 #[cfg(test)]
@@ -75,65 +95,78 @@ mod tests {
 
     use super::*;
 
-    fn status(states: &[&str], leader: Option<u64>, alarms: usize) -> ClusterStatus {
-        let members = (1..).zip(states).map(|(id, state)| {
+    /// A letter for each voting node: `L` leads, `f` follows, `s` is silent, and `u` is unknown.
+    fn status(states: &str, silent_seats: Option<usize>) -> ClusterStatus {
+        let members = (1..).zip(states.chars()).map(|(id, state)| {
+            let state = if state == 's' { "silent" } else { "following" };
             json!({"id": id, "name": format!("node-{id}"), "role": "voter", "state": state,
                 "api_address": "h:1", "lag": null})
         });
-        let alarm = json!({"code": "low_space", "detail": "make room"});
-        let body = json!({
-            "cluster_id": "c", "cluster_name": "demo", "incarnation": 0, "node_id": 1, "node_name": "node-1",
-            "role": "leader", "leader": leader, "term": 1, "last_index": 1, "committed_index": 1,
-            "applied_index": 1, "members": members.collect::<Vec<_>>(), "proposals": {}, "committee": null,
-            "free_bytes": 1, "version": "1", "alarms": vec![alarm; alarms],
+        let committee = silent_seats.map(|silent| {
+            json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": vec!["x"; silent]})
         });
-        serde_json::from_str(&body.to_string()).unwrap()
+        let body = json!({
+            "cluster_id": "c", "cluster_name": "demo", "incarnation": 0, "node_id": 1, "role": "leader",
+            "leader": states.contains('L').then_some(1), "term": 1, "last_index": 1, "applied_index": 1,
+            "members": members.collect::<Vec<_>>(), "proposals": {}, "committee": committee, "version": "1",
+            "alarms": [],
+        });
+        serde_json::from_value(body).unwrap()
     }
 
     #[test]
     fn the_headline_says_how_many_nodes_may_fail() {
-        for (states, leader, alarms, expected) in [
+        for (states, silent_seats, problems, expected) in [
             (
-                &["leading", "following", "following"][..],
-                Some(1),
-                0,
-                "Everything works. It survives the loss of one node.",
-            ),
-            (
-                &["leading", "following", "silent"],
-                Some(1),
-                1,
-                "The cluster works, but one thing needs attention. It stops if another voting node fails.",
-            ),
-            (
-                &["leading"],
-                Some(1),
-                0,
-                "Everything works. It has only one voting node.",
-            ),
-            (
-                &["unknown", "silent", "silent"],
-                None,
-                1,
-                "Nothing can be decided now.",
-            ),
-            (
-                &["unknown", "unknown", "silent"],
+                "Lff",
                 None,
                 0,
-                "The cluster is choosing a leader.",
+                "is healthy and survives the loss of one node.",
             ),
+            (
+                "Lffff",
+                None,
+                0,
+                "is healthy and survives the loss of 2 nodes.",
+            ),
+            (
+                "Lffff",
+                Some(0),
+                0,
+                "is healthy and survives the loss of one node.",
+            ),
+            ("L", None, 0, "is healthy and has only one voting node."),
+            (
+                "Lfs",
+                None,
+                0,
+                "works, and stops if another voting node fails.",
+            ),
+            (
+                "Lfs",
+                None,
+                1,
+                "one thing needs attention; it stops if another voting node fails.",
+            ),
+            (
+                "Lff",
+                Some(1),
+                2,
+                "it stops certifying decisions if another node with a seat fails.",
+            ),
+            (
+                "Lff",
+                Some(2),
+                2,
+                "certifies no decision, because too many seats are silent.",
+            ),
+            ("uss", None, 1, "Nothing can be decided now."),
+            ("Lss", None, 0, "Nothing can be decided now."),
+            ("uus", None, 0, "is choosing a leader."),
         ] {
-            assert_eq!(
-                cluster_health(&status(states, leader, alarms)).headline,
-                expected
-            );
+            let health = cluster_health(&status(states, silent_seats), problems);
+            assert!(health.headline.ends_with(expected), "{states}: {health:?}");
+            assert_eq!(health.is_good, expected.contains("healthy"), "{health:?}");
         }
-        let health = cluster_health(&status(&["unknown", "silent", "silent"], None, 0));
-        assert!(
-            health
-                .detail
-                .ends_with("repair the network to them: node-2, node-3.")
-        );
     }
 }

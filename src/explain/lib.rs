@@ -19,7 +19,7 @@ mod texts;
 pub use bottleneck::bottleneck;
 pub use cluster::{ClusterHealth, cluster_health};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
-pub use diagnosis::{Finding, NodeReading, diagnose, read_metrics};
+pub use diagnosis::{Diagnosis, Examination, Finding, diagnosed_metrics, read_metrics};
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
 };

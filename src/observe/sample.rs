@@ -11,12 +11,14 @@ use aegis_ledger::LedgerTime;
 use aegis_raft::{Clock as _, RaftMemberRole, RaftMemberState, RaftNode, SystemClock};
 use aegis_storage::Store;
 use metrics::Gauge;
+use tokio::sync::watch;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
 use super::committee::{CommitteeMetrics, CommitteeReading};
 use super::forecast::DiskForecast;
 use super::machine::MachineReading;
+use super::syncs::{LongestSync, RecentSyncs};
 use super::{count, flag, set_time, value};
 use crate::backend::NodeBackend;
 
@@ -31,6 +33,9 @@ pub(crate) struct Sources {
     pub(crate) store: Store,
     pub(crate) backend: Arc<NodeBackend>,
     pub(crate) metrics: Exporter,
+    pub(crate) syncs: LongestSync,
+    /// Gets the alarms of each sample.
+    pub(crate) alarms: watch::Sender<Vec<Alarm>>,
 }
 
 /// Samples a node until `stop`.
@@ -66,9 +71,13 @@ async fn watch_state(sources: &Sources) {
     loop {
         ticks.tick().await;
         sampler.sample_raft(&sources.raft);
-        let sources = sources.clone();
-        match tokio::task::spawn_blocking(move || SampledValues::read(&sources)).await {
-            Ok(Ok(reading)) => sampler.update(&reading),
+        sampler.sample_syncs(&sources.syncs);
+        let read = sources.clone();
+        match tokio::task::spawn_blocking(move || SampledValues::read(&read)).await {
+            Ok(Ok(reading)) => {
+                sampler.update(&reading);
+                sources.alarms.send_replace(reading.alarms);
+            }
             Ok(Err(error)) => tracing::warn!(error = format!("{error:#}"), "metrics are missing"),
             Err(error) => tracing::warn!(%error, "metrics are missing"),
         }
@@ -122,6 +131,7 @@ struct Sampler {
     disk_free: Gauge,
     storage: Gauge,
     disk_forecast: DiskForecast,
+    recent_syncs: RecentSyncs,
     committee: CommitteeMetrics,
     /// The codes of the alarms that have been raised.
     alarms: HashSet<String>,
@@ -146,6 +156,7 @@ impl Sampler {
             disk_free: catalogue::DISK_FREE_BYTES.with([]),
             storage: catalogue::STORAGE_BYTES.with([]),
             disk_forecast: DiskForecast::default(),
+            recent_syncs: RecentSyncs::default(),
             committee: CommitteeMetrics::default(),
             // This metric exists even before the alarm is first raised, as in older versions.
             alarms: HashSet::from(["low_space".to_owned()]),
@@ -173,6 +184,12 @@ impl Sampler {
             let now = LedgerTime(SystemClock.now_ms());
             self.committee.update(committee, &reading.held, now);
         }
+    }
+
+    fn sample_syncs(&mut self, longest: &LongestSync) {
+        let recent = self.recent_syncs.add(longest.take(), Instant::now());
+        let seconds = recent.map_or(NO_VALUE, |recent| recent.as_secs_f64());
+        catalogue::FSYNC_RECENT.with([]).set(seconds);
     }
 
     fn sample_raft(&mut self, raft: &RaftNode) {

@@ -166,6 +166,10 @@ impl Applier {
         match entry.payload {
             EntryPayload::Blank => Ok(MachineAnswer::new()),
             EntryPayload::Membership(membership) => {
+                // A joint membership has two sets of voters, and needs a majority of each.
+                let voters = membership.get_joint_config();
+                let members: Vec<_> = membership.nodes().map(|(id, _)| id).collect();
+                tracing::info!(index = at.index, ?voters, ?members, "membership changed");
                 self.state.set_membership(at, membership);
                 Ok(MachineAnswer::new())
             }

@@ -139,6 +139,16 @@ impl RaftNode {
     /// Fails if the voter answers, or if the learner is silent or lacks too many log entries.
     pub async fn replace_voter(&self, id: NodeId, by: NodeId) -> Result<(), MembershipError> {
         let metrics = self.leading()?;
+        // During a joint membership, the caller cannot have known which voters remain.
+        if metrics
+            .membership_config
+            .membership()
+            .get_joint_config()
+            .len()
+            > 1
+        {
+            return Err(MembershipError::InProgress);
+        }
         if !matches!(current_role(&metrics, id.get()), CurrentRole::Voter) {
             return Err(MembershipError::NotMember { id });
         }

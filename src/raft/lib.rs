@@ -24,6 +24,7 @@
 //! | `reads` | rounds of read barriers |
 //! | `leaderless` | whether there is a leader, and which voters answer if there is none |
 //! | `log_store`, `disk`, `record` | the log, and its bytes |
+//! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
 //! | `snapshot` | building, sending, receiving, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
@@ -59,6 +60,7 @@ mod roster;
 mod server;
 mod settings;
 mod snapshot;
+mod stall;
 mod state;
 mod status;
 mod submit;

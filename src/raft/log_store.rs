@@ -17,6 +17,7 @@ use tokio::sync::oneshot;
 
 use crate::disk;
 use crate::observer::Observer;
+use crate::stall::UnfinishedWrites;
 use crate::types::{LogId, RaftEntry, RaftVote, Types};
 use crate::wire::BATCH_BYTES_MAX;
 
@@ -25,6 +26,7 @@ use crate::wire::BATCH_BYTES_MAX;
 pub(crate) struct LogStore {
     pub(crate) store: Store,
     pub(crate) observer: Arc<dyn Observer>,
+    pub(crate) unfinished: UnfinishedWrites,
 }
 
 impl LogStore {
@@ -156,6 +158,7 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn save_vote(&mut self, vote: &RaftVote) -> io::Result<()> {
+        let _unfinished = self.unfinished.begin();
         let (done, saved) = oneshot::channel();
         // Sending cannot fail, because the receiver below waits for the result.
         let done = Box::new(move |result| {
@@ -201,7 +204,9 @@ impl RaftLogStorage<Types> for LogStore {
             records.len(),
             records.iter().map(|record| record.payload.len()).sum(),
         );
+        let unfinished = self.unfinished.begin();
         let done = Box::new(move |result: Result<(), _>| {
+            drop(unfinished);
             callback.io_completed(result.map_err(io::Error::other))
         });
         self.store.append(records, done).map_err(io::Error::other)

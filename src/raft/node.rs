@@ -34,6 +34,7 @@ use crate::roster::Roster;
 use crate::server::Handlers;
 use crate::settings::{RaftSettings, SettingsError};
 use crate::snapshot::{Snapshots, TransferReceiver};
+use crate::stall::UnfinishedWrites;
 use crate::state::{Core, RefusalCheck, StateMachine};
 use crate::status::{RaftLeadership, RaftStatus, StatusWatch, fatal};
 use crate::submit::{Committed, Proposer, RaftSubmitError, Submitter};
@@ -83,6 +84,7 @@ pub struct RaftNode {
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) roster: Arc<Roster>,
     pub(crate) offsets: Arc<ClockOffsets>,
+    unfinished: UnfinishedWrites,
     barriers: ReadBarriers,
     refusal_check: RefusalCheck,
     leaderless: watch::Receiver<Option<Leaderless>>,
@@ -157,7 +159,9 @@ impl RaftNode {
             replication_timeout: settings.replication_timeout,
             urgent,
         };
+        let unfinished = UnfinishedWrites::default();
         let log = LogStore {
+            unfinished: unfinished.clone(),
             store: store.clone(),
             observer: Arc::clone(&observer),
         };
@@ -239,6 +243,7 @@ impl RaftNode {
             leadership,
             roster,
             offsets,
+            unfinished,
             barriers,
             refusal_check,
             leaderless,
@@ -252,6 +257,12 @@ impl RaftNode {
     #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
+    }
+
+    /// Returns how long a write to the log has been waiting for the disk, if the disk has stalled.
+    #[must_use]
+    pub fn disk_stall(&self) -> Option<Duration> {
+        self.unfinished.stall()
     }
 
     /// Returns the service that answers this node's peers; see [`methods`](crate::methods).

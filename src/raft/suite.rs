@@ -132,7 +132,12 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
             snapshots,
             store: store.clone(),
         };
-        Ok((dir, LogStore { store, observer }, machine))
+        let log = LogStore {
+            store,
+            observer,
+            unfinished: Default::default(),
+        };
+        Ok((dir, log, machine))
     }
 }
 

@@ -1,33 +1,41 @@
 //! Dead voting nodes are replaced by standbys, with real processes.
 
 use std::process::Command;
-use std::time::Duration;
 
 use serde_json::Value;
-use tokio::task::JoinHandle;
 
 use crate::cluster::{Cluster, eventually};
-use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
-fn autopilot(cluster: &Cluster) -> Option<Value> {
+pub fn autopilot(cluster: &Cluster) -> Option<Value> {
     let output = cluster.cli(&["-o", "json", "autopilot"]);
     serde_json::from_slice(&output.stdout).ok()
 }
 
 /// The numbers of the voting nodes, as a node sees them.
-async fn voters(cluster: &Cluster, id: u64) -> Option<Vec<u64>> {
+pub async fn voters(cluster: &Cluster, id: u64) -> Option<Vec<u64>> {
     let status = cluster.status(id).await?;
     let members = status["members"].as_array()?.iter();
     let voters = members.filter(|member| member["role"] == "voter");
     voters.map(|member| member["id"].as_u64()).collect()
 }
 
-async fn standby_is_ready(cluster: &Cluster, node: u64) {
+pub async fn standby_is_ready(cluster: &Cluster, node: u64) {
     eventually("the standby is ready", async || {
-        let standby = autopilot(cluster)?["standbys"][0].clone();
-        (standby["node"] == node && standby["ready"] == true).then_some(())
+        let status = autopilot(cluster)?;
+        let mut standbys = status["standbys"].as_array()?.iter();
+        let is_ready = standbys.any(|standby| standby["node"] == node && standby["ready"] == true);
+        is_ready.then_some(())
     })
     .await;
+}
+
+/// Makes a running node a member without a vote.
+pub fn add_learner(cluster: &Cluster, node: u64) {
+    let [peer, api] = [8004, 8003].map(|port| format!("{}:{port}", cluster.ip(node)));
+    let (id, name) = (node.to_string(), format!("node-{node}"));
+    let words = ["cluster", "add-learner", &id, "--name", &name];
+    let addresses = ["--peer-address", &peer, "--api-address", &api];
+    cluster.cli_ok(&[&words[..], &addresses].concat());
 }
 
 /// Adds a standby to a cluster, and waits until it is ready. `alter` changes the command that starts it.
@@ -37,73 +45,9 @@ async fn add_standby(cluster: &mut Cluster, alter: impl FnOnce(&mut Command)) ->
         alter(command);
         command.env("AEGIS__AUTOPILOT__STANDBY", "true");
     });
-    let [peer, api] = [8004, 8003].map(|port| format!("{}:{port}", cluster.ip(added)));
-    let (id, name) = (added.to_string(), format!("node-{added}"));
-    let words = ["cluster", "add-learner", &id, "--name", &name];
-    let addresses = ["--peer-address", &peer, "--api-address", &api];
-    cluster.cli_ok(&[&words[..], &addresses].concat());
+    add_learner(cluster, added);
     standby_is_ready(cluster, added).await;
     added
-}
-
-/// Stops a process and lets it continue, again and again, each time for this long.
-fn interrupt(pid: u32, each: Duration) -> JoinHandle<()> {
-    let signal = move |signal: &str| {
-        let sent = Command::new("kill")
-            .args([signal, &pid.to_string()])
-            .status();
-        assert!(sent.unwrap().success());
-    };
-    tokio::spawn(async move {
-        for turn in 0..u32::MAX {
-            signal(if turn % 2 == 0 { "-STOP" } else { "-CONT" });
-            tokio::time::sleep(each).await;
-        }
-    })
-}
-
-/// One zone is lost. In the others, one node is slow, and one answers only now and then.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_lost_zone_is_replaced_while_other_nodes_are_slow_or_flap() {
-    let in_zone = |zone: &'static str| {
-        move |command: &mut Command| {
-            command
-                .env("AEGIS__AUTOPILOT__REPLACE", "true")
-                .env("AEGIS__AUTOPILOT__WAIT_S", "6")
-                .env("AEGIS__AUTOPILOT__ZONE", zone);
-        }
-    };
-    let mut cluster = Cluster::init(5);
-    for (id, zone) in (1..).zip(["a", "a", "b", "b", "c"]) {
-        cluster.start_with(id, in_zone(zone));
-    }
-    cluster.ready().await;
-    let standby = add_standby(&mut cluster, in_zone("d")).await;
-    if cluster.leader().await != 1 {
-        cluster.cli_ok(&["cluster", "transfer-leader", "1", "--wait"]);
-    }
-    cluster.register(1, 300).await;
-    let ballots = [
-        cluster.propose(1, "During the failure").await,
-        cluster.propose(1, "After it").await,
-    ];
-    let load = VoteLoad::start(&cluster, &ballots, 300, 4, OnFailure::Repeat);
-    load.reached(20).await;
-    let slow = interrupt(cluster.pid(2), Duration::from_millis(60));
-    let flapping = interrupt(cluster.pid(3), Duration::from_millis(1_500));
-    cluster.kill(5);
-    eventually("the standby has the vote of the lost zone", async || {
-        (voters(&cluster, 1).await? == [1, 2, 3, 4, standby]).then_some(())
-    })
-    .await;
-    for (node, task) in [(2, slow), (3, flapping)] {
-        task.abort();
-        cluster.signal(node, "-CONT");
-    }
-    let outcome = load.finish().await;
-    assert_nothing_lost(&cluster, standby, &outcome, &ballots).await;
-    assert_eq!(voters(&cluster, 1).await.unwrap(), [1, 2, 3, 4, standby]);
-    cluster.assert_states_agree().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -111,7 +55,9 @@ async fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     let acting = |command: &mut Command| {
         command
             .env("AEGIS__AUTOPILOT__REPLACE", "true")
-            .env("AEGIS__AUTOPILOT__WAIT_S", "5");
+            .env("AEGIS__AUTOPILOT__WAIT_S", "5")
+            // The next level waits for all members.
+            .env("AEGIS__CLUSTER__LEVEL", "2");
     };
     let mut cluster = Cluster::init(3);
     cluster.start_all_with(acting);
@@ -133,6 +79,14 @@ async fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
         (voters(&cluster, added).await? == rest).then_some(())
     })
     .await;
+    let held_back = format!("level 3 is held back: node {follower} does not answer");
+    eventually("the replaced node keeps the level back", async || {
+        cluster
+            .cli_ok(&["status"])
+            .contains(&held_back)
+            .then_some(())
+    })
+    .await;
     cluster.start_with(follower, acting);
     standby_is_ready(&cluster, follower).await;
     let leader = cluster.leader().await;
@@ -148,33 +102,52 @@ async fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_status_shows_who_was_away_and_which_votes_ended_meanwhile() {
-    let cluster = Cluster::start(3).await;
-    cluster.register(1, 1).await;
-    let leader = cluster.leader().await;
-    let away = leader % 3 + 1;
-    cluster.signal(away, "-STOP");
-    cluster.knows_silent(leader).await;
-    let ballot = cluster.propose(leader, "Decided meanwhile").await;
-    let (_, body) = cluster.post(leader, "/votes", &ballot.vote(1, "for")).await;
-    assert_eq!(body["status"], "recorded", "{body}");
-    cluster
-        .proposal_is(leader, &ballot.proposal, "approved")
-        .await;
-    eventually("the node has been away for a while", async || {
-        let status = cluster.status(leader).await?;
-        let mut members = status["members"].as_array()?.iter();
-        let silent = members.find(|member| member["id"] == away)?;
-        (silent["last_contact_ms"].as_u64()? > 12_000).then_some(())
+async fn at_first_the_autopilot_only_says_what_it_would_do_and_how_to_move_a_seat() {
+    let watching = |command: &mut Command| {
+        command.env("AEGIS__AUTOPILOT__WAIT_S", "5");
+    };
+    let mut cluster = Cluster::init_with_committee();
+    cluster.start_all_with(watching);
+    cluster.ready().await;
+    cluster.attest(1).await;
+    let standby = add_standby(&mut cluster, watching).await;
+    let dead = cluster.leader().await % 3 + 1;
+    cluster.kill(dead);
+    let text = eventually("the replacement is due", async || {
+        let text = String::from_utf8(cluster.cli(&["autopilot"]).stdout).unwrap();
+        let is_due = text.contains(&format!("Node {standby} would get its vote now."));
+        (is_due && text.contains("rotate-key")).then_some(text)
     })
     .await;
-    cluster.signal(away, "-CONT");
-    let expected = format!("these votes ended meanwhile: {} approved", ballot.proposal);
-    eventually("the absence is reported", async || {
-        let status = cluster.cli_ok(&["status"]);
-        let mut lines = status.lines();
-        let line = lines.find(|line| line.starts_with(&format!("node-{away} did not answer")))?;
-        line.ends_with(&expected).then_some(())
-    })
+    // The witness, node 4, is no standby.
+    assert!(text.contains("Standbys: node 5 (ready)\n"), "{text}");
+    let leader = cluster.leader().await;
+    cluster
+        .logged(leader, "would replace a voting node now")
+        .await;
+    assert_eq!(voters(&cluster, leader).await.unwrap(), [1, 2, 3]);
+    let status = cluster.status(standby).await.unwrap();
+    assert_eq!(status["members"][3]["witness"], true, "{status}");
+
+    let command = text.lines().last().unwrap().replace('\'', "");
+    let words: Vec<_> = command.split_whitespace().collect();
+    let seat = format!("node-{dead}");
+    assert_eq!(
+        words[..5],
+        ["aegis", "committee", "rotate-key", &seat, "--public-key"]
+    );
+    cluster.cli_ok(&words[1..]);
+    let vote = cluster.ballot(leader, "prop_1").await.vote(1, "for");
+    let (status, body) = cluster.post(leader, "/votes", &vote).await;
+    assert!(status.is_success(), "{body}");
+    eventually(
+        "the standby has the seat, and is still a standby",
+        async || {
+            let status = cluster.status(leader).await?;
+            let is_seated = status["committee"]["silent_seats"].as_array()?.is_empty();
+            let member = &status["members"][4];
+            (is_seated && member["standby"] == true && member["witness"] == false).then_some(())
+        },
+    )
     .await;
 }

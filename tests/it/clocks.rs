@@ -6,6 +6,8 @@ use std::process::Command;
 use tempfile::TempDir;
 
 use crate::cluster::{Cluster, eventually};
+use crate::doctor::finding;
+use crate::faults::preload;
 use crate::four::Four;
 
 /// A clock that a test can set wrong, for the processes that use it.
@@ -33,8 +35,8 @@ impl WrongClock {
                 format!("/usr/lib/{processor}-linux-gnu/faketime/libfaketimeMT.so.1")
             });
             let library = libraries.iter().find(|path| Path::new(path).exists());
+            preload(command, Path::new(library.expect("faketime is installed")));
             command
-                .env("LD_PRELOAD", library.expect("faketime is installed"))
                 .env("FAKETIME_TIMESTAMP_FILE", &offset)
                 .env("FAKETIME_NO_CACHE", "1")
                 // Timers still run correctly.
@@ -98,7 +100,10 @@ async fn a_node_reports_that_its_clock_is_behind_the_others() {
     let clocks = [1, 2, 3].map(|_| WrongClock::new());
     let mut cluster = Cluster::init(3);
     for (id, clock) in (1..).zip(&clocks) {
-        cluster.start_with(id, clock.rule());
+        cluster.start_with(id, |command| {
+            clock.rule()(command);
+            command.env("AEGIS__RAFT__PROMOTE_LAG_MAX", "1");
+        });
     }
     cluster.ready().await;
     let leader = cluster.leader().await;
@@ -123,6 +128,16 @@ async fn a_node_reports_that_its_clock_is_behind_the_others() {
         .metric_is(wrong, "aegis_alarm{code=\"clock_off\"}", 1.0)
         .await;
     cluster.metric_is(leader, OFFSET, 0.0).await;
+
+    // The node refuses the leader's entries, so it falls behind.
+    cluster.register(leader, 1).await;
+    cluster.propose(leader, "From the future").await;
+    for code in ["clock_off", "node_behind"] {
+        assert_eq!(
+            finding(&cluster, code).await["node"],
+            format!("node-{wrong}")
+        );
+    }
 
     let refused = cluster.cli(&["cluster", "transfer-leader", &wrong.to_string()]);
     let stderr = String::from_utf8(refused.stderr).unwrap();

@@ -12,6 +12,9 @@ use tempfile::TempDir;
 
 use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, HttpAnswer, eventually, read};
+use crate::doctor::finding;
+use crate::faults::{FaultyDisk, SyncFault};
+use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
 async fn prepared(cluster: &mut Cluster, voters: u32) -> BallotTerms {
     cluster.start_all();
@@ -225,50 +228,44 @@ async fn a_follower_whose_disk_is_full_ends_and_comes_back() {
     cluster.assert_states_agree().await;
 }
 
-const SHIM: &str = r#"
-#define _GNU_SOURCE
-#include <dlfcn.h>
-#include <errno.h>
-#include <stdlib.h>
-#include <unistd.h>
-static int broken(void) { const char *flag = getenv("BREAK_SYNC"); return flag && access(flag, F_OK) == 0; }
-int fdatasync(int fd) {
-    if (broken()) { errno = EIO; return -1; }
-    return ((int (*)(int))dlsym(RTLD_NEXT, "fdatasync"))(fd);
+fn start_with_faulty_disk(cluster: &mut Cluster, node: u64) -> FaultyDisk {
+    let disk = FaultyDisk::new();
+    cluster.start_with(node, |command| disk.attach(command));
+    disk
 }
-int fsync(int fd) {
-    if (broken()) { errno = EIO; return -1; }
-    return ((int (*)(int))dlsym(RTLD_NEXT, "fsync"))(fd);
-}
-"#;
 
-/// Starts a node whose syncs fail as soon as the returned file exists.
-fn start_with_breakable_syncs(cluster: &mut Cluster, node: u64) -> PathBuf {
-    let source = cluster.dir.path().join("shim.c");
-    let shim = cluster.dir.path().join("shim.so");
-    let flag = cluster.dir.path().join("broken");
-    std::fs::write(&source, SHIM).unwrap();
-    let built = Command::new("cc")
-        .args(["-shared", "-fPIC", "-o"])
-        .arg(&shim)
-        .arg(&source)
-        .arg("-ldl")
-        .status();
-    assert!(built.unwrap().success());
-    cluster.start_with(node, |command| {
-        command.env("LD_PRELOAD", &shim).env("BREAK_SYNC", &flag);
-    });
-    flag
+/// The leader's heartbeats do not need its disk, so its followers see no reason for an election.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_disk_stalls_is_replaced_and_reported() {
+    let mut cluster = Cluster::init(3);
+    let disks = [1, 2, 3].map(|node| start_with_faulty_disk(&mut cluster, node));
+    cluster.ready().await;
+    cluster.register(1, 20).await;
+    let ballots = [cluster.propose(1, "On a stalled disk").await];
+    let leader = cluster.leader().await;
+    let disk = &disks[usize::try_from(leader).unwrap() - 1];
+    disk.begin(SyncFault::Stalls);
+    let others = [leader % 3 + 1, (leader + 1) % 3 + 1];
+    let load = VoteLoad::start_at(&cluster, &others, &ballots, 20, 2, OnFailure::Repeat);
+    let outcome = load.finish().await;
+    cluster.leader_other_than(leader).await;
+    let found = finding(&cluster, "disk_stalled").await;
+    assert_eq!(found["node"], format!("node-{leader}"));
+
+    disk.end(SyncFault::Stalls);
+    cluster.ready().await;
+    assert_nothing_lost(&cluster, leader, &outcome, &ballots).await;
+    cluster.assert_states_agree().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     let mut cluster = Cluster::init(1);
-    let flag = start_with_breakable_syncs(&mut cluster, 1);
+    let disk = start_with_faulty_disk(&mut cluster, 1);
     cluster.ready().await;
     cluster.register(1, 3).await;
     let ballot = cluster.propose(1, "On a failing disk").await;
-    std::fs::write(&flag, "").unwrap();
+    disk.begin(SyncFault::Fails);
     let answer = cluster
         .http
         .post(cluster.url(1, "/votes"))
@@ -280,6 +277,10 @@ async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
         "a ballot was acknowledged without a sync"
     );
     ended_by_its_disk(&mut cluster, 1, "a sync of the log failed").await;
+    disk.end(SyncFault::Fails);
+    let examined = crate::doctor::examine_node(&cluster, 1, &[]);
+    let stderr = String::from_utf8(examined.stderr).unwrap();
+    assert!(stderr.contains("must not be used any more"), "{stderr}");
     // The disk works again, but it is unknown which data it has kept.
     cluster.start_node(1);
     let status = cluster.ended(1).await;
@@ -299,13 +300,13 @@ async fn a_validator_whose_sync_fails_falls_silent() {
         cluster.start_node(node);
     }
     // The witness has a committee seat, but no vote in Raft.
-    let flag = start_with_breakable_syncs(&mut cluster, 4);
+    let disk = start_with_faulty_disk(&mut cluster, 4);
     cluster.ready().await;
     cluster.attest(1).await;
     let mut decided = Vec::new();
     for number in 0..6 {
         if number == 3 {
-            std::fs::write(&flag, "").unwrap();
+            disk.begin(SyncFault::Fails);
         }
         let ballot = cluster.propose(1, &format!("Decision {number}")).await;
         let (status, body) = cluster.post(1, "/votes", &ballot.vote(1, "for")).await;

@@ -1,53 +1,310 @@
-//! `aegis doctor` with a real cluster.
+//! `aegis doctor` and the page on the cluster, with real nodes whose problems the tests cause.
 
 use std::fs;
+use std::net::TcpListener;
+use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use crate::cluster::{Cluster, aegis, eventually};
+use crate::clocks::WrongClock;
+use crate::cluster::{BIN, Cluster, aegis, eventually, read};
+use crate::disk::SmallDisk;
+use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
+
+/// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
+fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
+    let mut command = Command::new(BIN);
+    command.args(["--endpoint", &cluster.endpoints(), "-o", "json", "doctor"]);
+    alter(&mut command);
+    let output = command.output().unwrap();
+    let found: Value = serde_json::from_slice(&output.stdout).ok()?;
+    let expected = if found["healthy"] == true { 0 } else { 5 };
+    assert_eq!(output.status.code(), Some(expected), "{found}");
+    Some(found)
+}
+
+fn with_code<'a>(diagnosis: &'a Value, code: &str) -> Option<&'a Value> {
+    let mut findings = diagnosis["findings"].as_array()?.iter();
+    findings.find(|finding| finding["code"] == code)
+}
+
+/// Waits until the doctor finds a problem.
+pub async fn finding(cluster: &Cluster, code: &str) -> Value {
+    eventually(&format!("the doctor finds {code}"), async || {
+        with_code(&diagnosis(cluster, |_| {})?, code).cloned()
+    })
+    .await
+}
+
+pub fn examine_node(cluster: &Cluster, node: u64, more: &[&str]) -> Output {
+    let config = cluster.node_dir(node).join("node.toml");
+    aegis(&[&["doctor", "--config", config.to_str().unwrap()], more].concat())
+}
+
+/// Checks that a bundle contains neither the administrator's token, nor its digest, nor a key of a node.
+fn assert_no_secrets(cluster: &Cluster, node: u64, bundle: &str) {
+    let digest = aegis_crypto::Digest::of(&cluster.token).to_string();
+    let keys = ["node-key.pem", "api-key.pem"].map(|name| {
+        let pem = read(&cluster.node_dir(node).join(name));
+        pem.lines().nth(1).unwrap().to_owned()
+    });
+    for secret in [&cluster.token, &digest].into_iter().chain(&keys) {
+        assert!(!bundle.contains(secret), "{secret} is in {bundle}");
+    }
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_doctor_finds_a_dead_node_and_says_how_many_more_may_fail() {
+async fn the_doctor_finds_dead_nodes_and_says_how_many_more_may_fail() {
     let mut cluster = Cluster::start(3).await;
-    let diagnosis = |cluster: &Cluster| {
-        let output = cluster.cli(&["-o", "json", "doctor"]);
-        let found: Option<Value> = serde_json::from_slice(&output.stdout).ok();
-        found.map(|found| (output.status.code(), found))
-    };
     eventually("the cluster is healthy", async || {
-        let (code, found) = diagnosis(&cluster)?;
-        (code == Some(0) && found["healthy"] == true).then_some(())
+        let output = cluster.cli(&["doctor"]);
+        let healthy = b"The cluster is healthy and survives the loss of one node.\n";
+        (output.status.success() && output.stdout == healthy).then_some(())
     })
     .await;
-    let text = cluster.cli_ok(&["doctor"]);
-    assert_eq!(
-        text,
-        "Everything works. It survives the loss of one node.\n"
+
+    let leader = cluster.leader().await;
+    let (first, second) = (leader % 3 + 1, (leader + 1) % 3 + 1);
+    // A process that hangs accepts connections, and never answers.
+    cluster.signal(first, "-STOP");
+    let silent = finding(&cluster, "node_silent").await;
+    assert_eq!(silent["node"], format!("node-{first}"));
+    assert!(silent["since"].is_string(), "{silent}");
+    let command = format!("`aegis cluster replace {first} --with NUMBER`");
+    assert!(
+        silent["remedy"].as_str().unwrap().ends_with(&command),
+        "{silent}"
+    );
+    cluster.kill(first);
+    eventually("the summary warns of the next failure", async || {
+        let found = diagnosis(&cluster, |_| {})?;
+        let summary = found["summary"].as_str()?;
+        summary
+            .ends_with("it stops if another voting node fails.")
+            .then_some(())
+    })
+    .await;
+
+    cluster.kill(second);
+    assert!(finding(&cluster, "no_leader").await["since"].is_string());
+    let bundle = cluster.dir.path().join("bundle.json");
+    let output = cluster.cli(&["doctor", "--bundle", bundle.to_str().unwrap()]);
+    assert!(
+        output.stdout.starts_with(b"Nothing can be decided now."),
+        "{output:?}"
+    );
+    let bundle = read(&bundle);
+    assert!(bundle.contains("aegis_has_leader"), "{bundle}");
+    assert_no_secrets(&cluster, leader, &bundle);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_doctor_says_why_a_node_does_not_start() {
+    let mut cluster = Cluster::init(1);
+    let config = cluster.node_dir(1).join("node.toml");
+    let logging = format!("{}\n[log]\nfile = \"node.log\"\n", read(&config));
+    fs::write(&config, &logging).unwrap();
+    cluster.start_all();
+    cluster.ready().await;
+    cluster.register(1, 1).await;
+    let examine = |cluster: &Cluster, code: i32, expected: &str| {
+        let bundle = cluster.dir.path().join(format!("{expected}.json"));
+        let output = examine_node(
+            cluster,
+            1,
+            &["-o", "json", "--bundle", bundle.to_str().unwrap()],
+        );
+        assert_eq!(output.status.code(), Some(code), "{output:?}");
+        let found: Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!(found["healthy"], code == 0, "{found}");
+        assert!(
+            found["summary"].as_str().unwrap().contains(expected),
+            "{found}"
+        );
+        let bundle = read(&bundle);
+        assert_no_secrets(cluster, 1, &bundle);
+        bundle
+    };
+    examine(&cluster, 0, "the node is running");
+    cluster.stop(1).await;
+    let bundle = examine(&cluster, 0, "ports are in order");
+    assert!(
+        bundle.contains("node started") && bundle.contains("[node]"),
+        "{bundle}"
     );
 
-    let follower = cluster.leader().await % 3 + 1;
-    cluster.kill(follower);
-    let found = eventually("the dead node is found", async || {
-        let (code, found) = diagnosis(&cluster)?;
-        let finding = found["findings"][0].clone();
-        (code == Some(5) && finding["problem"] == "it does not answer the other nodes")
+    let other_program = TcpListener::bind((cluster.ip(1), 8003)).unwrap();
+    examine(&cluster, 5, "api.listen");
+    drop(other_program);
+    fs::remove_file(cluster.node_dir(1).join("node.pem")).unwrap();
+    examine(&cluster, 5, "node.pem");
+    let digest = aegis_crypto::Digest::of(&cluster.token).to_string();
+    fs::write(&config, logging.replace(&digest, &cluster.token)).unwrap();
+    examine(&cluster, 5, "admin_token_sha256");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings() {
+    let mut cluster = Cluster::init(4);
+    let (clock, disk) = (WrongClock::new(), FaultyDisk::new());
+    let set = |command: &mut Command, settings: &[(&str, &str)]| {
+        let everywhere = [
+            ("CLUSTER__LEVEL", "2"),
+            ("RAFT__CLOCK_TOLERANCE_MS", "60000"),
+        ];
+        for (key, value) in everywhere.iter().chain(settings) {
+            command.env(format!("AEGIS__{key}"), value);
+        }
+    };
+    let _small = SmallDisk::under(&cluster.node_dir(1), 256);
+    cluster.start_with(1, |command| {
+        set(
+            command,
+            &[("AUTOPILOT__ZONE", "a"), ("AUTOPILOT__REPLACE", "true")],
+        );
+    });
+    cluster.start_with(2, |command| {
+        set(
+            command,
+            &[
+                ("AUTOPILOT__ZONE", "a"),
+                ("STORAGE__ENCRYPTION", "declared"),
+            ],
+        );
+        clock.rule()(command);
+    });
+    cluster.start_with(3, |command| {
+        set(
+            command,
+            &[("AUTOPILOT__ZONE", "b"), ("CLUSTER__LEVEL_MAX", "2")],
+        );
+        disk.attach(command);
+    });
+    // The API of the last node is not where the doctor expects it, so the other nodes have to relay its problems.
+    let meminfo = cluster.dir.path().join("meminfo");
+    fs::write(&meminfo, "MemAvailable: 65536 kB\n").unwrap();
+    let small_machine = format!(
+        r#"prlimit --nofile=2048 unshare --mount sh -c 'mount --bind {} /proc/meminfo && exec "$0" "$@"'"#,
+        meminfo.display()
+    );
+    let (binary, elsewhere) = (
+        wrapped_binary(&cluster, 4, &small_machine),
+        format!("{}:8013", cluster.ip(4)),
+    );
+    cluster.start_binary(4, &binary, |command| {
+        set(command, &[("API__LISTEN", &elsewhere)])
+    });
+    cluster.node_ready(1).await;
+    clock.set("-45");
+    disk.begin(SyncFault::IsSlow);
+
+    // The code, the node, and a part of the problem.
+    let mut expected = vec![
+        (
+            "api_unreachable",
+            Some("node-4"),
+            "does not answer this machine",
+        ),
+        (
+            "clock_drifts",
+            Some("node-2"),
+            "s behind the other nodes, which tolerate 60.0 s",
+        ),
+        ("disk_nearly_full", Some("node-1"), "MiB are free"),
+        ("disk_slow", Some("node-3"), "synced writes take up to"),
+        ("election_timeout_short", None, "of 300 ms is too short"),
+        ("level_kept_back", None, "node 3 has an older version"),
+        ("memory_low", Some("node-4"), "only 64 MiB of memory"),
+        ("no_standby", None, "no standby answers"),
+        ("open_files_low", Some("node-4"), "only 2048 files"),
+        (
+            "settings_differ",
+            None,
+            "is false on node-2, node-3, node-4; true on node-1",
+        ),
+        (
+            "voters_even",
+            None,
+            "voting nodes survive no more failures than 3",
+        ),
+        ("zone_dominant", None, "if zone a is lost"),
+        ("zone_missing", None, "but not node-4"),
+    ];
+    // A test cannot choose whether the machine's own disk is encrypted.
+    cluster.node_ready(3).await;
+    if cluster.status(3).await.unwrap()["disk_encryption"] == "none" {
+        expected.push((
+            "disk_unencrypted",
+            Some("node-3"),
+            "but those of other nodes are",
+        ));
+    }
+    let write = serde_json::json!({"title": "Keeps the disks busy", "description": "", "type": "decision", "content": {}});
+    eventually("the doctor and the page show all problems", async || {
+        cluster.post(1, "/proposals", &write).await;
+        let found = diagnosis(&cluster, |_| {})?;
+        let page = cluster.http.get(format!("{}/cluster", cluster.root(1)));
+        let page = page.send().await.ok()?.text().await.ok()?;
+        let missing = expected.iter().filter(|(code, node, problem)| {
+            let mut findings = found["findings"].as_array().unwrap().iter();
+            let is_found = findings.any(|finding| {
+                let text = finding["problem"].as_str().unwrap();
+                finding["code"] == *code
+                    && finding["node"].as_str() == *node
+                    && text.contains(problem)
+            });
+            !is_found || page.contains(problem) == (*code == "api_unreachable")
+        });
+        let missing: Vec<_> = missing.collect();
+        // This is shown if the test fails.
+        eprintln!("missing: {missing:?}");
+        missing.is_empty().then_some(())
+    })
+    .await;
+    drop(cluster);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_doctor_finds_what_ten_years_of_neglect_do() {
+    let clock = WrongClock::new();
+    let mut cluster = Cluster::init_with_committee();
+    cluster.start_all_with(clock.rule());
+    cluster.ready().await;
+    cluster.attest(1).await;
+    let leader = cluster.leader().await;
+    let backup = cluster.dir.path().join("backup");
+    cluster.cli_ok(&[
+        "--endpoint",
+        &cluster.root(leader),
+        "snapshot",
+        "save",
+        backup.to_str().unwrap(),
+    ]);
+    let ballot = cluster.propose(leader, "Never certified").await;
+    cluster.kill(4);
+    cluster.kill(leader % 3 + 1);
+    let (status, body) = cluster.post(leader, "/votes", &ballot.vote(1, "for")).await;
+    assert!(status.is_success(), "{body}");
+
+    clock.set("+3640d");
+    let codes = [
+        "backup_old",
+        "certificate_ends",
+        "peer_certificate_ends",
+        "seat_silent",
+        "uncertified",
+    ];
+    let found = eventually("the doctor finds all problems", async || {
+        let found = diagnosis(&cluster, clock.rule())?;
+        let is_complete = codes.iter().all(|code| with_code(&found, code).is_some());
+        (is_complete && found["summary"].as_str()?.contains("certifies no decision"))
             .then_some(found)
     })
     .await;
-    assert_eq!(found["findings"][0]["node"], format!("node-{follower}"));
-    let summary = found["summary"].as_str().unwrap();
-    assert!(
-        summary.ends_with("It stops if another voting node fails."),
-        "{summary}"
+    let problem = |code| &with_code(&found, code).unwrap()["problem"];
+    assert_eq!(problem("backup_old"), "the newest backup is 3640 days old");
+    assert_eq!(
+        problem("peer_certificate_ends"),
+        "its certificate for other nodes expires in 12 days"
     );
-
-    // A node that cannot start is examined by its configuration.
-    let config = cluster.node_dir(follower).join("node.toml");
-    let config = config.to_str().unwrap();
-    let examined = aegis(&["doctor", "--config", config]);
-    assert!(examined.status.success(), "{examined:?}");
-    fs::remove_file(cluster.node_dir(follower).join("node-key.pem")).unwrap();
-    let examined = aegis(&["doctor", "--config", config]);
-    let stderr = String::from_utf8(examined.stderr).unwrap();
-    assert!(stderr.contains("node-key.pem"), "{stderr}");
 }

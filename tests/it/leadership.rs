@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::error::Error as _;
 use std::io::ErrorKind;
-use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -14,6 +13,7 @@ use tokio::task::JoinSet;
 
 use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
+use crate::faults::Partition;
 use crate::load::{LoadResults, OnFailure, VoteLoad, assert_nothing_lost};
 
 async fn prepared(voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
@@ -271,48 +271,6 @@ async fn impossible_leadership_transfers_are_refused() {
         leader,
         "a refused transfer has changed the leader"
     );
-}
-
-/// Cuts a node off from its peers, while clients still reach it. The firewall rules identify the packets of the node's
-/// process by its group.
-struct Partition {
-    rules: Vec<Vec<String>>,
-}
-
-impl Partition {
-    fn around(cluster: &Cluster, node: u64) -> Self {
-        let (ip, group) = (
-            cluster.ip(node).to_string(),
-            cluster.group(node).to_string(),
-        );
-        let rules = [
-            format!("INPUT -d {ip} -p tcp --dport 8004 -j DROP"),
-            format!("OUTPUT -m owner --gid-owner {group} -p tcp --dport 8004 -j DROP"),
-        ];
-        let rules = rules
-            .iter()
-            .map(|rule| rule.split(' ').map(str::to_owned).collect())
-            .collect();
-        let partition = Self { rules };
-        partition.apply("-I");
-        partition
-    }
-
-    fn apply(&self, action: &str) {
-        for rule in &self.rules {
-            let status = Command::new("iptables")
-                .args(["-w", action])
-                .args(rule)
-                .status();
-            assert!(status.unwrap().success());
-        }
-    }
-}
-
-impl Drop for Partition {
-    fn drop(&mut self) {
-        self.apply("-D");
-    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

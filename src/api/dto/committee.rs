@@ -166,6 +166,8 @@ pub(crate) struct CommitteeStatus {
     /// The names of the seats whose key no reachable node holds.
     #[schema(value_type = Vec<String>)]
     silent_seats: Vec<SeatName>,
+    /// The number of seats.
+    seats: usize,
 }
 
 impl CommitteeStatus {
@@ -181,6 +183,7 @@ impl CommitteeStatus {
         let silent = seats.filter(|(seat, _)| !held.contains(seat));
         Self {
             silent_seats: silent.map(|(_, seat)| seat.name.clone()).collect(),
+            seats: record.seats.len(),
             epoch: record.epoch,
             view: standing.map(|standing| standing.view),
             primary: standing.map(|standing| standing.primary.0),

@@ -152,6 +152,7 @@ struct PublicDocument;
     committee::checkpoint,
     committee::head,
     node::status,
+    node::readings,
     node::genesis,
     cluster::transfer_leader,
     cluster::add_learner,

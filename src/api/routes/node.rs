@@ -7,7 +7,7 @@ use bytes::Bytes;
 use http::StatusCode;
 use tokio::time::timeout;
 
-use crate::backend::{Consistency, HealthPart};
+use crate::backend::{ClusterReadings, Consistency, HealthPart};
 use crate::dto::cluster::{HealthBody, StatusBody};
 use crate::dto::committee::CommitteeStatus;
 use crate::dto::deciders::DecidersBody;
@@ -69,6 +69,24 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         deciders,
     );
     Ok(Reply::json(&body).at(view.index))
+}
+
+/// Read the health of all nodes
+///
+/// This node asks the other members for their alarms, their version, and the metrics from which `aegis doctor` and the
+/// page on the cluster find problems. Members that do not answer are left out. The answer can be a second old.
+#[utoipa::path(
+    get,
+    path = "/status/nodes",
+    operation_id = "read_node_health",
+    tag = "cluster",
+    responses((status = 200, description = "What the nodes report", body = ClusterReadings)),
+)]
+pub(crate) async fn readings(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    // The view is only needed to check that the caller may read.
+    call.read(Consistency::Stale).await?;
+    Ok(Reply::json(&call.backend().readings().await))
 }
 
 /// Read the genesis document

@@ -219,6 +219,9 @@ pub fn member(id: u64, role: MemberRole) -> Member {
         witness: false,
         lag: Some(0),
         last_contact_ms: None,
+        standby: false,
+        zone: None,
+        silent_since: None,
         last_absence: None,
     }
 }
@@ -414,6 +417,10 @@ impl Backend for TestNode {
 
     fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("raise level without {without:?}")) })
+    }
+
+    fn readings(&self) -> BoxFuture<'_, aegis_api::ClusterReadings> {
+        Box::pin(async { aegis_api::ClusterReadings::default() })
     }
 
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>> {

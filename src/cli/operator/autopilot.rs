@@ -1,6 +1,8 @@
 //! `aegis autopilot`: shows which voting nodes are dead, and what replaces them.
 
-use aegis_answers::{AutopilotStatus, ClusterStatus, SilentVoter, Standby};
+mod seats;
+
+use aegis_answers::{AutopilotStatus, SilentVoter, Standby};
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
@@ -12,25 +14,18 @@ pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     if context.wants_json() {
         return context.show_json(&answer);
     }
-    let autopilot: AutopilotStatus = answer.read()?;
-    let cluster: ClusterStatus = client.get("/status").await?.read()?;
-    let seats = cluster.committee.map(|committee| committee.silent_seats);
-    let text = render(&autopilot, &seats.unwrap_or_default());
-    context.console.line(text)
+    context.console.line(render(&answer.read()?))?;
+    for advice in seats::advice(context, &client).await? {
+        context.console.line(format_args!("\n{advice}"))?;
+    }
+    Ok(())
 }
 
-fn render(autopilot: &AutopilotStatus, silent_seats: &[String]) -> String {
+fn render(autopilot: &AutopilotStatus) -> String {
     let mut lines = Vec::new();
     match autopilot.silent.is_empty() {
         true => lines.push("All voting nodes answer.".to_owned()),
         false => lines.extend(autopilot.silent.iter().map(|node| dead(node, autopilot))),
-    }
-    for seat in silent_seats {
-        let seat = plain(seat);
-        lines.push(format!(
-            "No running node has the key of the committee's seat {seat}. To give the seat a new key:\n  \
-             aegis committee rotate-key {seat} --out seat-key.pem"
-        ));
     }
     let standbys: Vec<_> = autopilot.standbys.iter().map(standby).collect();
     lines.push(match standbys.is_empty() {
@@ -68,14 +63,17 @@ fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus) -> String {
     );
     let next = match (voter.replacement, voter.obstacle) {
         (Some(by), _) => {
-            let can = if autopilot.replaces {
-                "gets"
-            } else {
-                "could get"
+            let when = match voter.due_in_s {
+                None | Some(0) => "now".to_owned(),
+                Some(left) => format!("in {}", time(left)),
             };
-            match voter.due_in_s {
-                None | Some(0) => format!("Node {by} {can} its vote now."),
-                Some(left) => format!("Node {by} {can} its vote in {}.", time(left)),
+            match autopilot.replaces {
+                true => format!("Node {by} gets its vote {when}."),
+                false => format!(
+                    "Node {by} would get its vote {when}.\n  \
+                     To replace and remove node {0} yourself: aegis cluster replace {0} --with {by}",
+                    voter.node
+                ),
             }
         }
         (None, Some(obstacle)) => format!("It cannot be replaced: {obstacle}."),
@@ -111,7 +109,7 @@ mod tests {
             ..AutopilotStatus::default()
         };
         assert_eq!(
-            render(&healthy, &[]),
+            render(&healthy),
             "All voting nodes answer.\n\
              There is no standby. To add one: aegis init --add-node --standby\n\
              Nothing is replaced automatically, because `autopilot.replace` is not set in the leader's configuration."
@@ -144,11 +142,9 @@ mod tests {
             ..healthy
         };
         assert_eq!(
-            render(&failing, &["node-3".to_owned()]),
+            render(&failing),
             "Node 3 has not answered for 12 min. Node 4 gets its vote in 18 min.\n\
              Node 2 has not answered for 60 s. It cannot be replaced: no standby is ready.\n\
-             No running node has the key of the committee's seat node-3. To give the seat a new key:\n  \
-             aegis committee rotate-key node-3 --out seat-key.pem\n\
              Standbys: node 4 in zone b (ready)\n\
              A voting node is replaced when it has not answered for 30 min.\n\
              `autopilot.replace` has another value on node 1; use the same on all nodes."

@@ -343,10 +343,8 @@ mod tests {
                 "following"
             }
             .to_owned(),
-            api_address: String::new(),
             lag: Some(*lag),
-            last_contact_ms: None,
-            last_absence: None,
+            ..ClusterNode::default()
         };
         nodes.iter().map(member).collect()
     }

@@ -1,13 +1,14 @@
 //! `aegis status`: shows the cluster as one of its nodes sees it.
 
-use std::fmt::Write as _;
+mod absences;
+
+use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
-use aegis_answers::{ClusterStatus, CommitteeSummary, KeptBack, LevelStatus};
+use aegis_answers::{ClusterNode, ClusterStatus, CommitteeSummary, KeptBack, LevelStatus};
 use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_explain::cluster_health;
 use clap::Args;
-use jiff::{SignedDuration, Timestamp};
-use serde::Deserialize;
 
 use crate::connection::context::Context;
 use crate::connection::deciders;
@@ -18,11 +19,6 @@ use crate::terminal::time::local;
 
 /// The time limit for the additional request to the leader.
 const LEADER_PATIENCE: Duration = Duration::from_secs(2);
-
-/// The time after which an absence is no longer shown.
-const ABSENCES_SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);
-/// The number of newest decisions in which votes that ended during an absence are looked up.
-const DECISIONS_READ: u32 = 100;
 
 #[derive(Debug, Args)]
 pub(crate) struct StatusArgs {
@@ -45,56 +41,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
         return context.show_json(&answer);
     }
     let status = ask(&client).await?;
-    let absences = describe_absences(&client, &status).await?;
+    let absences = absences::describe(&client, &status).await?;
     context
         .console
         .line(format!("{}{absences}", render(&status)))
-}
-
-/// Lists the nodes that were away in the last day, and the votes that ended meanwhile.
-async fn describe_absences(client: &Client, status: &ClusterStatus) -> Result<String, ClientError> {
-    let oldest = Timestamp::now() - ABSENCES_SHOWN_FOR;
-    let away = status.members.iter().filter_map(|member| {
-        let absence = member
-            .last_absence
-            .filter(|absence| absence.until > oldest)?;
-        Some((member, absence))
-    });
-    let away: Vec<_> = away.collect();
-    if away.is_empty() {
-        return Ok(String::new());
-    }
-    let path = format!("/decisions?limit={DECISIONS_READ}");
-    let decisions = client
-        .get(&path)
-        .await?
-        .part::<EndedVote>("decisions")?
-        .items;
-    let lines = away.iter().map(|(member, absence)| {
-        let during = |vote: &&EndedVote| (absence.from..=absence.until).contains(&vote.closed_at);
-        let ended = decisions.iter().filter(during);
-        let ended =
-            ended.map(|vote| format!("{} {}", plain(&vote.proposal_id), plain(&vote.outcome)));
-        let ended: Vec<_> = ended.collect();
-        let ended = match ended.is_empty() {
-            true => "no vote ended meanwhile".to_owned(),
-            false => format!("these votes ended meanwhile: {}", ended.join(", ")),
-        };
-        format!(
-            "{} did not answer from {} to {}; {ended}",
-            plain(&member.name),
-            local(absence.from),
-            local(absence.until)
-        )
-    });
-    Ok(format!("\n\n{}", lines.collect::<Vec<_>>().join("\n")))
-}
-
-#[derive(Deserialize)]
-struct EndedVote {
-    proposal_id: String,
-    outcome: String,
-    closed_at: Timestamp,
 }
 
 /// Asks a node, and then the leader if it is among the endpoints. Only the leader knows how far its followers are.
@@ -245,20 +195,35 @@ fn render(status: &ClusterStatus) -> String {
     if let Some(deciders) = &status.deciders {
         text.push_str(&deciders::render(deciders));
     }
-    let mut table = TextTable::new(&[">NODE", "NAME", "ROLE", "STATE", ">LAG", "API"]);
-    for member in &status.members {
+    write!(text, "\n{}", render_members(&status.members)).expect("writing to a string cannot fail");
+    let mut members = status.members.iter();
+    if members.any(|member| member.votes() && member.is_silent()) {
+        let health = cluster_health(status, 0);
+        write!(text, "\n\n{} {}", health.headline, plain(&health.detail))
+            .expect("writing to a string cannot fail");
+    }
+    text
+}
+
+fn render_members(members: &[ClusterNode]) -> TextTable {
+    let heading = [">NODE", "NAME", "ROLE", "STATE", ">LAG", "API", "ZONE"];
+    let has_zones = members.iter().any(|member| member.zone.is_some());
+    let columns = heading.len() - usize::from(!has_zones);
+    let mut table = TextTable::new(&heading[..columns]);
+    for member in members {
         let lag = member.lag.map_or("-".to_owned(), |lag| lag.to_string());
-        table.row(&[
+        let cells: [&dyn Display; 7] = [
             &member.id,
             &member.name,
             &member.shown_role(),
             &member.state,
             &lag,
             &member.api_address,
-        ]);
+            &member.zone.as_deref().unwrap_or("-"),
+        ];
+        table.row(&cells[..columns]);
     }
-    write!(text, "\n{table}").expect("writing to a string cannot fail");
-    text
+    table
 }
 
 /// Renders the cluster's level, and what the next level waits for.

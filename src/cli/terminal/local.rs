@@ -16,6 +16,18 @@ use crate::terminal::failure::Failure;
 /// Called once, when a node answers `/readyz` with 200. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
+/// What was found about a node that nothing visible keeps from starting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StartOutlook {
+    Ready,
+    /// A process has the data folder open.
+    Running,
+    /// The data folder was not opened, since that would leave files in it which its owner cannot use.
+    OtherOwner {
+        uid: u32,
+    },
+}
+
 /// Functions of the node that commands need.
 pub trait Local: Sync {
     /// Checks a configuration file as `serve` does before it starts.
@@ -23,6 +35,12 @@ pub trait Local: Sync {
     /// # Errors
     /// With [`Exit::Negative`](crate::Exit::Negative), naming file, key and reason.
     fn check_config(&self, config: &Path) -> Result<(), Failure>;
+
+    /// Checks a configuration file, and then opens and closes the node's data folder and ports.
+    ///
+    /// # Errors
+    /// With [`Exit::Negative`](crate::Exit::Negative), saying what keeps the node from starting.
+    fn check_start(&self, config: &Path) -> Result<StartOutlook, Failure>;
 
     /// Runs a node until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.
     ///

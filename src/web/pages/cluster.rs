@@ -1,11 +1,14 @@
 //! The health of the cluster.
 
-use aegis_answers::ClusterStatus;
-use aegis_explain::{ClusterHealth, Finding, NodeReading, cluster_health, diagnose};
+use std::collections::BTreeMap;
+
+use aegis_answers::{ClusterReadings, ClusterStatus};
+use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
 use askama::Template;
 use jiff::Timestamp;
 
 use super::decisions::status_text;
+use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
 use crate::scripts::Script;
@@ -18,7 +21,7 @@ struct ClusterPage {
     now: Moment,
     nodes: Vec<NodeRow>,
     proposals: Vec<(String, u64)>,
-    findings: Vec<Finding>,
+    findings: Vec<FindingRow>,
     status: ClusterStatus,
 }
 
@@ -31,7 +34,43 @@ struct NodeRow {
     address: String,
 }
 
-pub(super) fn page(shell: Shell, status: ClusterStatus) -> HtmlPage {
+struct FindingRow {
+    node: String,
+    problem: String,
+    since: Option<Moment>,
+    /// The words of the remedy, each with whether it is a command or a key.
+    remedy: Vec<(String, bool)>,
+}
+
+impl From<Finding> for FindingRow {
+    fn from(finding: Finding) -> Self {
+        let remedy = sentence(&finding.remedy);
+        let parts = remedy.split('`').map(str::to_owned);
+        Self {
+            node: finding.node.unwrap_or_else(|| "Cluster".to_owned()),
+            problem: sentence(&finding.problem).replace('`', ""),
+            since: finding.since.map(Moment),
+            remedy: parts.zip([false, true].into_iter().cycle()).collect(),
+        }
+    }
+}
+
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    status: ClusterStatus,
+) -> Result<HtmlPage, ApiError> {
+    // Older nodes do not have this route.
+    let readings: Option<ClusterReadings> = read_if_visible(api, "/status/nodes").await?;
+    let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
+    let now = Timestamp::now();
+    let examination = Examination {
+        status: &status,
+        nodes: &readings,
+        unreachable: &BTreeMap::new(),
+        now,
+    };
+    let Diagnosis { health, findings } = examination.diagnose();
     let nodes = status.members.iter().map(|member| NodeRow {
         name: member.name.clone(),
         role: status_text(member.shown_role()),
@@ -46,21 +85,11 @@ pub(super) fn page(shell: Shell, status: ClusterStatus) -> HtmlPage {
             .map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
         address: member.api_address.clone(),
     });
-    let own = status
-        .members
-        .iter()
-        .find(|member| member.id == status.node_id);
-    let reading = NodeReading {
-        name: own.map_or_else(String::new, |member| member.name.clone()),
-        status: Some(status.clone()),
-        ..NodeReading::default()
-    };
-    let now = Timestamp::now();
     let proposals = status.proposals.iter().filter(|(_, count)| **count > 0);
     let page = ClusterPage {
-        health: cluster_health(&status),
+        health,
         now: Moment(now),
-        findings: diagnose(&[reading], now),
+        findings: findings.into_iter().map(Into::into).collect(),
         nodes: nodes.collect(),
         proposals: proposals
             .map(|(name, count)| (name.replace('_', " "), *count))
@@ -68,5 +97,5 @@ pub(super) fn page(shell: Shell, status: ClusterStatus) -> HtmlPage {
         status,
         shell,
     };
-    HtmlPage::render(200, &page, Script::Reading, None)
+    Ok(HtmlPage::render(200, &page, Script::Reading, None))
 }

@@ -80,7 +80,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     };
     let shell = Shell::new(status.as_ref(), &request, place);
     let page = match (place, first, second) {
-        (MenuPlace::Cluster, ..) => Ok(cluster::page(shell.clone(), status?)),
+        (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
         (MenuPlace::Members, _, None) => members::page(api, shell.clone(), &request).await,
         (MenuPlace::Members, _, Some(id)) => members::member(api, shell.clone(), id).await,

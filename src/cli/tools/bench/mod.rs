@@ -21,10 +21,10 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use aegis_answers::{Agent, ClusterNode, ClusterStatus};
+use aegis_answers::{Agent, ClusterNode, ClusterStatus, NodeReading};
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
-use aegis_explain::{NodeReading, bottleneck};
+use aegis_explain::bottleneck;
 use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
@@ -270,7 +270,8 @@ async fn votes(
 
 async fn readings(client: &Client, members: &[ClusterNode]) -> Vec<NodeReading> {
     let reports = read_nodes(client, members).await.into_iter();
-    reports.map(|report| report.reading).collect()
+    // A node that does not answer is not among the busy ones.
+    reports.flatten().map(|report| report.reading()).collect()
 }
 
 /// The addresses that the ballots go to.

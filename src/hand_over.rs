@@ -1,5 +1,7 @@
-//! Hands leadership over when the leader's disk is nearly full: such a leader accepts no writes, although other nodes
-//! have space.
+//! Hands leadership over when the leader's disk is nearly full or has stalled.
+//!
+//! Such a leader finishes no writes, although the other nodes could. They start no election, because its heartbeats do
+//! not need the disk.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,8 +17,9 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(250);
 /// The timeout of a leadership transfer.
 const HAND_OVER_DEADLINE: Duration = Duration::from_secs(2);
 
-/// Hands leadership to a voter with enough free disk space whenever this node leads and its own disk is nearly full.
-pub(crate) async fn hand_over_when_disk_is_full(
+/// Hands leadership to a voter with enough free disk space whenever this node leads and its own disk is nearly full
+/// or has stalled.
+pub(crate) async fn hand_over_when_disk_is_unusable(
     raft: Arc<RaftNode>,
     levels: Arc<Levels>,
     store: Store,
@@ -25,9 +28,14 @@ pub(crate) async fn hand_over_when_disk_is_full(
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        if !store.is_low_on_space() || !raft.is_leader() {
+        if !raft.is_leader() {
             continue;
         }
+        let reason = match raft.disk_stall() {
+            Some(_) => "the disk has stalled",
+            None if store.is_low_on_space() => "the disk is nearly full",
+            None => continue,
+        };
         levels.ask_all().await;
         let successors = raft.members().into_iter().filter(|member| {
             member.role == RaftMemberRole::Voter
@@ -39,12 +47,13 @@ pub(crate) async fn hand_over_when_disk_is_full(
                 Ok(()) => {
                     tracing::warn!(
                         to = successor.id.get(),
-                        "handed leadership to a node with more disk space"
+                        reason,
+                        "handed leadership to another node"
                     );
                     break;
                 }
                 Err(error) => {
-                    tracing::warn!(%error, "the disk is nearly full, but leadership could not be handed over")
+                    tracing::warn!(%error, reason, "tried to hand leadership over, but saw no new leader")
                 }
             }
         }

@@ -1,0 +1,81 @@
+//! Logs what the autopilot plans for each dead voting node, whenever the plan changes.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use aegis_answers::ReplacementObstacle;
+use aegis_config::AutopilotConfig;
+use aegis_peers::NodeId;
+
+use super::plan::DeadVoter;
+
+/// A shorter silence is not logged, unless the waiting time is even shorter. A restart takes less.
+const SILENCE_MIN: Duration = Duration::from_secs(10);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PlanStep {
+    Waiting(NodeId),
+    Due(NodeId),
+    Blocked(ReplacementObstacle),
+}
+
+/// The last step that was logged for each dead voting node.
+#[derive(Default)]
+pub(super) struct StepLog(BTreeMap<NodeId, PlanStep>);
+
+impl StepLog {
+    pub(super) fn update(&mut self, dead: &[DeadVoter], config: &AutopilotConfig) {
+        self.0.retain(|node, _| {
+            let is_dead = dead.iter().any(|dead| dead.id == *node);
+            if !is_dead {
+                tracing::info!(
+                    node = node.get(),
+                    "autopilot: the node answers again, or has no vote any more"
+                );
+            }
+            is_dead
+        });
+        let silence_min = SILENCE_MIN.min(Duration::from_secs(config.wait_s));
+        for dead in dead.iter().filter(|dead| dead.silent_for >= silence_min) {
+            let step = match dead.replacement {
+                Ok((by, Duration::ZERO)) => PlanStep::Due(by),
+                Ok((by, _)) => PlanStep::Waiting(by),
+                Err(obstacle) => PlanStep::Blocked(obstacle),
+            };
+            if self.0.insert(dead.id, step) != Some(step) {
+                log(dead, config);
+            }
+        }
+    }
+}
+
+fn log(dead: &DeadVoter, config: &AutopilotConfig) {
+    let (node, silent_s) = (dead.id.get(), dead.silent_for.as_secs());
+    match dead.replacement {
+        Ok((by, Duration::ZERO)) if config.replace => tracing::warn!(
+            node,
+            by = by.get(),
+            silent_s,
+            "autopilot: replacing a voting node that did not answer during the whole waiting time"
+        ),
+        Ok((by, Duration::ZERO)) => tracing::warn!(
+            node,
+            by = by.get(),
+            silent_s,
+            "autopilot: would replace a voting node now, but `autopilot.replace` is false"
+        ),
+        Ok((by, due_in)) => tracing::warn!(
+            node,
+            by = by.get(),
+            silent_s,
+            due_in_s = due_in.as_secs(),
+            "autopilot: a voting node does not answer; a standby is ready to replace it"
+        ),
+        Err(reason) => tracing::warn!(
+            node,
+            silent_s,
+            %reason,
+            "autopilot: a voting node does not answer, and cannot be replaced"
+        ),
+    }
+}

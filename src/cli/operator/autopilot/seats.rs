@@ -1,0 +1,62 @@
+//! The commands that move the committee seats of dead nodes. Only the agents can approve such a change.
+
+use aegis_answers::{ClusterStatus, CommitteeOverview};
+use aegis_client::Client;
+
+use crate::connection::context::Context;
+use crate::connection::register::Register;
+use crate::terminal::console::plain;
+use crate::terminal::failure::Failure;
+use crate::terminal::secret;
+
+/// Returns a paragraph for each silent seat.
+pub(super) async fn advice(context: &Context<'_>, client: &Client) -> Result<Vec<String>, Failure> {
+    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let committee = status.committee.as_ref();
+    let silent = committee.map_or(&[][..], |committee| &committee.silent_seats);
+    if silent.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut spare = spare_keys(context, client, &status).await?.into_iter();
+    let paragraphs = silent.iter().map(|seat| {
+        let seat = plain(seat);
+        let how = match spare.next() {
+            Some((node, key)) => format!(
+                "propose to give the seat to node {node}:\n  aegis committee rotate-key {seat} --public-key '{key}'"
+            ),
+            None => format!(
+                "propose a new key:\n  aegis committee rotate-key {seat} --out seat-key.pem\n\
+                 When the agents have approved it, move the file to a node without a seat, name it in \
+                 `committee.key`, and restart that node."
+            ),
+        };
+        format!("No node that answers has the key of the committee's seat {seat}. If its node is lost, {how}")
+    });
+    Ok(paragraphs.collect())
+}
+
+/// Returns the nodes that `aegis init --add-node` gave a key and that answer and have no seat, voting nodes first, each
+/// with its key as JSON.
+async fn spare_keys(
+    context: &Context<'_>,
+    client: &Client,
+    status: &ClusterStatus,
+) -> Result<Vec<(u64, String)>, Failure> {
+    let operator = context.global.token_file.as_deref().map(secret::parent);
+    let Some(register) = operator.map(Register::read).transpose()?.flatten() else {
+        return Ok(Vec::new());
+    };
+    let committee: CommitteeOverview = client.get("/committee").await?.read()?;
+    let answering = status.members.iter().filter(|member| !member.is_silent());
+    let mut answering: Vec<_> = answering.collect();
+    answering.sort_by_key(|member| !member.votes());
+    let spare = answering.into_iter().filter_map(|member| {
+        let key = register.nodes.get(&member.id)?.seat_key?;
+        // If a seat has the node's name and another key, the node's key was replaced, and must not return.
+        let is_used = committee.members.iter().any(|seat| {
+            seat.public_key == key || seat.node == Some(member.id) || seat.name == member.name
+        });
+        (!is_used).then(|| (member.id, serde_json::json!(key).to_string()))
+    });
+    Ok(spare.collect())
+}

@@ -1,0 +1,102 @@
+//! The report after a failure: which nodes were away, and which votes ended meanwhile.
+
+use aegis_answers::{Absence, ClusterStatus};
+use aegis_client::{Client, ClientError, FetchedPage};
+use jiff::{SignedDuration, Timestamp};
+use serde::Deserialize;
+
+use crate::terminal::console::plain;
+use crate::terminal::time::local;
+
+/// The time after which an absence is no longer shown.
+const SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);
+/// The number of newest decisions in which votes that ended during an absence are looked up.
+const DECISIONS_READ: usize = 500;
+const VOTES_NAMED_MAX: usize = 10;
+
+#[derive(Deserialize)]
+struct EndedVote {
+    proposal_id: String,
+    outcome: String,
+    closed_at: Timestamp,
+}
+
+/// Returns a paragraph about the absences of the last day, or an empty text.
+pub(super) async fn describe(
+    client: &Client,
+    status: &ClusterStatus,
+) -> Result<String, ClientError> {
+    let oldest = Timestamp::now() - SHOWN_FOR;
+    let members = status.members.iter();
+    let away = members.filter_map(|member| Some((member, member.last_absence?)));
+    let away: Vec<_> = away.filter(|(_, absence)| absence.until > oldest).collect();
+    if away.is_empty() {
+        return Ok(String::new());
+    }
+    // The status must also be shown while there is no leader.
+    let path = format!("/decisions?limit={DECISIONS_READ}");
+    let decisions = client.reading_stale().get(&path).await?.part("decisions")?;
+    let lines = away.iter().map(|(member, absence)| {
+        format!(
+            "{} did not answer node {} from {} to {}; {}",
+            plain(&member.name),
+            status.node_id,
+            local(absence.from),
+            local(absence.until),
+            ended_during(*absence, &decisions)
+        )
+    });
+    Ok(format!("\n\n{}", lines.collect::<Vec<_>>().join("\n")))
+}
+
+/// Names the votes that ended during an absence. `decisions` has the newest ones first.
+fn ended_during(absence: Absence, decisions: &FetchedPage<EndedVote>) -> String {
+    let during = |vote: &&EndedVote| (absence.from..=absence.until).contains(&vote.closed_at);
+    let ended: Vec<_> = decisions.items.iter().filter(during).collect();
+    let oldest = decisions
+        .items
+        .last()
+        .filter(|_| decisions.next_cursor.is_some());
+    let is_complete = oldest.is_none_or(|oldest| oldest.closed_at < absence.from);
+    let named = ended.iter().take(VOTES_NAMED_MAX);
+    let named = named.map(|vote| format!("{} {}", plain(&vote.proposal_id), plain(&vote.outcome)));
+    let named = named.collect::<Vec<_>>().join(", ");
+    let more = ended.len().saturating_sub(VOTES_NAMED_MAX);
+    match (ended.is_empty(), is_complete) {
+        (true, true) => "no vote ended meanwhile".to_owned(),
+        (true, false) => {
+            "too many votes have ended since then to look up those that ended meanwhile".to_owned()
+        }
+        (false, true) if more == 0 => format!("these votes ended meanwhile: {named}"),
+        (false, true) => format!("these votes ended meanwhile: {named}, and {more} more"),
+        (false, false) => format!("these votes ended meanwhile: {named}, and more"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_that_is_cut_short_says_so() {
+        let second = |second| Timestamp::from_second(second).unwrap();
+        let (from, until) = (second(10), second(30));
+        let text = |closed: std::ops::Range<i64>, has_older: bool| {
+            let items = closed.rev().map(|at| EndedVote {
+                proposal_id: format!("prop_{at}"),
+                outcome: "approved".to_owned(),
+                closed_at: second(at),
+            });
+            let page = FetchedPage {
+                items: items.collect(),
+                next_cursor: has_older.then(String::new),
+            };
+            ended_during(Absence { from, until }, &page)
+        };
+        assert_eq!(text(31..40, false), "no vote ended meanwhile");
+        assert!(text(31..40, true).starts_with("too many votes"));
+        assert!(text(0..11, true).ends_with("meanwhile: prop_10 approved"));
+        assert!(text(0..40, true).ends_with("prop_21 approved, and 11 more"));
+        assert!(text(30..40, true).ends_with("prop_30 approved, and more"));
+    }
+}

@@ -1,0 +1,168 @@
+//! Finds settings that do not fit each other, the members, or the measured network and disks.
+
+use std::collections::BTreeSet;
+
+use aegis_answers::{ClusterNode, NodeReading};
+
+use super::{Examination, Finding, differences, metrics};
+
+/// The number of round trips, and of synced writes, for which an election timeout should leave time.
+const ROUND_TRIPS_PER_ELECTION: f64 = 10.0;
+const SYNCS_PER_ELECTION: f64 = 2.0;
+const SWITCHES: [&str; 2] = ["api.open_reads", "autopilot.replace"];
+
+pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
+    let members = examined.status.members.iter();
+    let voters: Vec<_> = members.filter(|member| member.votes()).collect();
+    let mut findings = differing(examined.nodes);
+    findings.extend(election_timeout(examined));
+    findings.extend(even_voters(&voters));
+    findings.extend(no_standby(examined));
+    findings.extend(missing_zones(examined));
+    findings.extend(dominant_zone(&voters));
+    findings.extend(encryption(examined.nodes));
+    findings
+}
+
+fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
+    let settings = nodes
+        .iter()
+        .flat_map(|node| metrics::labelled(node, metrics::SETTING));
+    let keys: BTreeSet<&str> = settings.map(|(key, _)| key).collect();
+    let findings = keys.into_iter().filter_map(|key| {
+        let values = nodes.iter().filter_map(|node| {
+            let value = metrics::setting(node, key)?;
+            let text = match SWITCHES.contains(&key) {
+                true => (value > 0.0).to_string(),
+                false => value.to_string(),
+            };
+            Some((text, node))
+        });
+        Some(Finding::new(
+            "settings_differ",
+            format!("`{key}` is {}", differences(values)?),
+            "use the same value in the configuration of all nodes, and restart the changed ones one by one",
+        ))
+    });
+    findings.collect()
+}
+
+/// Finds an election timeout that is too short for the network and the disks: followers would replace a healthy leader.
+fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
+    // A distant or slow node without a vote delays no election.
+    let members = &examined.status.members;
+    let votes = |id: u64| {
+        members
+            .iter()
+            .any(|member| member.id == id && member.votes())
+    };
+    let voters = examined.nodes.iter().filter(|node| votes(node.id));
+    let timeouts = voters
+        .clone()
+        .filter_map(|node| metrics::setting(node, "raft.election_timeout_ms_min"));
+    let timeout_ms = timeouts.min_by(f64::total_cmp)?;
+    let round_trips = voters
+        .clone()
+        .flat_map(|node| metrics::labelled(node, metrics::ROUND_TRIP))
+        .filter(|(peer, _)| peer.parse().is_ok_and(votes));
+    let round_trip_ms = 1e3 * round_trips.map(|(_, seconds)| seconds).fold(0.0, f64::max);
+    let syncs = voters.filter_map(|node| node.metrics.get(metrics::RECENT_SYNC));
+    let sync_ms = 1e3 * syncs.copied().fold(0.0, f64::max);
+    let needed_ms = ROUND_TRIPS_PER_ELECTION * round_trip_ms + SYNCS_PER_ELECTION * sync_ms;
+    (timeout_ms < needed_ms).then(|| {
+        let needed_ms = 100.0 * (needed_ms / 100.0).ceil();
+        Finding::new(
+            "election_timeout_short",
+            format!(
+                "its election timeout of {timeout_ms:.0} ms is too short for round trips of {round_trip_ms:.0} ms and \
+                 synced writes of {sync_ms:.0} ms"
+            ),
+            format!(
+                "set `raft.election_timeout_ms_min` to {needed_ms:.0} and `raft.election_timeout_ms_max` to {:.0} \
+                 on all nodes",
+                2.0 * needed_ms
+            ),
+        )
+    })
+}
+
+fn even_voters(voters: &[&ClusterNode]) -> Option<Finding> {
+    let count = voters.len();
+    (count > 0 && count.is_multiple_of(2)).then(|| {
+        Finding::new(
+            "voters_even",
+            format!("{count} voting nodes survive no more failures than {}", count - 1),
+            "add a voting node (`aegis init --add-node`), or remove one (`aegis cluster remove NUMBER`)",
+        )
+    })
+}
+
+fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
+    let mut nodes = examined.nodes.iter();
+    let replaces = nodes.any(|node| metrics::setting(node, "autopilot.replace") > Some(0.0));
+    let mut members = examined.status.members.iter();
+    let has_standby = members.any(|member| member.standby && !member.is_silent());
+    (replaces && !has_standby).then(|| {
+        Finding::new(
+            "no_standby",
+            "`autopilot.replace` is true, but no standby answers, so the next node that fails is not replaced",
+            "add one with `aegis init --add-node --standby`",
+        )
+    })
+}
+
+fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
+    let members = examined.status.members.iter();
+    // The zone of a silent node may only be unknown.
+    let placed = members.filter(|member| (member.votes() || member.standby) && !member.is_silent());
+    let (with, without): (Vec<_>, Vec<_>) = placed.partition(|member| member.zone.is_some());
+    let names: Vec<_> = without.iter().map(|member| &*member.name).collect();
+    (!with.is_empty() && !names.is_empty()).then(|| {
+        Finding::new(
+            "zone_missing",
+            format!(
+                "some nodes have a zone, but not {}, so the autopilot may refuse to replace a node",
+                names.join(", ")
+            ),
+            "set `autopilot.zone` on all nodes",
+        )
+    })
+}
+
+/// Finds a zone whose loss stops a cluster that is spread over several zones.
+fn dominant_zone(voters: &[&ClusterNode]) -> Option<Finding> {
+    let zones = voters.iter().filter_map(|voter| voter.zone.as_deref());
+    let votes = |zone: &str| zones.clone().filter(|other| *other == zone).count();
+    let largest = zones.clone().max_by_key(|zone| votes(zone))?;
+    let is_spread = zones.clone().any(|zone| zone != largest);
+    (is_spread && 2 * votes(largest) >= voters.len()).then(|| {
+        Finding::new(
+            "zone_dominant",
+            format!(
+                "it stops if zone {largest} is lost, which has {} of {} voting nodes",
+                votes(largest),
+                voters.len()
+            ),
+            "move a voting node to another zone with `aegis cluster replace NUMBER --with NUMBER`",
+        )
+    })
+}
+
+/// Finds nodes without disk encryption, if others have it.
+fn encryption(nodes: &[NodeReading]) -> impl Iterator<Item = Finding> {
+    let mut states = nodes
+        .iter()
+        .filter_map(|node| node.disk_encryption.as_deref());
+    let is_used = states.any(|state| !matches!(state, "none" | "unknown"));
+    let plain = nodes
+        .iter()
+        .filter(move |node| is_used && node.disk_encryption.as_deref() == Some("none"));
+    plain.map(|node| {
+        Finding::new(
+            "disk_unencrypted",
+            "its disk is not encrypted, but those of other nodes are",
+            "encrypt it, and set `storage.encryption` to \"required\"",
+        )
+        .on(&node.name)
+    })
+}
