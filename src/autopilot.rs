@@ -70,7 +70,7 @@ impl Autopilot {
             }
             self.observe();
             let now = Instant::now();
-            steps.update(&self.seen().dead_voters(self.wait(), now), &self.config);
+            steps.update(&self.seen(), &self.config, now);
             let due = self.seen().due(self.wait(), now);
             if let Some((dead, standby)) = due.filter(|_| self.config.replace) {
                 self.replace(dead, standby).await;

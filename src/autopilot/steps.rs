@@ -1,13 +1,13 @@
 //! Logs what the autopilot plans for each dead voting node, whenever the plan changes.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use aegis_answers::ReplacementObstacle;
 use aegis_config::AutopilotConfig;
 use aegis_peers::NodeId;
 
-use super::plan::DeadVoter;
+use super::plan::{DeadVoter, Observations};
 
 /// A shorter silence is not logged, unless the waiting time is even shorter. A restart takes less.
 const SILENCE_MIN: Duration = Duration::from_secs(10);
@@ -24,18 +24,15 @@ enum PlanStep {
 pub(super) struct StepLog(BTreeMap<NodeId, PlanStep>);
 
 impl StepLog {
-    pub(super) fn update(&mut self, dead: &[DeadVoter], config: &AutopilotConfig) {
-        self.0.retain(|node, _| {
-            let is_dead = dead.iter().any(|dead| dead.id == *node);
-            if !is_dead {
-                tracing::info!(
-                    node = node.get(),
-                    "autopilot: the node answers again, or has no vote any more"
-                );
+    pub(super) fn update(&mut self, seen: &Observations, config: &AutopilotConfig, now: Instant) {
+        let wait = Duration::from_secs(config.wait_s);
+        let (dead, members) = (seen.dead_voters(wait, now), seen.members());
+        for member in members.iter().filter(|member| member.answers) {
+            if self.0.remove(&member.id).is_some() {
+                tracing::info!(node = member.id.get(), "autopilot: the node answers again");
             }
-            is_dead
-        });
-        let silence_min = SILENCE_MIN.min(Duration::from_secs(config.wait_s));
+        }
+        let silence_min = SILENCE_MIN.min(wait);
         for dead in dead.iter().filter(|dead| dead.silent_for >= silence_min) {
             let step = match dead.replacement {
                 Ok((by, Duration::ZERO)) => PlanStep::Due(by),

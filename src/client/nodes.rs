@@ -316,6 +316,15 @@ impl Client {
         })
     }
 
+    /// Returns a copy of this client that asks this of its endpoints first.
+    pub fn preferring(&self, endpoint: &str) -> Self {
+        let position = self.endpoints().position(|known| known == endpoint);
+        Self {
+            served: AtomicUsize::new(position.unwrap_or(0)),
+            ..self.copy()
+        }
+    }
+
     /// Returns a copy of this client that asks only these of its endpoints.
     pub fn among(&self, endpoints: &[String]) -> Self {
         let mut client = self.copy();
@@ -515,6 +524,15 @@ impl Client {
                 // An earlier answer of a node is more useful than the error that no node answers now.
                 Err(unreachable @ ClientError::Unreachable { .. }) if reads => {
                     return Err(last_answer.unwrap_or(unreachable));
+                }
+                // The earlier answer to a write is no longer true, since the last attempt may have taken effect.
+                Err(ClientError::Unreachable { mut tried }) => {
+                    if let Some(ClientError::Unserved { endpoint, problem }) = last_answer
+                        && let Some((_, reason)) = tried.iter_mut().find(|(it, _)| *it == endpoint)
+                    {
+                        reason.push_str(&format!("; before that it answered `{}`", problem.code));
+                    }
+                    return Err(ClientError::Unreachable { tried });
                 }
                 // The nodes that did not confirm the write may come back.
                 Err(ClientError::TooFew { .. }) if Instant::now() + TOO_FEW_PAUSE < deadline => {

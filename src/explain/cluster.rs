@@ -35,7 +35,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
             None => bad(
                 "Nothing can be decided now.",
                 format!(
-                    "Only {count}; silent: {names}. Nothing is lost. The nodes that answer accept no writes, and can \
+                    "Too few voting nodes answer. Silent: {names}. Nothing is lost. The nodes that answer accept no writes, and can \
                      be read with `--stale`. If the silent ones are only cut off, they may go on deciding."
                 ),
             ),

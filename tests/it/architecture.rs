@@ -102,6 +102,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-committee",
             "aegis-config",
             "aegis-crypto",
+            "aegis-explain",
             "aegis-ledger",
             "aegis-pbft",
             "aegis-peers",

@@ -50,6 +50,22 @@ async fn add_standby(cluster: &mut Cluster, alter: impl FnOnce(&mut Command)) ->
     added
 }
 
+#[test]
+fn a_witness_cannot_be_a_standby() {
+    let cluster = Cluster::init_with_committee();
+    let mut check = Command::new(crate::cluster::BIN);
+    check
+        .args(["config", "check"])
+        .arg(cluster.node_dir(4).join("node.toml"));
+    let output = check
+        .env("AEGIS__AUTOPILOT__STANDBY", "true")
+        .output()
+        .unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert_eq!(output.status.code(), Some(5), "{stderr}");
+    assert!(stderr.contains("a witness never gets a vote"), "{stderr}");
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     let acting = |command: &mut Command| {

@@ -16,6 +16,7 @@ mod authors;
 mod autopilot;
 mod backups;
 mod ballot;
+mod bench;
 mod cli;
 mod clients;
 mod clocks;

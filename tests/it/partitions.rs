@@ -20,7 +20,7 @@ async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
-    let cluster = Cluster::start(3).await;
+    let mut cluster = Cluster::start(3).await;
     cluster.register(1, 1).await;
     let ballot = cluster.propose(1, "Decided meanwhile").await;
     let away = cluster.leader().await;
@@ -69,4 +69,19 @@ async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
         let absence = format!("node-{away} did not answer node {node} from ");
         status_says(&cluster, node, &[&absence, &ended]).await;
     }
+
+    // A node that has restarted remembers nothing, so the command asks the other endpoints.
+    cluster.kill(away);
+    cluster.start_node(away);
+    cluster.ready().await;
+    let leader = cluster.leader().await;
+    let follower = others.into_iter().find(|node| *node != leader).unwrap();
+    let endpoints = [away, follower].map(|node| cluster.root(node)).join(",");
+    eventually("the absence is still reported", async || {
+        let status = cluster.cli_ok(&["--endpoint", &endpoints, "status"]);
+        status
+            .contains(&format!("node-{away} did not answer node {follower}"))
+            .then_some(())
+    })
+    .await;
 }

@@ -3,13 +3,17 @@
 use std::time::Duration;
 
 use aegis_answers::{ClusterNode, ClusterStatus, NodeReading};
-use aegis_client::{Client, ClientError};
+use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_explain::read_metrics;
-use futures::future::{join_all, select_ok};
+use futures::StreamExt as _;
+use futures::future::{join_all, ready};
+use futures::stream::FuturesUnordered;
 use serde_json::value::RawValue;
 
 /// How long each node may take to answer.
 const PATIENCE: Duration = Duration::from_secs(3);
+/// How long an endpoint may take before the next one is asked too.
+const HEAD_START: Duration = Duration::from_secs(1);
 
 /// What a node says about itself.
 pub(crate) struct NodeReport {
@@ -28,24 +32,23 @@ impl NodeReport {
     }
 }
 
-/// Asks all endpoints at the same time, so that one that hangs delays nothing. Returns the first status, and a client for
-/// the endpoint that gave it.
-pub(crate) async fn first_status(client: &Client) -> Result<(Client, ClusterStatus), ClientError> {
-    let asked = client.endpoints().map(|endpoint| {
-        Box::pin(async move {
-            let node = client.only(endpoint, PATIENCE)?;
-            let status = node.get("/status").await?.read()?;
-            Ok::<_, ClientError>((node, status))
-        })
-    });
-    match select_ok(asked).await {
-        Ok((first, _)) => Ok(first),
-        // The usual request waits longer, and its error names every endpoint.
-        Err(_) => {
-            let answer = client.get("/status").await?;
-            Ok((client.only(&answer.endpoint, PATIENCE)?, answer.read()?))
-        }
-    }
+/// Reads a status without waiting long for an endpoint that hangs: each further endpoint is asked a little later.
+/// Returns a client that prefers the endpoint that answered, and its answer.
+pub(crate) async fn first_status(client: &Client) -> Result<(Client, NodeAnswer), ClientError> {
+    let later = (1..)
+        .zip(client.endpoints().skip(1))
+        .map(|(turn, endpoint)| async move {
+            tokio::time::sleep(HEAD_START * turn).await;
+            client.only(endpoint, PATIENCE)?.get("/status").await
+        });
+    let later: FuturesUnordered<_> = later.collect();
+    // Only the usual request reports an error, which names every endpoint.
+    let mut answers = later.filter_map(|answer| ready(answer.ok()));
+    let answer = tokio::select! {
+        answer = client.get("/status") => answer?,
+        Some(answer) = answers.next() => answer,
+    };
+    Ok((client.preferring(&answer.endpoint), answer))
 }
 
 /// Asks all members of a cluster at the same time. Returns an outcome for each of them.

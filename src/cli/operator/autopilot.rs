@@ -2,20 +2,27 @@
 
 mod seats;
 
-use aegis_answers::{AutopilotStatus, SilentVoter, Standby};
+use aegis_answers::{AutopilotStatus, ClusterStatus, SilentVoter, Standby};
 
 use crate::connection::context::Context;
+use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
-    let client = context.client()?;
+    let (client, status) = first_status(&context.client()?).await?;
+    let status: ClusterStatus = status.read()?;
+    if status.leaderless_since.is_some() {
+        let what = "the autopilot does nothing while there is no leader";
+        return Err(Failure::say(Exit::Unreachable, what)
+            .advise("`aegis doctor` says which nodes to bring back"));
+    }
     let answer = client.get("/cluster/autopilot").await?;
     if context.wants_json() {
         return context.show_json(&answer);
     }
     context.console.line(render(&answer.read()?))?;
-    for advice in seats::advice(context, &client).await? {
+    for advice in seats::advice(context, &client, &status).await? {
         context.console.line(format_args!("\n{advice}"))?;
     }
     Ok(())

@@ -115,7 +115,8 @@ pub(crate) async fn run(
             }
             let words = if replace::answers_soon(context, &client, *id).await? {
                 format!(
-                    "Added node {id}. When `aegis status` shows that it has caught up, run: aegis cluster promote {id}"
+                    "Added node {id}. Unless it is a standby, let it vote when `aegis status` shows that it has \
+                     caught up: aegis cluster promote {id}"
                 )
             } else {
                 format!(

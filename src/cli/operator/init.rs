@@ -340,7 +340,8 @@ fn add_node(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             "seat_key": public,
         }));
     }
-    let seatless = match public {
+    // A standby keeps its key for the seat of a node that it replaces.
+    let seatless = match public.filter(|_| !args.standby) {
         None => String::new(),
         Some(key) => format!(
             "\n\nThe node has no seat in the committee until a certified decision gives it one:\n  \

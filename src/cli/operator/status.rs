@@ -12,6 +12,7 @@ use clap::Args;
 
 use crate::connection::context::Context;
 use crate::connection::deciders;
+use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
@@ -36,20 +37,23 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
     if args.watch {
         return watch(context, &client, Duration::from_secs(args.interval)).await;
     }
+    let (client, answer) = first_status(&client).await?;
     if context.wants_json() {
-        let answer = client.get("/status").await?;
         return context.show_json(&answer);
     }
-    let status = ask(&client).await?;
+    let status = ask_leader(&client, answer.read()?).await?;
     let absences = absences::describe(&client, &status).await?;
     context
         .console
         .line(format!("{}{absences}", render(&status)))
 }
 
-/// Asks a node, and then the leader if it is among the endpoints. Only the leader knows how far its followers are.
 async fn ask(client: &Client) -> Result<ClusterStatus, ClientError> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+    ask_leader(client, client.get("/status").await?.read()?).await
+}
+
+/// Prefers the leader's status if it is among the endpoints. Only the leader knows how far its followers are.
+async fn ask_leader(client: &Client, status: ClusterStatus) -> Result<ClusterStatus, ClientError> {
     let Some(leader) = leader_among(&status, client.endpoints()) else {
         return Ok(status);
     };
@@ -199,7 +203,7 @@ fn render(status: &ClusterStatus) -> String {
     let mut members = status.members.iter();
     if members.any(|member| member.votes() && member.is_silent()) {
         let health = cluster_health(status, 0);
-        write!(text, "\n\n{} {}", health.headline, plain(&health.detail))
+        write!(text, "\n\n{}\n{}", health.headline, plain(&health.detail))
             .expect("writing to a string cannot fail");
     }
     text

@@ -10,14 +10,17 @@ use crate::terminal::failure::Failure;
 use crate::terminal::secret;
 
 /// Returns a paragraph for each silent seat.
-pub(super) async fn advice(context: &Context<'_>, client: &Client) -> Result<Vec<String>, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+pub(super) async fn advice(
+    context: &Context<'_>,
+    client: &Client,
+    status: &ClusterStatus,
+) -> Result<Vec<String>, Failure> {
     let committee = status.committee.as_ref();
     let silent = committee.map_or(&[][..], |committee| &committee.silent_seats);
     if silent.is_empty() {
         return Ok(Vec::new());
     }
-    let mut spare = spare_keys(context, client, &status).await?.into_iter();
+    let mut spare = spare_keys(context, client, status).await?.into_iter();
     let paragraphs = silent.iter().map(|seat| {
         let seat = plain(seat);
         let how = match spare.next() {

@@ -21,7 +21,7 @@ pub(super) async fn examine(
     context: &mut Context<'_>,
 ) -> Result<(Value, Result<(), Failure>), Failure> {
     let client = context.client()?;
-    let (first, seen) = first_status(&client).await.map_err(|error| {
+    let (client, seen) = first_status(&client).await.map_err(|error| {
         let is_down = error.is_unanswered();
         let failure = Failure::from(error);
         match is_down {
@@ -31,12 +31,13 @@ pub(super) async fn examine(
             false => failure,
         }
     })?;
+    let seen: ClusterStatus = seen.read()?;
     let reports = read_nodes(&client, &seen.members).await;
     let asked: Vec<Asked<'_>> = seen.members.iter().zip(reports).collect();
     let reports = asked.iter().filter_map(|(_, report)| report.as_ref().ok());
     let status = best_status(&seen, reports.clone().map(|report| &report.status));
     let mut nodes: Vec<NodeReading> = reports.map(NodeReport::reading).collect();
-    let relayed = relayed(&first, &asked).await;
+    let relayed = relayed(&client, &asked).await;
     nodes.extend(relayed.iter().cloned());
     let examination = Examination {
         status: &status,
@@ -85,13 +86,13 @@ fn best_status<'a>(
 }
 
 /// Gets the readings of the nodes that this machine cannot reach from a node that it can.
-async fn relayed(node: &Client, asked: &[Asked<'_>]) -> Vec<NodeReading> {
+async fn relayed(client: &Client, asked: &[Asked<'_>]) -> Vec<NodeReading> {
     let missing = asked.iter().filter(|(_, report)| report.is_err());
     let missing: Vec<u64> = missing.map(|(member, _)| member.id).collect();
     if missing.is_empty() {
         return Vec::new();
     }
-    let answer = node.get("/status/nodes").await;
+    let answer = client.get("/status/nodes").await;
     // An older node does not have this route. The diagnosis then has to do without these readings.
     let readings = answer.and_then(|answer| answer.read::<ClusterReadings>());
     let mut nodes = readings.unwrap_or_default().nodes;

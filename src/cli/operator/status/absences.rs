@@ -1,7 +1,10 @@
 //! The report after a failure: which nodes were away, and which votes ended meanwhile.
 
-use aegis_answers::{Absence, ClusterStatus};
+use std::time::Duration;
+
+use aegis_answers::{Absence, ClusterNode, ClusterStatus};
 use aegis_client::{Client, ClientError, FetchedPage};
+use futures::future::join_all;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
@@ -13,6 +16,8 @@ const SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);
 /// The number of newest decisions in which votes that ended during an absence are looked up.
 const DECISIONS_READ: usize = 500;
 const VOTES_NAMED_MAX: usize = 10;
+/// How long each of the other nodes may take to answer.
+const PATIENCE: Duration = Duration::from_secs(1);
 
 #[derive(Deserialize)]
 struct EndedVote {
@@ -26,10 +31,16 @@ pub(super) async fn describe(
     client: &Client,
     status: &ClusterStatus,
 ) -> Result<String, ClientError> {
-    let oldest = Timestamp::now() - SHOWN_FOR;
-    let members = status.members.iter();
-    let away = members.filter_map(|member| Some((member, member.last_absence?)));
-    let away: Vec<_> = away.filter(|(_, absence)| absence.until > oldest).collect();
+    let others = match away(status).is_empty() {
+        true => other_statuses(client, status).await,
+        false => Vec::new(),
+    };
+    // A node that was cut off has missed all others, so the shortest list is that of the majority.
+    let observers = others.iter().filter(|other| !away(other).is_empty());
+    let status = observers
+        .min_by_key(|other| away(other).len())
+        .unwrap_or(status);
+    let away = away(status);
     if away.is_empty() {
         return Ok(String::new());
     }
@@ -47,6 +58,30 @@ pub(super) async fn describe(
         )
     });
     Ok(format!("\n\n{}", lines.collect::<Vec<_>>().join("\n")))
+}
+
+fn away(status: &ClusterStatus) -> Vec<(&ClusterNode, Absence)> {
+    let oldest = Timestamp::now() - SHOWN_FOR;
+    let members = status.members.iter();
+    let away = members.filter_map(|member| Some((member, member.last_absence?)));
+    away.filter(|(_, absence)| absence.until > oldest).collect()
+}
+
+/// Asks the other members among the endpoints, because a node that has just started remembers nothing. Those that do
+/// not answer are left out.
+async fn other_statuses(client: &Client, status: &ClusterStatus) -> Vec<ClusterStatus> {
+    let members = status.members.iter();
+    let others = members.filter(|member| member.id != status.node_id && !member.is_silent());
+    let endpoints = others.map(|member| client.endpoint_of(&member.api_address));
+    let named = endpoints.filter(|endpoint| client.endpoints().any(|named| named == endpoint));
+    let asked = named.map(async |endpoint| {
+        client
+            .only(&endpoint, PATIENCE)?
+            .get("/status")
+            .await?
+            .read()
+    });
+    join_all(asked).await.into_iter().flatten().collect()
 }
 
 /// Names the votes that ended during an absence. `decisions` has the newest ones first.

@@ -1,24 +1,30 @@
 //! `aegis bench local`: measures votes in two clusters on this machine, without and with a committee.
 
+use std::net::TcpListener;
+use std::ops::Range;
 use std::process::Stdio;
 use std::time::Duration;
 
 use aegis_client::Client;
 use clap::Args;
+use serde::Serialize;
 use tokio::process::Command;
 use tokio::time::{Instant, sleep};
 
 use super::report::{self, BallotRun};
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating};
+use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use crate::terminal::failure::{Exit, Failure};
 use crate::tools::demo::nodes::DemoNodes;
-use crate::tools::dev::free_ports;
 
 /// How long the nodes may take to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 const READY_POLL: Duration = Duration::from_millis(100);
 const VOTERS: u64 = 3;
+const HOST: &str = "127.0.0.1";
+/// The kernel does not use these ports for outgoing connections, so a node that has started cannot take the port of one
+/// that has not.
+const PORTS: Range<u16> = 20_000..32_000;
 
 #[derive(Debug, Args)]
 pub(super) struct LocalArgs {
@@ -29,19 +35,53 @@ pub(super) struct LocalArgs {
     /// How long to measure in each run, in seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
     duration: u64,
+    /// The number of ballots for all runs in one cluster. A run that has used up its share ends early
+    #[arg(long, value_name = "N", default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1..))]
+    ballots: u32,
+}
+
+/// A run in one of the two clusters.
+#[derive(Serialize)]
+struct LocalRun {
+    committee: bool,
+    #[serde(flatten)]
+    run: BallotRun,
+}
+
+impl LocalRun {
+    const fn cluster(&self) -> &'static str {
+        match self.committee {
+            true => "Raft and committee",
+            false => "Raft alone",
+        }
+    }
+
+    fn row(&self) -> String {
+        format!("| {} {}", self.cluster(), self.run.row())
+    }
 }
 
 /// Starts a cluster without a committee and then one with a committee, and measures both.
 pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(), Failure> {
     let mut runs = Vec::new();
-    for has_committee in [false, true] {
-        context.console.note(match has_committee {
-            false => "three voting nodes, without a committee",
-            true => "three voting nodes and a witness, each with a committee seat",
+    for committee in [false, true] {
+        context.console.note(match committee {
+            false => "Measuring three voting nodes without a committee.",
+            true => "Measuring three voting nodes and a witness, each with a committee seat.",
         })?;
-        runs.extend(measure(context, args, has_committee).await?);
+        let measured = measure(context, args, committee).await?.into_iter();
+        runs.extend(measured.map(|run| LocalRun { committee, run }));
     }
-    report::show(context, report::HEADING, &runs, BallotRun::row)
+    let heading = format!("| cluster {}", report::HEADING.replace('\n', "\n| --- "));
+    report::show(context, &heading, &runs, LocalRun::row)?;
+    for local in &runs {
+        if let Some(line) = local.run.bottleneck_line() {
+            context
+                .console
+                .note(format_args!("{}, {line}", local.cluster()))?;
+        }
+    }
+    Ok(())
 }
 
 async fn measure(
@@ -73,11 +113,24 @@ async fn measure(
 
 fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
     let nodes = VOTERS + u64::from(has_committee);
+    // Two of these commands that run at the same time begin at different ports.
+    let first = usize::try_from(std::process::id() % 500).map_err(Failure::failed)? * 20;
+    let mut free = PORTS
+        .skip(first)
+        .filter(|port| TcpListener::bind((HOST, *port)).is_ok());
+    let mut port = || {
+        free.next()
+            .ok_or_else(|| Failure::say(Exit::Failed, "cannot find free ports"))
+    };
     let node = |id| {
         Ok(NodePlan {
             id,
-            host: "127.0.0.1".to_owned(),
-            ports: free_ports()?,
+            host: HOST.to_owned(),
+            ports: Ports {
+                api: port()?,
+                peers: port()?,
+                events: port()?,
+            },
             witness: id > VOTERS,
             seating: match has_committee {
                 true => NodeSeating::One,
@@ -118,6 +171,7 @@ async fn bench(
         ])
         .args(["--connections", &connections.join(","), "--registrar-key"])
         .arg(folder.registrar_key())
+        .args(["--ballots", &args.ballots.to_string()])
         .stderr(Stdio::inherit())
         .kill_on_drop(true)
         .output()

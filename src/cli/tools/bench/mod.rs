@@ -235,7 +235,6 @@ async fn votes(
         .await?
         .read::<ClusterStatus>()?
         .members;
-    let mut limits = Vec::new();
     let share = bodies.len().div_ceil(args.connections.len().max(1)).max(1);
     let mut runs = Vec::new();
     for (connections, bodies) in args.connections.iter().zip(bodies.chunks(share)) {
@@ -252,20 +251,17 @@ async fn votes(
         };
         let began = Instant::now();
         let before = readings(client, &members).await;
-        let run = BallotRun::new(args.batch, load.fire(bodies).await?);
+        let mut run = BallotRun::new(args.batch, load.fire(bodies).await?);
         let after = readings(client, &members).await;
-        if let Some(limit) = bottleneck(&before, &after, began.elapsed().as_secs_f64()) {
-            limits.push(format!("{connections} connections: {limit}"));
-        }
+        run.bottleneck = bottleneck(&before, &after, began.elapsed().as_secs_f64());
         runs.push(run);
     }
     if let Some(path) = &args.markdown {
         report::append_markdown(path, &runs)?;
     }
     report::show(context, report::HEADING, &runs, BallotRun::row)?;
-    limits
-        .iter()
-        .try_for_each(|limit| context.console.note(limit))
+    let mut lines = runs.iter().filter_map(BallotRun::bottleneck_line);
+    lines.try_for_each(|line| context.console.note(line))
 }
 
 async fn readings(client: &Client, members: &[ClusterNode]) -> Vec<NodeReading> {

@@ -39,6 +39,8 @@ pub(crate) struct BallotRun {
     cpu_us: BTreeMap<u32, u64>,
     /// The CPU time of this process, in microseconds.
     generator_cpu_us: u64,
+    /// What limited the rate; `None` if the nodes do not report their load.
+    pub(super) bottleneck: Option<String>,
 }
 
 impl BallotRun {
@@ -66,7 +68,13 @@ impl BallotRun {
             exhausted: measured.exhausted,
             generator_cpu_us: cpu_us.remove(&0).unwrap_or(0),
             cpu_us,
+            bottleneck: None,
         }
+    }
+
+    pub(super) fn bottleneck_line(&self) -> Option<String> {
+        let bottleneck = self.bottleneck.as_ref()?;
+        Some(format!("{} connections: {bottleneck}", self.connections))
     }
 
     pub(super) fn row(&self) -> String {
