@@ -251,6 +251,8 @@ impl Operations {
         let change = async {
             match order {
                 AdminOrder::Transfer { to, .. } => {
+                    // The last regular answer may be from before the disk became full.
+                    levels.ask_again(node_id(to)?).await;
                     if levels.lacks_space(node_id(to)?) {
                         return Err(OrderError::LacksSpace(to));
                     }

@@ -495,6 +495,15 @@ impl Levels {
         }
     }
 
+    /// Asks another member for its state now. If it does not answer, its last answer stays valid.
+    pub(crate) async fn ask_again(&self, node: aegis_peers::NodeId) {
+        if self.others().contains(&node)
+            && let Ok(report) = self.ask(node, QuestionKind::SupportedLevel).await
+        {
+            self.record_report(node, Some(report));
+        }
+    }
+
     /// Whether the cluster has not reached yet the level at which it is founded.
     #[must_use]
     pub fn is_being_founded(&self) -> bool {

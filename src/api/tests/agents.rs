@@ -504,6 +504,7 @@ async fn reads_can_require_a_token() {
         "/audit",
         "/audit/verify",
         "/status",
+        "/status/nodes",
     ] {
         world.get(path).send().await.problem(401, "unauthenticated");
         world

@@ -33,7 +33,7 @@ async fn status_describes_the_node_and_the_cluster() {
         ("version", json!("0.0.0")),
         (
             "alarms",
-            json!([{"code": "test", "detail": "an alarm", "since": null}]),
+            json!([{"code": "test", "detail": "an alarm", "remedy": null, "since": null}]),
         ),
     ] {
         assert_eq!(status[field], value, "{field}");
@@ -46,6 +46,7 @@ async fn status_describes_the_node_and_the_cluster() {
         json!([{
             "id": 1, "name": "n1", "role": "voter", "peer_address": "127.0.0.1:8004",
             "api_address": "127.0.0.1:8003", "witness": false, "state": "leading", "lag": 0, "last_contact_ms": null,
+            "standby": false, "zone": null, "silent_since": null, "last_absence": null,
         }])
     );
     let genesis = world.get("/genesis").send().await;
