@@ -2,58 +2,70 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ClusterNode, ClusterStatus};
-use aegis_client::{Client, ClientError};
-use aegis_explain::{NodeReading, read_metrics};
-use futures::future::join_all;
+use aegis_answers::{ClusterNode, ClusterStatus, NodeReading};
+use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_explain::read_metrics;
+use futures::StreamExt as _;
+use futures::future::{join_all, ready};
+use futures::stream::FuturesUnordered;
 use serde_json::value::RawValue;
 
 /// How long each node may take to answer.
 const PATIENCE: Duration = Duration::from_secs(3);
+/// How long an endpoint may take before the next one is asked too.
+const HEAD_START: Duration = Duration::from_secs(1);
 
-/// What a node says about itself, also in its own words.
+/// What a node says about itself.
 pub(crate) struct NodeReport {
-    pub(crate) reading: NodeReading,
-    pub(crate) status: Option<Box<RawValue>>,
+    pub(crate) status: ClusterStatus,
+    /// The status as the node sent it, with the members that this version does not know.
+    pub(crate) raw_status: Box<RawValue>,
     pub(crate) metrics: String,
 }
 
-/// Asks all members of a cluster at the same time.
-pub(crate) async fn read_nodes(client: &Client, members: &[ClusterNode]) -> Vec<NodeReport> {
-    let reports = members
-        .iter()
-        .map(|member| read_node(client, &member.name, &member.api_address));
-    join_all(reports).await
+impl NodeReport {
+    pub(crate) fn reading(&self) -> NodeReading {
+        NodeReading {
+            metrics: read_metrics(&self.metrics),
+            ..self.status.reading()
+        }
+    }
 }
 
-async fn read_node(client: &Client, name: &str, address: &str) -> NodeReport {
-    let read = async {
-        let node = client.only(&client.endpoint_of(address), PATIENCE)?;
-        let status = node.get("/status").await?;
-        let metrics = node.get_root("/metrics").await?;
-        let metrics = String::from_utf8_lossy(&metrics.body).into_owned();
-        Ok::<_, ClientError>((status.read::<ClusterStatus>()?, status.read()?, metrics))
+/// Reads a status without waiting long for an endpoint that hangs: each further endpoint is asked a little later.
+/// Returns a client that prefers the endpoint that answered, and its answer.
+pub(crate) async fn first_status(client: &Client) -> Result<(Client, NodeAnswer), ClientError> {
+    let later = (1..)
+        .zip(client.endpoints().skip(1))
+        .map(|(turn, endpoint)| async move {
+            tokio::time::sleep(HEAD_START * turn).await;
+            client.only(endpoint, PATIENCE)?.get("/status").await
+        });
+    let later: FuturesUnordered<_> = later.collect();
+    // Only the usual request reports an error, which names every endpoint.
+    let mut answers = later.filter_map(|answer| ready(answer.ok()));
+    let answer = tokio::select! {
+        answer = client.get("/status") => answer?,
+        Some(answer) = answers.next() => answer,
     };
-    let name = name.to_owned();
-    match read.await {
-        Ok((status, raw, metrics)) => NodeReport {
-            reading: NodeReading {
-                name,
-                status: Some(status),
-                metrics: read_metrics(&metrics),
-                failure: None,
-            },
-            status: Some(raw),
-            metrics,
-        },
-        Err(error) => NodeReport {
-            reading: NodeReading {
-                name,
-                failure: Some(error.to_string()),
-                ..NodeReading::default()
-            },
-            status: None,
-            metrics: String::new(),
-        },
-    }
+    Ok((client.preferring(&answer.endpoint), answer))
+}
+
+/// Asks all members of a cluster at the same time. Returns an outcome for each of them.
+pub(crate) async fn read_nodes(
+    client: &Client,
+    members: &[ClusterNode],
+) -> Vec<Result<NodeReport, ClientError>> {
+    join_all(members.iter().map(|member| read_node(client, member))).await
+}
+
+async fn read_node(client: &Client, member: &ClusterNode) -> Result<NodeReport, ClientError> {
+    let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
+    let status = node.get("/status").await?;
+    let metrics = node.get_root("/metrics").await?;
+    Ok(NodeReport {
+        status: status.read()?,
+        raw_status: status.read()?,
+        metrics: String::from_utf8_lossy(&metrics.body).into_owned(),
+    })
 }
