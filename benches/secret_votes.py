@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures secret votes on four local nodes.
 
-    benches/secret.py [--ballots 10000] [--seconds 20]
+    benches/secret_votes.py [--ballots 10000] [--seconds 20]
 
 Run `make build` first. The output is two Markdown tables. The first compares an open and a secret vote of the same
 size. The second shows how long ordinary votes take while 1,000 secret ballots arrive evenly within --seconds.
@@ -32,7 +32,8 @@ ARRIVING = 1_000
 def aegis(cluster: Cluster, *words: object) -> None:
     operator = cluster.data / "operator"
     env = {**os.environ, "AEGIS_ENDPOINT": ",".join(cluster.urls),
-           "AEGIS_TOKEN_FILE": str(operator / "admin.token"), "AEGIS_REGISTRAR_KEY": str(operator / "registrar.pem")}
+           "AEGIS_TOKEN_FILE": str(operator / "admin.token"),
+           "AEGIS_REGISTRAR_KEY": str(operator / "registrar.pem")}
     run = subprocess.run([cluster.binary, *map(str, words)], env=env, capture_output=True, text=True,
                          stdin=subprocess.DEVNULL)
     if run.returncode:
