@@ -26,7 +26,7 @@ fn texts(method: &str, threshold: &str, choices: [u64; 2], others: &Value) -> De
         "rules": {
             "electorate_size": "5", "method": method, "options": options,
             "policy": {"name": "quick", "version": "2"}, "quorum_required": "2",
-            "threshold": threshold,
+            "tally_version": "1", "threshold": threshold,
         },
     });
     let members = result.as_object_mut().unwrap();

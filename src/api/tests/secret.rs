@@ -34,7 +34,8 @@ fn command_of(seat: u32, task: &SeatTask, secrets: &mut SeatSecrets) -> Command 
             JointKeyStep::Deal(deal.unwrap())
         }
         SeatAction::CheckShares { record, .. } => JointKeyStep::Confirm(*record),
-        SeatAction::Reshare { .. } | SeatAction::AskForShare => panic!("no seat was away"),
+        SeatAction::AskForShare => JointKeyStep::AskForShare,
+        SeatAction::Reshare { .. } => panic!("no key in use lacks a share"),
         SeatAction::Decrypt {
             proposal,
             shares,

@@ -41,7 +41,8 @@ impl VoteGenerator {
     pub(super) fn close(mut self) -> Bundle {
         let recounted = self.recount();
         let frozen = &self.terms.frozen;
-        let early = frozen.policy.early_close != EarlyClose::Never || frozen.policy.tally_closes;
+        let tally_closes = frozen.policy.tally_closes && self.secret_vote.is_none();
+        let early = frozen.policy.early_close != EarlyClose::Never || tally_closes;
         let closes_early = self.lie == Lie::Closing || (early && self.draw.one_in(2));
         let after_ms = if closes_early {
             0
