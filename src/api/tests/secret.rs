@@ -246,7 +246,7 @@ async fn a_ballot_with_an_invalid_proof_never_reaches_the_log() {
         .json(&body)
         .send()
         .await
-        .problem(400, "invalid_field");
+        .problem(422, "invalid_field");
     assert!(detail.contains("not valid for this voter"), "{detail}");
     assert_eq!(entries(), before);
 }
