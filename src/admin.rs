@@ -109,7 +109,7 @@ pub enum OrderEffect {
         term: u64,
     },
     Members(Vec<RaftMember>),
-    /// An [`AutopilotStatus`] in JSON, to which later versions can add members.
+    /// An [`AutopilotStatus`](aegis_answers::AutopilotStatus) in JSON, to which later versions can add members.
     Autopilot(String),
 }
 
