@@ -1,4 +1,4 @@
-//! What a node learns from its regular questions to another node: round trips, and the times without an answer.
+//! Tracks the round-trip times of regular requests to another node, and the periods without an answer.
 //!
 //! Every node asks every other one, so this knowledge does not depend on who leads.
 

@@ -107,7 +107,7 @@ pub struct Bundle {
     /// The ruling of the policy's arbiter. Absent unless the arbiter decided.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub ruling: Option<BundleRuling>,
-    /// What proves the result of a secret vote. Absent in other votes, and if nothing was decrypted.
+    /// The proof of a secret vote's result. Absent in other votes, and if nothing was decrypted.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub decryption: Option<BundleDecryption>,
     /// The ballots that are missing from a contested closing, sorted by the seats that objected. Empty for other

@@ -156,7 +156,7 @@ pub struct Alarm {
     pub code: String,
     /// What is wrong and what to do.
     pub detail: String,
-    /// What to do: the end of `detail`. Null if `detail` cannot be divided like this. Absent in answers of older nodes.
+    /// The remedy, with which `detail` ends. Null if it has no separate remedy. Absent in answers of older nodes.
     #[serde(default)]
     pub remedy: Option<String>,
     /// Since when the alarm has been raised. Absent in answers of older nodes.

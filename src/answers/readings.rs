@@ -1,4 +1,4 @@
-//! What each node reports about its own health.
+//! The health reports of the nodes.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ pub struct ClusterReadings {
     pub nodes: Vec<NodeReading>,
 }
 
-/// What a node reports about its own health.
+/// The health report of one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NodeReading {
     /// The node's number.

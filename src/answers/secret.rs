@@ -26,7 +26,7 @@ pub struct KeyCertificateBody {
     pub confirmations: BTreeMap<SeatNo, String>,
 }
 
-/// What proves the result of a secret vote, together with its ballots.
+/// The decryption of a secret vote. Together with the ballots, it proves the result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BundleDecryption {

@@ -58,7 +58,7 @@ pub trait Backend: Send + Sync + 'static {
     /// The state of the node and its cluster, as far as the node knows.
     fn status(&self) -> NodeStatus;
 
-    /// What this node and the members that answer it report about their health.
+    /// Returns the health reports of this node and of the members that answer.
     fn readings(&self) -> BoxFuture<'_, ClusterReadings>;
 
     /// The state of this node's seat in the committee; `None` if it has no seat.
@@ -152,13 +152,13 @@ pub enum SubmitError {
     /// Too many entries wait already; nothing was written.
     #[error("too many writes are waiting")]
     Busy {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// No leader accepted the entry in time; nothing was written.
     #[error("no leader accepted the write")]
     NoLeader {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// No leader has answered for longer than an election takes; nothing was written.
@@ -166,7 +166,7 @@ pub enum SubmitError {
     Leaderless {
         /// The error message, which names the voting nodes that must run again.
         detail: String,
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// The entry may or may not have been written.
@@ -193,13 +193,13 @@ pub enum ReadError {
     /// Too many reads wait already.
     #[error("too many reads are waiting")]
     Busy {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// No leader confirmed the read in time.
     #[error("no leader confirmed the read")]
     NoLeader {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// No leader has answered for longer than an election takes.
@@ -209,7 +209,7 @@ pub enum ReadError {
         lasted: Duration,
         /// The error message, which names the voting nodes that must run again.
         detail: String,
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// There is a leader, but this node has not applied all entries that the read must reflect.
@@ -217,7 +217,7 @@ pub enum ReadError {
     Behind {
         /// The number of entries to apply first.
         entries: u64,
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// The disk could not be read, which also stops the node.
@@ -494,7 +494,7 @@ pub enum ChangeError {
     /// No leader accepted the change in time; nothing changed.
     #[error("no leader accepted the change")]
     NoLeader {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// The change was not completed by the deadline, but may still happen.
@@ -538,7 +538,7 @@ pub enum SnapshotError {
     /// Another snapshot is being made.
     #[error("another snapshot is being made")]
     Busy {
-        /// How long to wait before trying again.
+        /// The delay before the next attempt.
         retry_after: Duration,
     },
     /// The node is stopping.

@@ -20,7 +20,7 @@ const BACKUP_DAYS: f64 = 2.0;
 /// A committee usually certifies a result within seconds.
 const UNCERTIFIED_S: f64 = 60.0;
 
-/// What is known about a cluster.
+/// The collected facts about a cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Examination<'a> {
     /// The status of one node, if possible of the leader.

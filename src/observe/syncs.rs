@@ -1,4 +1,4 @@
-//! How long synced writes take at present. Their histogram covers the whole life of the process, so it hides a disk
+//! The recent latency of synced writes. Their histogram covers the whole life of the process, so it hides a disk
 //! that has become slow, and keeps showing one that has recovered.
 
 use std::collections::VecDeque;

@@ -1,4 +1,4 @@
-//! What operators and clients are told on each side of a broken network, and after it has healed.
+//! Tests the status and the errors on each side of a network partition, and after it has healed.
 
 use reqwest::StatusCode;
 

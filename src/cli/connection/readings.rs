@@ -10,12 +10,12 @@ use futures::future::{join_all, ready};
 use futures::stream::FuturesUnordered;
 use serde_json::value::RawValue;
 
-/// How long each node may take to answer.
+/// The timeout for a request to a node.
 const PATIENCE: Duration = Duration::from_secs(3);
-/// How long an endpoint may take before the next one is asked too.
+/// If an endpoint has not answered after this time, the client also asks the next one.
 const HEAD_START: Duration = Duration::from_secs(1);
 
-/// What a node says about itself.
+/// A node's answers about its own state.
 pub(crate) struct NodeReport {
     pub(crate) status: ClusterStatus,
     /// The status as the node sent it, with the members that this version does not know.

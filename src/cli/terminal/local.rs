@@ -16,7 +16,7 @@ use crate::terminal::failure::Failure;
 /// Called once, when a node answers `/readyz` with 200. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
-/// What was found about a node that nothing visible keeps from starting.
+/// The state of a node whose checks found no reason why it could not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartOutlook {
     Ready,

@@ -19,7 +19,7 @@ use crate::terminal::table::TextTable;
 use crate::voter::encryption::CommitteeArgs;
 use crate::voter::vote::{meant, parse_said, written};
 
-/// How long each node may take to answer.
+/// The timeout for a request to a node.
 const PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Subcommand)]

@@ -28,7 +28,7 @@ use crate::types::principal::Principal;
 
 /// The pause between the attempts to open a secret vote for which no joint key is ready.
 const JOINT_KEY_PAUSE_MS: u64 = 5_000;
-/// How long after its set time a secret vote waits for a joint key.
+/// A scheduled secret vote waits at most this long for a joint key.
 const JOINT_KEY_WAIT_MS_MAX: u64 = 3_600_000;
 
 /// The results of scheduled actions on a proposal.

@@ -56,7 +56,7 @@ impl EncryptedCount {
     }
 }
 
-/// What proves the result of a secret vote, together with its ballots.
+/// The decryption of a secret vote. Together with the ballots, it proves the result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decryption {
     pub joint_key: KeyCertificate,

@@ -1,4 +1,4 @@
-//! How the seats make the shares of a joint key, step by step.
+//! The steps of the distributed key generation, in which the seats make the shares of a joint key.
 //!
 //! A step ends when all seats have taken it, or when enough have and [`KEY_STEP_MS`] of ledger time are over. Seats that
 //! have not announced themselves by then get no share. A valid complaint removes the deal that it is about, and all

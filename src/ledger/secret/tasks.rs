@@ -27,7 +27,7 @@ pub struct SeatTask {
     pub action: SeatAction,
 }
 
-/// What to submit. Everything except [`Self::Announce`] and [`Self::AskForShare`] needs the secret that the seat has
+/// A seat's next action. All except [`Self::Announce`] and [`Self::AskForShare`] need the secret that the seat has
 /// announced. A seat that has lost the secret should do nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SeatAction {

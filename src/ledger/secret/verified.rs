@@ -1,4 +1,4 @@
-//! What a seat verifies before it uses a secret.
+//! The checks that a seat makes before it uses a secret.
 //!
 //! A lying leader can send a node a snapshot with any tables. It could put a single ballot in the place of the sum, or
 //! its own keys in the place of the other seats' announcements. A seat therefore believes only signatures: its secret is

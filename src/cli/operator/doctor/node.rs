@@ -11,7 +11,7 @@ use crate::connection::context::Context;
 use crate::terminal::failure::Failure;
 use crate::terminal::local::StartOutlook;
 
-/// How much of the end of a node's log a bundle contains.
+/// A support bundle contains at most this many bytes from the end of a node's log.
 const LOG_BYTES_MAX: u64 = 512 << 10;
 /// The digest of a weak token could be used to guess it, and an operator may have set the token itself by mistake.
 const SECRET_KEY: &str = "admin_token_sha256";

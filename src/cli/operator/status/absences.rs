@@ -16,7 +16,7 @@ const SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);
 /// The number of newest decisions in which votes that ended during an absence are looked up.
 const DECISIONS_READ: usize = 500;
 const VOTES_NAMED_MAX: usize = 10;
-/// How long each of the other nodes may take to answer.
+/// The timeout for a request to another node.
 const PATIENCE: Duration = Duration::from_secs(1);
 
 #[derive(Deserialize)]

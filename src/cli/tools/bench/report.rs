@@ -39,7 +39,7 @@ pub(crate) struct BallotRun {
     cpu_us: BTreeMap<u32, u64>,
     /// The CPU time of this process, in microseconds.
     generator_cpu_us: u64,
-    /// What limited the rate; `None` if the nodes do not report their load.
+    /// The resource that limited the rate; `None` if the nodes do not report their load.
     pub(super) bottleneck: Option<String>,
 }
 
