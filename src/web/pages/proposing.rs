@@ -242,6 +242,7 @@ struct SpaceRows {
 #[derive(Deserialize)]
 struct SpaceRow {
     id: String,
+    #[serde(rename = "space")]
     name: String,
 }
 
