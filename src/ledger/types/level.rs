@@ -74,7 +74,11 @@
 //!
 //! | | level 4 | level 5 |
 //! | --- | --- | --- |
+//! | first release | | 9009866 |
 //! | secret votes | not available | available, if the cluster allows the experiment |
+//!
+//! | | level 5 | level 6 |
+//! | --- | --- | --- |
 
 use std::fmt;
 
@@ -112,15 +116,24 @@ pub enum Level {
     Four,
     /// Adds secret votes.
     Five,
+    /// Adds the comparison of the nodes' tables, and stricter rules for proposals, approvals and new keys.
+    Six,
 }
 
 impl Level {
     /// All levels that this version knows.
-    pub const ALL: [Self; 5] = [Self::One, Self::Two, Self::Three, Self::Four, Self::Five];
+    pub const ALL: [Self; 6] = [
+        Self::One,
+        Self::Two,
+        Self::Three,
+        Self::Four,
+        Self::Five,
+        Self::Six,
+    ];
     /// The highest level that this version knows.
-    pub const LATEST: Self = Self::Five;
+    pub const LATEST: Self = Self::Six;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Five;
+    pub const OFFERED: Self = Self::Six;
 
     /// The number that users and other nodes see.
     #[must_use]
@@ -131,6 +144,7 @@ impl Level {
             Self::Three => 3,
             Self::Four => 4,
             Self::Five => 5,
+            Self::Six => 6,
         }
     }
 
@@ -146,13 +160,16 @@ impl Level {
     pub const fn tally_version(self) -> u32 {
         match self {
             Self::One => 1,
-            Self::Two | Self::Three | Self::Four | Self::Five => 2,
+            Self::Two | Self::Three | Self::Four | Self::Five | Self::Six => 2,
         }
     }
 
     /// Returns the first level with this version of the counting rules.
     #[must_use]
     pub fn of_tally(version: u32) -> Self {
+        if version == SECRET_TALLY_VERSION {
+            return Self::Five;
+        }
         let known = Self::ALL
             .into_iter()
             .find(|level| level.tally_version() == version);
