@@ -79,6 +79,7 @@
 //!
 //! | | level 5 | level 6 |
 //! | --- | --- | --- |
+//! | the appointment of a committee by administrators | produces no event | produces an event |
 
 use std::fmt;
 
@@ -367,6 +368,12 @@ impl Level {
     #[must_use]
     pub fn has_secret_votes(self) -> bool {
         self >= Self::Five
+    }
+
+    /// Returns true if the appointment of a committee by administrators produces an event.
+    #[must_use]
+    pub fn announces_foundings(self) -> bool {
+        self >= Self::Six
     }
 
     /// Returns true if ethical rules compare values in canonical form.
