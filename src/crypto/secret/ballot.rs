@@ -59,6 +59,8 @@ pub enum BallotProofError {
     /// The ballot was altered, belongs to another voter or vote, or encrypts a choice that the rule does not allow.
     #[error("the proof of the encrypted ballot is not valid for this voter and vote")]
     Proof,
+    #[error("everybody can read the encrypted ballot, since one of its random numbers is 0")]
+    Readable,
 }
 
 impl EncryptedBallot {
@@ -151,9 +153,20 @@ impl EncryptedBallot {
     /// choice.
     #[must_use]
     pub fn code(&self) -> String {
+        self.digest_prefix(CODE_LEN)
+    }
+
+    /// Returns the first half of the [code](Self::code), which is all that older versions show. It is enough to find a
+    /// ballot, but too short to check a device, which could search for two ballots with the same short code.
+    #[must_use]
+    pub fn short_code(&self) -> String {
+        self.digest_prefix(SHORT_CODE_LEN)
+    }
+
+    fn digest_prefix(&self, len: usize) -> String {
         let digest = Digest::of(&self.0);
-        let (code, _) = digest.as_bytes().split_at(CODE_LEN);
-        in_groups(code)
+        let (prefix, _) = digest.as_bytes().split_at(len);
+        in_groups(prefix)
     }
 
     /// Returns the ciphertexts of a ballot whose proof was verified before.
@@ -260,7 +273,8 @@ fn challenge(
         .finish()
 }
 
-const CODE_LEN: usize = 10;
+const CODE_LEN: usize = 20;
+const SHORT_CODE_LEN: usize = 10;
 const NUMBER_LEN: usize = 32;
 const CIPHERTEXT_LEN: usize = 2 * NUMBER_LEN;
 

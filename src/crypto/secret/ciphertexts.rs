@@ -3,7 +3,7 @@
 use std::iter;
 
 use curve25519_dalek::ristretto::RistrettoPoint;
-use curve25519_dalek::traits::Identity as _;
+use curve25519_dalek::traits::{Identity as _, IsIdentity as _};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -47,6 +47,12 @@ impl Ciphertexts {
     #[must_use]
     pub const fn options(&self) -> usize {
         self.0.len()
+    }
+
+    /// Returns true if a ciphertext has the random number 0, so that it hides nothing.
+    #[must_use]
+    pub fn is_readable(&self) -> bool {
+        self.0.iter().any(|it| it.pad.0.is_identity())
     }
 
     /// Adds a verified ballot to this sum.

@@ -308,5 +308,9 @@ fn a_seed_gives_the_same_code_only_for_the_same_voter_and_choice() {
 #[test]
 fn the_code_of_a_ballot_is_the_beginning_of_its_digest() {
     let ballot = EncryptedBallot::from_bytes(b"abc".to_vec());
-    assert_eq!(ballot.code(), "ba78-16bf-8f01-cfea-4141");
+    assert_eq!(
+        ballot.code(),
+        "ba78-16bf-8f01-cfea-4141-40de-5dae-2223-b003-61a3"
+    );
+    assert_eq!(ballot.short_code(), "ba78-16bf-8f01-cfea-4141");
 }
