@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::types::condition::{Condition, Field, Scalar};
 use crate::types::ids::{
-    AgentId, ErasureNo, LedgerTime, Name, Ordinal, ProposalNo, SeatName, SpaceId,
+    AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
 };
 use crate::types::kinds::{Category, Method, PowerSource, Standing};
 use crate::types::number::{Ppb, Ratio};
@@ -639,6 +639,15 @@ pub enum Reason {
         "there are proposals already; propose a `configuration_change` that sets `experiments.secret_ballots` to true"
     )]
     SecretNeedsDecision,
+    #[error(
+        "the electorate has {found} agents, and a secret vote needs {min}: with fewer, the result would tell too \
+         much about each voter"
+    )]
+    SecretElectorateTooSmall { found: u64, min: u64 },
+    #[error(
+        "the option {0} contains a colon, which separates credits in a vote; use - or _ instead"
+    )]
+    ColonInOption(OptionId),
 }
 
 /// A property of a space that can have a limit.

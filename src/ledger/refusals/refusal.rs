@@ -59,6 +59,16 @@ pub enum Ineligibility {
     NotDecider,
     /// Somebody else gave the agent its key less than seven days ago, and the proposal reaches beyond one space.
     KeyTooNew,
+    /// The vote is secret, the agent has voted, and somebody else gave it its key during the vote.
+    KeyCannotReplace,
+}
+
+/// A proposal keeps the status `voting` until its round has a result.
+const fn after_voting(status: Status) -> &'static str {
+    match status {
+        Status::Voting => "no result yet",
+        status => status.as_str(),
+    }
 }
 
 impl Ineligibility {
@@ -83,6 +93,9 @@ impl Ineligibility {
             }
             Self::KeyTooNew => {
                 "it changes what all spaces share, and somebody else gave the agent this key less than seven days ago"
+            }
+            Self::KeyCannotReplace => {
+                "it has voted already, and in a secret vote a key that somebody else added during the vote replaces no ballot"
             }
             Self::RegisteredLater => {
                 "it was registered after voting had opened; it may vote on what opens from now on"
@@ -155,7 +168,7 @@ pub enum Refused<T> {
         proposal: ProposalNo,
         status: Status,
     },
-    #[error("voting on {proposal} is over ({})", .status.as_str())]
+    #[error("voting on {proposal} is over ({})", after_voting(*.status))]
     VotingClosed {
         proposal: ProposalNo,
         status: Status,

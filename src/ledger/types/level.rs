@@ -80,6 +80,12 @@
 //! | | level 5 | level 6 |
 //! | --- | --- | --- |
 //! | the appointment of a committee by administrators | produces no event | produces an event |
+//! | new keys of agents | have no event | have an event |
+//! | a ballot with a key that somebody else added during the vote | counts like any other | is shown in the result, keeps the round open until its deadline, and replaces no secret ballot |
+//! | an encrypted ballot with the random number 0 | is accepted | is refused |
+//! | a secret vote with too few electors | is refused in the name of the policy | is refused in the name of secret votes |
+//! | a new option with a colon | is accepted | is refused |
+//! | a seat's contribution to a secret vote that the ledger lacks | is submitted again by this seat | is submitted again by all seats |
 
 use std::fmt;
 
@@ -373,6 +379,36 @@ impl Level {
     /// Returns true if the appointment of a committee by administrators produces an event.
     #[must_use]
     pub fn announces_foundings(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if new keys have an event, and if votes look out for keys that somebody else added.
+    #[must_use]
+    pub fn watches_given_keys(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if an encrypted ballot that everybody can read is refused.
+    #[must_use]
+    pub fn refuses_readable_ballots(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the refusal of a small electorate says that secret votes need more electors.
+    #[must_use]
+    pub fn names_minimum_of_secret_votes(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the options of a new proposal cannot contain a colon.
+    #[must_use]
+    pub fn refuses_colons_in_options(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if seats send each other the contributions to secret votes that the ledger lacks.
+    #[must_use]
+    pub fn forwards_contributions(self) -> bool {
         self >= Self::Six
     }
 

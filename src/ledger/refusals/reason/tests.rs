@@ -1049,6 +1049,15 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             FalsePartialDecryption(SeatNo(1)),
             "the partial decryption of seat 1 is false",
         ),
+        (
+            SecretElectorateTooSmall { found: 4, min: 5 },
+            "the electorate has 4 agents, and a secret vote needs 5: with fewer, the result would tell too much \
+             about each voter",
+        ),
+        (
+            ColonInOption("a:b".parse().unwrap()),
+            "the option a:b contains a colon, which separates credits in a vote; use - or _ instead",
+        ),
     ]
 }
 
