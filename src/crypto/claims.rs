@@ -6,11 +6,13 @@
 //! voter's eligibility and the times. Times are Unix seconds as in RFC 7519, but without fractions.
 
 mod order;
+mod tables;
 mod vote;
 
 use serde::{Deserialize, Serialize};
 
 pub use order::{CommandClaims, OrderClaims, ReportClaims, Step};
+pub use tables::TablesClaims;
 pub use vote::{BallotAnswer, Rank, SecretVoteClaims, VoteClaims};
 
 use crate::digest::Digest;

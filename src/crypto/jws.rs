@@ -50,6 +50,9 @@ impl Typ {
     /// A founding of the committee, by administrators, [`crate::claims::FoundingClaims`].
     pub const FOUNDING: Self = Self("aegis-founding+jws");
 
+    /// The digest of a node's tables, [`crate::claims::TablesClaims`].
+    pub const TABLES: Self = Self("aegis-tables+jws");
+
     /// An override of a rule for approvals, [`crate::claims::OverrideClaims`].
     pub const OVERRIDE: Self = Self("aegis-override+jws");
 
