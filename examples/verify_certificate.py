@@ -18,6 +18,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 PAYLOAD_TYPE = "application/vnd.aegis.decision.v1+json"
 IDENTITY = bytes([1]) + bytes(31)
+P = 2**255 - 19
+ORDER = 2**252 + 27742317777372353535851937790883648493
 
 JWK = {"crv": str, "kty": str, "x": str}
 # In signed texts, libraries add these members to keys.
@@ -128,8 +130,7 @@ def base64url(text: str) -> bytes:
 
 
 class Key(NamedTuple):
-    """A key with its RFC 7638 thumbprint. Its prime order was checked earlier: by the cluster for a seat's key,
-    and by the registrar for an agent's key."""
+    """A key with its RFC 7638 thumbprint."""
 
     kid: str
     raw: bytes
@@ -148,10 +149,30 @@ def plain_key(jwk: dict[str, str]) -> dict[str, str]:
     return {member: jwk[member] for member in JWK}
 
 
+def has_prime_order(key: bytes) -> bool:
+    """Whether a key is the canonical encoding of a point of prime order. Libraries accept other keys, and disagree
+    about their signatures."""
+    y = int.from_bytes(key, "little") % 2**255
+    # Montgomery's ladder multiplies the point by the order. The product is the identity if z is 0.
+    base_x, base_z = 1 + y, 1 - y
+    x, z, next_x, next_z = 1, 0, base_x, base_z
+    for bit in f"{ORDER:b}":
+        if bit == "1":
+            x, z, next_x, next_z = next_x, next_z, x, z
+        one, other = (next_x - next_z) * (x + z) % P, (next_x + next_z) * (x - z) % P
+        next_x, next_z = base_z * (one + other) ** 2 % P, base_x * (one - other) ** 2 % P
+        a, b = (x + z) ** 2 % P, (x - z) ** 2 % P
+        x, z = a * b % P, (a - b) * (a + 121665 * (a - b)) % P
+        if bit == "1":
+            x, z, next_x, next_z = next_x, next_z, x, z
+    return 1 < y < P - 1 and z == 0
+
+
 def key_of(jwk: dict[str, str]) -> Key:
     require((jwk["crv"], jwk["kty"]) == ("Ed25519", "OKP"), "a key is not for Ed25519")
     raw = base64url(jwk["x"])
     require(len(raw) == 32, "a key has not 32 bytes")
+    require(has_prime_order(raw), "a key is not a point of prime order")
     digest = hashlib.sha256(as_canonical(plain_key(jwk))).digest()
     kid = base64.urlsafe_b64encode(digest).rstrip(b"=").decode()
     require(jwk.get("kid", kid) == kid, "a key has another kid than its thumbprint")

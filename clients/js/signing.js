@@ -143,6 +143,26 @@ export class Key {
 }
 
 /**
+ * Returns whether a key is the canonical encoding of a point of prime order. Libraries accept other keys, and disagree
+ * about their signatures.
+ * @param {Uint8Array} key
+ */
+function hasPrimeOrder(key) {
+  const p = 2n ** 255n - 19n;
+  const y = key.reduceRight((high, byte) => high * 256n + BigInt(byte), 0n) % 2n ** 255n;
+  // Montgomery's ladder multiplies the point by the order. The product is the identity if z is 0.
+  let [x, z, nextX, nextZ] = [1n, 0n, 1n + y, 1n - y];
+  for (const bit of (2n ** 252n + 27742317777372353535851937790883648493n).toString(2)) {
+    const [one, other] = [(nextX - nextZ) * (x + z), (nextX + nextZ) * (x - z)];
+    const [sumX, sumZ] = [(1n - y) * (one + other) ** 2n % p, (1n + y) * (one - other) ** 2n % p];
+    const [a, b] = bit === '1' ? [(nextX + nextZ) ** 2n, (nextX - nextZ) ** 2n] : [(x + z) ** 2n, (x - z) ** 2n];
+    const [twiceX, twiceZ] = [a * b % p, (a - b) * (a + 121665n * (a - b)) % p];
+    [x, z, nextX, nextZ] = bit === '1' ? [sumX, sumZ, twiceX, twiceZ] : [twiceX, twiceZ, sumX, sumZ];
+  }
+  return y > 1n && y < p - 1n && z === 0n;
+}
+
+/**
  * Checks a signature with a public key.
  * @param {Jwk} jwk
  * @param {Uint8Array<ArrayBuffer>} signature
@@ -151,7 +171,7 @@ export class Key {
 export async function check({ crv, kty, x }, signature, signed) {
   const key = await crypto.subtle.importKey('jwk', { crv, kty, x }, 'Ed25519', false, ['verify']);
   const holds = await crypto.subtle.verify('Ed25519', key, signature, signed);
-  if (!holds || toHex(signature).startsWith(IDENTITY)) {
+  if (!holds || toHex(signature).startsWith(IDENTITY) || !hasPrimeOrder(fromBase64url(x))) {
     throw new Invalid(`a signature by the key ${await thumbprint({ crv, kty, x })} is invalid`);
   }
 }

@@ -96,6 +96,13 @@ fn errors_keep_their_names_in_a_minified_bundle() {
 }
 
 #[test]
+fn only_keys_of_prime_order_are_accepted() {
+    for mut program in [python("weak_keys.py"), node("weak_keys.mjs")] {
+        assert_eq!(run(&mut program), "prime order\n");
+    }
+}
+
+#[test]
 fn only_values_that_json_can_represent_are_signed() {
     let output = [python("values.py"), node("values.mjs")].map(|mut program| run(&mut program));
     assert_eq!(output[0], output[1]);

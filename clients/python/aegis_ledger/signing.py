@@ -6,6 +6,7 @@ import base64
 import hashlib
 import json
 import re
+from functools import lru_cache
 from typing import Any, Mapping
 
 from cryptography.exceptions import InvalidSignature
@@ -13,6 +14,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from .errors import BadKey, Invalid
+from .ristretto import ORDER, P
 
 # The bytes between the version and the 32 bytes of the private key in PKCS#8.
 ED25519 = bytes.fromhex("300506032b657004220420")
@@ -88,12 +90,33 @@ class Key:
         return f"{signed}.{to_base64url(self._private.sign(signed.encode()))}"
 
 
+@lru_cache(maxsize=256)
+def _has_prime_order(key: bytes) -> bool:
+    """Whether a key is the canonical encoding of a point of prime order. Libraries accept other keys, and disagree
+    about their signatures."""
+    y = int.from_bytes(key, "little") % 2**255
+    # Montgomery's ladder multiplies the point by the order. The product is the identity if z is 0.
+    base_x, base_z = 1 + y, 1 - y
+    x, z, next_x, next_z = 1, 0, base_x, base_z
+    for bit in f"{ORDER:b}":
+        if bit == "1":
+            x, z, next_x, next_z = next_x, next_z, x, z
+        one, other = (next_x - next_z) * (x + z) % P, (next_x + next_z) * (x - z) % P
+        next_x, next_z = base_z * (one + other) ** 2 % P, base_x * (one - other) ** 2 % P
+        a, b = (x + z) ** 2 % P, (x - z) ** 2 % P
+        x, z = a * b % P, (a - b) * (a + 121665 * (a - b)) % P
+        if bit == "1":
+            x, z, next_x, next_z = next_x, next_z, x, z
+    return 1 < y < P - 1 and z == 0
+
+
 def check(jwk: Mapping[str, str], signature: bytes, signed: bytes) -> None:
     """Checks a signature with a public key."""
+    key = from_base64url(jwk["x"])
     try:
-        if signature.startswith(IDENTITY):
+        if signature.startswith(IDENTITY) or not _has_prime_order(key):
             raise InvalidSignature
-        Ed25519PublicKey.from_public_bytes(from_base64url(jwk["x"])).verify(signature, signed)
+        Ed25519PublicKey.from_public_bytes(key).verify(signature, signed)
     except InvalidSignature:
         raise Invalid(f"a signature by the key {thumbprint(jwk)} is invalid") from None
 
