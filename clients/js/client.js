@@ -9,6 +9,8 @@ const BASE = '/api/v1/consensus';
 // The longest time for which a node may delay its answer until there is news.
 const NEWS_S = 10;
 const PAUSE_S = 0.5;
+// A short code has the first five groups of a ballot's code.
+const SHORT_CODE_CHARS = 24;
 // The longest pause before a body is signed again. It doubles with each attempt, up to a second.
 const SIGN_PAUSE_S = 0.05;
 // The shortest and the longest time for a node to answer.
@@ -192,7 +194,8 @@ export class Client {
   }
 
   /**
-   * Returns whether a vote of this agent was counted in a decision that was verified.
+   * Returns whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
+   * The node's proof shows the first part. Only the bundle proves that the node hides no later vote.
    * @param {string} vote
    * @param {Decision} decision
    * @returns {Promise<boolean>}
@@ -201,7 +204,15 @@ export class Client {
     const path = `/votes/${encodeURIComponent(vote)}`;
     const { signature } = await this.get(path);
     const [, claims] = readUnverified(signature);
-    return claims?.sub === this.agent && isCounted(signature, await this.get(`${path}/proof`), statement.ballots_root);
+    if (claims?.sub !== this.agent) {
+      return false;
+    }
+    let last;
+    const own = `/agents/${encodeURIComponent(this.agent)}/votes?proposal=${statement.proposal}`;
+    for await (const cast of this.each(own, 'votes')) {
+      last = `${cast.round}` === statement.round ? cast.signature : last;
+    }
+    return last === signature && isCounted(signature, await this.get(`${path}/proof`), statement.ballots_root);
   }
 
   // Taking part
@@ -256,7 +267,7 @@ export class Client {
         this.#hasWarned = true;
       }
       const id = await this.voteEncrypted(proposal, encrypted);
-      return secret ? { id, code, note: UNREVIEWED } : id;
+      return secret ? { id, code: code.slice(0, SHORT_CODE_CHARS), note: UNREVIEWED } : id;
     }
     if (secret) {
       throw new Mismatch(`the node shows ${proposal.id} as an open vote, so nothing was signed`);

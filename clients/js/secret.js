@@ -26,7 +26,7 @@ import { quorumOf } from './verifying.js';
 
 const OPTIONS_MAX = 21;
 const SEED_BYTES = 16;
-const CODE_BYTES = 10;
+const CODE_BYTES = 20;
 /**
  * Multiplies the generator. It is made when a ballot needs it, since this takes some milliseconds.
  * @type {Multiplier | undefined}
@@ -118,7 +118,7 @@ export async function encryptAnswer({ id, terms, ballot }, voter, answer) {
 const inGroups = (hex) => hex.replace(/.{4}(?=.)/g, '$&-');
 
 /**
- * Returns the code of an encrypted ballot, like `7c1e-40b2-9a55-03fd-e861`.
+ * Returns the code of an encrypted ballot: ten groups of four hexadecimal digits.
  * @param {Uint8Array<ArrayBuffer>} ballot
  */
 export const ballotCode = async (ballot) => inGroups((await sha256(ballot)).slice(0, 2 * CODE_BYTES));

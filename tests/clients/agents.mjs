@@ -99,6 +99,8 @@ for await (const { vote_id: vote, voter } of second.each(`/proposals/${proposal}
     console.log('counted:', await second.isCounted(vote, decision), await first.isCounted(vote, decision));
   }
 }
+const { votes: changed } = await first.get(`/agents/demo-1/votes?proposal=${proposal}`);
+assert.deepEqual(await Promise.all(changed.map((vote) => first.isCounted(vote.vote_id, decision))), [false, true]);
 
 // What proves it is verified without a node.
 const { certificate } = decision;

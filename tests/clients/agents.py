@@ -121,6 +121,8 @@ print("ballots:", decision.statement["ballots_count"])
 own = next(vote for vote in second.each(f"/proposals/{proposal}/votes", "votes") if vote["voter"] == "demo-2")
 counted = [agent.is_counted(own["vote_id"], decision) for agent in (second, first)]
 print("counted:", *map(json.dumps, counted))
+changed = first.each(f"/agents/demo-1/votes?proposal={proposal}", "votes")
+assert [first.is_counted(vote["vote_id"], decision) for vote in changed] == [False, True]
 
 # What proves it is verified without a node.
 certificate = decision.certificate

@@ -53,7 +53,8 @@ export class Client {
      */
     wait(proposal: string, withinS: number): Promise<Decision>;
     /**
-     * Returns whether a vote of this agent was counted in a decision that was verified.
+     * Returns whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
+     * The node's proof shows the first part. Only the bundle proves that the node hides no later vote.
      * @param {string} vote
      * @param {Decision} decision
      * @returns {Promise<boolean>}

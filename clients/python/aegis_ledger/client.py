@@ -35,6 +35,9 @@ AWAY = 0
 AGAIN = (AWAY, 429, 500, 502, 503, 504, 507)
 IN_DOUBT = (500, 502, 504)
 
+# A short code has the first five groups of a ballot's code.
+SHORT_CODE_CHARS = 24
+
 SIDES = ("for", "against", "abstain", "approve", "reject")
 # The member of a ballot that holds the answer, for each method that takes several options.
 SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ranking", "condorcet": "ranking"}
@@ -59,7 +62,7 @@ class Proposal(NamedTuple):
 
 
 class Receipt(NamedTuple):
-    """The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote."""
+    """The id of a secret vote, and the short code of its encrypted ballot, which the API lists with the vote."""
 
     id: str
     code: str
@@ -156,11 +159,19 @@ class Client:
             time.sleep(PAUSE_S)
 
     def is_counted(self, vote: str, decision: Decision) -> bool:
-        """Whether a vote of this agent was counted in a decision that was verified."""
+        """Whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
+
+        The node's proof shows the first part. Only the bundle proves that the node hides no later vote.
+        """
         path = f"/votes/{quote(vote, safe='')}"
         ballot = self.get(path)["signature"]
-        is_own = json.loads(from_base64url(ballot.split(".")[1]))["sub"] == self.agent
-        return is_own and is_counted(ballot, self.get(f"{path}/proof"), decision.statement["ballots_root"])
+        if json.loads(from_base64url(ballot.split(".")[1]))["sub"] != self.agent:
+            return False
+        statement = decision.statement
+        own = self.each(f"/agents/{quote(self.agent, safe='')}/votes?proposal={statement['proposal']}", "votes")
+        signatures = [cast["signature"] for cast in own if str(cast["round"]) == statement["round"]]
+        is_last = signatures[-1:] == [ballot]
+        return is_last and is_counted(ballot, self.get(f"{path}/proof"), statement["ballots_root"])
 
     # Taking part
 
@@ -202,7 +213,7 @@ class Client:
                 self._has_warned = True
             ballot = {**proposal.ballot, "encrypted": encrypted, "confidence": "1"}
             vote = self._send_signed("/votes", "aegis-vote+jws", ballot, {"proposal_id": proposal.id})["vote_id"]
-            return Receipt(vote, code) if secret else vote
+            return Receipt(vote, code[:SHORT_CODE_CHARS]) if secret else vote
         if secret:
             raise Mismatch(f"the node shows {proposal.id} as an open vote, so nothing was signed")
         several = SEVERAL.get(proposal.terms["method"])

@@ -15,7 +15,7 @@ from .verifying import quorum_of
 
 OPTIONS_MAX = 21
 SEED_BYTES = 16
-CODE_BYTES = 10
+CODE_BYTES = 20
 
 # How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
 ChoiceRule = Literal["exactly_one", "any"]
@@ -129,7 +129,7 @@ def encrypt_ballot(context: BallotContext, rule: ChoiceRule, choices: Sequence[b
 
 
 def ballot_code(ballot: bytes) -> str:
-    """Returns the code of an encrypted ballot, like `7c1e-40b2-9a55-03fd-e861`."""
+    """Returns the code of an encrypted ballot: ten groups of four hexadecimal digits."""
     return hashlib.sha256(ballot).digest()[:CODE_BYTES].hex("-", 2)
 
 

@@ -47,7 +47,7 @@ page.on('request', (request) => { if (request.url().endsWith('/votes')) sent.pus
 await page.getByText('whoever runs the node that serves this page').waitFor();
 await page.getByText('not yet reviewed').waitFor();
 const part = (name) => page.locator(`[data-challenge=${name}]`);
-const shownCode = () => part('code').filter({ hasText: /^[0-9a-f]{4}(-[0-9a-f]{4}){4}$/ }).innerText();
+const shownCode = () => part('code').filter({ hasText: /^[0-9a-f]{4}(-[0-9a-f]{4}){9}$/ }).innerText();
 const check = page.getByRole('button', { name: 'Check this device' });
 assert(await check.isHidden());
 await page.getByLabel('Abstain').check();
