@@ -1,6 +1,8 @@
 //! Stores the records of the safety module, the evidence against validators and the secrets for joint keys in the node's
 //! database, where their disk syncs are shared with the Raft log.
 
+mod used_keys;
+
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::mpsc;
@@ -13,6 +15,8 @@ use aegis_storage::{CommitteeReadError, CommitteeRow, CommitteeWriteError, Stopp
 use bytes::Bytes;
 use thiserror::Error;
 use zeroize::Zeroizing;
+
+pub(crate) use self::used_keys::KeyUse;
 
 /// Key prefix of the safety module's records.
 const SAFETY: u8 = b's';
@@ -214,7 +218,7 @@ impl SafetyDisk {
 /// What a seat stores for a joint key.
 pub(crate) struct StoredKeySecret {
     pub(crate) secret: KeySecret,
-    /// The digest of the sum that the seat has decrypted. It must not decrypt another one.
+    /// The digest of the sum that an older version has decrypted. Now it is [stored under the key](KeyUse).
     pub(crate) decrypted: Option<Digest>,
 }
 

@@ -20,7 +20,7 @@ use crate::disk::{DiskError, SafetyDisk};
 /// A fault of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum LeaderFault {
-    /// Ballots that are submitted to the leader do not get into the ledger.
+    /// Ballots, or the seats' contributions to secret votes, are submitted to the leader and do not get into the ledger.
     DropsBallots,
     /// The leader does not close votes when they are due.
     ClosesNothing,

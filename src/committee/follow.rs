@@ -6,14 +6,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Instant;
 
+use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Signatures};
 use aegis_ledger::query::{self, EventsPage, KnownKeys};
 use aegis_ledger::{
-    Archive, ArchiveError, Epoch, EventKind, Genesis, Ordinal, ProposalNo, Recount, RecountError,
-    Statement,
+    Archive, ArchiveError, Epoch, EventKind, Genesis, Ordinal, Outcome, ProposalNo, Recount,
+    RecountError, Statement,
 };
 use aegis_pbft::{Request, Sequence, Value, ValueTooLong};
 use thiserror::Error;
+
+use crate::disk::{KeyUse, SafetyDisk};
+use crate::validator::ValidatorError;
 
 /// Number of events that are read at once.
 const EVENTS_READ: usize = 1_000;
@@ -37,6 +41,8 @@ pub(crate) enum UnconfirmedClosing {
     Recount(#[from] RecountError),
     #[error("the closing's statement is too long")]
     Long(#[from] ValueTooLong),
+    #[error("the validator has sealed other ballots with the same joint key")]
+    KeyUsed,
 }
 
 /// A closing that is not certified yet.
@@ -52,6 +58,7 @@ pub(crate) struct UncertifiedClosing {
 pub(crate) struct LedgerFollower {
     genesis: Arc<Genesis>,
     signatures: Signatures,
+    disk: SafetyDisk,
     /// Number of events that were read from the ledger so far.
     events: u64,
     /// The recounts of proposals that are still open.
@@ -87,6 +94,7 @@ impl LedgerFollower {
     pub(crate) fn new(
         genesis: Arc<Genesis>,
         signatures: Signatures,
+        disk: SafetyDisk,
         after: Ordinal,
         events: u64,
     ) -> Self {
@@ -94,6 +102,7 @@ impl LedgerFollower {
             genesis,
             keys: KnownKeys::new(signatures.clone()),
             signatures,
+            disk,
             events,
             counts: BTreeMap::new(),
             last_read: after,
@@ -121,7 +130,7 @@ impl LedgerFollower {
         archive: &dyn Archive,
         epoch: u64,
         high: Ordinal,
-    ) -> Result<LedgerChanges, ArchiveError> {
+    ) -> Result<LedgerChanges, ValidatorError> {
         let core = query::core(archive)?;
         self.count_new_ballots(archive, core.events)?;
         let mut changes = LedgerChanges::default();
@@ -171,7 +180,7 @@ impl LedgerFollower {
         archive: &dyn Archive,
         ordinal: Ordinal,
         statement: &Statement,
-    ) -> Result<CheckedClosing, ArchiveError> {
+    ) -> Result<CheckedClosing, ValidatorError> {
         let text = statement.to_canonical();
         // A quorum has already checked a certified closing. The validator reads such a closing again only after a
         // restart.
@@ -214,7 +223,7 @@ impl LedgerFollower {
         &mut self,
         archive: &dyn Archive,
         statement: &Statement,
-    ) -> Result<Result<(), UnconfirmedClosing>, ArchiveError> {
+    ) -> Result<Result<(), UnconfirmedClosing>, ValidatorError> {
         let no = statement.proposal;
         if statement.voting.is_none() {
             self.counts.remove(&no);
@@ -229,8 +238,25 @@ impl LedgerFollower {
             Ok(count) => query::decrypted(archive, &self.genesis, count.finish(&evidence))?,
             Err(error) => Err(error),
         };
-        let checked = recounted.and_then(|recounted| recounted.check(statement));
-        Ok(checked.map_err(Into::into))
+        match recounted.and_then(|recounted| recounted.check(statement).map(|()| recounted)) {
+            Ok(recounted) => self.seal(recounted.terms.frozen.joint_key, statement),
+            Err(error) => Ok(Err(error.into())),
+        }
+    }
+
+    /// Saves which ballots a statement seals. Fails if the validator has sealed others with the same joint key.
+    fn seal(
+        &self,
+        joint_key: Option<JointKey>,
+        statement: &Statement,
+    ) -> Result<Result<(), UnconfirmedClosing>, ValidatorError> {
+        let Some(key) = joint_key.filter(|_| statement.outcome == Outcome::Sealed) else {
+            return Ok(Ok(()));
+        };
+        let is_first = self
+            .disk
+            .use_key(key, KeyUse::Seal, statement.ballots_root)?;
+        Ok(is_first.then_some(()).ok_or(UnconfirmedClosing::KeyUsed))
     }
 
     /// Counts the ballots in new events. If the ledger has already deleted some of these events, their ballots are

@@ -1,9 +1,10 @@
 //! Messages to validators that are not part of the PBFT protocol: ballots that nodes have received, objections,
-//! complaints, and signed checkpoints of the audit log.
+//! complaints, signed checkpoints of the audit log, and missing contributions to secret votes.
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aegis_ledger::Command;
 use aegis_peers::{Lane, NodeId, PeerMethod, Peers};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -43,6 +44,8 @@ pub(crate) enum CommitteeNotice<'a> {
     Complaint(Box<Complaint>),
     /// A checkpoint of the audit log, as a note that a seat has signed.
     Head(&'a str),
+    /// A seat's contribution to a joint key or to a decryption, which the ledger lacks.
+    Contribution(Box<Command>),
 }
 
 #[derive(Serialize, Deserialize)]

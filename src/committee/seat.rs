@@ -25,7 +25,7 @@ use crate::notice::NOTICES;
 use crate::observer::ValidatorObserver;
 use crate::outbox::{MESSAGES, Outbox};
 use crate::record::Recorder;
-use crate::secret::{SeatLedger, SeatSecrets, SecretVoting};
+use crate::secret::{HeldContributions, SeatLedger, SeatSecrets, SecretVoting};
 use crate::service;
 use crate::status::ValidatorStatus;
 use crate::validator::{NodeContext, ValidatorError, ValidatorLoop};
@@ -127,7 +127,14 @@ impl CommitteeSeat {
             disk: disk.clone(),
         };
         let recorder = Arc::clone(&config.recorder);
-        let secret_voting = SecretVoting::new(ledger, secrets, recorder, Arc::clone(&inbox));
+        let contributions = Arc::new(HeldContributions::default());
+        let held = Arc::clone(&contributions);
+        let secret_voting = SecretVoting::new(ledger, secrets, recorder, Arc::clone(&inbox), held);
+        let outbox = |method| {
+            let observer = Arc::clone(&observer);
+            Outbox::new(method, config.network.clone(), runtime.clone(), observer)
+        };
+        let notices = outbox(NOTICES);
         let validator = ValidatorLoop::new(NodeContext {
             genesis: config.genesis,
             key: config.key,
@@ -139,18 +146,9 @@ impl CommitteeSeat {
             recorder: config.recorder,
             observer: config.observer,
             inbox: Arc::clone(&inbox),
-            outbox: Outbox::new(
-                MESSAGES,
-                config.network.clone(),
-                runtime.clone(),
-                Arc::clone(&observer),
-            ),
-            notices: Outbox::new(
-                NOTICES,
-                config.network,
-                runtime.clone(),
-                Arc::clone(&observer),
-            ),
+            contributions,
+            outbox: outbox(MESSAGES),
+            notices: outbox(NOTICES),
             disk: disk.clone(),
             runtime: runtime.clone(),
             published,
@@ -164,7 +162,7 @@ impl CommitteeSeat {
             .map_err(ValidatorStartError::Thread)?;
         runtime.spawn(async move {
             // Sending fails only if nobody waits for the end of the seat any more.
-            let _ = end_of_voting.send(secret_voting.run(stopped).await);
+            let _ = end_of_voting.send(secret_voting.run(notices, stopped).await);
         });
         Ok(Self {
             inbox,

@@ -5,28 +5,28 @@
 //! out one after another. This happens beside the validator's thread, so the PBFT protocol never waits for it.
 
 mod contribution;
+mod inclusion;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::sync::Arc;
-use std::time::Duration;
 
 use aegis_ledger::{Genesis, JointKeyId, SeatTask, query};
 use aegis_peers::ErrorChain;
 use aegis_storage::Store;
-use futures::future::{self, Either};
+use futures::future::{self, Either, try_join};
 use tokio::task::spawn_blocking;
 
 use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
+pub(crate) use self::inclusion::HeldContributions;
+use self::inclusion::Resubmitter;
 use crate::inbox::Inbox;
+use crate::outbox::Outbox;
 use crate::record::{RecordError, Recorder};
 use crate::validator::ValidatorError;
-
-/// Pause before tasks are repeated whose commands the ledger has not applied.
-const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
 /// The part of a seat that takes part in secret votes.
 pub(crate) struct SecretVoting {
@@ -34,6 +34,7 @@ pub(crate) struct SecretVoting {
     secrets: Arc<SeatSecrets>,
     recorder: Arc<dyn Recorder>,
     inbox: Arc<Inbox>,
+    held: Arc<HeldContributions>,
     /// The joint keys for which the seat has a task that it cannot carry out.
     given_up: BTreeSet<JointKeyId>,
 }
@@ -65,19 +66,31 @@ impl SecretVoting {
         secrets: SeatSecrets,
         recorder: Arc<dyn Recorder>,
         inbox: Arc<Inbox>,
+        held: Arc<HeldContributions>,
     ) -> Self {
         Self {
             ledger,
             secrets: Arc::new(secrets),
             recorder,
             inbox,
+            held,
             given_up: BTreeSet::new(),
         }
     }
 
     /// Runs until `stopped` completes.
-    pub(crate) async fn run(mut self, stopped: impl Future) -> Result<(), ValidatorError> {
-        let work = Box::pin(self.work());
+    pub(crate) async fn run(
+        mut self,
+        notices: Outbox,
+        stopped: impl Future,
+    ) -> Result<(), ValidatorError> {
+        let mut resubmitter = Resubmitter {
+            ledger: self.ledger.clone(),
+            held: Arc::clone(&self.held),
+            recorder: Arc::clone(&self.recorder),
+            notices,
+        };
+        let work = Box::pin(try_join(self.work(), resubmitter.run()));
         match future::select(work, Box::pin(stopped)).await {
             Either::Left((Err(error), _)) => Err(error),
             Either::Right(_) => Ok(()),
@@ -90,24 +103,21 @@ impl SecretVoting {
             let tasks = spawn_blocking(move || ledger.tasks(&secrets)).await??;
             self.given_up
                 .retain(|key| tasks.iter().any(|task| task.key == *key));
-            let mut is_done = true;
             for task in tasks {
-                is_done &= self.carry_out(task).await?;
+                self.carry_out(task).await?;
             }
-            if is_done {
-                self.inbox.new_seat_tasks().await;
-            } else {
-                tokio::time::sleep(RETRY_PAUSE).await;
-            }
+            self.inbox.new_seat_tasks().await;
         }
     }
 
-    /// Carries out a task. Returns false if it must be repeated.
-    async fn carry_out(&mut self, task: SeatTask) -> Result<bool, ValidatorError> {
+    /// Carries out a task. The [`Resubmitter`] repeats a submission that fails.
+    async fn carry_out(&mut self, task: SeatTask) -> Result<(), ValidatorError> {
         let (secrets, key) = (Arc::clone(&self.secrets), task.key);
         let contribution = match spawn_blocking(move || secrets.contribution(&task)).await? {
             Ok(contribution) => contribution,
             Err(CannotContribute::Failed(error)) => return Err(error),
+            // The present holders decrypt the vote, so it needs no new shares.
+            Err(CannotContribute::Sealed) => return Ok(()),
             Err(reason) => {
                 if self.given_up.insert(key) {
                     tracing::warn!(
@@ -117,24 +127,23 @@ impl SecretVoting {
                          until votes with this joint key have a result"
                     );
                 }
-                return Ok(true);
+                return Ok(());
             }
         };
+        self.held.hold(None, contribution.clone());
         match self.recorder.contribute(contribution).await {
-            Ok(()) => Ok(true),
-            // The seat tries again if the ledger still asks for this after its next change.
+            Ok(()) => {}
             Err(RecordError::Refused(reason)) => {
                 tracing::warn!(
                     joint_key = key.number,
                     reason,
                     "the ledger rejected what this seat contributes to secret votes"
                 );
-                Ok(true)
             }
             Err(error) => {
                 tracing::debug!(joint_key = key.number, %error, "the seat's contribution is not recorded yet");
-                Ok(false)
             }
         }
+        Ok(())
     }
 }

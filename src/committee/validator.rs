@@ -42,6 +42,7 @@ use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 use crate::published::PublishedHead;
 use crate::record::{RecordError, Recorder};
+use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::validator::contest::omitted;
 
@@ -126,6 +127,7 @@ pub(crate) struct NodeContext {
     pub(crate) recorder: Arc<dyn Recorder>,
     pub(crate) observer: Arc<dyn ValidatorObserver>,
     pub(crate) inbox: Arc<Inbox>,
+    pub(crate) contributions: Arc<HeldContributions>,
     pub(crate) outbox: Outbox,
     pub(crate) notices: Outbox,
     pub(crate) disk: SafetyDisk,
@@ -357,6 +359,7 @@ impl ValidatorLoop {
         let follower = LedgerFollower::new(
             Arc::clone(genesis),
             self.context.signatures.clone(),
+            self.context.disk.clone(),
             low,
             query::core(view)?.events,
         );

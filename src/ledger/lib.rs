@@ -117,6 +117,7 @@ pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_M
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::decryption::DECRYPTION_S_MAX;
 pub use secret::making::KEY_STEP_MS;
+pub use secret::progress::{RepeatCause, SealedRound, SecretProgress, SecretStage};
 pub use secret::supply::KEYS_READY_MAX;
 pub use secret::tasks::{DealtShares, SeatAction, SeatTask};
 pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
@@ -127,11 +128,11 @@ pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord,
     Appellant, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord,
     CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord, FrozenTerms,
-    HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower,
-    OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares,
-    ProposalRecord, Record, Report, RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord,
-    SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord,
-    TokenRole, UncertifiedRecord, WaitingRound, key,
+    GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord,
+    KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord,
+    PreviousShares, ProposalRecord, Record, Report, RequestRecord, RetiredKeyRecord, RoundRecord,
+    SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder,
+    TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,

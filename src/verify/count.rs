@@ -15,6 +15,7 @@ use crate::decryption;
 use crate::epochs::{Decision, Epochs};
 use crate::fault::{CheckFault, same};
 use crate::findings::{Findings, check_ruling};
+use crate::new_keys::NewKeys;
 use crate::presented::{PreparedBallot, verified_ahead};
 
 /// The result of a recount, in the form that the record of the closing has.
@@ -259,6 +260,7 @@ impl Recounting<'_> {
                 let counts = recount.add(&signed, attested.key)?;
                 let (ballot, reason) = (signed.ballot(), justification.as_deref());
                 cast.take(number, ballot, reason)?;
+                cast.new_keys.take(ballot, attested.iat, frozen.opened_at);
                 if counts && self.document.is_approval() {
                     cast.answers.take(ballot, reason);
                 }
@@ -367,6 +369,7 @@ struct CastBallots {
     reasons: u64,
     /// The approvers' answers, if the proposal is an approval.
     answers: ApprovalAnswers,
+    new_keys: NewKeys,
 }
 
 impl CastBallots {
@@ -400,7 +403,7 @@ impl CastBallots {
                 "weight: only the committee vouches for the weight of {silent} electors without a ballot"
             ))?;
         }
-        Ok(())
+        self.new_keys.report(checks)
     }
 }
 

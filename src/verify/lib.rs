@@ -30,6 +30,8 @@ mod fault;
 mod findings;
 mod in_order;
 mod issued;
+mod last_ballot;
+mod new_keys;
 mod presented;
 mod recount;
 #[cfg(test)]
@@ -46,4 +48,5 @@ pub use fault::CheckFault;
 pub use findings::FindingFault;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
+pub use last_ballot::last_ballot;
 pub use recount::{BundleFile, ProvenBundle};

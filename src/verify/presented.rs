@@ -15,6 +15,7 @@ pub(crate) struct PreparedBallot {
     pub(crate) form: BundleBallot,
     agent_type: AgentType,
     weight: String,
+    iat: Option<i64>,
 }
 
 impl PreparedBallot {
@@ -42,11 +43,12 @@ impl PreparedBallot {
         terms
             .verify_ahead(genesis.cluster_id(), signed.ballot(), signatures)
             .ok();
-        let (agent_type, weight) = (attested.agent_type, attested.weight);
+        let (agent_type, weight, iat) = (attested.agent_type, attested.weight, attested.iat);
         Ok(Self {
             form,
             agent_type,
             weight,
+            iat,
         })
     }
 
@@ -55,6 +57,7 @@ impl PreparedBallot {
             key: self.form.key.public_key.public_key(),
             agent_type: self.agent_type,
             weight: self.weight.clone(),
+            iat: self.iat,
         }
     }
 }

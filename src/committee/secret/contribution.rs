@@ -9,7 +9,7 @@ use aegis_ledger::{
 };
 use thiserror::Error;
 
-use crate::disk::{SafetyDisk, StoredKeySecret};
+use crate::disk::{KeyUse, SafetyDisk, StoredKeySecret};
 use crate::validator::ValidatorError;
 
 /// Why a seat cannot carry out a task, now or later.
@@ -25,6 +25,10 @@ pub(crate) enum CannotContribute {
     /// The difference between two sums would reveal ballots.
     #[error("the seat has already decrypted other ballots with this joint key")]
     KeyUsed,
+    /// New holders would not know that the key is used up. Nothing is lost, since as many holders can decrypt as must
+    /// deal.
+    #[error("the seat deals no shares of a joint key whose ballots are sealed")]
+    Sealed,
     /// The node itself has failed, and must stop.
     #[error(transparent)]
     Failed(#[from] ValidatorError),
@@ -69,7 +73,11 @@ impl SeatSecrets {
                 previous,
                 shares,
             } => {
-                let share = shares.share(*seat, &self.stored(previous)?.secret)?;
+                let stored = self.stored(previous)?;
+                if stored.decrypted.is_some() || self.disk.has_used_key(shares.key)? {
+                    return Err(CannotContribute::Sealed);
+                }
+                let share = shares.share(*seat, &stored.secret)?;
                 JointKeyStep::Deal(Deal::reshare(setup, &share)?)
             }
             SeatAction::CheckShares { shares, record } => {
@@ -107,7 +115,8 @@ impl SeatSecrets {
             secret: KeySecret::generate()?,
             decrypted: None,
         };
-        self.save(key, &stored)?;
+        let saved = self.disk.save_key_secret(key, &stored);
+        saved.map_err(ValidatorError::KeySecret)?;
         Ok(stored.secret)
     }
 
@@ -119,13 +128,13 @@ impl SeatSecrets {
         sums: &Ciphertexts,
         context: &Digest,
     ) -> Result<PartialDecryption, CannotContribute> {
-        let mut stored = self.stored(&task.key)?;
+        let stored = self.stored(&task.key)?;
         let share = shares.share(task.seat, &stored.secret)?;
         let sum = digest(sums, context);
-        match stored.decrypted.replace(sum) {
-            None => self.save(&task.key, &stored)?,
-            Some(decrypted) if decrypted == sum => {}
-            Some(_) => return Err(CannotContribute::KeyUsed),
+        if stored.decrypted.is_some_and(|decrypted| decrypted != sum)
+            || !self.disk.use_key(shares.key, KeyUse::Decrypt, sum)?
+        {
+            return Err(CannotContribute::KeyUsed);
         }
         Ok(PartialDecryption::new(&share, sums, context)?)
     }
@@ -133,11 +142,6 @@ impl SeatSecrets {
     fn stored(&self, key: &JointKeyId) -> Result<StoredKeySecret, CannotContribute> {
         let stored = self.disk.key_secret(key).map_err(ValidatorError::from)?;
         stored.ok_or(CannotContribute::SecretLost)
-    }
-
-    fn save(&self, key: &JointKeyId, stored: &StoredKeySecret) -> Result<(), ValidatorError> {
-        let saved = self.disk.save_key_secret(key, stored);
-        saved.map_err(ValidatorError::KeySecret)
     }
 }
 

@@ -14,8 +14,8 @@ use aegis_ledger::{
 use tempfile::TempDir;
 
 use super::contribution::{CannotContribute, SeatSecrets};
-use crate::disk::SafetyDisk;
 use crate::disk::tests::open;
+use crate::disk::{KeyUse, SafetyDisk};
 
 const SEATS: u8 = 4;
 const THRESHOLD: u8 = 3;
@@ -28,7 +28,7 @@ const KEY: JointKeyId = JointKeyId {
 };
 
 /// The data folders of the seats.
-struct Folders(BTreeMap<SeatNo, TempDir>);
+struct Folders(BTreeMap<SeatNo, TempDir>, JointKeyId);
 
 impl Folders {
     fn new() -> Self {
@@ -37,7 +37,12 @@ impl Folders {
             seats
                 .map(|seat| (seat, tempfile::tempdir().unwrap()))
                 .collect(),
+            KEY,
         )
+    }
+
+    fn disk(&self, seat: SeatNo) -> SafetyDisk {
+        SafetyDisk::of_one(open(&self.0[&seat]))
     }
 
     /// Lets a seat carry out a task after a restart.
@@ -48,10 +53,10 @@ impl Folders {
     ) -> Result<Command, CannotContribute> {
         let secrets = SeatSecrets {
             key: SecretKey::from_seed(&[seat.0; 32]),
-            disk: SafetyDisk::of_one(open(&self.0[&seat])),
+            disk: self.disk(seat),
         };
         let task = SeatTask {
-            key: KEY,
+            key: self.1,
             seat,
             action,
         };
@@ -74,12 +79,11 @@ impl Folders {
             JointKeyStep::Announce(announcement) => (seat, announcement),
             other => panic!("{other:?}"),
         });
-        KeySetup::new(KEY.context(), threshold, announcements.collect()).unwrap()
+        KeySetup::new(self.1.context(), threshold, announcements.collect()).unwrap()
     }
 
-    fn deal(&self, setup: &KeySetup) -> Vec<Deal> {
-        let setup = setup.clone();
-        let steps = self.step(&SeatAction::Deal { setup }).into_values();
+    fn deal(&self, action: &SeatAction) -> Vec<Deal> {
+        let steps = self.step(action).into_values();
         let deals = steps.map(|step| match step {
             JointKeyStep::Deal(deal) => deal,
             other => panic!("{other:?}"),
@@ -116,9 +120,28 @@ fn joint_key(folders: &Folders) -> (DealtShares, KeyRecord) {
         setup,
         "a seat announced another secret after a restart"
     );
-    let deals = folders.deal(&setup);
+    let deals = folders.deal(&SeatAction::Deal {
+        setup: setup.clone(),
+    });
     let record = KeyRecord::from_deals(&setup, &deals).unwrap();
-    (DealtShares { setup, deals }, record)
+    let key = record.key();
+    (DealtShares { key, setup, deals }, record)
+}
+
+/// Lets the seats announce secrets for new shares of a key. Returns the setup, and the task of the holders.
+fn begin_resharing(
+    folders: &mut Folders,
+    shares: &DealtShares,
+    record: &KeyRecord,
+) -> (KeySetup, SeatAction) {
+    folders.1.number += 1;
+    let setup = folders.announce().resharing(record.clone());
+    let action = SeatAction::Reshare {
+        setup: Box::new(setup.clone()),
+        previous: KEY,
+        shares: shares.clone(),
+    };
+    (setup, action)
 }
 
 /// Encrypts a vote for the first of two options.
@@ -157,6 +180,46 @@ fn seats_make_a_joint_key_and_decrypt_one_sum_with_it() {
     decrypt(0).expect("a submission can be repeated");
     let other = folders.decrypt(0, &shares, &ballot(&record));
     assert!(matches!(other, Err(CannotContribute::KeyUsed)), "{other:?}");
+}
+
+#[test]
+fn new_shares_decrypt_no_other_sum_than_the_old_ones() {
+    let mut folders = Folders::new();
+    let (old, record) = joint_key(&folders);
+    let (setup, reshare) = begin_resharing(&mut folders, &old, &record);
+    let (key, deals) = (old.key, folders.deal(&reshare));
+    let new = DealtShares { key, setup, deals };
+    let new_id = std::mem::replace(&mut folders.1, KEY);
+    let sums = ballot(&record);
+    folders.decrypt(0, &old, &sums).unwrap();
+
+    folders.1 = new_id;
+    let disk = folders.disk(SeatNo(0));
+    let useless = disk.useless_key_secrets([new_id].iter()).unwrap();
+    assert_eq!(useless.len(), 1);
+    disk.delete(useless).unwrap();
+    drop(disk);
+    let other = folders.decrypt(0, &new, &ballot(&record));
+    assert!(matches!(other, Err(CannotContribute::KeyUsed)), "{other:?}");
+    folders.decrypt(0, &new, &sums).unwrap();
+}
+
+#[test]
+fn a_seat_deals_no_shares_of_a_key_that_it_has_used() {
+    let mut folders = Folders::new();
+    let (shares, record) = joint_key(&folders);
+    folders.decrypt(0, &shares, &ballot(&record)).unwrap();
+    let root = Digest::of("five ballots");
+    let sealed = folders
+        .disk(SeatNo(1))
+        .use_key(shares.key, KeyUse::Seal, root);
+    assert!(sealed.unwrap());
+    let (_, reshare) = begin_resharing(&mut folders, &shares, &record);
+    for seat in [0, 1].map(SeatNo) {
+        let dealt = folders.try_contribute(seat, reshare.clone());
+        assert!(matches!(dealt, Err(CannotContribute::Sealed)), "{dealt:?}");
+    }
+    folders.try_contribute(SeatNo(2), reshare).unwrap();
 }
 
 #[test]

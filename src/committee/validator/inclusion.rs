@@ -49,6 +49,11 @@ impl ValidatorLoop {
                 }
             }
             Some(CommitteeNotice::Complaint(complaint)) => self.receive_complaint(&complaint)?,
+            Some(CommitteeNotice::Contribution(command)) => {
+                if !self.context.contributions.hold(Some(from), *command) {
+                    observer.dropped(Dropped::Flood, 1);
+                }
+            }
             Some(CommitteeNotice::Head(note)) => match Note::parse(note.as_bytes()) {
                 Ok(note) => self.receive_head(note),
                 Err(_) => observer.dropped(Dropped::Malformed, 1),

@@ -23,9 +23,14 @@ impl ValidatorLoop {
         let distrusted = self.context.distrust.nodes().len();
         self.context.observer.distrusts(distrusted);
         let report = self.context.recorder.leader();
-        let missing_since = report
-            .leader
-            .and_then(|leader| self.held.missing_since(leader));
+        let missing_since = report.leader.and_then(|leader| {
+            let contributions = self.context.contributions.missing_since(leader);
+            if contributions.is_some() {
+                self.leader_monitor.count_submission();
+            }
+            let ballots = self.held.missing_since(leader);
+            ballots.into_iter().chain(contributions).min()
+        });
         match self.leader_monitor.check(&report, missing_since, now) {
             Some((leader, fault)) => self.complain(leader, fault),
             None => Ok(()),

@@ -25,6 +25,8 @@ pub struct Attested<'k> {
     pub agent_type: AgentType,
     /// The agent's weight, as the registrar has written it.
     pub weight: String,
+    /// When the registrar has signed, in Unix seconds, if the attestation says so.
+    pub iat: Option<i64>,
 }
 
 /// The proof that a key belongs to an agent is missing or invalid.
@@ -129,6 +131,7 @@ fn check<'k>(
         key: public,
         agent_type: attestation.agent_type,
         weight,
+        iat: attestation.iat,
     })
 }
 

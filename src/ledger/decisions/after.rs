@@ -18,7 +18,8 @@ use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, ElectorateRecord, ProposalRecord, Record, key,
+    ClosingRecord, CommitteeChange, Effect, ElectorateRecord, GivenKeyBallots, ProposalRecord,
+    Record, key,
 };
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::choice::Choice;
@@ -613,6 +614,8 @@ impl Ledger {
         record.round = record.round.saturating_add(1);
         record.earlier_ballots = self.ballot_number(no, record.earlier_ballots, closing.ballots);
         (record.closing_since, record.closed, record.next_at) = (None, None, None);
+        let given_since = record.given_keys.map(|given| given.since.min(tx.time));
+        record.given_keys = given_since.map(GivenKeyBallots::since);
         record.supersedes = match begins {
             RoundCause::Next => None,
             RoundCause::Replacement | RoundCause::Appeal => Some(ordinal),

@@ -10,6 +10,7 @@ use crate::authority::permission::Subject;
 use crate::authority::signed::check_times;
 use crate::decisions::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::decisions::eligibility::{can_vote_with, check_standing};
+use crate::decisions::given_keys::is_signed_with_given_key;
 use crate::documents::ballot::{Ballot, CheckedBallot, SignedBallot, Stance};
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::state::spaces::SpaceRecord;
@@ -50,6 +51,8 @@ struct NewBallot {
     order: Result<(), Refusal>,
     /// The ballot that counts so far, if the vote is secret.
     replaced: Option<BallotRecord>,
+    /// Whether somebody else gave the voter the ballot's key during the vote.
+    has_given_key: bool,
 }
 
 /// The earlier ballots of a voter on a proposal that matter when the voter casts a new one.
@@ -107,10 +110,14 @@ impl Ledger {
             bytes,
             last_cast,
             replaced,
+            has_given_key,
             ..
         } = *new_ballot;
         self.check_ballot_in(&checked.voter, &ballot, bytes, last_cast, tx.time)?;
         self.add_to_sum(tx, checked, replaced.as_ref())?;
+        if has_given_key {
+            self.count_given_key(tx, checked.proposal, last_cast.is_some());
+        }
         Ok(self.accept(tx, elector, marks, signed.into(), ballot, bytes)?)
     }
 
@@ -160,6 +167,11 @@ impl Ledger {
             .as_ref()
             .filter(|_| voting.frozen.joint_key.is_some());
         let replaced = replaced.map(|(_, record)| record.clone());
+        let has_given_key = is_signed_with_given_key(tx.archive, &proposal.record, checked)?;
+        if has_given_key && replaced.is_some() {
+            let reason = Ineligibility::KeyCannotReplace;
+            return Err(Refusal::ineligible(&checked.voter, checked.proposal, reason).into());
+        }
         Ok(BallotCheck::New(Box::new(NewBallot {
             elector,
             marks,
@@ -168,6 +180,7 @@ impl Ledger {
             contradicted: earlier.counted.filter(|_| contradicts),
             order,
             replaced,
+            has_given_key,
         })))
     }
 

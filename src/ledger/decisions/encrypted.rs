@@ -13,6 +13,7 @@ use crate::tables::ballot_form::BallotForm;
 use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms, key};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Marks;
+use crate::types::level::Level;
 use crate::types::number::Ppb;
 
 impl FrozenTerms {
@@ -78,6 +79,14 @@ impl FrozenTerms {
     }
 }
 
+/// Refuses a new ballot that everybody can read. Recounts accept it, since earlier levels did.
+pub(crate) fn check_hidden(ballot: &Ciphertexts, level: Level) -> Result<(), Refusal> {
+    match level.refuses_readable_ballots() && ballot.is_readable() {
+        true => Err(invalid(BallotProofError::Readable)),
+        false => Ok(()),
+    }
+}
+
 fn invalid(error: BallotProofError) -> Refusal {
     Refusal::invalid("encrypted", Reason::EncryptedBallot(error))
 }
@@ -121,6 +130,7 @@ impl Ledger {
         let Some(added) = frozen.verify_encrypted(cluster, ballot, &self.signatures)? else {
             return Ok(());
         };
+        check_hidden(&added, self.core.level)?;
         let corrupt = |reason: &dyn ToString| ArchiveError {
             reason: format!(
                 "the sum of the encrypted ballots on {no}: {}",

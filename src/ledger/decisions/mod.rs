@@ -10,6 +10,7 @@ pub(crate) mod clock;
 pub(crate) mod detection;
 pub(crate) mod eligibility;
 pub(crate) mod encrypted;
+pub(crate) mod given_keys;
 pub(crate) mod hidden;
 pub(crate) mod overrides;
 pub(crate) mod proposals;

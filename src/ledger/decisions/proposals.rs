@@ -413,9 +413,12 @@ impl Ledger {
         }
         let electorate_size = u64::try_from(electorate.electors.len()).unwrap_or(u64::MAX);
         if electorate_size < min_participants {
-            let too_small = Reason::ElectorateTooSmall {
-                found: electorate_size,
-                min: min_participants,
+            let (found, min) = (electorate_size, min_participants);
+            let is_secret_rule = min > terms.min_participants;
+            let too_small = match is_secret_rule && self.core.level.names_minimum_of_secret_votes()
+            {
+                true => Reason::SecretElectorateTooSmall { found, min },
+                false => Reason::ElectorateTooSmall { found, min },
             };
             let detail = self.empty_group(document).map(Reason::EmptyGroup);
             let detail = detail.unwrap_or(too_small);

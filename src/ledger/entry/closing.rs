@@ -60,8 +60,9 @@ impl Ledger {
         self.agenda.get(no).map(|open| &open.record)
     }
 
-    /// Closes a round before its deadline if the policy allows that and no more votes are needed. Tallies of open
-    /// proposals are normally written only at the end of a log entry, so this function writes the tally first.
+    /// Closes a round before its deadline if the policy allows that and no more votes are needed, unless it has a
+    /// ballot with a [given key](crate::decisions::given_keys). Tallies of open proposals are normally written only at the
+    /// end of a log entry, so this function writes the tally first.
     pub(crate) fn close_early(
         &mut self,
         tx: &mut Transaction<'_>,
@@ -72,6 +73,9 @@ impl Ledger {
         };
         if voting.frozen.is_approval() && self.core.level.ignores_lapsed_approvals() {
             return self.close_approval(tx, no);
+        }
+        if record.given_keys.is_some_and(|given| given.ballots > 0) {
+            return Ok(());
         }
         let ends = match voting.frozen.policy.early_close {
             EarlyClose::Never => false,

@@ -451,6 +451,7 @@ impl Ledger {
         let old = record.kid;
         self.note_taken_key(&mut record, old, caller, tx.time);
         self.note_given_key(&mut record, kid, caller, tx.time);
+        self.announce_key(tx, &record, kid, principal);
         record.kid = kid;
         record.retired.push(old);
         let retired = RetiredKeyRecord {

@@ -71,7 +71,9 @@ impl Operation for AddKey {
         ledger.check_key_of_guests(tx, &key)?;
         let claimed = ExpectedClaims::of(&record, &key);
         ledger.check_attestation(&claimed, attestation.as_deref(), proof.as_deref())?;
-        ledger.note_given_key(&mut record, key.public_key().kid(), caller, tx.time);
+        let kid = key.public_key().kid();
+        ledger.note_given_key(&mut record, kid, caller, tx.time);
+        ledger.announce_key(tx, &record, kid, caller.by);
         record.more_keys.push(AgentKey {
             key,
             attestation,

@@ -59,6 +59,8 @@ use crate::types::principal::Principal;
 use crate::types::salted::without_salt;
 use rows::Rows;
 
+pub use crate::secret::awaited::awaits_contribution;
+pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use approval_rules::{
     approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event,

@@ -8,9 +8,12 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Complaint, Deal, KeyRecord, KeySetup, Verdict};
-use aegis_crypto::{Digest, Hasher};
+use aegis_crypto::{Digest, Hasher, Signatures};
 
 use crate::refusals::reason::Reason;
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::epochs;
+use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
 use crate::types::ids::LedgerTime;
 use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep};
@@ -99,6 +102,26 @@ impl JointKeyRecord {
     /// Returns true if the key is finished, the seat has not confirmed a share, and no seat has asked for one yet.
     pub(crate) fn lacks_share_of(&self, seat: SeatNo) -> bool {
         !self.is_being_made() && !self.is_share_wanted && !self.confirmations.contains_key(&seat)
+    }
+
+    /// Returns true if the seat that a message names has signed it for this key.
+    pub(crate) fn is_signed(
+        &self,
+        archive: &dyn Archive,
+        trust: &TrustRoot,
+        message: &JointKeyMessage,
+        signatures: &Signatures,
+    ) -> Result<bool, ArchiveError> {
+        let epoch = match message.step {
+            JointKeyStep::Deal(_) => self.dealing_epoch(),
+            _ => self.id.epoch,
+        };
+        let committee = epochs::committee(archive, trust, epoch)?;
+        let mut seats = committee.iter().flat_map(|committee| &committee.seats);
+        Ok(seats.nth(message.seat.0.into()).is_some_and(|seat| {
+            let signer = seat.public_key.public_key();
+            message.verify(&self.id, signer, signatures).is_ok()
+        }))
     }
 
     /// Applies a message whose signature was verified. A repeated message has no effect.

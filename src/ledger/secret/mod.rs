@@ -17,10 +17,12 @@
 //!
 //! [`query::seat_tasks`]: crate::query::seat_tasks
 
+pub(crate) mod awaited;
 pub(crate) mod certificate;
 pub(crate) mod counting;
 pub(crate) mod decryption;
 pub(crate) mod making;
+pub(crate) mod progress;
 pub(crate) mod rules;
 pub(crate) mod stock;
 pub(crate) mod supply;

@@ -9,7 +9,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{
-    EncryptedSum, FrozenTerms, KeyStage, ProposalRecord, WaitingRound, key,
+    EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound, key,
 };
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{Ordinal, ProposalNo, SeatName};
@@ -175,10 +175,7 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         self.delete_useless_keys(tx);
         let keys = self.key_stock.keys.values();
-        let used = keys.filter_map(|joint_key| match joint_key.stage {
-            KeyStage::Used(no) => Some(no),
-            _ => None,
-        });
+        let used = keys.filter_map(JointKeyRecord::used_by);
         for no in used.collect::<Vec<_>>() {
             if self.agenda.voting(no).is_some() {
                 self.close(tx, no, Outcome::Cancelled)?;

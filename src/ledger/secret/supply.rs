@@ -19,11 +19,10 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::secret::KEY_SEATS_MIN;
 use crate::tables::archive::ArchiveError;
-use crate::tables::epochs;
-use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares, SeatRecord};
+use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::LedgerTime;
-use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep};
+use crate::types::joint_key::{JointKeyId, JointKeyMessage};
 use crate::types::principal::Principal;
 
 /// The number of joint keys that the ledger keeps ready.
@@ -201,20 +200,8 @@ impl Ledger {
         let joint_key = self.key_stock.get(number).cloned();
         let over = || Refusal::invalid("key", Reason::KeyStepOver(number));
         let mut joint_key = joint_key.ok_or_else(over)?;
-        let epoch = match message.step {
-            JointKeyStep::Deal(_) => joint_key.dealing_epoch(),
-            _ => joint_key.id.epoch,
-        };
-        let committee = epochs::committee(tx.archive, &self.trust, epoch)?;
-        let seats = committee.map(|committee| committee.seats);
-        let is_signed = |record: &SeatRecord| {
-            let signer = record.public_key.public_key();
-            let verified = message.verify(&joint_key.id, signer, &self.signatures);
-            verified.is_ok()
-        };
         let invalid = |reason| Refusal::invalid("step", reason);
-        let seats = seats.unwrap_or_default();
-        if !seats.get(usize::from(seat.0)).is_some_and(is_signed) {
+        if !joint_key.is_signed(tx.archive, &self.trust, &message, &self.signatures)? {
             return Err(invalid(Reason::InvalidKeyMessage(seat)).into());
         }
         joint_key.take(message, tx.time).map_err(invalid)?;

@@ -2,7 +2,7 @@
 
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{
-    Ciphertexts, Deal, KeyRecord, KeySecret, KeySetup, KeyShare, WrongShare,
+    Ciphertexts, Deal, JointKey, KeyRecord, KeySecret, KeySetup, KeyShare, WrongShare,
 };
 use aegis_crypto::{Digest, PublicKey};
 
@@ -35,7 +35,8 @@ pub enum SeatAction {
     Announce { threshold: u8 },
     /// Submit [`JointKeyStep::Deal`](crate::types::joint_key::JointKeyStep::Deal).
     Deal { setup: KeySetup },
-    /// Submit a [deal of the share](Deal::reshare) that the seat has under the id `previous`.
+    /// Submit a [deal of the share](Deal::reshare) that the seat has under the id `previous`, unless the seat has sealed
+    /// or decrypted ballots with this key.
     Reshare {
         setup: Box<KeySetup>,
         previous: JointKeyId,
@@ -51,8 +52,8 @@ pub enum SeatAction {
         /// The digest to confirm.
         record: Digest,
     },
-    /// Submit [`Command::Decrypt`](crate::Command::Decrypt). Before that, store the context. Never use the same secret
-    /// with another context, even if the ledger asks for it: two sums under one key can reveal single ballots.
+    /// Submit [`Command::Decrypt`](crate::Command::Decrypt). Before that, store the context. Never use the same joint
+    /// key with another context, even if the ledger asks for it: two sums under one key can reveal single ballots.
     Decrypt {
         proposal: ProposalNo,
         shares: DealtShares,
@@ -65,6 +66,8 @@ pub enum SeatAction {
 /// The deals that make up a joint key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DealtShares {
+    /// The key to which the deals add up.
+    pub key: JointKey,
     pub setup: KeySetup,
     pub deals: Vec<Deal>,
 }
@@ -165,7 +168,8 @@ fn action(verifier: &KeyVerifier<'_>, seat: SeatNo) -> Result<Option<SeatAction>
 fn dealt_shares(verifier: &KeyVerifier<'_>) -> Result<(DealtShares, KeyRecord), ArchiveError> {
     let setup = verifier.setup()?;
     let (deals, record) = verifier.deals(&setup)?;
-    Ok((DealtShares { setup, deals }, record))
+    let key = record.key();
+    Ok((DealtShares { key, setup, deals }, record))
 }
 
 fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
@@ -201,8 +205,7 @@ fn decryption(
         return Ok(None);
     };
     let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
-    let collected = collected.filter(|it| Some(&it.shares) == joint_key.record.as_ref());
-    if collected.is_some_and(|it| it.has(seat)) || !joint_key.announcements.contains_key(&seat) {
+    if !joint_key.awaits_decryption_by(seat, collected.as_ref()) {
         return Ok(None);
     }
     let (shares, key_record) = dealt_shares(verifier)?;

@@ -12,6 +12,7 @@ use aegis_crypto::secret::{Ciphertexts, Deal, KeyRecord, KeySetup};
 use aegis_crypto::{Certificate, Committee, Digest, Signatures};
 
 use crate::documents::ballot::CheckedBallot;
+use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
@@ -127,7 +128,8 @@ impl KeyVerifier<'_> {
     }
 
     /// Adds up the last ballot of each voter. The validators have verified these ballots before they certified their
-    /// root, so their signatures and proofs are not verified again.
+    /// root, so their signatures and proofs are not verified again. Fails if there are too few voters to hide a choice,
+    /// whatever quorum the tables name.
     fn add_up(
         &self,
         proposal: &ProposalRecord,
@@ -159,6 +161,8 @@ impl KeyVerifier<'_> {
             Ok(())
         })?;
         let is_certified = tree.root() == statement.ballots_root;
-        self.require(is_certified.then_some(sum), "ballots")
+        let sum = self.require(is_certified.then_some(sum), "ballots")?;
+        let voters = u64::try_from(counted.len()).unwrap_or(u64::MAX);
+        self.require((voters >= SECRET_BALLOTS_MIN).then_some(sum), "quorum")
     }
 }

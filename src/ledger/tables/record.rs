@@ -44,7 +44,8 @@ pub use joint_key::{
 };
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
-    ClosedVoting, Elector, ElectorateRecord, FrozenTerms, NoPower, ProposalRecord, Tally,
+    ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
+    Tally,
 };
 pub use setting::SettingRecord;
 pub use summary::{AgentSummary, HeldKey};

@@ -7,10 +7,13 @@ use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::memory::state::spaces::SpaceRecord;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
 use crate::tables::record::ProposalRecord;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::ProposalNo;
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
 
@@ -48,6 +51,7 @@ impl Ledger {
         };
         settings.check(&document, &policy, tx.time)?;
         check_ethics(&policy, &document, text, self.core.level)?;
+        check_option_ids(&document, self.core.level)?;
         let effect = self.effect_of(tx, &document)?;
         if let Some(space) = space {
             tx.record_space(&space.id);
@@ -87,6 +91,7 @@ impl Ledger {
             is_second: false,
             is_verified: false,
             implemented_from: None,
+            given_keys: None,
         };
         let by_deciders = self.is_for_deciders(tx, &document, record.effect.as_ref())?;
         let opening = if document.open {
@@ -105,5 +110,17 @@ impl Ledger {
             space: space.cloned(),
             settings,
         })
+    }
+}
+
+/// Refuses options that voters could not name on the command line, where `a:9` spends credits.
+fn check_option_ids(document: &Document, level: Level) -> Result<(), Refusal> {
+    let mut ids = document.options.iter().map(|option| &option.id);
+    match ids.find(|id| level.refuses_colons_in_options() && id.as_str().contains(':')) {
+        Some(id) => Err(Refusal::invalid(
+            "options",
+            Reason::ColonInOption(id.clone()),
+        )),
+        None => Ok(()),
     }
 }

@@ -5,6 +5,8 @@ use aegis_crypto::Signatures;
 use super::KnownKeys;
 use crate::authority::signed::{LEEWAY_S, check_times};
 use crate::decisions::eligibility::can_vote_with;
+use crate::decisions::encrypted::check_hidden;
+use crate::decisions::given_keys::is_signed_with_given_key;
 use crate::documents::ballot::{CheckedBallot, SignedBallot};
 use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
@@ -61,7 +63,8 @@ pub fn inclusion(
         let before = CheckedBallot::parse(&counted.jws);
         let is_later = before.is_ok_and(|before| ballot.rank().surely_outranks(&before.rank()));
         let may_replace = frozen.joint_key.is_none()
-            || replacements(archive, &ballot.voter, &record)? < SECRET_REPLACEMENTS_MAX;
+            || (replacements(archive, &ballot.voter, &record)? < SECRET_REPLACEMENTS_MAX
+                && !is_signed_with_given_key(archive, &record, ballot)?);
         if !frozen.last_counts() || !is_later || !may_replace {
             return Ok(Inclusion::Counted);
         }
@@ -91,10 +94,11 @@ pub fn inclusion(
     }
     // Only secret votes have encrypted ballots, and their proofs must be valid.
     let cluster = genesis.cluster_id();
-    if frozen
-        .verify_encrypted(cluster, ballot, &verifier.signatures)
-        .is_err()
-    {
+    let is_valid = match frozen.verify_encrypted(cluster, ballot, &verifier.signatures) {
+        Ok(Some(ciphertexts)) => check_hidden(&ciphertexts, super::core(archive)?.level).is_ok(),
+        verified => verified.is_ok(),
+    };
+    if !is_valid {
         return Ok(Inclusion::NeverCounts);
     }
     let Some((ordinal, closing)) = closing else {

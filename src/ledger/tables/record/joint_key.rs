@@ -123,6 +123,14 @@ impl JointKeyRecord {
         matches!(self.stage, KeyStage::Used(_))
     }
 
+    /// The proposal whose present round has this key.
+    pub(crate) const fn used_by(&self) -> Option<ProposalNo> {
+        match self.stage {
+            KeyStage::Used(no) => Some(no),
+            _ => None,
+        }
+    }
+
     /// Returns true until the seats have confirmed the shares.
     #[must_use]
     pub const fn is_being_made(&self) -> bool {
@@ -143,6 +151,16 @@ impl JointKeyRecord {
     pub(crate) fn first_epoch(&self) -> u64 {
         let previous = self.previous.as_ref();
         previous.map_or(self.id.epoch, |previous| previous.first_epoch)
+    }
+
+    /// Returns true if the seat has a share, and `collected` has no partial decryption that it has made with it.
+    pub(crate) fn awaits_decryption_by(
+        &self,
+        seat: SeatNo,
+        collected: Option<&PartialDecryptionsRecord>,
+    ) -> bool {
+        let collected = collected.filter(|it| Some(&it.shares) == self.record.as_ref());
+        self.announcements.contains_key(&seat) && !collected.is_some_and(|it| it.has(seat))
     }
 
     /// The epoch whose seats deal.

@@ -155,6 +155,29 @@ pub struct ProposalRecord {
     pub is_verified: bool,
     /// The time from which an approved decision is final.
     pub implemented_from: Option<LedgerTime>,
+    /// `None` unless somebody else gave an elector a key during the vote.
+    #[serde(skip)]
+    pub given_keys: Option<GivenKeyBallots>,
+}
+
+/// The ballots of the present round that are signed with keys that somebody else gave to their voters during the vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GivenKeyBallots {
+    /// When the first elector got such a key.
+    pub since: LedgerTime,
+    pub ballots: u64,
+    /// How many of these ballots have replaced an earlier one.
+    pub replacing: u64,
+}
+
+impl GivenKeyBallots {
+    pub(crate) const fn since(since: LedgerTime) -> Self {
+        Self {
+            since,
+            ballots: 0,
+            replacing: 0,
+        }
+    }
 }
 
 impl ProposalRecord {
@@ -173,11 +196,12 @@ impl ProposalRecord {
     }
 }
 
-/// The stored form. Only secret votes have the second one.
+/// The stored form. Newer versions are used only if the proposal has data that older ones lack.
 #[derive(Serialize, Deserialize)]
 enum StoredProposal<P> {
     V1(P),
     V2(P, JointKey),
+    V3(P, Option<JointKey>, GivenKeyBallots),
 }
 
 impl Record for ProposalRecord {
@@ -186,25 +210,26 @@ impl Record for ProposalRecord {
 
     fn encode(&self) -> Vec<u8> {
         let joint_key = self.frozen.as_ref().and_then(|frozen| frozen.joint_key);
-        let stored = match joint_key {
-            None => StoredProposal::V1(self),
-            Some(joint_key) => StoredProposal::V2(self, joint_key),
+        let stored = match (joint_key, self.given_keys) {
+            (None, None) => StoredProposal::V1(self),
+            (Some(joint_key), None) => StoredProposal::V2(self, joint_key),
+            (joint_key, Some(given_keys)) => StoredProposal::V3(self, joint_key, given_keys),
         };
         codec::encode(&stored, self.usual_bytes())
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        Ok(
-            match codec::decode::<StoredProposal<Self>>(bytes, Self::NAME)? {
-                StoredProposal::V1(record) => record,
-                StoredProposal::V2(mut record, joint_key) => {
-                    if let Some(frozen) = &mut record.frozen {
-                        frozen.joint_key = Some(joint_key);
-                    }
-                    record
-                }
-            },
-        )
+        let (mut record, joint_key, given_keys): (Self, _, _) =
+            match codec::decode(bytes, Self::NAME)? {
+                StoredProposal::V1(record) => return Ok(record),
+                StoredProposal::V2(record, joint_key) => (record, Some(joint_key), None),
+                StoredProposal::V3(record, joint_key, given) => (record, joint_key, Some(given)),
+            };
+        if let Some(frozen) = &mut record.frozen {
+            frozen.joint_key = joint_key;
+        }
+        record.given_keys = given_keys;
+        Ok(record)
     }
 }
 

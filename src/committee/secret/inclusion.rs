@@ -1,0 +1,297 @@
+//! Submits the seats' contributions again while the ledger lacks them, and finds out if the leader drops them.
+//!
+//! A leader could otherwise prevent new keys, or learn a result from the partial decryptions and hold it back. It is
+//! enough for it to drop the contribution of one seat, but one complaint replaces no leader. So a seat sends a missing
+//! contribution to all others, which submit it too.
+
+use std::collections::BTreeMap;
+use std::convert::Infallible;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use aegis_ledger::{Command, ProposalNo, query};
+use aegis_peers::NodeId;
+use futures::future::join_all;
+use tokio::task::spawn_blocking;
+use tokio::time::{sleep, timeout};
+
+use super::SeatLedger;
+use crate::distrust::Leader;
+use crate::notice::CommitteeNotice;
+use crate::outbox::Outbox;
+use crate::record::{RecordError, Recorder};
+use crate::validator::ValidatorError;
+
+/// The pause between two checks of the ledger.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// How long a check waits for the leader's answer. A leader must not be able to stop the checks.
+const ANSWER_WITHIN: Duration = Duration::from_secs(1);
+/// Maximum number of contributions that are held for each other node. It sends the others again later.
+const HELD_PER_NODE_MAX: usize = 16;
+/// After so many checks that miss nothing, the leader has stopped dropping contributions. One check is not enough:
+/// nothing is missing for a moment when the seats give up a key and begin the next one.
+const QUIET_CHECKS_MAX: u32 = 5;
+
+/// What a contribution is for. A seat makes one contribution at a time for each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Subject {
+    JointKey(u64),
+    Decryption(ProposalNo),
+}
+
+/// The node that sent a contribution, or `None` for this seat, and its subject.
+type Slot = (Option<NodeId>, Subject);
+
+#[derive(Clone, Debug)]
+struct HeldContribution {
+    command: Command,
+    /// Whether a check has seen it. Until then, its first submission may be on its way.
+    is_due: bool,
+    /// The working leader to which it was last submitted.
+    submitted_to: Option<Leader>,
+}
+
+/// A leader that has left out contributions.
+#[derive(Clone, Copy, Debug)]
+struct Suspicion {
+    leader: Leader,
+    since: Instant,
+    /// The number of checks since a contribution was last missing.
+    quiet_checks: u32,
+}
+
+#[derive(Debug, Default)]
+struct HeldState {
+    held: BTreeMap<Slot, HeldContribution>,
+    suspicion: Option<Suspicion>,
+}
+
+/// The contributions that the ledger may lack.
+#[derive(Debug, Default)]
+pub(crate) struct HeldContributions(Mutex<HeldState>);
+
+impl HeldContributions {
+    // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
+    fn lock(&self) -> MutexGuard<'_, HeldState> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Holds a contribution of this seat, or one that another node has sent. Returns false if the command is no
+    /// contribution, or if the node has sent too many.
+    pub(crate) fn hold(&self, from: Option<NodeId>, command: Command) -> bool {
+        let subject = match &command {
+            Command::JointKey(message) => Subject::JointKey(message.key),
+            Command::Decrypt { proposal, .. } => Subject::Decryption(*proposal),
+            _ => return false,
+        };
+        let held = &mut self.lock().held;
+        let before = held.get(&(from, subject));
+        let of_node = held.keys().filter(|(node, _)| *node == from);
+        if from.is_some() && before.is_none() && of_node.count() >= HELD_PER_NODE_MAX {
+            return false;
+        }
+        if before.is_none_or(|before| before.command != command) {
+            let contribution = HeldContribution {
+                command,
+                is_due: from.is_some(),
+                submitted_to: None,
+            };
+            held.insert((from, subject), contribution);
+        }
+        true
+    }
+
+    /// Returns the time since which the ledger has lacked contributions that were submitted to this leader.
+    pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
+        let suspicion = self.lock().suspicion?;
+        (suspicion.leader == leader && suspicion.quiet_checks == 0).then_some(suspicion.since)
+    }
+
+    fn due(&self) -> Vec<(Slot, HeldContribution)> {
+        let mut due = Vec::new();
+        for (slot, held) in &mut self.lock().held {
+            if std::mem::replace(&mut held.is_due, true) {
+                due.push((*slot, held.clone()));
+            }
+        }
+        due
+    }
+
+    /// Records to which leader a contribution was submitted, unless a newer one has replaced it.
+    fn submitted(&self, slot: Slot, command: &Command, leader: Option<Leader>) {
+        let mut state = self.lock();
+        if let Some(held) = state
+            .held
+            .get_mut(&slot)
+            .filter(|it| it.command == *command)
+        {
+            held.submitted_to = leader;
+        }
+    }
+
+    /// Forgets a contribution, unless a newer one has replaced it.
+    fn forget(&self, slot: Slot, command: &Command) {
+        let held = &mut self.lock().held;
+        if held.get(&slot).is_some_and(|it| it.command == *command) {
+            held.remove(&slot);
+        }
+    }
+
+    /// Records the result of a check: the leader that has left out a contribution, if there is one.
+    fn checked(&self, dropped_by: Option<Leader>, now: Instant) {
+        let suspicion = &mut self.lock().suspicion;
+        *suspicion = match dropped_by {
+            Some(leader) => {
+                let before = suspicion.filter(|it| it.leader == leader);
+                Some(Suspicion {
+                    leader,
+                    since: before.map_or(now, |it| it.since),
+                    quiet_checks: 0,
+                })
+            }
+            None => suspicion
+                .filter(|it| it.quiet_checks < QUIET_CHECKS_MAX)
+                .map(|it| Suspicion {
+                    quiet_checks: it.quiet_checks + 1,
+                    ..it
+                }),
+        };
+    }
+}
+
+/// Submits the held contributions until the ledger has them.
+pub(super) struct Resubmitter {
+    pub(super) ledger: SeatLedger,
+    pub(super) held: Arc<HeldContributions>,
+    pub(super) recorder: Arc<dyn Recorder>,
+    pub(super) notices: Outbox,
+}
+
+impl Resubmitter {
+    pub(super) async fn run(&mut self) -> Result<Infallible, ValidatorError> {
+        loop {
+            sleep(CHECK_INTERVAL).await;
+            let report = self.recorder.leader();
+            let missing = match report.is_behind {
+                true => Vec::new(),
+                false => self.missing().await?,
+            };
+            let was_submitted = |leader: &Leader| {
+                let mut missing = missing.iter();
+                missing.any(|(_, held)| held.submitted_to == Some(*leader))
+            };
+            let dropped_by = report.leader.filter(was_submitted);
+            self.held.checked(dropped_by, Instant::now());
+            let (held, recorder) = (&*self.held, &*self.recorder);
+            let submissions = missing.into_iter().map(|(slot, missing)| async move {
+                let worked = submit(recorder, missing.command.clone()).await;
+                held.submitted(slot, &missing.command, report.leader.filter(|_| worked));
+            });
+            join_all(submissions).await;
+        }
+    }
+
+    /// Returns the contributions that the ledger should have by now, and tells the other seats about this seat's.
+    /// Forgets those that the ledger does not wait for.
+    async fn missing(&mut self) -> Result<Vec<(Slot, HeldContribution)>, ValidatorError> {
+        let due = self.held.due();
+        if due.is_empty() {
+            return Ok(due);
+        }
+        let (ledger, held) = (self.ledger.clone(), Arc::clone(&self.held));
+        let check = move || {
+            let (view, mut missing) = (ledger.store.view(), Vec::new());
+            for (slot, due) in due {
+                match query::awaits_contribution(&view, &ledger.genesis, &due.command)? {
+                    true => missing.push((slot, due)),
+                    false => held.forget(slot, &due.command),
+                }
+            }
+            Ok::<_, ValidatorError>((missing, query::core(&view)?.level))
+        };
+        let (missing, level) = spawn_blocking(check).await??;
+        if level.forwards_contributions() {
+            for (_, own) in missing.iter().filter(|((from, _), _)| from.is_none()) {
+                let notice = CommitteeNotice::Contribution(Box::new(own.command.clone()));
+                self.notices.send(None, &notice.encode());
+            }
+        }
+        Ok(missing)
+    }
+}
+
+/// Submits a contribution. Returns true if the leader could have added it.
+async fn submit(recorder: &dyn Recorder, command: Command) -> bool {
+    match timeout(ANSWER_WITHIN, recorder.contribute(command)).await {
+        Ok(Ok(()) | Err(RecordError::Refused(_))) => true,
+        Ok(Err(RecordError::Busy)) => false,
+        Ok(Err(RecordError::NotAccepted(_))) | Err(_) => recorder.is_led().await,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_crypto::{Digest, SeatNo};
+    use aegis_ledger::{JointKeyMessage, JointKeyStep, SeatSignature};
+
+    use super::*;
+
+    const LEADER: Leader = Leader { node: 1, term: 3 };
+
+    fn message(key: u64, step: JointKeyStep) -> Command {
+        Command::JointKey(Box::new(JointKeyMessage {
+            key,
+            seat: SeatNo(0),
+            step,
+            signature: SeatSignature::new(&[0; 64]),
+        }))
+    }
+
+    #[test]
+    fn another_node_cannot_fill_the_memory() {
+        let held = HeldContributions::default();
+        let count = |from| {
+            let keys = 0..100;
+            keys.filter(|key| held.hold(from, message(*key, JointKeyStep::AskForShare)))
+                .count()
+        };
+        assert_eq!(count(NodeId::new(2)), HELD_PER_NODE_MAX);
+        assert_eq!(count(NodeId::new(3)), HELD_PER_NODE_MAX);
+        assert_eq!(count(None), 100);
+        assert!(!held.hold(NodeId::new(4), Command::Tick));
+    }
+
+    #[test]
+    fn a_check_of_one_step_does_not_forget_the_next_one() {
+        let held = HeldContributions::default();
+        let first = message(1, JointKeyStep::AskForShare);
+        let next = message(1, JointKeyStep::Confirm(Digest::ZERO));
+        held.hold(None, first.clone());
+        assert!(held.due().is_empty());
+        let (slot, _) = held.due().remove(0);
+        held.hold(None, next.clone());
+        held.submitted(slot, &first, Some(LEADER));
+        held.forget(slot, &first);
+        assert!(held.due().is_empty());
+        let (_, due) = held.due().remove(0);
+        assert_eq!((due.command, due.submitted_to), (next, None));
+    }
+
+    #[test]
+    fn a_leader_is_suspected_across_attempts_to_make_a_key() {
+        let (held, began) = (HeldContributions::default(), Instant::now());
+        let later = began + Duration::from_secs(12);
+        held.checked(Some(LEADER), began);
+        held.checked(None, began);
+        assert_eq!(held.missing_since(LEADER), None);
+        held.checked(Some(LEADER), later);
+        assert_eq!(held.missing_since(LEADER), Some(began));
+        assert_eq!(held.missing_since(Leader { node: 1, term: 4 }), None);
+
+        for _ in 0..=QUIET_CHECKS_MAX {
+            held.checked(None, later);
+        }
+        held.checked(Some(LEADER), later);
+        assert_eq!(held.missing_since(LEADER), Some(later));
+    }
+}

@@ -1,0 +1,74 @@
+//! Checks whether the ledger lacks a seat's contribution to a joint key or to a decryption. If it does for long, the
+//! leader drops it.
+
+use aegis_crypto::Signatures;
+use aegis_crypto::secret::PartialDecryption;
+
+use super::tasks::joint_keys;
+use crate::entry::command::Command;
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::genesis::Genesis;
+use crate::tables::record::{
+    EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record, key,
+};
+use crate::tables::statement;
+use crate::types::ids::ProposalNo;
+use crate::types::joint_key::{JointKeyMessage, JointKeyStep};
+
+/// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
+/// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
+pub fn awaits_contribution(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    command: &Command,
+) -> Result<bool, ArchiveError> {
+    match command {
+        Command::JointKey(message) => awaits_message(archive, genesis, message),
+        Command::Decrypt {
+            proposal,
+            partial_decryption,
+        } => awaits_decryption(archive, *proposal, partial_decryption),
+        _ => Ok(false),
+    }
+}
+
+fn awaits_message(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    message: &JointKeyMessage,
+) -> Result<bool, ArchiveError> {
+    let Some(joint_key) = JointKeyRecord::read(archive, &key::number(message.key))? else {
+        return Ok(false);
+    };
+    let is_wanted = match message.step {
+        JointKeyStep::AskForShare => joint_key.lacks_share_of(message.seat),
+        _ => joint_key.waits_for(message.seat),
+    };
+    let now = joint_key.since;
+    Ok(is_wanted
+        && joint_key.is_signed(archive, genesis.trust(), message, &Signatures::default())?
+        && joint_key.clone().take(message.clone(), now).is_ok())
+}
+
+fn awaits_decryption(
+    archive: &dyn Archive,
+    no: ProposalNo,
+    partial: &PartialDecryption,
+) -> Result<bool, ArchiveError> {
+    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let mut keys = joint_keys(archive)?.into_iter();
+    let joint_key = keys.find(|it| it.stage == KeyStage::Used(no));
+    let Some((sealed, joint_key)) = record.and_then(|it| it.sealed_by()).zip(joint_key) else {
+        return Ok(false);
+    };
+    let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
+    let context = statement::certified_digest(archive, sealed)?;
+    let sum = EncryptedSum::read(archive, &key::proposal(no))?;
+    let Some(((shares, context), sum)) = joint_key.record.as_ref().zip(context).zip(sum) else {
+        return Ok(false);
+    };
+    Ok(
+        joint_key.awaits_decryption_by(partial.seat(), collected.as_ref())
+            && partial.verify(shares, &sum.0, &context).is_ok(),
+    )
+}

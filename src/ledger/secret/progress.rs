@@ -1,0 +1,156 @@
+//! What a secret vote waits for, and why its voters have to vote again.
+
+use aegis_crypto::committee::SeatNo;
+
+use super::certificate::KeyCertificate;
+use super::tasks::joint_keys;
+use crate::reading::query::{closing, core};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::epochs;
+use crate::tables::genesis::Genesis;
+use crate::tables::record::{
+    JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record,
+    RoundRecord, key,
+};
+use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
+use crate::types::kinds::Outcome;
+use crate::types::lifecycle::Status;
+
+/// A secret vote that has no result yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SecretProgress {
+    pub stage: SecretStage,
+    /// Why the ballots of the previous round do not count. `None` in the first round.
+    pub repeated: Option<RepeatCause>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SecretStage {
+    /// The round takes ballots. The named seats have no share of its key.
+    Open {
+        without_share: Vec<SeatName>,
+    },
+    Sealed(SealedRound),
+    /// The round is void, and the next one has not begun.
+    Void,
+}
+
+/// A round whose voting has ended, and whose sum is not decrypted yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SealedRound {
+    pub since: LedgerTime,
+    /// The seats that have a share, and have not decrypted the sum.
+    pub waits_for: Vec<SeatName>,
+}
+
+/// Why a secret vote is repeated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RepeatCause {
+    Restore,
+    Appeal,
+    /// The closing omitted ballots.
+    Omission,
+    /// Administrators have appointed a committee, corrected the time, or given up the decryption.
+    Administrator,
+}
+
+/// Returns `None` unless the proposal is a secret vote that has opened, and has no result yet.
+pub fn secret_progress(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    no: ProposalNo,
+) -> Result<Option<SecretProgress>, ArchiveError> {
+    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let Some(record) = record.filter(is_undecided_secret_vote) else {
+        return Ok(None);
+    };
+    let mut keys = joint_keys(archive)?.into_iter();
+    let Some(joint_key) = keys.find(|it| it.stage == KeyStage::Used(no)) else {
+        let queue = KeyQueueRecord::read(archive, &[])?.unwrap_or_default();
+        let incarnation = (!queue.is_suspended).then_some(core(archive)?.incarnation);
+        return Ok(Some(SecretProgress {
+            stage: SecretStage::Void,
+            repeated: repeat_cause(archive, no, record.round, incarnation)?,
+        }));
+    };
+    let (before, incarnation) = (record.round.saturating_sub(1), joint_key.id.incarnation);
+    Ok(Some(SecretProgress {
+        stage: stage(archive, genesis, &record, &joint_key)?,
+        repeated: repeat_cause(archive, no, before, Some(incarnation))?,
+    }))
+}
+
+/// Returns the secret votes that have a joint key. A restore repeats them.
+pub fn secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+    let keys = joint_keys(archive)?;
+    Ok(keys.iter().filter_map(JointKeyRecord::used_by).collect())
+}
+
+/// Returns the round that has waited longest for its decryption.
+pub fn oldest_sealed_round(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+) -> Result<Option<SealedRound>, ArchiveError> {
+    let mut sealed = Vec::new();
+    for joint_key in joint_keys(archive)? {
+        if let Some(no) = joint_key.used_by()
+            && let Some(record) = ProposalRecord::read(archive, &key::proposal(no))?
+            && let SecretStage::Sealed(round) = stage(archive, genesis, &record, &joint_key)?
+        {
+            sealed.push(round);
+        }
+    }
+    Ok(sealed.into_iter().min_by_key(|round| round.since))
+}
+
+fn is_undecided_secret_vote(record: &ProposalRecord) -> bool {
+    let frozen = record.frozen.as_ref();
+    // A round that is repeated is cancelled until the committee has certified that.
+    let is_repeated = record.status == Status::Cancelled && record.next_at.is_some();
+    frozen.is_some_and(|frozen| frozen.joint_key.is_some())
+        && (record.status == Status::Voting || is_repeated)
+}
+
+fn stage(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    record: &ProposalRecord,
+    joint_key: &JointKeyRecord,
+) -> Result<SecretStage, ArchiveError> {
+    let committee = epochs::committee(archive, genesis.trust(), joint_key.id.epoch)?;
+    let names = |is_named: &dyn Fn(SeatNo) -> bool| {
+        let seats = committee.iter().flat_map(|committee| &committee.seats);
+        let named = (0..).map(SeatNo).zip(seats).filter(|(no, _)| is_named(*no));
+        named.map(|(_, seat)| seat.name.clone()).collect()
+    };
+    let Some(closed) = &record.closed else {
+        let without_share = names(&|seat| !joint_key.confirmations.contains_key(&seat));
+        return Ok(SecretStage::Open { without_share });
+    };
+    let collected = PartialDecryptionsRecord::read(archive, &key::number(closed.ordinal.0))?;
+    let waits_for = names(&|seat| joint_key.awaits_decryption_by(seat, collected.as_ref()));
+    let since = closed.at;
+    Ok(SecretStage::Sealed(SealedRound { since, waits_for }))
+}
+
+/// Returns why a closed round is repeated. `incarnation` is that of the next round; `None` if it has not begun.
+fn repeat_cause(
+    archive: &dyn Archive,
+    no: ProposalNo,
+    round: u32,
+    incarnation: Option<u64>,
+) -> Result<Option<RepeatCause>, ArchiveError> {
+    let row_key = key::round(no, round);
+    let Some(closed) = RoundRecord::read(archive, &row_key)? else {
+        return Ok(None);
+    };
+    let certificate = KeyCertificate::read(archive, &row_key)?;
+    let is_restored = certificate.map(|it| it.id.incarnation) != incarnation;
+    let outcome = closing(archive, closed.closing)?.map(|closing| closing.outcome);
+    Ok(outcome.map(|outcome| match outcome {
+        Outcome::Contested => RepeatCause::Omission,
+        Outcome::Sealed | Outcome::Cancelled if is_restored => RepeatCause::Restore,
+        Outcome::Sealed | Outcome::Cancelled => RepeatCause::Administrator,
+        _ => RepeatCause::Appeal,
+    }))
+}
