@@ -648,6 +648,39 @@ pub enum Reason {
         "the option {0} contains a colon, which separates credits in a vote; use - or _ instead"
     )]
     ColonInOption(OptionId),
+    // Thresholds of categories.
+    #[error(
+        "the category {} needs the threshold {least}; set `consensus_threshold` to at least that",
+        .category.as_str()
+    )]
+    ThresholdOfCategory { category: Category, least: Ratio },
+    #[error(
+        "after round {max} a simple majority decides, which the category {} does not allow; set `max_rounds` to at \
+         most {max}",
+        .category.as_str()
+    )]
+    RoundsOfCategory { category: Category, max: u32 },
+    #[error(
+        "an option can win without the threshold of the category {}; choose the option in the category standard, and \
+         then vote for or against it",
+        .0.as_str()
+    )]
+    OptionsInCategory(Category),
+    #[error(
+        "with {} the proposal could pass with fewer votes than the policy of the category {} needs; leave out `method`",
+        .method.as_str(), .category.as_str()
+    )]
+    MethodInCategory { category: Category, method: Method },
+    #[error(
+        "the policy of the category {} needs fewer votes than that of {}, to which this proposal belongs; leave out \
+         `category`",
+        .asked.as_str(), .default.as_str()
+    )]
+    WeakerCategory { default: Category, asked: Category },
+    #[error(
+        "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules"
+    )]
+    RuleRequired,
 }
 
 /// A property of a space that can have a limit.

@@ -61,6 +61,8 @@ pub enum Ineligibility {
     KeyTooNew,
     /// The vote is secret, the agent has voted, and somebody else gave it its key during the vote.
     KeyCannotReplace,
+    /// The request follows a rule for approvals, and the agent is no longer in one of the rule's groups.
+    LeftGroup,
 }
 
 /// A proposal keeps the status `voting` until its round has a result.
@@ -97,6 +99,7 @@ impl Ineligibility {
             Self::KeyCannotReplace => {
                 "it has voted already, and in a secret vote a key that somebody else added during the vote replaces no ballot"
             }
+            Self::LeftGroup => "it has left the groups that the request's rule asks",
             Self::RegisteredLater => {
                 "it was registered after voting had opened; it may vote on what opens from now on"
             }
@@ -380,6 +383,8 @@ pub enum Refused<T> {
     /// The ballot is not encrypted.
     #[error("This vote is secret. Update aegis to take part.")]
     SecretVote,
+    #[error("{proposal} has already been used")]
+    ApprovalUsed { proposal: ProposalNo },
 }
 
 impl Refusal {
@@ -513,7 +518,7 @@ impl<T> Refused<T> {
             Self::InvalidField { .. } => "invalid_field",
             Self::PolicyViolation { .. } => "policy_violation",
             Self::Forbidden { .. } => "forbidden",
-            Self::IllegalTransition { .. } => "illegal_transition",
+            Self::IllegalTransition { .. } | Self::ApprovalUsed { .. } => "illegal_transition",
             Self::TooEarly { .. } => "too_early",
             Self::TooManyOpen { .. } => "too_many_open",
             Self::IdempotencyMismatch { .. } => "idempotency_mismatch",
@@ -565,6 +570,7 @@ impl<T> Refused<T> {
             | Self::AgentRemoved { .. }
             | Self::KeyInUse { .. }
             | Self::IllegalTransition { .. }
+            | Self::ApprovalUsed { .. }
             | Self::TooEarly { .. }
             | Self::TooManyOpen { .. }
             | Self::StaleReport { .. }

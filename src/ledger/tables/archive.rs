@@ -133,11 +133,13 @@ pub enum Table {
     EncryptedSums = 58,
     /// The partial decryptions of secret votes, by the number of the closing that sealed the round.
     PartialDecryptions = 59,
+    /// The spaces that accept only approvals under a rule; values are empty.
+    RuledSpaces = 60,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 60] = [
+    pub const ALL: [Self; 61] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -198,6 +200,7 @@ impl Table {
         Self::KeyCertificates,
         Self::EncryptedSums,
         Self::PartialDecryptions,
+        Self::RuledSpaces,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -277,6 +280,7 @@ impl Table {
             Self::KeyCertificates => "certificates_of_joint_keys",
             Self::EncryptedSums => "encrypted_sums",
             Self::PartialDecryptions => "partial_decryptions",
+            Self::RuledSpaces => "spaces_that_require_rules",
         }
     }
 

@@ -149,7 +149,11 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
             key,
             value: Some(value.to_vec()),
         },
-        Table::Open | Table::VotesByVoter | Table::RequestExpiry | Table::ClusterProposals => {
+        Table::Open
+        | Table::VotesByVoter
+        | Table::RequestExpiry
+        | Table::ClusterProposals
+        | Table::RuledSpaces => {
             assert!(value.is_empty(), "{table:?}");
             Change {
                 table,

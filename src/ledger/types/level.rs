@@ -86,6 +86,11 @@
 //! | a secret vote with too few electors | is refused in the name of the policy | is refused in the name of secret votes |
 //! | a new option with a colon | is accepted | is refused |
 //! | a seat's contribution to a secret vote that the ledger lacks | is submitted again by this seat | is submitted again by all seats |
+//! | settings with which a proposal above the category `standard` needs fewer votes than its policy asks for | are accepted | are refused |
+//! | an approval that was given and is not used yet | cannot be cancelled | can be cancelled |
+//! | the refusal of a step on an approval that was used | names the proposal's status | says that the approval was used |
+//! | an approver who has left the groups of the request's rule | can answer, and its approval counts | cannot answer, and its approval does not count |
+//! | a space that accepts only approvals under a rule | not available | available |
 
 use std::fmt;
 
@@ -409,6 +414,24 @@ impl Level {
     /// Returns true if seats send each other the contributions to secret votes that the ledger lacks.
     #[must_use]
     pub fn forwards_contributions(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if no setting of an author lowers the threshold of a category above `standard`.
+    #[must_use]
+    pub fn protects_thresholds(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if an approval can be cancelled until it is used, and if later steps are told that it was used.
+    #[must_use]
+    pub fn withdraws_approvals(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if an approver under a rule counts only while it is in one of the rule's groups.
+    #[must_use]
+    pub fn requires_approvers_in_groups(self) -> bool {
         self >= Self::Six
     }
 

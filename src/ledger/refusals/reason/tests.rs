@@ -993,6 +993,46 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             "the policy excludes ballots of agents with a low reputation, or needs the votes of trusted agents, and \
              neither is possible in a secret vote",
         ),
+        (
+            ThresholdOfCategory {
+                category: Category::Critical,
+                least: Ratio::per_mille(900),
+            },
+            "the category critical needs the threshold 0.9; set `consensus_threshold` to at least that",
+        ),
+        (
+            RoundsOfCategory {
+                category: Category::Critical,
+                max: 3,
+            },
+            "after round 3 a simple majority decides, which the category critical does not allow; set `max_rounds` to \
+             at most 3",
+        ),
+        (
+            OptionsInCategory(Category::Critical),
+            "an option can win without the threshold of the category critical; choose the option in the category \
+             standard, and then vote for or against it",
+        ),
+        (
+            MethodInCategory {
+                category: Category::Critical,
+                method: Method::Quadratic,
+            },
+            "with quadratic the proposal could pass with fewer votes than the policy of the category critical needs; \
+             leave out `method`",
+        ),
+        (
+            WeakerCategory {
+                default: Category::Critical,
+                asked: Category::Emergency,
+            },
+            "the policy of the category emergency needs fewer votes than that of critical, to which this proposal \
+             belongs; leave out `category`",
+        ),
+        (
+            RuleRequired,
+            "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules",
+        ),
         (AllowSecretVotes, "allow secret votes"),
         (
             SecretNeedsDecision,
@@ -1239,7 +1279,15 @@ fn the_encoding_of_refusals_has_not_changed() {
     let found = [
         (
             "refusals",
-            pinned_without(&refusals.collect::<Vec<_>>(), &[Refused::SecretVote]),
+            pinned_without(
+                &refusals.collect::<Vec<_>>(),
+                &[
+                    Refused::ApprovalUsed {
+                        proposal: ProposalNo(300),
+                    },
+                    Refused::SecretVote,
+                ],
+            ),
         ),
         ("reasons", pinned_without(&reasons, &newer)),
         ("errors of statements", pinned(&jws_errors())),
