@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::rules::*;
 use crate::seats::{Seats, seat_key};
-use crate::secret::{vote, world};
+use crate::secret::{vote, world, world_with};
 use crate::world::*;
 
 fn forge<R: Record>(world: &mut World, row_key: Vec<u8>, alter: impl FnOnce(&mut R)) {
@@ -57,6 +57,27 @@ fn a_seat_decrypts_the_sum_of_the_certified_ballots_whatever_the_tables_say() {
     });
     world.tables.write(vec![Change { table, key, value }]);
     assert!(fault(&world).contains("no valid ballots"));
+}
+
+#[test]
+fn a_seat_never_decrypts_fewer_than_five_voters() {
+    let (mut world, _) = world_with(4, 5, standard(|policy| policy.vote_change = true));
+    let no = world.propose_secret(json!({})).unwrap();
+    forge(&mut world, key::proposal(no), |it: &mut ProposalRecord| {
+        it.frozen.as_mut().unwrap().quorum_required = 1;
+    });
+    world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap();
+    for voter in 1..=4 {
+        world.cast_secret(voter, no, &["for"]).unwrap();
+    }
+    // Replaced ballots are no further voters.
+    let again = world.encrypt(1, no, &["against"]);
+    world.cast_encrypted(1, no, again, 2).unwrap();
+    world.end_round(no);
+    let sealed = world.view(no).record.closed.unwrap();
+    assert_eq!(sealed.outcome, Outcome::Sealed);
+    world.certify(sealed.ordinal.0);
+    assert!(fault(&world).contains("no valid quorum"));
 }
 
 #[test]

@@ -5,8 +5,10 @@ use aegis_crypto::secret::{EncryptedBallot, JointKey};
 use aegis_crypto::{Digest, Signatures};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
+use curve25519_dalek::constants::RISTRETTO_BASEPOINT_COMPRESSED;
 use proptest::prelude::*;
 use serde_json::{Value, json};
+use sha2::{Digest as _, Sha512};
 
 use crate::contested::contest;
 use crate::requests::at_level;
@@ -394,6 +396,69 @@ fn a_secret_vote_takes_only_valid_encrypted_ballots() {
     world.restart();
 }
 
+/// Makes a ballot of the first voter for the first of three options, in which all random numbers are 0.
+fn readable_ballot(world: &World, no: ProposalNo) -> EncryptedBallot {
+    let (frozen, voter) = (world.view(no).record.frozen.unwrap(), id(1));
+    let context = frozen.ballot_context(world.genesis.cluster_id(), no, 1, &voter);
+    let zero = [0; 32];
+    let mut ciphertexts = [zero; 6];
+    ciphertexts[1] = RISTRETTO_BASEPOINT_COMPRESSED.to_bytes();
+    let list = |bytes: &[u8]| [&(bytes.len() as u64).to_be_bytes(), bytes].concat();
+    let record = [
+        list(b"aegis/secret-ballot/proof/1"),
+        context.unwrap().digest().as_bytes().to_vec(),
+        vec![1],
+        list(ciphertexts.as_flattened()),
+        list([zero; 14].as_flattened()),
+    ];
+    let hash = Sha512::digest(record.concat()).into();
+    let c = curve25519_dalek::Scalar::from_bytes_mod_order_wide(&hash).to_bytes();
+    let proof = [c, zero, zero, zero, c, zero, zero, c, zero, zero, zero];
+    EncryptedBallot::from_bytes([ciphertexts.as_flattened(), proof.as_flattened()].concat())
+}
+
+#[test]
+fn a_ballot_that_everybody_can_read_is_refused_from_level_6_on() {
+    let mut world = at_level(Level::Five, World::with_committee(4).and_agents(5));
+    let allow = acts::AllowSecretVotes {};
+    world.act(Principal::Administrator, allow.into()).unwrap();
+    let mut seats = Seats::default();
+    seats.work(&mut world);
+    let no = world.propose_secret(json!({})).unwrap();
+    let readable = readable_ballot(&world, no);
+    world.cast_encrypted(1, no, readable.clone(), 1).unwrap();
+
+    let mut world = at_level(Level::Six, world);
+    let mut claims = world.vote(1, no, Choice::For);
+    (claims.said, claims.seq) = (BallotAnswer::Encrypted(readable), Some(2));
+    let ballot = world.sign(1, &claims);
+    let refusal = world.cast_ballot(ballot.clone()).unwrap_err().to_string();
+    assert!(refusal.contains("everybody can read"), "{refusal}");
+    let mut verifier = query::BallotVerifier::new(Signatures::default());
+    let (tables, genesis, now) = (&world.tables, &world.genesis, LedgerTime(world.now));
+    let found = query::inclusion(tables, genesis, &ballot.jws, now, &mut verifier);
+    assert_eq!(found.unwrap(), Inclusion::NeverCounts);
+
+    // The ballot that was accepted before still counts.
+    for voter in 2..=5 {
+        world.cast_secret(voter, no, &["against"]).unwrap();
+    }
+    decrypt(&mut world, &mut seats, no);
+    assert_eq!(world.view(no).tally.heads, [1, 4, 0]);
+}
+
+#[test]
+fn a_new_option_has_no_colon_from_level_6_on() {
+    let document = |open| json!({"method": "plurality", "options": ["a:b", "c"], "open": open});
+    let mut world = at_level(Level::Five, World::with_committee(4).and_agents(1));
+    let proposal = world.propose_with(document(false)).unwrap();
+    let mut world = at_level(Level::Six, world);
+    let refusal = world.propose_with(document(true)).unwrap_err().to_string();
+    assert!(refusal.contains("a:b contains a colon"), "{refusal}");
+    let step = Step::Open;
+    world.administer(Ordered::Step { proposal, step }).unwrap();
+}
+
 #[test]
 fn a_ballot_can_be_replaced_ten_times() {
     let (mut world, mut seats) = world_with(4, 5, changing());
@@ -446,7 +511,7 @@ fn a_vote_is_secret_only_if_that_is_possible() {
         (json!({"method": "unanimous"}), "not with unanimous"),
         (
             json!({"electorate": ["a1", "a2", "a3", "a4"]}),
-            "the policy asks for 5",
+            "a secret vote needs 5",
         ),
         (
             json!({"open": false, "method": "quadratic"}),
