@@ -70,16 +70,16 @@ impl Admission for VoteDroppingAdmission {
 }
 
 /// Four nodes. The lying node runs in this process, and leads.
-struct LyingLeader {
-    cluster: Cluster,
+pub struct LyingLeader {
+    pub cluster: Cluster,
     liar: Node,
-    lies: Arc<AtomicBool>,
+    pub lies: Arc<AtomicBool>,
 }
 
 impl LyingLeader {
     /// Starts the nodes. The liar drops the ballots of these voters that other nodes forward. All
     /// validators complain about a leader after `complaint_ms`.
-    async fn begin(victims: &[u32], complaint_ms: u64) -> Self {
+    pub async fn begin(victims: &[u32], complaint_ms: u64) -> Self {
         let mut cluster = Cluster::init_with_committee();
         for id in 1..=4 {
             set_complaint(&cluster.node_dir(id).join("node.toml"), complaint_ms);
@@ -141,7 +141,7 @@ impl LyingLeader {
     }
 
     /// Proposes something through an honest node. Voting lasts this many seconds.
-    async fn propose(&self, title: &str, seconds: u64) -> BallotTerms {
+    pub async fn propose(&self, title: &str, seconds: u64) -> BallotTerms {
         let body = json!({
             "title": title, "description": "", "type": "decision", "content": {}, "open": true,
             "voting_period_s": seconds,
@@ -153,7 +153,7 @@ impl LyingLeader {
     }
 
     /// Votes through an honest node, and returns the status of the answer.
-    async fn vote(&self, ballot: &BallotTerms, voter: u32, choice: &str) -> StatusCode {
+    pub async fn vote(&self, ballot: &BallotTerms, voter: u32, choice: &str) -> StatusCode {
         let body = ballot.vote(voter, choice);
         self.cluster.post(2, "/votes", &body).await.0
     }
