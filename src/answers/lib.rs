@@ -14,6 +14,7 @@ mod committee;
 mod problem;
 mod proposals;
 mod readings;
+mod remedy;
 mod requests;
 pub mod schema;
 mod search;
@@ -39,6 +40,7 @@ pub use proposals::{
     Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts, VoteReceipt, VoteShares,
 };
 pub use readings::{ClusterReadings, NodeReading};
+pub use remedy::{RemedyCommand, quoted};
 pub use requests::{BallotForm, RegistrationBody, VoteBody};
 pub use search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 pub use secret::{BundleDecryption, KeyCertificateBody, SECRET_VOTE};
