@@ -39,7 +39,7 @@ groups:
           runbook: "docs/monitoring.md#aegisleaderflapping"
 
       - alert: AegisQuorumAtRisk
-        expr: aegis_voters_answering < aegis_voters and aegis_voters_answering <= floor(aegis_voters / 2) + 1
+        expr: aegis_voters_answering < aegis_voters and aegis_voters_answering == floor(aegis_voters / 2) + 1
         for: 30s
         labels:
           severity: critical
@@ -200,7 +200,13 @@ groups:
           runbook: "docs/monitoring.md#aegissnapshotoverdue"
 
       - alert: AegisBackupOverdue
-        expr: time() - max by (job, cluster) (max_over_time(aegis_backup_last_success_timestamp_seconds[3d])) > 172800
+        # Without a backup, the time counts from the first start of a node. Older nodes do not report their start.
+        expr: >-
+          time() - (
+            max by (job, cluster) (max_over_time(aegis_backup_last_success_timestamp_seconds[3d])) > 0
+            or min by (job, cluster) (min_over_time(aegis_start_timestamp_seconds[3d]))
+            or max by (job, cluster) (aegis_backup_last_success_timestamp_seconds)
+          ) > 172800
         for: 1h
         labels:
           severity: warning

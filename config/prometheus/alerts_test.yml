@@ -110,7 +110,7 @@ tests:
               description: "This is more often than machines fail. Check for slow disks, an unreliable network, or processes without CPU time."
               runbook: "docs/monitoring.md#aegisleaderflapping"
 
-  - name: "quorum at risk: two of three answer; also three of five, not four of five, nor two of two"
+  - name: "quorum at risk: two of three answer; also three of five, not four of five, nor two of two, nor one of three"
     interval: 15s
     input_series:
       - series: 'aegis_voters{job="three",instance="a"}'
@@ -125,6 +125,10 @@ tests:
         values: '5x20'
       - series: 'aegis_voters_answering{job="five",instance="a"}'
         values: '4x8 3x12'
+      - series: 'aegis_voters{job="stopped",instance="a"}'
+        values: '3x20'
+      - series: 'aegis_voters_answering{job="stopped",instance="a"}'
+        values: '1x20'
       - series: 'aegis_voters{job="two",instance="a"}'
         values: '2x20'
       - series: 'aegis_voters_answering{job="two",instance="a"}'
@@ -551,6 +555,28 @@ tests:
               summary: "node-2:8003: 60000 entries since the last snapshot"
               description: "While a node is sent a snapshot, the log after it must be kept. The log grows if the transfer does not end."
               runbook: "docs/monitoring.md#aegissnapshotoverdue"
+
+  - name: "backups: a new cluster has two days for its first one, even if its nodes restart"
+    interval: 4m
+    input_series:
+      - series: 'aegis_backup_last_success_timestamp_seconds{job="aegis",instance="node-1:8003"}'
+        values: '_x750 0x900'
+      - series: 'aegis_start_timestamp_seconds{job="aegis",instance="node-1:8003"}'
+        values: '_x750 180000x600 324000x300'
+    alert_rule_test:
+      - eval_time: 53h
+        alertname: AegisBackupOverdue
+        exp_alerts: []
+      - eval_time: 100h
+        alertname: AegisBackupOverdue
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: no backup for two days"
+              description: "No node has sent a complete snapshot to an operator. The data is only on the disks of the nodes."
+              runbook: "docs/monitoring.md#aegisbackupoverdue"
 
   - name: "backups: overdue two days after the last; a certificate: 30 days before its end"
     interval: 4m
