@@ -2,6 +2,7 @@
 
 mod committee;
 mod forecast;
+pub mod founding;
 mod machine;
 mod peers;
 mod sample;
@@ -310,6 +311,7 @@ impl LedgerMetrics {
             | EventKind::HabitsFound { .. }
             | EventKind::ErasureOrdered { .. }
             | EventKind::TextsErased { .. }
+            | EventKind::CommitteeFounded { .. }
             | EventKind::ApprovalOverridden { .. } => {}
         }
     }

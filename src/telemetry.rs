@@ -208,6 +208,9 @@ pub fn log_event(event: &Event) {
             target: EVENTS, event = "TEXTS_ERASED", principal = "system",
             erasure = %erasure, texts, index
         ),
+        EventKind::CommitteeFounded { epoch } => tracing::warn!(
+            target: EVENTS, event = "COMMITTEE_FOUNDED", principal = "administrator", epoch, index
+        ),
     }
 }
 

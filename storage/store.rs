@@ -126,6 +126,12 @@ impl Store {
         self.inner.layout.mark(name).exists()
     }
 
+    /// Returns the file that exists while a flag is set.
+    #[must_use]
+    pub fn mark_file(&self, name: &'static str) -> std::path::PathBuf {
+        self.inner.layout.mark(name)
+    }
+
     /// Durably sets or clears a flag that an operator controls. Each flag is a separate file, which older versions
     /// ignore.
     pub fn mark(&self, name: &'static str, is_set: bool) -> io::Result<()> {

@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::committee::{CommitteeMetrics, CommitteeReading};
 use super::forecast::DiskForecast;
+use super::founding::{self, WorkingCommittee};
 use super::machine::MachineReading;
 use super::syncs::{LongestSync, RecentSyncs};
 use super::{count, flag, set_time, value};
@@ -67,15 +68,17 @@ async fn watch_leader(raft: &RaftNode) {
 async fn watch_state(sources: &Sources) {
     let mut ticks = sampling();
     let mut sampler = Sampler::new();
+    let mut working = None;
     set_time(&catalogue::STARTED, SystemTime::now());
     loop {
         ticks.tick().await;
         sampler.sample_raft(&sources.raft);
         sampler.sample_syncs(&sources.syncs);
         let read = sources.clone();
-        match tokio::task::spawn_blocking(move || SampledValues::read(&read)).await {
+        match tokio::task::spawn_blocking(move || SampledValues::read(&read, working)).await {
             Ok(Ok(reading)) => {
                 sampler.update(&reading);
+                working = reading.working;
                 sources.alarms.send_replace(reading.alarms);
             }
             Ok(Err(error)) => tracing::warn!(error = format!("{error:#}"), "metrics are missing"),
@@ -93,10 +96,11 @@ struct SampledValues {
     committee: Option<CommitteeReading>,
     /// The seats of the members that respond.
     held: BTreeSet<SeatNo>,
+    working: Option<WorkingCommittee>,
 }
 
 impl SampledValues {
-    fn read(sources: &Sources) -> anyhow::Result<Self> {
+    fn read(sources: &Sources, worked: Option<WorkingCommittee>) -> anyhow::Result<Self> {
         let Sources {
             store,
             backend,
@@ -105,13 +109,15 @@ impl SampledValues {
         } = sources;
         // Without this call, histograms keep every recorded value in memory until the metrics are scraped.
         metrics.run_upkeep();
+        let (held, now) = (backend.held_seats(), LedgerTime(SystemClock.now_ms()));
         Ok(Self {
+            working: founding::sample(store, backend.genesis(), &held, worked, now)?,
             free_bytes: store.space()?.free_bytes,
             disk_bytes: store.stats()?.disk_bytes,
             machine: MachineReading::read(),
             alarms: backend.alarms(),
             committee: CommitteeReading::read(&store.view(), backend.genesis())?,
-            held: backend.held_seats(),
+            held,
         })
     }
 }

@@ -66,6 +66,9 @@ enum EventFields<'a> {
         erasure_id: Text<ErasureNo>,
         texts: u64,
     },
+    CommitteeFounded {
+        epoch: u64,
+    },
 }
 
 /// Renders an event. It only contains data that never changes, so the text is the same on every node and at any time.
@@ -175,6 +178,10 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
                 erasure_id: Text(*erasure),
                 texts: *texts,
             },
+        ),
+        EventKind::CommitteeFounded { epoch } => text(
+            "committee_founded",
+            EventFields::CommitteeFounded { epoch: *epoch },
         ),
     })
 }

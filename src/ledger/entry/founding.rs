@@ -26,6 +26,7 @@ use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
 use crate::tables::genesis::{Genesis, TrustRoot};
 use crate::tables::record::{CommitteeRecord, CoreRecord, ProposalRecord, Record, SeatRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
+use crate::types::event::EventKind;
 use crate::types::ids::Ordinal;
 use crate::types::kinds::{Outcome, RoundCause};
 use crate::types::level::Level;
@@ -214,6 +215,10 @@ impl Ledger {
             }
         }
         tx.put(key::number(record.epoch), &record);
+        if self.core.level.announces_foundings() {
+            let epoch = record.epoch;
+            self.add_event(tx, EventKind::CommitteeFounded { epoch });
+        }
         self.committee = Some(record);
         if is_first {
             self.certified_from = since;

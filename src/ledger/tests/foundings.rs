@@ -9,7 +9,7 @@ use serde_json::json;
 
 use crate::history::{acts, check, play_with};
 use crate::replay::{ReplayInterruption, replay};
-use crate::requests::at_newest_level;
+use crate::requests::{at_level, at_newest_level};
 use crate::walk::recount_every_closing;
 use crate::world::*;
 
@@ -100,6 +100,17 @@ fn a_founded_committee_certifies_old_and_new_closings() {
     world.approve(change, 1..=3);
     world.certify(4);
     assert_eq!(world.committee_of(5).epoch(), 2);
+}
+
+#[test]
+fn a_founding_produces_an_event_from_level_6_on() {
+    for (level, is_announced) in [(Level::Five, false), (Level::Six, true)] {
+        let mut world = at_level(level, World::with_committee(4));
+        let statement = sign(&claims(&world), ADMINISTRATOR);
+        found(&mut world, vec![statement]).unwrap();
+        let event = EventKind::CommitteeFounded { epoch: 1 };
+        assert_eq!(world.events.contains(&event), is_announced, "{level}");
+    }
 }
 
 #[test]

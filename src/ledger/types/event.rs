@@ -69,6 +69,7 @@ impl EventKind {
     pub const fn proposal(&self) -> Option<ProposalNo> {
         Some(match self {
             Self::ApprovalOverridden { .. }
+            | Self::CommitteeFounded { .. }
             | Self::ErasureOrdered { .. }
             | Self::TextsErased { .. } => return None,
             Self::VoteCast { vote, .. } => vote.proposal,
@@ -147,5 +148,10 @@ pub enum EventKind {
         erasure: ErasureNo,
         /// The number of erased texts.
         texts: u64,
+    },
+    /// Administrators appointed a committee, which no earlier committee has confirmed.
+    CommitteeFounded {
+        /// The epoch of the new committee.
+        epoch: u64,
     },
 }

@@ -49,6 +49,7 @@ kinds! {
     ApprovalOverridden = "approval.overridden", of "approval_overridden";
     ErasureOrdered = "erasure.ordered", of "erasure_ordered";
     TextsErased = "texts.erased", of "texts_erased";
+    CommitteeFounded = "committee.founded", of "committee_founded";
 }
 
 /// A message to a webhook.
