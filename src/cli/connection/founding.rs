@@ -1,10 +1,11 @@
 //! `aegis committee found`: the administrators appoint a new committee, because the old one has lost its quorum for
 //! good or because there was none.
 
+mod seats;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::ClusterStatus;
 use aegis_client::Client;
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Digest, Jwk, Jws, SeatCount, SecretKey, Typ, jws};
@@ -15,15 +16,14 @@ use serde::Deserialize;
 use crate::connection::context::Context;
 use crate::connection::folder::administrator_keys;
 use crate::connection::keygen::parse_jwk;
-use crate::connection::register::Register;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
 
 #[derive(Debug, Args)]
 pub(crate) struct FoundArgs {
-    /// A seat and its public key, like node-1={"crv":"Ed25519",...}; by default every node whose key is recorded in the
-    /// operator's folder gets a seat
+    /// A seat and its public key, like node-1={"crv":"Ed25519",...}; by default the nodes that answer keep their
+    /// seats, and other nodes get one if the operator's folder has their key
     #[arg(long = "seat", value_name = "NAME=JWK", value_parser = parse_seat, conflicts_with = "sign")]
     seats: Vec<(String, Jwk)>,
     /// An administrator's private key; more than half of the administrators must sign. By default all keys in the
@@ -69,7 +69,7 @@ pub(crate) async fn run(
         }
         (None, Some(out)) => {
             let seats = match args.seats.as_slice() {
-                [] => known_seats(client, operator).await?,
+                [] => seats::by_default(client, &genesis, operator).await?,
                 seats => seats.to_vec(),
             };
             let file = FoundingFile {
@@ -205,29 +205,6 @@ fn own_keys(
 fn read_keys(files: &[PathBuf]) -> Result<Vec<SecretKey>, Failure> {
     let keys = files.iter().map(|file| secret::read_key(file));
     keys.collect::<Result<_, _>>().map_err(Failure::failed)
-}
-
-/// Returns the cluster's nodes whose seat keys are recorded in the operator's folder.
-async fn known_seats(
-    client: &Client,
-    operator: Option<&Path>,
-) -> Result<Vec<(String, Jwk)>, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
-    let register = operator.map(Register::read).transpose()?.flatten();
-    let register = register.unwrap_or_default();
-    let members = status.members.into_iter();
-    let seats = members.filter_map(|member| {
-        let key = register.nodes.get(&member.id)?.seat_key?;
-        Some((member.name, key))
-    });
-    let seats: Vec<_> = seats.collect();
-    if seats.is_empty() {
-        return Err(
-            Failure::say(Exit::Usage, "the keys of the new seats are unknown")
-                .advise("pass --seat NAME=JWK for each seat; `aegis keygen` on its node creates a key and prints the JWK"),
-        );
-    }
-    Ok(seats)
 }
 
 /// Reads the foundings in these files. Fails unless more than half of the administrators in the genesis document have
