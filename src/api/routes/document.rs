@@ -34,6 +34,9 @@ use crate::server::route::{BASES, PathBase, declared};
         description = "A decision ledger that nobody can silently change, skew or lose.\n\n\
             The header `aegis-index` of each answer is the log index that the answer reflects. \
             Each error is a problem document (RFC 9457) with a stable `code`.\n\n\
+            Each signed statement is a compact JWS. Its header has `alg` (`EdDSA`), its type as \
+            `typ`, and the thumbprint (RFC 7638) of the signer's public key as `kid`. \
+            `POST /votes` has an example.\n\n\
             Only requests with an unreadable head get other errors. Over HTTP/1, the node answers \
             a malformed head with an empty `400 Bad Request`, and a head that is too long (by \
             default 16 KiB) or has more than 64 headers with an empty `431 Request Header Fields \

@@ -27,6 +27,30 @@ const VOTES_MAX: usize = 1_000;
 ///
 /// The voter's signature is the only authentication that a vote needs. If you send the same signed ballot again, you
 /// get the first answer with the status 200.
+///
+/// `signature` is a compact JWS that is signed with the voter's Ed25519 key. Its header needs `alg`, `typ` and `kid`,
+/// the thumbprint (RFC 7638) of the public key. It has these claims, and no others:
+///
+/// | claim | type | value |
+/// | --- | --- | --- |
+/// | `aud`, `proposal`, `digest` | string | from `GET /proposals/{id}/ballot` |
+/// | `round` | integer | from the same answer |
+/// | `sub` | string | the voter's id |
+/// | `choice` | string | the request's `vote`; other methods have `approvals`, `ranking` or `allocation`, as in the request |
+/// | `confidence` | string | a decimal from 0 to 1; in the request it is a number |
+/// | `jti` | string | a new id for each ballot |
+/// | `iat` | integer | the time of signing, in Unix seconds |
+/// | `justification_sha256` | string | only with a `justification`: its SHA-256 in hexadecimal digits |
+/// | `exp` | integer | optional: when the ballot expires, in Unix seconds |
+/// | `seq` | integer | optional: a number that is higher in each later ballot of the voter |
+///
+/// This example shows the header, the claims and the request. It is signed with the key in RFC 8037, appendix A.1.
+///
+/// ```json
+/// {"alg":"EdDSA","kid":"kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k","typ":"aegis-vote+jws"}
+/// {"aud":"164cf1ca8391532e4f239c556c0c19589ae8877cb25ecfaf0b310c6c3713ba1f","proposal":"prop_12345","digest":"ab274474a6aa82c100dddca63977facb556f66f489fb558c044a456f9ba919ce","round":1,"sub":"alice","choice":"for","confidence":"0.9","jti":"7f3a9c","iat":1800000000}
+/// {"proposal_id":"prop_12345","vote":"for","confidence":0.9,"signature":"eyJhbGciOiJFZERTQSIsImtpZCI6ImtQcktfcW14VldhWVZBOXd3QkY2SXVvM3ZWeno3VHhIQ1R3WEJ5Z3JTNGsiLCJ0eXAiOiJhZWdpcy12b3RlK2p3cyJ9.eyJhdWQiOiIxNjRjZjFjYTgzOTE1MzJlNGYyMzljNTU2YzBjMTk1ODlhZTg4NzdjYjI1ZWNmYWYwYjMxMGM2YzM3MTNiYTFmIiwicHJvcG9zYWwiOiJwcm9wXzEyMzQ1IiwiZGlnZXN0IjoiYWIyNzQ0NzRhNmFhODJjMTAwZGRkY2E2Mzk3N2ZhY2I1NTZmNjZmNDg5ZmI1NThjMDQ0YTQ1NmY5YmE5MTljZSIsInJvdW5kIjoxLCJzdWIiOiJhbGljZSIsImNob2ljZSI6ImZvciIsImNvbmZpZGVuY2UiOiIwLjkiLCJqdGkiOiI3ZjNhOWMiLCJpYXQiOjE4MDAwMDAwMDB9.YcpHUG1sFOHxsZFrWaM8mGa5v4ABeGtArn4E2jibnPh7lTD99en3nV8kzNY_qS-bpmQ8dRSiYyTdo0iKCTbnDg"}
+/// ```
 #[utoipa::path(
     post,
     path = "/votes",

@@ -3,7 +3,7 @@
 use std::sync::atomic::Ordering;
 
 use aegis_crypto::claims::VoteClaims;
-use aegis_crypto::{Digest, Typ};
+use aegis_crypto::{Digest, Jwk, Jws, Typ};
 use aegis_ledger::{AgentId, Command, Entry, Principal, VOTING_PERIOD_MIN_S};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
@@ -36,6 +36,35 @@ async fn a_repeated_vote_gets_the_same_answer() {
     let alias = world.post("//api/consensus/votes").json(&body).send().await;
     alias.ok(200);
     assert_eq!(alias.body, first.body);
+}
+
+#[tokio::test]
+async fn the_ballot_in_the_api_document_is_valid() {
+    let world = ApiWorld::with_agents(1).await;
+    let document = world.read("//openapi.json").await;
+    let mut paths = document["paths"].as_object().unwrap().values();
+    let cast = paths.find(|path| path["post"]["operationId"] == "cast_vote");
+    let description = cast.unwrap()["post"]["description"].as_str().unwrap();
+    let example: Vec<_> = description
+        .lines()
+        .filter(|line| line.starts_with('{'))
+        .collect();
+    let [header, claims, request] =
+        [0, 1, 2].map(|line| serde_json::from_str::<Value>(example[line]).unwrap());
+
+    let key =
+        json!({"kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"});
+    let key: Jwk = serde_json::from_value(key).unwrap();
+    let ballot = Jws::parse(request["signature"].as_str().unwrap(), Typ::VOTE, 4_096).unwrap();
+    ballot.verify(key.public_key()).unwrap();
+    assert_eq!(header["kid"], json!(ballot.kid()));
+    assert_eq!(json!(ballot.claims::<VoteClaims>().unwrap()), claims);
+    // The example is for another cluster, which a node notices after it has read the request and the ballot.
+    let refused = world.post("/votes").json(&request).send().await;
+    assert!(
+        format!("{refused:?}").contains(claims["aud"].as_str().unwrap()),
+        "{refused:?}"
+    );
 }
 
 #[tokio::test]
