@@ -26,7 +26,10 @@ use crate::watermark::Watermark;
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// The folder has no data.
-    #[error("{} has no data; create it with `aegis init` or restore it from a snapshot", dir.display())]
+    #[error(
+        "{} has no data. Is its disk mounted? If the data is lost, replace the node by one with a new id (`aegis \
+         cluster replace`); restore a snapshot only if too few other nodes are left", dir.display()
+    )]
     Missing { dir: PathBuf },
     #[error("{} is in use by another process; stop that one first", dir.display())]
     Locked { dir: PathBuf },

@@ -135,9 +135,20 @@ impl Layers {
             let before = text.get(..offset).unwrap_or(text);
             Origin::Line(before.matches('\n').count().saturating_add(1))
         };
-        let table = DeTable::parse(text).map_err(|error| ConfigFault {
-            origin: error.span().map(|span| line_of(span.start)),
-            ..ConfigFault::new(error.message())
+        let table = DeTable::parse(text).map_err(|error| {
+            let message = match (
+                error.message(),
+                error.span().and_then(|span| text.get(span)),
+            ) {
+                ("duplicate key", Some(key)) => {
+                    format!("duplicate key `{key}`; write each section and key only once")
+                }
+                (message, _) => message.to_owned(),
+            };
+            ConfigFault {
+                origin: error.span().map(|span| line_of(span.start)),
+                ..ConfigFault::new(message)
+            }
         })?;
         let root = read_table(table.into_inner(), &|span| line_of(span.start))?;
         Ok(Self(ConfigNode {
@@ -554,7 +565,14 @@ mod tests {
                 "[[items]]\nid = 1\n[[items]]\n",
                 "line 3: `items[1].id`: this required key is not set",
             ),
-            ("[one]\ncount = 1\ncount = 2", "line 3: duplicate key"),
+            (
+                "[one]\ncount = 1\ncount = 2",
+                "line 3: duplicate key `count`; write each section and key only once",
+            ),
+            (
+                "[one]\ncount = 1\n[one]",
+                "line 3: duplicate key `one`; write each section and key only once",
+            ),
         ] {
             assert_eq!(read(text, &[]).unwrap_err(), expected);
         }

@@ -44,7 +44,7 @@ impl Explanation {
         explanation.put(
             "ballots",
             format_args!(
-                "{} of an electorate of {electors}, root {}",
+                "{} recorded, including any that were replaced later; {electors} electors; root {}",
                 statement.ballots_count, statement.ballots_root
             ),
         );
