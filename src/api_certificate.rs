@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
 
+use aegis_answers::RemedyCommand;
 use aegis_api::Alarm;
 use aegis_cli::secret;
 use aegis_config::Config;
@@ -92,8 +93,8 @@ impl ApiCertificate {
                 self.certificate.display()
             );
             Alarm::new("certificate_ends", problem).with_remedy(format!(
-                "renew it with `aegis init --renew {}`, or find out why the program that renews it has not done so",
-                self.node
+                "renew it with {}, or find out why the program that renews it has not done so",
+                RemedyCommand::Renew { id: self.node }
             ))
         })
     }

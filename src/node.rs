@@ -248,6 +248,9 @@ impl Node {
                 ..NodeReading::default()
             },
             alarms: sampled_alarms,
+            admin_token_sha256: config.cluster.admin_token_sha256,
+            raft: Arc::clone(&raft),
+            levels: Arc::clone(&levels),
             metrics: metrics.clone(),
         };
         let service = NodeService::new(
@@ -266,7 +269,7 @@ impl Node {
             }
         }
         let witnesses = founders(&config, FoundingRole::Witness)?;
-        let readings = ReadingCollector::new(reading, Arc::clone(&raft), peers.clone());
+        let readings = ReadingCollector::new(reading, peers.clone());
         let orders = Orders::new(operations, peers);
         let backend = Arc::new(NodeBackend::new(backend::BackendParts {
             genesis,
@@ -439,11 +442,11 @@ pub(crate) fn check_files(config: &Config) -> Result<()> {
 
 /// Fails if there is no data folder. A node never creates its own: after losing the old one, it could vote again in a
 /// term in which it has voted.
-fn check_store(dir: &Path) -> Result<()> {
+pub(crate) fn check_store(dir: &Path) -> Result<()> {
     ensure!(
         dir.exists(),
-        "there is no data folder {}. If it was lost, this node cannot return under its id: remove it from \
-         the cluster and add one with a new id (`aegis init --add-node`, `aegis cluster add-learner`)",
+        "there is no data folder {}. Is its disk mounted? If it was lost, this node cannot return under its id: \
+         remove it from the cluster and add one with a new id (`aegis init --add-node`, `aegis cluster add-learner`)",
         dir.display()
     );
     Ok(())

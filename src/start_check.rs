@@ -6,19 +6,22 @@ use std::os::unix::fs::MetadataExt as _;
 use aegis_cli::StartOutlook;
 use aegis_config::Config;
 use aegis_storage::OpenError;
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
+use rustix::fs::statvfs;
 use rustix::process::geteuid;
 
-use crate::node::{listenable, open_store, read_genesis};
+use crate::node::{check_store, listenable, open_store, read_genesis};
 use crate::observe::Observers;
 
-/// Fails with the error with which a start would fail.
+/// Fails with the error with which a start would fail, or if the disk is too full for writes.
 pub(crate) fn outlook(config: &Config) -> Result<StartOutlook> {
     let dir = &config.storage.dir;
+    check_store(dir)?;
     let metadata = dir.metadata();
     let uid = metadata
         .with_context(|| format!("cannot read {}", dir.display()))?
         .uid();
+    check_space(config)?;
     if uid != geteuid().as_raw() {
         return Ok(StartOutlook::OtherOwner { uid });
     }
@@ -38,4 +41,17 @@ pub(crate) fn outlook(config: &Config) -> Result<StartOutlook> {
             .with_context(|| format!("cannot listen at {address}; check `{key}`"))?;
     }
     Ok(StartOutlook::Ready)
+}
+
+fn check_space(config: &Config) -> Result<()> {
+    let (dir, floor_mib) = (&config.storage.dir, config.storage.free_floor_mib);
+    let disk = statvfs(dir).with_context(|| format!("cannot read {}", dir.display()))?;
+    let free_mib = disk.f_bavail.saturating_mul(disk.f_frsize) >> 20;
+    ensure!(
+        free_mib >= u64::from(floor_mib),
+        "only {free_mib} MiB are free for {}, but `storage.free_floor_mib` is {floor_mib}; free some space or enlarge \
+         the disk",
+        dir.display()
+    );
+    Ok(())
 }

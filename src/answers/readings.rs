@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -29,6 +30,16 @@ pub struct NodeReading {
     pub alarms: Vec<Alarm>,
     /// The node's metrics about its machine and its settings, by name and labels.
     pub metrics: BTreeMap<String, f64>,
+    /// The time on the node's clock. Null for older nodes.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub time: Option<Timestamp>,
+    /// The numbers of the members that do not answer the node.
+    #[serde(default)]
+    pub silent_peers: Vec<u64>,
+    /// The number of the first member that has the same administrator's token as this one. Null for older nodes.
+    #[serde(default)]
+    pub same_token_as: Option<u64>,
 }
 
 impl ClusterStatus {
@@ -41,7 +52,7 @@ impl ClusterStatus {
             version: self.version.clone(),
             disk_encryption: self.disk_encryption.clone(),
             alarms: self.alarms.clone(),
-            metrics: BTreeMap::new(),
+            ..NodeReading::default()
         }
     }
 }

@@ -68,7 +68,8 @@ impl RemedyCommand<'_> {
             } => {
                 let id = id.map_or_else(String::new, |id| format!(" --id {id}"));
                 let standby = if standby { " --standby" } else { "" };
-                let zone = zone.map_or_else(String::new, |zone| format!(" --zone {}", quoted(zone)));
+                let zone =
+                    zone.map_or_else(String::new, |zone| format!(" --zone {}", quoted(zone)));
                 let (dir, host) = (Self::DIR, quoted(host));
                 format!("aegis init --dir {dir} --add-node{standby}{id} --host {host}{zone}")
             }

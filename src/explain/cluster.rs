@@ -81,7 +81,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
 }
 
 /// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.
-fn spare_seats(status: &ClusterStatus) -> Option<isize> {
+pub(crate) fn spare_seats(status: &ClusterStatus) -> Option<isize> {
     let committee = status.committee.as_ref()?;
     let seats = committee.seats?;
     let quorum = SeatCount::new(seats.into())?.quorum();

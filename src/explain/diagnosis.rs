@@ -1,5 +1,7 @@
 //! Finds what is wrong with a cluster, and says how to fix it.
 
+mod clock;
+mod committee;
 mod machine;
 mod members;
 mod metrics;
@@ -7,18 +9,20 @@ mod settings;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::{ClusterStatus, Hindrance, NodeReading};
+use aegis_answers::{
+    ClusterNode, ClusterStatus, CommitteeOverview, Hindrance, NodeReading, RemedyCommand,
+};
 use jiff::{SignedDuration, Timestamp, Unit};
 use serde::Serialize;
 
 use crate::cluster::{ClusterHealth, cluster_health};
+pub use committee::lost_quorum_remedy;
+pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
 
 const DAY_S: f64 = 86_400.0;
 /// The newest backup should not be older than this many days.
 const BACKUP_DAYS: f64 = 2.0;
-/// A committee usually certifies a result within seconds.
-const UNCERTIFIED_S: f64 = 60.0;
 
 /// The collected facts about a cluster.
 #[derive(Clone, Copy, Debug)]
@@ -27,9 +31,23 @@ pub struct Examination<'a> {
     pub status: &'a ClusterStatus,
     /// The nodes that answered.
     pub nodes: &'a [NodeReading],
-    /// The nodes whose API should have answered and did not, by their numbers, with the reasons.
-    pub unreachable: &'a BTreeMap<u64, String>,
+    /// The seats and their nodes, if the cluster has a committee.
+    pub committee: Option<&'a CommitteeOverview>,
+    /// The nodes whose API should have answered and did not, by their numbers.
+    pub api_faults: &'a BTreeMap<u64, ApiFault>,
+    /// A number that no node has had, if one is known.
+    pub unused_id: Option<u64>,
     pub now: Timestamp,
+}
+
+/// Why a node could not be examined through its API.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ApiFault {
+    /// The node did not answer, for this reason.
+    Unreachable(String),
+    TokenRefused,
+    /// Another node answers at the node's address, perhaps of another cluster.
+    OtherNode,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,8 +66,11 @@ pub struct Finding {
     pub problem: String,
     /// Since when there has been the problem, if that is known.
     pub since: Option<Timestamp>,
-    /// What to do, often a command.
+    /// What to do. Commands in it come from [`RemedyCommand`].
     pub remedy: String,
+    /// Whether the finding may only mean that the nodes have not yet told each other about a change.
+    #[serde(skip)]
+    pub is_provisional: bool,
 }
 
 impl Finding {
@@ -60,12 +81,20 @@ impl Finding {
             problem: problem.into(),
             since: None,
             remedy: remedy.into(),
+            is_provisional: false,
         }
     }
 
     fn on(self, node: &str) -> Self {
         let node = Some(node.to_owned());
         Self { node, ..self }
+    }
+
+    fn provisional(self, is_provisional: bool) -> Self {
+        Self {
+            is_provisional,
+            ..self
+        }
     }
 
     fn since(self, since: Option<Timestamp>) -> Self {
@@ -78,8 +107,28 @@ impl Examination<'_> {
     /// Finds what needs attention, the most urgent things first.
     #[must_use]
     pub fn diagnose(&self) -> Diagnosis {
+        // The nodes date everything by their own clocks.
+        let ahead = clock::nodes_ahead(self);
+        let in_their_time = Examination {
+            now: self.now.checked_add(ahead).unwrap_or(self.now),
+            ..*self
+        };
+        let findings = in_their_time.findings().into_iter().map(|finding| {
+            let since = finding
+                .since
+                .and_then(|since| since.checked_sub(ahead).ok());
+            finding.since(since.map(|since| since.min(self.now)))
+        });
+        let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
+        Diagnosis {
+            health: cluster_health(self.status, findings.len()),
+            findings,
+        }
+    }
+
+    fn findings(&self) -> Vec<Finding> {
         let mut findings = members::findings(self);
-        findings.extend(self.committee());
+        findings.extend(committee::findings(self));
         for node in self.nodes {
             let found = machine::findings(node, self.now).into_iter();
             findings.extend(found.map(|finding| finding.on(&node.name)));
@@ -88,10 +137,16 @@ impl Examination<'_> {
         findings.extend(self.versions());
         findings.extend(self.level());
         findings.extend(settings::findings(self));
-        Diagnosis {
-            health: cluster_health(self.status, findings.len()),
-            findings,
-        }
+        findings
+    }
+
+    fn member(&self, id: u64) -> Option<&ClusterNode> {
+        self.status.members.iter().find(|member| member.id == id)
+    }
+
+    /// Returns the command that creates a node on a new machine.
+    fn new_node(&self, standby: bool) -> RemedyCommand<'_> {
+        new_node(self.status, self.unused_id, standby)
     }
 
     /// The highest value of a metric on any node.
@@ -108,35 +163,6 @@ impl Examination<'_> {
         self.now.checked_sub(length).ok()
     }
 
-    fn committee(&self) -> Vec<Finding> {
-        let committee = self.status.committee.iter();
-        let silent = committee.flat_map(|committee| &committee.silent_seats);
-        let silent = silent.map(|seat| {
-            let mut members = self.status.members.iter();
-            let holder = members.find(|member| member.name == *seat);
-            Finding::new(
-                "seat_silent",
-                format!("no node that answers has the key of the committee's seat {seat}"),
-                "bring its node back; if that is lost, `aegis autopilot` prints the command that moves the seat",
-            )
-            .since(holder.and_then(|holder| holder.silent_since))
-        });
-        // A node that is cut off waits for certificates that exist already.
-        let mut nodes = self.nodes.iter();
-        let asked = nodes.find(|node| node.id == self.status.node_id);
-        let waiting_s = asked.and_then(|node| node.metrics.get(metrics::COMMITTEE_WAITING));
-        let late = waiting_s.filter(|waiting_s| **waiting_s > UNCERTIFIED_S);
-        let late = late.map(|waiting_s| {
-            Finding::new(
-                "uncertified",
-                "a result has been waiting for its certificate for more than a minute",
-                "`aegis committee status` shows which seats are behind",
-            )
-            .since(self.ago(*waiting_s))
-        });
-        silent.chain(late).collect()
-    }
-
     fn backups(&self) -> Option<Finding> {
         let saved = self.highest(metrics::BACKUP_SAVED)?;
         // A node knows only the backups since its start.
@@ -148,7 +174,8 @@ impl Examination<'_> {
             true => format!("the newest backup is {days:.0} days old"),
             false => format!("no backup was saved for at least {days:.0} days"),
         };
-        let remedy = "run `aegis snapshot save --into FOLDER`, or check the timer that does it";
+        let save = RemedyCommand::SaveSnapshot;
+        let remedy = format!("run {save}, or check the timer that does it");
         Some(Finding::new("backup_old", problem, remedy).since(self.ago(age_s)))
     }
 
@@ -173,16 +200,35 @@ impl Examination<'_> {
             let node = kept.node;
             let remedy = match kept.reason {
                 Hindrance::Older => format!("install the new version on node {node}"),
-                Hindrance::Silent => format!(
-                    "bring node {node} back, or run `aegis cluster level raise --without {node}`"
-                ),
+                Hindrance::Silent => format!("bring node {node} back{}", self.raise_anyway()),
                 Hindrance::Holds => {
-                    "run `aegis cluster level release` when the upgrade is complete".to_owned()
+                    let release = RemedyCommand::ReleaseLevel;
+                    format!("run {release} when the upgrade is complete")
                 }
             };
             let problem = format!("it cannot rise to the next level: {kept}");
+            let answers = self
+                .member(node.0)
+                .is_some_and(|member| !member.is_silent());
             Finding::new("level_kept_back", problem, remedy)
+                .provisional(kept.reason == Hindrance::Silent && answers)
         })
+    }
+
+    /// Offers to raise the level without the silent nodes, if nothing else keeps it back.
+    fn raise_anyway(&self) -> String {
+        let kept_back = self.status.level.iter().flat_map(|level| &level.kept_back);
+        let silent =
+            kept_back.map(|kept| (kept.reason == Hindrance::Silent).then_some(kept.node.0));
+        match silent.collect::<Option<Vec<_>>>() {
+            Some(without) if self.status.leader.is_some() => {
+                format!(
+                    ", or run {}",
+                    RemedyCommand::RaiseLevel { without: &without }
+                )
+            }
+            _ => String::new(),
+        }
     }
 }
 

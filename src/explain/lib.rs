@@ -20,7 +20,10 @@ pub use aegis_answers::SECRET_VOTE;
 pub use bottleneck::bottleneck;
 pub use cluster::{ClusterHealth, cluster_health};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
-pub use diagnosis::{Diagnosis, Examination, Finding, diagnosed_metrics, read_metrics};
+pub use diagnosis::{
+    ApiFault, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, new_node,
+    read_metrics,
+};
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
 };

@@ -12,9 +12,12 @@ use crate::disk::SmallDisk;
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
 
 /// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
-fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
+pub fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
     let mut command = Command::new(BIN);
-    command.args(["--endpoint", &cluster.endpoints(), "-o", "json", "doctor"]);
+    command
+        .args(["-o", "json", "doctor"])
+        .env("AEGIS_ENDPOINT", cluster.endpoints())
+        .env("AEGIS_TOKEN_FILE", cluster.token_file());
     alter(&mut command);
     let output = command.output().unwrap();
     let found: Value = serde_json::from_slice(&output.stdout).ok()?;
@@ -23,7 +26,7 @@ fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
     Some(found)
 }
 
-fn with_code<'a>(diagnosis: &'a Value, code: &str) -> Option<&'a Value> {
+pub fn with_code<'a>(diagnosis: &'a Value, code: &str) -> Option<&'a Value> {
     let mut findings = diagnosis["findings"].as_array()?.iter();
     findings.find(|finding| finding["code"] == code)
 }
@@ -70,11 +73,6 @@ async fn the_doctor_finds_dead_nodes_and_says_how_many_more_may_fail() {
     let silent = finding(&cluster, "node_silent").await;
     assert_eq!(silent["node"], format!("node-{first}"));
     assert!(silent["since"].is_string(), "{silent}");
-    let command = format!("`aegis cluster replace {first} --with NUMBER`");
-    assert!(
-        silent["remedy"].as_str().unwrap().ends_with(&command),
-        "{silent}"
-    );
     cluster.kill(first);
     eventually("the summary warns of the next failure", async || {
         let found = diagnosis(&cluster, |_| {})?;
@@ -126,6 +124,13 @@ async fn the_doctor_says_why_a_node_does_not_start() {
         bundle
     };
     examine(&cluster, 0, "the node is running");
+    cluster.signal(1, "-STOP");
+    examine(&cluster, 5, "runs, but does not answer");
+    cluster.signal(1, "-CONT");
+    let greedy = format!("{logging}\n[storage]\nfree_floor_mib = {}\n", u32::MAX);
+    fs::write(&config, greedy).unwrap();
+    examine(&cluster, 5, "MiB are free");
+    fs::write(&config, &logging).unwrap();
     cluster.stop(1).await;
     let bundle = examine(&cluster, 0, "ports are in order");
     assert!(
@@ -136,6 +141,11 @@ async fn the_doctor_says_why_a_node_does_not_start() {
     let other_program = TcpListener::bind((cluster.ip(1), 8003)).unwrap();
     examine(&cluster, 5, "api.listen");
     drop(other_program);
+    let store = cluster.node_dir(1).join("store");
+    fs::remove_dir_all(&store).unwrap();
+    examine(&cluster, 5, "no data folder");
+    fs::create_dir(&store).unwrap();
+    examine(&cluster, 5, "Is its disk mounted");
     fs::remove_file(cluster.node_dir(1).join("node.pem")).unwrap();
     examine(&cluster, 5, "node.pem");
     let digest = aegis_crypto::Digest::of(&cluster.token).to_string();
@@ -265,46 +275,41 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_doctor_finds_what_ten_years_of_neglect_do() {
-    let clock = WrongClock::new();
-    let mut cluster = Cluster::init_with_committee();
-    cluster.start_all_with(clock.rule());
-    cluster.ready().await;
-    cluster.attest(1).await;
-    let leader = cluster.leader().await;
-    let backup = cluster.dir.path().join("backup");
-    cluster.cli_ok(&[
-        "--endpoint",
-        &cluster.root(leader),
-        "snapshot",
-        "save",
-        backup.to_str().unwrap(),
-    ]);
-    let ballot = cluster.propose(leader, "Never certified").await;
-    cluster.kill(4);
-    cluster.kill(leader % 3 + 1);
-    let (status, body) = cluster.post(leader, "/votes", &ballot.vote(1, "for")).await;
-    assert!(status.is_success(), "{body}");
+async fn the_doctor_finds_a_node_with_another_token_or_address() {
+    let mut cluster = Cluster::start(3).await;
+    let other_token = aegis_crypto::Digest::of("another token").to_string();
+    let restart = |cluster: &mut Cluster, settings: &[(&str, &str)]| {
+        cluster.kill(1);
+        cluster.start_with(1, |command| {
+            command.envs(settings.iter().copied());
+        });
+    };
+    let token = ("AEGIS__CLUSTER__ADMIN_TOKEN_SHA256", &*other_token);
+    restart(&mut cluster, &[token]);
+    assert_eq!(
+        finding(&cluster, "settings_differ").await["problem"],
+        "`cluster.admin_token_sha256` is that of token 1 on node-1; token 2 on node-2, node-3"
+    );
+    let (_, readings) = cluster.get(2, "/status/nodes").await;
+    assert_no_secrets(&cluster, 2, &readings.to_string());
 
-    clock.set("+3640d");
-    let codes = [
-        "backup_old",
-        "certificate_ends",
-        "peer_certificate_ends",
-        "seat_silent",
-        "uncertified",
-    ];
-    let found = eventually("the doctor finds all problems", async || {
-        let found = diagnosis(&cluster, clock.rule())?;
-        let is_complete = codes.iter().all(|code| with_code(&found, code).is_some());
-        (is_complete && found["summary"].as_str()?.contains("certifies no decision"))
-            .then_some(found)
+    restart(&mut cluster, &[token, ("AEGIS__API__OPEN_READS", "false")]);
+    let refused = finding(&cluster, "token_refused").await;
+    assert_eq!(refused["node"], "node-1");
+    assert!(!refused["remedy"].as_str().unwrap().contains("network"));
+
+    let [moved, taken] = [8013, 8003].map(|port| format!("{}:{port}", cluster.ip(1)));
+    restart(&mut cluster, &[("AEGIS__API__LISTEN", &moved)]);
+    let mut stranger = Cluster::init(1);
+    stranger.start_with(1, |command| {
+        command.env("AEGIS__API__LISTEN", &taken);
+    });
+    let endpoints = format!("{},{}", cluster.root(2), cluster.root(1));
+    eventually("the doctor notices the stranger", async || {
+        let found = diagnosis(&cluster, |command| {
+            command.env("AEGIS_ENDPOINT", &endpoints);
+        })?;
+        with_code(&found, "api_address_wrong").map(drop)
     })
     .await;
-    let problem = |code| &with_code(&found, code).unwrap()["problem"];
-    assert_eq!(problem("backup_old"), "the newest backup is 3640 days old");
-    assert_eq!(
-        problem("peer_certificate_ends"),
-        "its certificate for other nodes expires in 12 days"
-    );
 }

@@ -18,6 +18,8 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::Local;
 use crate::terminal::secret;
 
+pub(crate) const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:8003";
+
 /// The global options.
 #[derive(Clone, Debug, ClapArgs)]
 #[command(next_help_heading = "Global options")]
@@ -29,7 +31,7 @@ pub(crate) struct Global {
         env = "AEGIS_ENDPOINT",
         value_name = "URL",
         value_delimiter = ',',
-        default_value = "http://127.0.0.1:8003"
+        default_value = DEFAULT_ENDPOINT
     )]
     pub(crate) endpoint: Vec<String>,
     /// The file with your API token; only its owner may read it (mode 0600)

@@ -2,8 +2,10 @@
 
 mod seats;
 
-use aegis_answers::{AutopilotStatus, ClusterStatus, SilentVoter, Standby};
+use aegis_answers::{AutopilotStatus, ClusterStatus, RemedyCommand, SilentVoter, Standby};
+use aegis_explain::new_node;
 
+use super::doctor::remedies::OperatorShell;
 use crate::connection::context::Context;
 use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
@@ -21,22 +23,35 @@ pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     if context.wants_json() {
         return context.show_json(&answer);
     }
-    context.console.line(render(&answer.read()?))?;
-    for advice in seats::advice(context, &client, &status).await? {
+    let shell = OperatorShell::of(&context.global)?;
+    let add_standby = new_node(&status, shell.unused_id(&status), true);
+    let paste = |command: RemedyCommand<'_>| shell.command(&command.line());
+    context
+        .console
+        .line(render(&answer.read()?, add_standby, &paste))?;
+    for advice in seats::advice(context, &client, &status, &shell).await? {
         context.console.line(format_args!("\n{advice}"))?;
     }
     Ok(())
 }
 
-fn render(autopilot: &AutopilotStatus) -> String {
+/// Writes a command so that it can be pasted.
+type Paste<'a> = &'a dyn Fn(RemedyCommand<'_>) -> String;
+
+fn render(autopilot: &AutopilotStatus, add_standby: RemedyCommand<'_>, paste: Paste<'_>) -> String {
     let mut lines = Vec::new();
     match autopilot.silent.is_empty() {
         true => lines.push("All voting nodes answer.".to_owned()),
-        false => lines.extend(autopilot.silent.iter().map(|node| dead(node, autopilot))),
+        false => lines.extend(
+            autopilot
+                .silent
+                .iter()
+                .map(|node| dead(node, autopilot, paste)),
+        ),
     }
     let standbys: Vec<_> = autopilot.standbys.iter().map(standby).collect();
     lines.push(match standbys.is_empty() {
-        true => "There is no standby. To add one: aegis init --add-node --standby".to_owned(),
+        true => format!("There is no standby. To add one: {}", paste(add_standby)),
         false => format!("Standbys: {}", standbys.join(", ")),
     });
     lines.push(match autopilot.replaces {
@@ -62,7 +77,7 @@ fn render(autopilot: &AutopilotStatus) -> String {
     lines.join("\n")
 }
 
-fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus) -> String {
+fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus, paste: Paste<'_>) -> String {
     let silent = format!(
         "Node {} has not answered for {}.",
         voter.node,
@@ -78,8 +93,12 @@ fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus) -> String {
                 true => format!("Node {by} gets its vote {when}."),
                 false => format!(
                     "Node {by} would get its vote {when}.\n  \
-                     To replace and remove node {0} yourself: aegis cluster replace {0} --with {by}",
-                    voter.node
+                     To replace and remove node {} yourself: {}",
+                    voter.node,
+                    paste(RemedyCommand::Replace {
+                        old: voter.node.0,
+                        new: Some(by.0)
+                    })
                 ),
             }
         }
@@ -111,6 +130,13 @@ mod tests {
 
     #[test]
     fn the_text_says_what_happens_next() {
+        let add_standby = RemedyCommand::AddNode {
+            id: None,
+            host: "h",
+            zone: None,
+            standby: true,
+        };
+        let render = |status| render(status, add_standby, &|command| command.line());
         let healthy = AutopilotStatus {
             wait_s: 1_800,
             ..AutopilotStatus::default()
@@ -118,7 +144,7 @@ mod tests {
         assert_eq!(
             render(&healthy),
             "All voting nodes answer.\n\
-             There is no standby. To add one: aegis init --add-node --standby\n\
+             There is no standby. To add one: aegis init --dir DIR --add-node --standby --host h\n\
              Nothing is replaced automatically, because `autopilot.replace` is not set in the leader's configuration."
         );
         let dead = SilentVoter {

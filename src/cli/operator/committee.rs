@@ -11,6 +11,7 @@ use aegis_answers::{
 };
 use aegis_client::{Client, segment};
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
+use aegis_explain::lost_quorum_remedy;
 use aegis_ledger::SeatName;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -23,6 +24,7 @@ use crate::connection::committee::committee_of;
 use crate::connection::context::Context;
 use crate::connection::founding::{self, FoundArgs};
 use crate::connection::keygen::parse_jwk;
+use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
@@ -383,6 +385,21 @@ fn convicts(
     Ok(convicted.is_some_and(|seat| seat.0 == piece.seat))
 }
 
+/// Warns if a proposed change of the committee cannot take effect, because too few seats are left to certify it.
+pub(crate) async fn warn_of_lost_quorum(
+    context: &mut Context<'_>,
+    client: &Client,
+) -> Result<(), Failure> {
+    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let Some(remedy) = lost_quorum_remedy(&status) else {
+        return Ok(());
+    };
+    let remedy = OperatorShell::of(&context.global)?.text(&remedy);
+    context.console.note(format_args!(
+        "warning: this change cannot take effect, because too few seats are left to certify it: {remedy}"
+    ))
+}
+
 /// Proposes a new key for a seat.
 pub(crate) async fn propose_key(
     client: &Client,
@@ -454,6 +471,7 @@ impl<'c> SeatChange<'c> {
         client: &Client,
         author: &Author,
     ) -> Result<(), Failure> {
+        warn_of_lost_quorum(context, client).await?;
         let submitted = author.submit(client, &self.document().to_string()).await;
         let answer = submitted.map_err(|failure| match self.file {
             Some(file) => failure.advise(format_args!(

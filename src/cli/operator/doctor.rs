@@ -2,6 +2,8 @@
 
 mod cluster;
 mod node;
+pub(super) mod remedies;
+mod survey;
 
 use std::path::{Path, PathBuf};
 
@@ -15,9 +17,10 @@ use crate::terminal::secret;
 
 #[derive(Debug, Args)]
 pub(crate) struct DoctorArgs {
-    /// Check a node that does not start, by its configuration file; run this on the node's machine
+    /// Check a node that does not start or does not answer, by its configuration file; run this on the node's machine
     ///
-    /// Reads the node's files, opens its data folder as a start does, and tries its ports. Run it as the node's user.
+    /// Reads the node's files, opens its data folder as a start does, and tries its ports. If the node runs, asks
+    /// it for its alarms. Run it as the node's user.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
     /// Also write what was found to this file, for people who help you
@@ -30,7 +33,7 @@ pub(crate) struct DoctorArgs {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &DoctorArgs) -> Result<(), Failure> {
     let (details, verdict) = match &args.config {
-        Some(config) => node::examine(context, config)?,
+        Some(config) => node::examine(context, config).await?,
         None => cluster::examine(context).await?,
     };
     if let Some(bundle) = &args.bundle {

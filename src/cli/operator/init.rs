@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use aegis_answers::RemedyCommand;
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use clap::Args;
 use serde_json::json;
@@ -310,6 +311,10 @@ fn add_node(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             return Err(Failure::say(Exit::Usage, what));
         }
     };
+    if host == RemedyCommand::HOST || node.zone.as_deref() == Some(RemedyCommand::ZONE) {
+        let what = "HOST and ZONE are placeholders; replace them by the new node's host and zone";
+        return Err(Failure::say(Exit::Usage, what));
+    }
     // The key is for a committee seat, which the agents can give to the node later.
     let mut keys = Vec::new();
     let mut public = None;

@@ -16,7 +16,7 @@ use tokio::time::Instant;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
 use crate::connection::register::{RecordedNode, Register};
-use crate::operator::committee::{propose_key, title_of_rotation};
+use crate::operator::committee::{propose_key, title_of_rotation, warn_of_lost_quorum};
 use crate::operator::membership::MembershipChange;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -300,6 +300,7 @@ async fn give_seat(
     name: &SeatName,
     key: Jwk,
 ) -> Result<(), Failure> {
+    warn_of_lost_quorum(context, client).await?;
     let title = title_of_rotation(name.as_str());
     let open: Vec<Proposal> = client
         .all("/proposals?status=voting&limit=100", "proposals")

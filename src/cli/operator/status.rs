@@ -5,9 +5,11 @@ mod absences;
 use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
-use aegis_answers::{ClusterNode, ClusterStatus, CommitteeSummary, KeptBack, LevelStatus};
+use aegis_answers::{
+    ClusterNode, ClusterStatus, CommitteeSummary, KeptBack, LevelStatus, RemedyCommand,
+};
 use aegis_client::{Client, ClientError, NodeAnswer};
-use aegis_explain::cluster_health;
+use aegis_explain::{cluster_health, lost_quorum_remedy};
 use clap::Args;
 
 use crate::connection::context::Context;
@@ -188,9 +190,13 @@ fn render(status: &ClusterStatus) -> String {
                 .iter()
                 .map(|name| plain(name))
                 .collect();
+            let remedy = lost_quorum_remedy(status).map_or_else(
+                || format!("see {}", RemedyCommand::CommitteeStatus),
+                |remedy| format!("nothing is certified: {remedy}"),
+            );
             writeln!(
                 text,
-                "SILENT     {}: no running node has the key of this seat; see `aegis committee status`",
+                "SILENT     {}: no running node has the key of this seat; {remedy}",
                 names.join(", ")
             )
             .expect("writing to a string cannot fail");

@@ -1,6 +1,6 @@
 //! Finds problems of one node and its machine.
 
-use aegis_answers::NodeReading;
+use aegis_answers::{NodeReading, RemedyCommand};
 use jiff::{SignedDuration, Timestamp};
 
 use super::{DAY_S, Finding, metrics};
@@ -19,7 +19,7 @@ const SYNC_S: f64 = 0.1;
 const MORE_SPACE: &str = "enlarge the disk, or remove other files from it";
 
 pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
-    // A missing leader is reported once for the cluster.
+    // A missing leader is reported once for the cluster, or as a node that is cut off.
     let alarms = node.alarms.iter().filter(|alarm| alarm.code != "no_leader");
     let alarms = alarms.map(|alarm| {
         let remedy = alarm.remedy.as_deref();
@@ -38,7 +38,7 @@ pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
     alarms.chain(measured.into_iter().flatten()).collect()
 }
 
-fn has_alarm(node: &NodeReading, code: &str) -> bool {
+pub(super) fn has_alarm(node: &NodeReading, code: &str) -> bool {
     node.alarms.iter().any(|alarm| alarm.code == code)
 }
 
@@ -72,8 +72,8 @@ fn certificate(node: &NodeReading, now: Timestamp) -> Option<Finding> {
         _ => return None,
     };
     let remedy = format!(
-        "run `aegis init --renew {}` on the machine with the operator's folder",
-        node.id
+        "run {} on the machine with the operator's folder",
+        RemedyCommand::Renew { id: node.id }
     );
     let end = SignedDuration::try_from_secs_f64(end_s).ok();
     let end = end.and_then(|end| Timestamp::from_duration(end).ok());

@@ -1,20 +1,26 @@
 //! Finds a missing leader, and members that are silent or slow.
 
-use aegis_answers::{ClusterNode, NodeReading};
+use aegis_answers::{ClusterNode, ClusterStatus, NodeReading, RemedyCommand};
 use jiff::SignedDuration;
 
+use super::machine::has_alarm;
 use super::metrics::setting;
-use super::{Examination, Finding};
+use super::{ApiFault, Examination, Finding};
 
 /// The default of `raft.promote_lag_max`, for nodes that do not report it.
 const LAG_MAX: f64 = 1_000.0;
+const REPAIR_NETWORK: &str = "repair the network between the nodes; `aegis_peer_failures_total` and the logs show why connections fail";
 
 pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     let members = examined.status.members.iter().flat_map(|member| {
         let reading = examined.nodes.iter().find(|node| node.id == member.id);
         let found = match member.is_silent() {
-            true => [silent(examined, member, reading), None],
-            false => [unreachable(examined, member), behind(member, reading)],
+            true => [silent(examined, member, reading), None, None],
+            false => [
+                api_fault(examined, member),
+                reading.and_then(|node| cut_off(examined, node)),
+                behind(member, reading),
+            ],
         };
         let found = found.into_iter().flatten();
         found.map(|finding| finding.on(&member.name))
@@ -24,8 +30,10 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
 
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
     let since = examined.status.leaderless_since?;
-    let remedy = "bring back more than half of the voting nodes; if their disks are lost for good, see \
-                  `aegis restore --help`";
+    let remedy = format!(
+        "bring back more than half of the voting nodes; if their disks are lost for good, see {}",
+        RemedyCommand::RestoreHelp
+    );
     Some(Finding::new("no_leader", "it has no leader", remedy).since(Some(since)))
 }
 
@@ -41,12 +49,13 @@ fn silent(
             revival(examined, member),
         ),
         // The alarm is reported, and is the reason for the silence.
-        Some(node) if node.alarms.iter().any(|alarm| alarm.code == "disk_stalled") => return None,
+        Some(node) if has_alarm(node, "disk_stalled") => return None,
         Some(_) => Finding::new(
             "node_cut_off",
             "it runs, but is cut off from other nodes, so it accepts no writes and answers only stale reads",
-            "repair the network between the nodes; `aegis_peer_failures_total` and the logs show why connections fail",
-        ),
+            REPAIR_NETWORK,
+        )
+        .provisional(member.last_contact_ms.is_none()),
     };
     // Only a leader knows the last contact, and only if that was in its term.
     let silent_ms = member
@@ -60,34 +69,110 @@ fn silent(
 
 /// Says how to get a silent member back, or to do without it.
 fn revival(examined: &Examination<'_>, member: &ClusterNode) -> String {
-    let start = "start it again, or run `aegis doctor --config node.toml` on its machine";
-    let id = member.id;
+    let start = format!(
+        "start it again, or run {} in its folder",
+        RemedyCommand::ExamineNode
+    );
+    let (id, new) = (member.id, examined.unused_id);
+    let remove = RemedyCommand::RemoveNode { id };
+    let create = format!(
+        "create a node with {} (change the host if the machine is lost too), start it",
+        RemedyCommand::AddNode {
+            id: new,
+            host: host(member),
+            zone: member.zone.as_deref().or(unknown_zone(examined.status)),
+            standby: false,
+        }
+    );
     let mut members = examined.status.members.iter();
     let has_standby = members.any(|other| other.standby && !other.is_silent());
     let if_lost = match (member.votes(), member.witness) {
         // Without a leader, the members cannot be changed.
-        _ if examined.status.leader.is_none() => return start.to_owned(),
+        _ if examined.status.leader.is_none() => return start,
         (true, _) if has_standby => {
-            "`aegis autopilot` shows which standby can replace it".to_owned()
+            format!(
+                "{} shows which standby can replace it",
+                RemedyCommand::Autopilot
+            )
         }
-        (false, false) => format!("run `aegis cluster remove {id}`"),
-        _ => format!(
-            "create a node with `aegis init --add-node`, and run `aegis cluster replace {id} --with NUMBER`"
+        (true, _) => format!(
+            "{create}, and run {}",
+            RemedyCommand::Replace { old: id, new }
         ),
+        (false, true) => format!("{create}, add it without promoting it, and run {remove}"),
+        (false, false) => format!("run {remove}"),
     };
     format!("{start}; if it is lost, {if_lost}")
 }
 
-fn unreachable(examined: &Examination<'_>, member: &ClusterNode) -> Option<Finding> {
-    let reason = examined.unreachable.get(&member.id)?;
-    Some(Finding::new(
-        "api_unreachable",
-        format!("its API does not answer this machine: {reason}"),
-        format!(
-            "check the network between this machine and {}",
-            member.api_address
+/// Returns the command that creates a further node. Its host is known only if all members run on the same one.
+#[must_use]
+pub fn new_node(status: &ClusterStatus, id: Option<u64>, standby: bool) -> RemedyCommand<'_> {
+    let mut hosts = status.members.iter().map(host);
+    let first = hosts.next().filter(|_| status.members.len() > 1);
+    let shared = first.filter(|first| hosts.all(|host| host == *first));
+    RemedyCommand::AddNode {
+        id,
+        host: shared.unwrap_or(RemedyCommand::HOST),
+        zone: unknown_zone(status),
+        standby,
+    }
+}
+
+fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
+    let has_zones = status.members.iter().any(|member| member.zone.is_some());
+    has_zones.then_some(RemedyCommand::ZONE)
+}
+
+fn host(member: &ClusterNode) -> &str {
+    let address = &member.api_address;
+    let host = address
+        .rsplit_once(':')
+        .map_or(&**address, |(host, _)| host);
+    host.trim_matches(['[', ']'])
+}
+
+fn api_fault(examined: &Examination<'_>, member: &ClusterNode) -> Option<Finding> {
+    let address = &member.api_address;
+    Some(match examined.api_faults.get(&member.id)? {
+        ApiFault::Unreachable(reason) => Finding::new(
+            "api_unreachable",
+            format!("its API does not answer this machine: {reason}"),
+            format!("check the network between this machine and {address}"),
         ),
-    ))
+        ApiFault::TokenRefused => Finding::new(
+            "token_refused",
+            "it refuses a request that other nodes accept, because of the token",
+            "use the same `cluster.admin_token_sha256` and `api.open_reads` on all nodes",
+        ),
+        ApiFault::OtherNode => Finding::new(
+            "api_address_wrong",
+            format!("another node answers at its address {address}"),
+            "tell the cluster the node's address; see \"Change a node's address\" in docs/operations.md",
+        ),
+    })
+}
+
+/// Finds broken connections of a node that answers the leader. They can stop the cluster when the leader fails.
+fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
+    examined.status.leader?;
+    let peers = node
+        .silent_peers
+        .iter()
+        .filter_map(|id| examined.member(*id));
+    let running = peers.filter(|peer| !peer.is_silent());
+    let names: Vec<_> = running.map(|peer| &*peer.name).collect();
+    let problem = match names.as_slice() {
+        _ if has_alarm(node, "no_leader") => {
+            "it does not reach the leader, although other nodes do".to_owned()
+        }
+        [] => return None,
+        names => format!(
+            "it does not reach {}, although the leader does",
+            names.join(", ")
+        ),
+    };
+    Some(Finding::new("link_down", problem, REPAIR_NETWORK).provisional(true))
 }
 
 fn behind(member: &ClusterNode, reading: Option<&NodeReading>) -> Option<Finding> {
@@ -98,7 +183,10 @@ fn behind(member: &ClusterNode, reading: Option<&NodeReading>) -> Option<Finding
         Finding::new(
             "node_behind",
             format!("it is {lag} log entries behind the leader"),
-            "if `aegis status --watch` does not show it catching up, check its disk, its clock and its network",
+            format!(
+                "if its lag in {} does not get smaller, check its disk, its clock and its network",
+                RemedyCommand::Status
+            ),
         )
     })
 }

@@ -7,6 +7,9 @@ use aegis_answers::NodeReading;
 pub(super) const BACKUP_SAVED: &str = "aegis_backup_last_success_timestamp_seconds";
 pub(super) const CERTIFICATE_ENDS: &str = "aegis_certificate_end_timestamp_seconds";
 pub(super) const CLOCK_OFFSET: &str = "aegis_clock_offset_seconds";
+pub(super) const COMMITTEE_ALARM: &str = "aegis_committee_alarm";
+pub(super) const COMMITTEE_DISAGREEMENTS: &str = "aegis_committee_disagreements_total";
+pub(super) const COMMITTEE_EVIDENCE: &str = "aegis_committee_evidence_total";
 pub(super) const COMMITTEE_WAITING: &str = "aegis_committee_waiting_seconds";
 pub(super) const DISK_FREE: &str = "aegis_disk_free_bytes";
 pub(super) const DISK_FULL: &str = "aegis_disk_full_timestamp_seconds";
@@ -17,10 +20,13 @@ pub(super) const ROUND_TRIP: &str = "aegis_peer_round_trip_seconds";
 pub(super) const SETTING: &str = "aegis_setting";
 pub(super) const STARTED: &str = "aegis_start_timestamp_seconds";
 
-const ALL: [&str; 12] = [
+const ALL: [&str; 15] = [
     BACKUP_SAVED,
     CERTIFICATE_ENDS,
     CLOCK_OFFSET,
+    COMMITTEE_ALARM,
+    COMMITTEE_DISAGREEMENTS,
+    COMMITTEE_EVIDENCE,
     COMMITTEE_WAITING,
     DISK_FREE,
     DISK_FULL,
@@ -52,19 +58,21 @@ pub fn diagnosed_metrics(text: &str) -> BTreeMap<String, f64> {
     metrics
 }
 
-/// Returns the series of a metric with one label, each with the value of that label.
+/// Returns the series of a metric, each with the value of one of its labels.
 pub(super) fn labelled<'a>(
     node: &'a NodeReading,
     metric: &'a str,
+    label: &'a str,
 ) -> impl Iterator<Item = (&'a str, f64)> {
     node.metrics.iter().filter_map(move |(series, value)| {
-        let label = series.strip_prefix(metric)?.strip_prefix('{')?;
-        Some((label.split('"').nth(1)?, *value))
+        let mut labels = series.strip_prefix(metric)?.strip_prefix('{')?.split(',');
+        let quoted = labels.find_map(|pair| pair.strip_prefix(label)?.strip_prefix('='))?;
+        Some((quoted.split('"').nth(1)?, *value))
     })
 }
 
 /// Returns the value of a key of the node's configuration.
 pub(super) fn setting(node: &NodeReading, key: &str) -> Option<f64> {
-    let mut settings = labelled(node, SETTING);
+    let mut settings = labelled(node, SETTING, "key");
     settings.find_map(|(name, value)| (name == key).then_some(value))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{ClusterNode, NodeReading};
+use aegis_answers::{ClusterNode, NodeReading, RemedyCommand};
 
 use super::{Examination, Finding, differences, metrics};
 
@@ -10,16 +10,19 @@ use super::{Examination, Finding, differences, metrics};
 const ROUND_TRIPS_PER_ELECTION: f64 = 10.0;
 const SYNCS_PER_ELECTION: f64 = 2.0;
 const SWITCHES: [&str; 2] = ["api.open_reads", "autopilot.replace"];
+const SAME_VALUE: &str =
+    "use the same value in the configuration of all nodes, and restart the changed ones one by one";
 
 pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     let members = examined.status.members.iter();
     let voters: Vec<_> = members.filter(|member| member.votes()).collect();
     let mut findings = differing(examined.nodes);
+    findings.extend(differing_tokens(examined.nodes));
     findings.extend(election_timeout(examined));
-    findings.extend(even_voters(&voters));
+    findings.extend(even_voters(examined, &voters));
     findings.extend(no_standby(examined));
     findings.extend(missing_zones(examined));
-    findings.extend(dominant_zone(&voters));
+    findings.extend(dominant_zone(examined, &voters));
     findings.extend(encryption(examined.nodes));
     findings
 }
@@ -27,7 +30,7 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
 fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
     let settings = nodes
         .iter()
-        .flat_map(|node| metrics::labelled(node, metrics::SETTING));
+        .flat_map(|node| metrics::labelled(node, metrics::SETTING, "key"));
     let keys: BTreeSet<&str> = settings.map(|(key, _)| key).collect();
     let findings = keys.into_iter().filter_map(|key| {
         let values = nodes.iter().filter_map(|node| {
@@ -41,10 +44,23 @@ fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
         Some(Finding::new(
             "settings_differ",
             format!("`{key}` is {}", differences(values)?),
-            "use the same value in the configuration of all nodes, and restart the changed ones one by one",
+            SAME_VALUE,
         ))
     });
     findings.collect()
+}
+
+fn differing_tokens(nodes: &[NodeReading]) -> Option<Finding> {
+    let tokens: BTreeSet<u64> = nodes.iter().filter_map(|node| node.same_token_as).collect();
+    let values = nodes.iter().filter_map(|node| {
+        let number = tokens.range(..=node.same_token_as?).count();
+        Some((format!("token {number}"), node))
+    });
+    let problem = format!(
+        "`cluster.admin_token_sha256` is that of {}",
+        differences(values)?
+    );
+    Some(Finding::new("settings_differ", problem, SAME_VALUE))
 }
 
 /// Finds an election timeout that is too short for the network and the disks: followers would replace a healthy leader.
@@ -63,7 +79,7 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     let timeout_ms = timeouts.min_by(f64::total_cmp)?;
     let round_trips = voters
         .clone()
-        .flat_map(|node| metrics::labelled(node, metrics::ROUND_TRIP))
+        .flat_map(|node| metrics::labelled(node, metrics::ROUND_TRIP, "peer"))
         .filter(|(peer, _)| peer.parse().is_ok_and(votes));
     let round_trip_ms = 1e3 * round_trips.map(|(_, seconds)| seconds).fold(0.0, f64::max);
     let syncs = voters.filter_map(|node| node.metrics.get(metrics::RECENT_SYNC));
@@ -86,13 +102,19 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     })
 }
 
-fn even_voters(voters: &[&ClusterNode]) -> Option<Finding> {
+fn even_voters(examined: &Examination<'_>, voters: &[&ClusterNode]) -> Option<Finding> {
     let count = voters.len();
     (count > 0 && count.is_multiple_of(2)).then(|| {
         Finding::new(
             "voters_even",
-            format!("{count} voting nodes survive no more failures than {}", count - 1),
-            "add a voting node (`aegis init --add-node`), or remove one (`aegis cluster remove NUMBER`)",
+            format!(
+                "{count} voting nodes survive no more failures than {}",
+                count - 1
+            ),
+            format!(
+                "remove a voting node, or add one: {} prints the steps",
+                examined.new_node(false)
+            ),
         )
     })
 }
@@ -102,12 +124,17 @@ fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
     let replaces = nodes.any(|node| metrics::setting(node, "autopilot.replace") > Some(0.0));
     let mut members = examined.status.members.iter();
     let has_standby = members.any(|member| member.standby && !member.is_silent());
+    // The others learn only after some seconds that a new member is a standby.
+    let mut members = examined.status.members.iter();
+    let may_be_one =
+        members.any(|member| !member.votes() && !member.witness && member.silent_since.is_none());
     (replaces && !has_standby).then(|| {
         Finding::new(
             "no_standby",
             "`autopilot.replace` is true, but no standby answers, so the next node that fails is not replaced",
-            "add one with `aegis init --add-node --standby`",
+            format!("add one: {} prints the steps", examined.new_node(true)),
         )
+        .provisional(may_be_one)
     })
 }
 
@@ -130,11 +157,16 @@ fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
 }
 
 /// Finds a zone whose loss stops a cluster that is spread over several zones.
-fn dominant_zone(voters: &[&ClusterNode]) -> Option<Finding> {
+fn dominant_zone(examined: &Examination<'_>, voters: &[&ClusterNode]) -> Option<Finding> {
     let zones = voters.iter().filter_map(|voter| voter.zone.as_deref());
     let votes = |zone: &str| zones.clone().filter(|other| *other == zone).count();
     let largest = zones.clone().max_by_key(|zone| votes(zone))?;
     let is_spread = zones.clone().any(|zone| zone != largest);
+    let old = voters
+        .iter()
+        .rfind(|voter| voter.zone.as_deref() == Some(largest))?
+        .id;
+    let new = examined.unused_id;
     (is_spread && 2 * votes(largest) >= voters.len()).then(|| {
         Finding::new(
             "zone_dominant",
@@ -143,7 +175,11 @@ fn dominant_zone(voters: &[&ClusterNode]) -> Option<Finding> {
                 votes(largest),
                 voters.len()
             ),
-            "move a voting node to another zone with `aegis cluster replace NUMBER --with NUMBER`",
+            format!(
+                "create a node in a zone without a voting node with {}, start it, and run {}",
+                examined.new_node(false),
+                RemedyCommand::Replace { old, new }
+            ),
         )
     })
 }

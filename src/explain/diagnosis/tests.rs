@@ -1,11 +1,19 @@
 //! The findings that real nodes cannot cause in a short test. `tests/it/doctor.rs` causes the others.
 
+use aegis_answers::Alarm;
 use serde_json::json;
 
 use super::*;
 
+const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
+
 /// Returns the problems of three voting nodes and a learner, after `change` has changed their readings.
 fn problems(change: impl FnOnce(&mut [NodeReading])) -> Vec<String> {
+    let found = findings(|_, nodes| change(nodes)).into_iter();
+    found.map(|finding| finding.problem).collect()
+}
+
+fn findings(change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading])) -> Vec<Finding> {
     let members = (1..=4).map(|id| {
         json!({"id": id, "name": format!("node-{id}"), "role": if id < 4 { "voter" } else { "learner" },
             "state": "following", "api_address": "h:1", "lag": 0})
@@ -25,15 +33,17 @@ fn problems(change: impl FnOnce(&mut [NodeReading])) -> Vec<String> {
         ..NodeReading::default()
     });
     let mut nodes: Vec<_> = nodes.collect();
-    change(&mut nodes);
+    let mut status = serde_json::from_value(status).unwrap();
+    change(&mut status, &mut nodes);
     let examination = Examination {
-        status: &serde_json::from_value(status).unwrap(),
+        status: &status,
         nodes: &nodes,
-        unreachable: &BTreeMap::new(),
-        now: Timestamp::from_second(1_800_000_000).unwrap(),
+        committee: None,
+        api_faults: &BTreeMap::new(),
+        unused_id: None,
+        now: NOW,
     };
-    let found = examination.diagnose().findings.into_iter();
-    found.map(|finding| finding.problem).collect()
+    examination.diagnose().findings
 }
 
 fn with_metrics(metrics: &str) -> Vec<String> {
@@ -66,4 +76,73 @@ fn only_round_trips_between_voting_nodes_need_a_longer_election_timeout() {
         ]
     );
     assert!(with_metrics("aegis_peer_round_trip_seconds{peer=\"4\"} 0.08").is_empty());
+}
+
+#[test]
+fn what_a_validator_has_seen_is_found() {
+    let seen = with_metrics(
+        "aegis_committee_alarm{code=\"miscounted\"} 0\n\
+         aegis_committee_alarm{validator=\"1\",code=\"diverged\"} 1\n\
+         aegis_committee_evidence_total{seat=\"2\"} 1\n\
+         aegis_committee_disagreements_total{seat=\"3\",field=\"result\"} 1\n\
+         aegis_committee_disagreements_total{seat=\"3\",field=\"outcome\"} 1",
+    );
+    assert_eq!(
+        seen,
+        [
+            "its audit log differs from the one that the committee has signed",
+            "it has proof that seat 2 has contradicted itself",
+            "seat 3 has proposed a result that differs from its ledger",
+        ]
+    );
+}
+
+#[test]
+fn broken_connections_are_found_although_all_nodes_answer_the_leader() {
+    assert_eq!(
+        problems(|nodes| nodes[1].silent_peers = vec![3]),
+        ["it does not reach node-3, although the leader does"]
+    );
+    assert_eq!(
+        problems(|nodes| nodes[1].alarms = vec![Alarm::new("no_leader", "No leader")]),
+        ["it does not reach the leader, although other nodes do"]
+    );
+}
+
+#[test]
+fn wrong_clocks_of_all_nodes_date_no_finding_in_the_future() {
+    let hours = |hours| NOW + SignedDuration::from_hours(hours);
+    let found = findings(|_, nodes| {
+        for node in &mut *nodes {
+            node.time = Some(hours(72));
+        }
+        nodes[0].alarms = vec![Alarm {
+            since: Some(hours(71)),
+            ..Alarm::new("low_space", "the disk is full")
+        }];
+    });
+    assert_eq!(
+        found[0].problem,
+        "the nodes' clocks are 3 days ahead of this machine's"
+    );
+    assert_eq!(found[1].since, Some(hours(-1)));
+    assert!(
+        problems(|nodes| nodes
+            .iter_mut()
+            .zip([0, 0, 0, 9])
+            .for_each(|(node, ahead)| node.time = Some(hours(ahead))))
+        .is_empty()
+    );
+}
+
+#[test]
+fn the_clocks_of_older_nodes_are_judged_by_their_last_write() {
+    let written = |hours| {
+        findings(|status, _| status.ledger_time = Some(NOW + SignedDuration::from_hours(hours)))
+    };
+    assert_eq!(
+        written(5)[0].problem,
+        "the nodes' clocks are 5 hours ahead of this machine's"
+    );
+    assert!(written(-5).is_empty());
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{ClusterReadings, ClusterStatus};
+use aegis_answers::{ClusterReadings, ClusterStatus, CommitteeOverview};
 use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
 use askama::Template;
 use jiff::Timestamp;
@@ -63,11 +63,17 @@ pub(super) async fn page(
     // Older nodes do not have this route.
     let readings: Option<ClusterReadings> = read_if_visible(api, "/status/nodes").await?;
     let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
+    let committee: Option<CommitteeOverview> = match status.committee {
+        Some(_) => read_if_visible(api, "/committee?consistency=stale").await?,
+        None => None,
+    };
     let now = Timestamp::now();
     let examination = Examination {
         status: &status,
         nodes: &readings,
-        unreachable: &BTreeMap::new(),
+        committee: committee.as_ref(),
+        api_faults: &BTreeMap::new(),
+        unused_id: None,
         now,
     };
     let Diagnosis { health, findings } = examination.diagnose();

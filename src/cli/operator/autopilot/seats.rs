@@ -1,10 +1,12 @@
 //! The commands that move the committee seats of dead nodes. Only the agents can approve such a change.
 
-use aegis_answers::{ClusterStatus, CommitteeOverview};
+use aegis_answers::{ClusterStatus, CommitteeOverview, quoted};
 use aegis_client::Client;
+use aegis_explain::lost_quorum_remedy;
 
 use crate::connection::context::Context;
 use crate::connection::register::Register;
+use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::secret;
@@ -14,23 +16,34 @@ pub(super) async fn advice(
     context: &Context<'_>,
     client: &Client,
     status: &ClusterStatus,
+    shell: &OperatorShell,
 ) -> Result<Vec<String>, Failure> {
     let committee = status.committee.as_ref();
     let silent = committee.map_or(&[][..], |committee| &committee.silent_seats);
     if silent.is_empty() {
         return Ok(Vec::new());
     }
+    if let Some(remedy) = lost_quorum_remedy(status) {
+        return Ok(vec![format!(
+            "The committee certifies nothing, not even a change of itself, because the seats {} are silent: {}",
+            plain(&silent.join(", ")),
+            shell.text(&remedy)
+        )]);
+    }
     let mut spare = spare_keys(context, client, status).await?.into_iter();
     let paragraphs = silent.iter().map(|seat| {
         let seat = plain(seat);
+        let rotate = |key: &str| shell.command(&format!("aegis committee rotate-key {} {key}", quoted(&seat)));
         let how = match spare.next() {
             Some((node, key)) => format!(
-                "propose to give the seat to node {node}:\n  aegis committee rotate-key {seat} --public-key '{key}'"
+                "propose to give the seat to node {node}:\n  {}",
+                rotate(&format!("--public-key {}", quoted(&key)))
             ),
             None => format!(
-                "propose a new key:\n  aegis committee rotate-key {seat} --out seat-key.pem\n\
+                "propose a new key:\n  {}\n\
                  When the agents have approved it, move the file to a node without a seat, name it in \
-                 `committee.key`, and restart that node."
+                 `committee.key`, and restart that node.",
+                rotate("--out seat-key.pem")
             ),
         };
         format!("No node that answers has the key of the committee's seat {seat}. If its node is lost, {how}")

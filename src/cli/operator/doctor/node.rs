@@ -1,50 +1,119 @@
-//! Examines a node that does not start.
+//! Examines a node on its own machine.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Read as _, Seek as _, SeekFrom};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
+use std::time::Duration;
 
+use aegis_answers::Alarm;
+use aegis_client::{Client, ClientError};
 use aegis_config::Config;
+use serde::Deserialize;
 use serde_json::{Value, json};
+use tokio::net::TcpStream;
+use tokio::time::timeout;
 
 use crate::connection::context::Context;
-use crate::terminal::failure::Failure;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::StartOutlook;
 
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 /// A support bundle contains at most this many bytes from the end of a node's log.
 const LOG_BYTES_MAX: u64 = 512 << 10;
 /// The digest of a weak token could be used to guess it, and an operator may have set the token itself by mistake.
 const SECRET_KEY: &str = "admin_token_sha256";
 
-/// Prints whether the node can start. Returns the content of a bundle, and the outcome of the command.
-pub(super) fn examine(
+/// Prints whether the node works or can start. Returns the content of a bundle, and the outcome of the command.
+pub(super) async fn examine(
     context: &mut Context<'_>,
     path: &Path,
 ) -> Result<(Value, Result<(), Failure>), Failure> {
     let outlook = context.local.check_start(path);
-    let summary = match &outlook {
-        Ok(StartOutlook::Ready) => {
-            "The node's files, data folder and ports are in order. If it still stops, the end of its log says why."
-                .to_owned()
-        }
-        Ok(StartOutlook::Running) => {
-            "The node's files are in order, and a process has its data folder open: the node is running.".to_owned()
-        }
-        Ok(StartOutlook::OtherOwner { uid }) => format!(
-            "The node's files are in order. To check its data folder and ports too, run this as the folder's owner \
-             (user {uid})."
-        ),
-        Err(failure) => failure.to_string(),
-    };
+    let outcome = async { judge(outlook?, path).await }.await;
+    let summary = outcome
+        .as_ref()
+        .map_or_else(Failure::to_string, String::clone);
     if context.wants_json() {
-        let healthy = outlook.is_ok();
+        let healthy = outcome.is_ok();
         context
             .console
             .json(&json!({"healthy": healthy, "summary": summary}))?;
-    } else if outlook.is_ok() {
+    } else if outcome.is_ok() {
         context.console.line(&summary)?;
     }
-    Ok((describe(path, &summary), outlook.map(drop)))
+    Ok((describe(path, &summary), outcome.map(drop)))
+}
+
+async fn judge(outlook: StartOutlook, path: &Path) -> Result<String, Failure> {
+    let config = Config::load(path).map_err(Failure::failed)?;
+    let mut address = config.api.listen;
+    if address.ip().is_unspecified() {
+        address.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    match outlook {
+        StartOutlook::Ready => {
+            let summary = "The node's files, data folder and ports are in order. If it still stops, the end of its \
+                           log says why.";
+            Ok(summary.to_owned())
+        }
+        StartOutlook::OtherOwner { uid } if is_closed(address).await => Ok(format!(
+            "The node does not run, and its files are in order. To check its data folder and ports too, run this as \
+             the folder's owner (user {uid})."
+        )),
+        StartOutlook::Running | StartOutlook::OtherOwner { .. } => {
+            let alarms = alarms(address, &config.peers.authority).await?;
+            let alarms: Vec<_> = alarms.iter().map(|alarm| plain(&alarm.detail)).collect();
+            match alarms.as_slice() {
+                [] => Ok(
+                    "The node's files are in order, and the node is running and answers."
+                        .to_owned(),
+                ),
+                alarms => Err(Failure::say(
+                    Exit::Negative,
+                    format_args!(
+                        "the node runs, but raises alarms:\n  {}",
+                        alarms.join("\n  ")
+                    ),
+                )),
+            }
+        }
+    }
+}
+
+async fn is_closed(address: SocketAddr) -> bool {
+    let connected = timeout(ANSWER_TIMEOUT, TcpStream::connect(address)).await;
+    matches!(connected, Ok(Err(_)))
+}
+
+/// Asks the running node for its alarms.
+async fn alarms(address: SocketAddr, authority: &Path) -> Result<Vec<Alarm>, Failure> {
+    #[derive(Deserialize)]
+    struct Liveness {
+        alarms: Vec<Alarm>,
+    }
+    let unreadable = Failure::context(format!("cannot read {}", authority.display()));
+    let authority = fs::read(authority).map_err(unreadable)?;
+    let ask = async |scheme: &str| {
+        let endpoints = [format!("{scheme}://{address}")];
+        let client = Client::new(&endpoints, None, Some(&authority), ANSWER_TIMEOUT)?;
+        client.get_root("/livez").await?.read::<Liveness>()
+    };
+    match ask("http").await {
+        Ok(liveness) => Ok(liveness.alarms),
+        Err(error) if error.refusal() == Some("https_required") => match ask("https").await {
+            Ok(liveness) => Ok(liveness.alarms),
+            // The node has just answered. Its certificate may be for a public name, and not for this address.
+            Err(ClientError::Unreachable { .. }) => Ok(Vec::new()),
+            Err(error) => Err(Failure::new(Exit::Negative, error)),
+        },
+        Err(error) => {
+            let what = anyhow::Error::new(error).context("the node runs, but does not answer");
+            Err(Failure::new(Exit::Negative, what)
+                .advise("unless it is just starting, kill its process and start it again"))
+        }
+    }
 }
 
 fn describe(path: &Path, summary: &str) -> Value {

@@ -1,0 +1,97 @@
+//! Completes the commands in remedies, so that they work in the shell in which `aegis` was started.
+
+use std::env;
+use std::path::Path;
+
+use aegis_answers::{ClusterStatus, RemedyCommand, quoted};
+
+use crate::connection::context::{DEFAULT_ENDPOINT, Global};
+use crate::connection::folder::ClusterFolder;
+use crate::connection::register::Register;
+use crate::terminal::failure::Failure;
+use crate::terminal::secret;
+
+/// What a pasted command needs to know about this cluster.
+pub(crate) struct OperatorShell {
+    /// The global options that the shell's variables do not provide.
+    options: String,
+    /// The cluster's folder, if the token is in its operator's folder.
+    dir: Option<String>,
+    /// The highest number of a node whose files were created in that folder.
+    last_id: Option<u64>,
+}
+
+impl OperatorShell {
+    pub(crate) fn of(global: &Global) -> Result<Self, Failure> {
+        let text = |path: &Path| path.display().to_string();
+        let options = [
+            (
+                "--endpoint",
+                "AEGIS_ENDPOINT",
+                Some(global.endpoint.join(",")),
+            ),
+            (
+                "--token-file",
+                "AEGIS_TOKEN_FILE",
+                global.token_file.as_deref().map(text),
+            ),
+            (
+                "--ca-file",
+                "AEGIS_CA_FILE",
+                global.ca_file.as_deref().map(text),
+            ),
+        ];
+        let options = options.into_iter().filter_map(|(option, variable, value)| {
+            let default = (option == "--endpoint").then(|| DEFAULT_ENDPOINT.to_owned());
+            let implied = env::var(variable).ok().or(default);
+            let value = value.filter(|value| implied.as_ref() != Some(value))?;
+            Some(format!(" {option} {}", quoted(&value)))
+        });
+        let operator = global.token_file.as_deref().map(secret::parent);
+        let register = operator.map(Register::read).transpose()?.flatten();
+        let folder = operator.and_then(|operator| {
+            let operator = operator
+                .canonicalize()
+                .ok()
+                .filter(|path| path.ends_with("operator"))?;
+            ClusterFolder::find(operator.parent()?)
+        });
+        Ok(Self {
+            options: options.collect(),
+            dir: folder.map(|folder| quoted(&text(folder.dir()))),
+            last_id: register.and_then(|register| register.nodes.into_keys().next_back()),
+        })
+    }
+
+    /// Returns a number that no node has had. Only the operator's folder knows the numbers of removed nodes.
+    pub(crate) fn unused_id(&self, status: &ClusterStatus) -> Option<u64> {
+        let members = status.members.iter().map(|member| member.id);
+        members.fold(self.last_id?, u64::max).checked_add(1)
+    }
+
+    /// Completes the commands between backticks in a text.
+    pub(crate) fn text(&self, text: &str) -> String {
+        let parts = text.split('`').zip([false, true].into_iter().cycle());
+        let parts = parts.map(|(part, is_code)| match is_code {
+            true => self.command(part),
+            false => part.to_owned(),
+        });
+        parts.collect::<Vec<_>>().join("`")
+    }
+
+    pub(crate) fn command(&self, line: &str) -> String {
+        if let Some(rest) = line.strip_prefix("aegis init ") {
+            // The alarms of older nodes name no folder.
+            let unknown = format!("--dir {} ", RemedyCommand::DIR);
+            let rest = rest.strip_prefix(&unknown).unwrap_or(rest);
+            let dir = self.dir.as_deref().unwrap_or(RemedyCommand::DIR);
+            return format!("aegis init --dir {dir} {rest}");
+        }
+        let local =
+            [RemedyCommand::ExamineNode, RemedyCommand::RestoreHelp].map(|command| command.line());
+        match line.starts_with("aegis ") && !local.iter().any(|local| local == line) {
+            true => format!("{line}{}", self.options),
+            false => line.to_owned(),
+        }
+    }
+}

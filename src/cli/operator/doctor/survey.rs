@@ -1,0 +1,182 @@
+//! Asks all nodes of a cluster about their state.
+
+use std::collections::BTreeMap;
+
+use aegis_answers::{
+    ClusterNode, ClusterReadings, ClusterStatus, CommitteeOverview, NodeReading, RemedyCommand,
+};
+use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_explain::{ApiFault, Diagnosis, Examination};
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::remedies::OperatorShell;
+use crate::connection::readings::{NodeReport, first_status, read_nodes};
+use crate::terminal::failure::Failure;
+
+const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");
+
+/// The answers of all nodes at one time.
+pub(super) struct Survey {
+    status: ClusterStatus,
+    committee: Option<CommitteeOverview>,
+    visits: Vec<NodeVisit>,
+    /// What the nodes have reported to the one that answered first.
+    relayed: Vec<NodeReading>,
+}
+
+/// What a member has answered this machine.
+struct NodeVisit {
+    member: ClusterNode,
+    /// Whether the member's address is among the endpoints. Other members may be behind a load balancer.
+    is_named: bool,
+    report: Result<NodeReport, ApiFault>,
+}
+
+impl Survey {
+    pub(super) async fn take(client: &Client) -> Result<Self, Failure> {
+        let (client, first) = any_status(client).await?;
+        let first: ClusterStatus = first.read()?;
+        let (reports, relayed) =
+            tokio::join!(read_nodes(&client, &first.members), relayed(&client));
+        let visits = first.members.iter().zip(reports).map(|(member, report)| {
+            let endpoint = client.endpoint_of(&member.api_address);
+            NodeVisit {
+                member: member.clone(),
+                is_named: client.endpoints().any(|named| named == endpoint),
+                report: checked(report, member, &first),
+            }
+        });
+        let visits: Vec<_> = visits.collect();
+        let reports = visits.iter().filter_map(|visit| visit.report.as_ref().ok());
+        let status = best_status(&first, reports.map(|report| &report.status));
+        let committee = match first.committee {
+            Some(_) => Some(client.get("/committee?consistency=stale").await?.read()?),
+            None => None,
+        };
+        Ok(Self {
+            status,
+            committee,
+            visits,
+            relayed,
+        })
+    }
+
+    pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
+        let (mut nodes, mut api_faults) = (Vec::new(), BTreeMap::new());
+        for visit in &self.visits {
+            let id = visit.member.id;
+            let relayed = self.relayed.iter().find(|node| node.id == id).cloned();
+            match &visit.report {
+                Ok(report) => {
+                    let relayed = relayed.unwrap_or_default();
+                    nodes.push(NodeReading {
+                        time: relayed.time,
+                        silent_peers: relayed.silent_peers,
+                        same_token_as: relayed.same_token_as,
+                        ..report.reading()
+                    });
+                }
+                Err(fault) => {
+                    // A node about which nothing is known must not count as healthy.
+                    if visit.is_named || relayed.is_none() {
+                        api_faults.insert(id, fault.clone());
+                    }
+                    nodes.extend(relayed);
+                }
+            }
+        }
+        let examination = Examination {
+            status: &self.status,
+            nodes: &nodes,
+            committee: self.committee.as_ref(),
+            api_faults: &api_faults,
+            unused_id: shell.unused_id(&self.status),
+            now: Timestamp::now(),
+        };
+        examination.diagnose()
+    }
+
+    /// Returns all answers, for a bundle.
+    pub(super) fn describe(&self) -> Value {
+        let nodes = self.visits.iter().map(|visit| {
+            let name = &visit.member.name;
+            let failure = match &visit.report {
+                Ok(report) => {
+                    let metrics: Vec<_> = report.metrics.lines().collect();
+                    return json!({"name": name, "status": report.raw_status, "metrics": metrics});
+                }
+                Err(ApiFault::Unreachable(reason)) => reason,
+                Err(ApiFault::TokenRefused) => "the node refuses the token",
+                Err(ApiFault::OtherNode) => "another node answers at its address",
+            };
+            json!({"name": name, "failure": failure})
+        });
+        json!({"nodes": nodes.collect::<Vec<_>>(), "relayed": self.relayed})
+    }
+}
+
+/// Reads the status of any endpoint. If one refuses the token, the others may still accept it.
+async fn any_status(client: &Client) -> Result<(Client, NodeAnswer), Failure> {
+    let mut answer = first_status(client).await;
+    for endpoint in client.endpoints().skip(1) {
+        if answer
+            .as_ref()
+            .is_err_and(|error| error.refusal() == TOKEN_REFUSED)
+        {
+            answer = first_status(&client.preferring(endpoint)).await;
+        }
+    }
+    answer.map_err(|error| match error.is_unanswered() {
+        true => Failure::from(error).noting(&format!(
+            "{} in a node's folder says why it does not start",
+            RemedyCommand::ExamineNode
+        )),
+        false => error.into(),
+    })
+}
+
+async fn relayed(client: &Client) -> Vec<NodeReading> {
+    let answer = client.get("/status/nodes").await;
+    // An older node does not have this route. The diagnosis then has to do without these readings.
+    let readings = answer.and_then(|answer| answer.read::<ClusterReadings>());
+    readings.unwrap_or_default().nodes
+}
+
+/// Accepts a report only if it comes from the member that was asked.
+fn checked(
+    report: Result<NodeReport, ClientError>,
+    member: &ClusterNode,
+    cluster: &ClusterStatus,
+) -> Result<NodeReport, ApiFault> {
+    let report = report.map_err(|error| match error.refusal() {
+        TOKEN_REFUSED => ApiFault::TokenRefused,
+        _ => ApiFault::Unreachable(error.to_string()),
+    })?;
+    let found = &report.status;
+    let is_member = found.node_id == member.id
+        && found.cluster_id == cluster.cluster_id
+        && found.incarnation == cluster.incarnation;
+    is_member.then_some(report).ok_or(ApiFault::OtherNode)
+}
+
+/// Combines the statuses of the nodes into the one that knows most.
+fn best_status<'a>(
+    first: &ClusterStatus,
+    statuses: impl Iterator<Item = &'a ClusterStatus> + Clone,
+) -> ClusterStatus {
+    // A leader that was cut off may not know yet that it has a successor.
+    let best = statuses.clone().max_by_key(|status| {
+        let leads = status.leader == Some(status.node_id);
+        (status.leader.is_some(), status.term, leads)
+    });
+    let best = best.unwrap_or(first).clone();
+    // A node with an older version does not know that there is a next level.
+    let connected = statuses.filter(|status| status.leader == best.leader);
+    let levels = connected.filter_map(|status| status.level.as_ref());
+    let newest = levels.chain(&best.level).max_by_key(|level| level.known);
+    ClusterStatus {
+        level: newest.cloned(),
+        ..best
+    }
+}

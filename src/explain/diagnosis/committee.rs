@@ -1,0 +1,170 @@
+//! Finds what keeps a committee from certifying decisions, now or after the next failure.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_answers::{ClusterStatus, CommitteeOverview, NodeReading, RemedyCommand};
+
+use super::{Examination, Finding, metrics};
+use crate::cluster::spare_seats;
+
+/// A committee usually certifies a result within seconds.
+const UNCERTIFIED_S: f64 = 60.0;
+
+pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
+    let mut findings = silent_seats(examined);
+    findings.extend(uncertified(examined));
+    for node in examined.nodes {
+        findings.extend(faults(node).map(|finding| finding.on(&node.name)));
+    }
+    if let Some(committee) = examined.committee {
+        findings.extend(few_seats(examined, committee));
+        findings.extend(dominant_zones(examined, committee));
+    }
+    findings
+}
+
+/// Says what to do if so many seats are silent that the committee certifies nothing, not even a change of itself.
+#[must_use]
+pub fn lost_quorum_remedy(status: &ClusterStatus) -> Option<String> {
+    let missing = match spare_seats(status)? {
+        0.. => return None,
+        -1 => "one of the silent seats".to_owned(),
+        spare => format!("{} of the silent seats", spare.unsigned_abs()),
+    };
+    let epoch = status.committee.as_ref()?.epoch.saturating_add(1);
+    Some(format!(
+        "bring back {missing}; if they are lost, the administrators appoint a new committee with {}",
+        RemedyCommand::Found { epoch }
+    ))
+}
+
+fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
+    let status = examined.status;
+    let remedy = match status.leader {
+        // Without a leader, neither a vote nor the administrators can change the committee.
+        None => "bring its node back".to_owned(),
+        Some(_) => lost_quorum_remedy(status).unwrap_or_else(|| {
+            format!(
+                "bring its node back; if that is lost, {} prints the command that moves the seat",
+                RemedyCommand::Autopilot
+            )
+        }),
+    };
+    // A node that answers may have got a seat a moment ago.
+    let seats = examined
+        .committee
+        .iter()
+        .flat_map(|committee| &committee.members);
+    let seated: BTreeSet<u64> = seats.filter_map(|seat| seat.node).collect();
+    let mut members = status.members.iter();
+    let may_be_held = members.any(|member| !member.is_silent() && !seated.contains(&member.id));
+    let silent = status
+        .committee
+        .iter()
+        .flat_map(|committee| &committee.silent_seats);
+    let findings = silent.map(|seat| {
+        let holder = status.members.iter().find(|member| member.name == *seat);
+        let problem = format!("no node that answers has the key of the committee's seat {seat}");
+        Finding::new("seat_silent", problem, &remedy)
+            .since(holder.and_then(|holder| holder.silent_since))
+            .provisional(may_be_held)
+    });
+    findings.collect()
+}
+
+fn uncertified(examined: &Examination<'_>) -> Option<Finding> {
+    // A node that is cut off waits for certificates that exist already.
+    let mut nodes = examined.nodes.iter();
+    let asked = nodes.find(|node| node.id == examined.status.node_id)?;
+    let waiting_s = *asked.metrics.get(metrics::COMMITTEE_WAITING)?;
+    (waiting_s > UNCERTIFIED_S).then(|| {
+        Finding::new(
+            "uncertified",
+            "a result has been waiting for its certificate for more than a minute",
+            format!(
+                "{} shows which seats are behind",
+                RemedyCommand::CommitteeStatus
+            ),
+        )
+        .since(examined.ago(waiting_s))
+    })
+}
+
+/// Finds what a node's validator has seen since its start, and what never happens among honest validators.
+fn faults(node: &NodeReading) -> impl Iterator<Item = Finding> {
+    let raised = |metric, label| {
+        let series = metrics::labelled(node, metric, label).filter(|(_, value)| *value > 0.0);
+        series.map(|(name, _)| name).collect::<BTreeSet<_>>()
+    };
+    let alarms = raised(metrics::COMMITTEE_ALARM, "code").into_iter();
+    let alarms = alarms.map(|code| match code {
+        "miscounted" => {
+            "its validator has found a result that does not follow from the ballots".to_owned()
+        }
+        "diverged" => "its audit log differs from the one that the committee has signed".to_owned(),
+        "unsafe_draft" => {
+            "its validator has tried to sign a message that the protocol forbids".to_owned()
+        }
+        code => format!("its validator has raised the alarm {code}"),
+    });
+    let evidence = raised(metrics::COMMITTEE_EVIDENCE, "seat").into_iter();
+    let evidence =
+        evidence.map(|seat| format!("it has proof that seat {seat} has contradicted itself"));
+    let disagreements = raised(metrics::COMMITTEE_DISAGREEMENTS, "seat").into_iter();
+    let disagreements = disagreements
+        .map(|seat| format!("seat {seat} has proposed a result that differs from its ledger"));
+    alarms.chain(evidence).chain(disagreements).map(|problem| {
+        Finding::new(
+            "validator_fault",
+            problem,
+            "keep the node's data folder and log, and see \"AegisValidatorFault\" in docs/monitoring.md; this \
+             finding stays until the node restarts",
+        )
+    })
+}
+
+fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Option<Finding> {
+    (committee.tolerates == 0 && examined.status.members.len() > 1).then(|| {
+        Finding::new(
+            "committee_small",
+            format!(
+                "its committee tolerates no dishonest member, since it has {} of the 4 seats that this needs",
+                committee.n
+            ),
+            format!(
+                "add seats; {} creates a node, and prints the command that gives it one",
+                examined.new_node(false)
+            ),
+        )
+    })
+}
+
+/// Finds the zones whose loss leaves a committee without a quorum, if its seats are spread over several zones.
+fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> Vec<Finding> {
+    let mut zones: BTreeMap<&str, u8> = BTreeMap::new();
+    let holders = committee
+        .members
+        .iter()
+        .filter_map(|seat| examined.member(seat.node?));
+    for zone in holders.filter_map(|holder| holder.zone.as_deref()) {
+        let seats = zones.entry(zone).or_default();
+        *seats = seats.saturating_add(1);
+    }
+    // If the committee cannot spare a single seat, no arrangement helps.
+    let spare = committee.n.saturating_sub(committee.quorum);
+    let is_spread = zones.len() > 1 && spare > 0;
+    let dominant = zones
+        .into_iter()
+        .filter(|(_, seats)| is_spread && *seats > spare);
+    let findings = dominant.map(|(zone, seats)| {
+        Finding::new(
+            "zone_dominates_committee",
+            format!("the loss of zone {zone} stops certifying: it has {seats} of {} seats", committee.n),
+            format!(
+                "move nodes to further zones until no zone has more than {spare} of the seats, and set their \
+                 `autopilot.zone`"
+            ),
+        )
+    });
+    findings.collect()
+}
