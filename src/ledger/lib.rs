@@ -72,7 +72,7 @@ pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX, SignedBallot};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
-pub use documents::settings::{AnswerVisibility, ProposalSettings};
+pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
 pub use entry::acts;
 pub use entry::acts::Act;
 pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX, EVENTS_KEPT};

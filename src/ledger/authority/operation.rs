@@ -111,7 +111,7 @@ pub const STEPS: [(Step, OperationSpec); 5] = [
     step(
         Step::Cancel,
         "POST /proposals/{id}/cancel",
-        &["Cancel a proposal that is not decided yet"],
+        &["Cancel a proposal that is not decided yet, or an approval that is not used yet"],
     ),
     step(
         Step::Tally,

@@ -10,8 +10,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, input, written};
 use crate::authority::permission::PermissionSubject;
+use crate::decisions::approval_rules::required::check_required_rule;
 use crate::documents::document::read_document;
 use crate::documents::effects::UndoRecord;
+use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::{OracleTask, Reason};
@@ -555,6 +557,9 @@ impl Ledger {
         }
         if record.kind == ProposalType::Approval && self.core.level.ignores_lapsed_approvals() {
             self.check_approvals_are_valid(tx, &record)?;
+            let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+            let space = tx.space_of(no)?;
+            check_required_rule(tx.archive, space.as_ref(), &settings.unwrap_or_default())?;
         }
         let until = record.executable_from();
         if tx.time < until || record.status == Status::Approved {

@@ -5,6 +5,8 @@
 //! version of the rule determines. So neither the author nor a dishonest leader can omit agents, add others or ask for
 //! fewer approvals. Only owners can change a rule and the groups that it names.
 
+pub(crate) mod required;
+
 use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
 use crate::documents::document::{Document, Electorate};
@@ -315,13 +317,25 @@ impl Ledger {
         if !voting.casts().any(|(_, _, own)| is_refusal(own.side)) {
             return Ok(false);
         }
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        Ok(tx.rule_of(no)?.is_some_and(|rule| rule.veto))
+    }
+}
+
+impl Transaction<'_> {
+    /// Returns the version of the rule that a request names.
+    pub(crate) fn rule_of(
+        &self,
+        no: ProposalNo,
+    ) -> Result<Option<ApprovalRuleRecord>, ArchiveError> {
+        let settings = self.read::<ProposalSettings>(&key::proposal(no))?;
         let Some(named) = settings.and_then(|settings| settings.rule) else {
-            return Ok(false);
+            return Ok(None);
         };
-        let row_key = key::approval_rule(named.space.as_ref(), &named.name, named.version);
-        let rule = tx.read::<ApprovalRuleRecord>(&row_key)?;
-        Ok(rule.is_some_and(|rule| rule.veto))
+        self.read(&key::approval_rule(
+            named.space.as_ref(),
+            &named.name,
+            named.version,
+        ))
     }
 }
 

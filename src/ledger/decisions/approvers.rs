@@ -1,8 +1,9 @@
 //! Approvers who leave while a request is open, or before the approval is used.
 //!
-//! An approval is valid while its approver may vote and the key that signed it has not been revoked. A request is
-//! approved as soon as it has enough valid approvals. The step [`Execute`](crate::Step::Execute) checks this again. A
-//! refusal stays valid when its author leaves. Otherwise somebody could remove an objector to get a request approved.
+//! An approval is valid while its approver may vote and is in one of the groups of the request's rule, and while the key
+//! that signed it has not been revoked. A request is approved as soon as it has enough valid approvals. The step
+//! [`Execute`](crate::Step::Execute) checks this again. A refusal stays valid when its author leaves. Otherwise somebody
+//! could remove an objector to get a request approved.
 //!
 //! The signed ballots and their tally do not change. If they contain enough approvals but too few are valid, the
 //! request is closed as cancelled, an outcome that released verifiers accept without a recount.
@@ -17,8 +18,9 @@ use crate::tables::archive::ArchiveError;
 use crate::tables::record::{AgentSummary, FrozenTerms, ProposalRecord, RetiredKeyRecord, key};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, AgentNo, ProposalNo, VoteId};
+use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
 use crate::types::kinds::{Method, Outcome, Role};
+use crate::types::level::Level;
 
 /// The reason why an approval is no longer valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +33,28 @@ pub enum Lapse {
     Reader,
     /// The key that signed the approval was revoked.
     KeyEnded,
+    /// The approver is no longer in one of the groups of the request's rule.
+    LeftGroup,
+}
+
+/// The groups of which a request's approvers must be members. `None` if their groups do not matter.
+pub(crate) struct RuleGroups(Option<Vec<Name>>);
+
+impl RuleGroups {
+    pub(crate) fn of(
+        tx: &Transaction<'_>,
+        no: ProposalNo,
+        level: Level,
+    ) -> Result<Self, ArchiveError> {
+        Ok(Self(match level.requires_approvers_in_groups() {
+            true => tx.rule_of(no)?.map(|rule| rule.groups),
+            false => None,
+        }))
+    }
+
+    pub(crate) fn admit(&self, agent: &AgentSummary) -> bool {
+        self.0.as_ref().is_none_or(|groups| agent.is_in_any(groups))
+    }
 }
 
 impl AgentSummary {
@@ -49,6 +73,7 @@ impl Lapse {
             Self::Suspended => "suspended",
             Self::Reader => "reader",
             Self::KeyEnded => "key_ended",
+            Self::LeftGroup => "left_group",
         }
     }
 
@@ -99,28 +124,34 @@ impl Ledger {
     fn approvals_among(
         &self,
         no: ProposalNo,
+        groups: &RuleGroups,
         answers: impl Iterator<Item = (AgentNo, u64, Option<Choice>, bool)>,
     ) -> Vec<GivenApproval<'_>> {
         let approvals =
             answers.filter(|(_, _, side, excluded)| *side == Some(Choice::For) && !excluded);
         let approvals = approvals.filter_map(|(agent, number, _, _)| {
             let proposal = no;
-            Some((self.approver(agent)?, VoteId { proposal, number }))
+            Some((self.approver(agent, groups)?, VoteId { proposal, number }))
         });
         approvals.collect()
     }
 
-    /// Returns an agent that can approve something at present.
-    fn approver(&self, agent: AgentNo) -> Option<&AgentSummary> {
+    /// Returns an agent that can approve a request at present.
+    fn approver(&self, agent: AgentNo, groups: &RuleGroups) -> Option<&AgentSummary> {
         let agent = self.agents.get(self.agents.id(agent)?)?;
-        Some(agent).filter(|agent| agent.can_approve())
+        Some(agent).filter(|agent| agent.can_approve() && groups.admit(agent))
     }
 
-    fn approvals_in(&self, no: ProposalNo, voting: &Voting) -> Vec<GivenApproval<'_>> {
+    fn approvals_in(
+        &self,
+        no: ProposalNo,
+        groups: &RuleGroups,
+        voting: &Voting,
+    ) -> Vec<GivenApproval<'_>> {
         let answers = voting.casts();
         let answers =
             answers.map(|(agent, cast, own)| (agent, cast.number, own.side, own.excluded));
-        self.approvals_among(no, answers)
+        self.approvals_among(no, groups, answers)
     }
 
     /// Counts the valid approvals. Reads no ballot if even all approvals together would be too few.
@@ -150,7 +181,8 @@ impl Ledger {
             return Ok(());
         };
         let need = voting.frozen.quorum_required;
-        let approvals = self.approvals_in(no, voting);
+        let groups = RuleGroups::of(tx, no, self.core.level)?;
+        let approvals = self.approvals_in(no, &groups, voting);
         let mut counted = voting.count(record.round_of_series());
         if Self::count_valid(tx, &approvals, need)? >= need {
             // The request is approved, even if its rule lets a single refusal end it.
@@ -159,7 +191,7 @@ impl Ledger {
         } else {
             let awaited = voting
                 .not_voted()
-                .filter(|agent| self.approver(*agent).is_some());
+                .filter(|agent| self.approver(*agent, &groups).is_some());
             // An approver who has revoked the key of its approval can approve again with another key.
             let most = approvals.len().saturating_add(awaited.count());
             if count(most) >= need {
@@ -187,10 +219,10 @@ impl Ledger {
         counted: RoundResult,
     ) -> Result<RoundResult, ArchiveError> {
         let need = voting.frozen.quorum_required;
+        let groups = RuleGroups::of(tx, no, self.core.level)?;
+        let approvals = self.approvals_in(no, &groups, voting);
         let outcome = match counted.outcome {
-            Outcome::Approved
-                if Self::count_valid(tx, &self.approvals_in(no, voting), need)? < need =>
-            {
+            Outcome::Approved if Self::count_valid(tx, &approvals, need)? < need => {
                 Outcome::Cancelled
             }
             outcome => outcome,
@@ -209,7 +241,9 @@ impl Ledger {
         let answers = tx.answers(record.no)?.into_iter();
         let answers =
             answers.map(|answer| (answer.agent, answer.number, answer.choice, answer.excluded));
-        let found = Self::count_valid(tx, &self.approvals_among(record.no, answers), need)?;
+        let groups = RuleGroups::of(tx, record.no, self.core.level)?;
+        let approvals = self.approvals_among(record.no, &groups, answers);
+        let found = Self::count_valid(tx, &approvals, need)?;
         match found < need {
             true => {
                 Err(Refusal::violation("approvals", Reason::TooFewStand { found, need }).into())
@@ -218,7 +252,8 @@ impl Ledger {
         }
     }
 
-    /// Checks the open requests that ask this agent, whose role has changed, and closes those that have a result now.
+    /// Checks the open requests that ask this agent, whose role or groups have changed, and closes those that have a
+    /// result now.
     pub(crate) fn review_approvals_of(
         &mut self,
         tx: &mut Transaction<'_>,

@@ -8,6 +8,7 @@ use aegis_crypto::Jws;
 use crate::authority::operation::OperationSpec;
 use crate::authority::permission::Subject;
 use crate::authority::signed::check_times;
+use crate::decisions::approvers::RuleGroups;
 use crate::decisions::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::decisions::eligibility::{can_vote_with, check_standing};
 use crate::decisions::given_keys::is_signed_with_given_key;
@@ -219,6 +220,11 @@ impl Ledger {
             return Err(ineligible(reason).into());
         };
         check_standing(voter, &voting.frozen).map_err(ineligible)?;
+        if voting.frozen.is_approval()
+            && !RuleGroups::of(tx, checked.proposal, self.core.level)?.admit(voter)
+        {
+            return Err(ineligible(Ineligibility::LeftGroup).into());
+        }
         if !can_vote_with(tx.archive, &proposal.record, checked, tx.time)? {
             return Err(ineligible(Ineligibility::KeyTooNew).into());
         }

@@ -2,6 +2,7 @@
 
 mod prepare;
 mod settings;
+mod threshold;
 
 use aegis_crypto::claims::{ProposalClaims, Step};
 use aegis_crypto::{Digest, Jws, Typ};
@@ -28,7 +29,7 @@ use crate::tables::record::{
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
-use crate::types::kinds::{Category, Method, Outcome, PowerSource, Role};
+use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType, Role};
 use crate::types::level::{Level, SECRET_TALLY_VERSION};
 use crate::types::lifecycle::Status;
 use crate::types::number::{Ppb, Ratio};
@@ -298,6 +299,8 @@ impl Ledger {
             action: Reason::Stepped(kind),
         };
         let waits = self.awaits_certificate(&record);
+        let is_withdrawable =
+            record.kind == ProposalType::Approval && self.core.level.withdraws_approvals();
         let status = match (kind, record.status) {
             (Step::Review, Status::Draft) => self.review(tx, record),
             (Step::Open, Status::Draft | Status::Review) => {
@@ -306,6 +309,19 @@ impl Ledger {
             }
             (Step::Cancel, Status::Halted) if waits => {
                 return Err(Refusal::NotCertified { proposal: no }.into());
+            }
+            // Validators may still object to the closing, and they look only at a proposal's last one.
+            (Step::Cancel, Status::Approved) if is_withdrawable => {
+                return Err(Refusal::NotCertified { proposal: no }.into());
+            }
+            (Step::Cancel, Status::Implementation) if is_withdrawable => {
+                self.withdraw_approval(tx, record)?;
+                Status::Cancelled
+            }
+            (Step::Cancel | Step::Execute, _)
+                if is_withdrawable && record.executed_at.is_some() =>
+            {
+                return Err(Refusal::ApprovalUsed { proposal: no }.into());
             }
             (Step::Cancel, _) if self.key_stock.is_awaited_by(no) => {
                 self.cancel_waiting_vote(tx, record)?
@@ -397,6 +413,7 @@ impl Ledger {
             false => policy,
         };
         self.check_secret_vote(settings, document, &policy)?;
+        self.check_threshold(document, &policy)?;
         let terms = OpeningRules::of(&policy, document, self.core.level)?;
         let deadline = round_ends(document, &policy, terms.max_rounds, now)?;
         let category = record.category;
@@ -404,6 +421,7 @@ impl Ledger {
         if by_deciders {
             electorate = self.deciders_among(electorate)?;
         }
+        self.check_credits(document, &policy, &electorate)?;
         let mut min_participants = terms.min_participants;
         if settings.is_secret() {
             min_participants = min_participants.max(SECRET_BALLOTS_MIN);

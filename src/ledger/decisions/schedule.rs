@@ -197,6 +197,7 @@ impl Ledger {
         let (text, document) = read_document_text(tx, no)?;
         let policy = self.policy_in(document.space.as_ref(), before.category);
         check_ethics(policy, &document, &text, self.core.level)?;
+        self.check_threshold(&document, policy)?;
         if let Some(repeats) = repeats {
             // A new policy may have a voting period that is longer than the interval.
             repeats.check(&document, policy, series.since)?;

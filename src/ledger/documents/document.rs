@@ -19,6 +19,7 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use crate::count::OPTIONS_MAX;
 use crate::documents::approvals::Approval;
+use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::refusals::moment::parse_time;
 use crate::refusals::reason::{Reason, Unit};
 use crate::refusals::refusal::Refusal;
@@ -254,7 +255,7 @@ pub struct Document {
     pub evidence: usize,
     /// The content, as JSON.
     pub content: String,
-    /// The field `aegis` of the metadata, as JSON. See [`ProposalSettings`](crate::ProposalSettings).
+    /// The field `aegis` of the metadata, as JSON. See [`ProposalSettings`].
     pub settings: Option<String>,
 }
 
@@ -294,10 +295,15 @@ impl Document {
     /// Adds a space to a document. The result is canonical if the document was.
     #[must_use]
     pub fn with_space(text: &str, space: &SpaceId) -> String {
+        let space = to_raw_value(space).expect("a string is JSON");
+        Self::with_field(text, "space", &space)
+    }
+
+    /// Sets a field of a document. The result is canonical if the document and the value were.
+    pub(crate) fn with_field(text: &str, name: &str, value: &RawValue) -> String {
         let members = serde_json::from_str::<BTreeMap<String, &RawValue>>(text);
         let mut members = members.expect("a document is an object");
-        let space = to_raw_value(space).expect("a string is JSON");
-        members.insert("space".to_owned(), &space);
+        members.insert(name.to_owned(), value);
         serde_json::to_string(&members).expect("strings and JSON texts are JSON")
     }
 
@@ -354,6 +360,24 @@ impl Document {
     #[must_use]
     pub const fn is_approval(&self) -> bool {
         matches!(self.kind, ProposalType::Approval)
+    }
+
+    /// Returns the category that the proposal has unless its author chooses a higher one.
+    pub(crate) fn default_category(&self) -> Category {
+        default_category(self.kind, self.action.as_deref())
+    }
+
+    /// Returns the approval rule that a request names. Below level 3, nodes did not check it.
+    #[must_use]
+    pub fn rule(&self) -> Option<NamedRule> {
+        let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
+        settings.ok()?.rule.filter(|_| self.is_approval())
+    }
+
+    /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
+    #[must_use]
+    pub fn has_chosen_electors(&self) -> bool {
+        self.electorate.is_some() && self.rule().is_none()
     }
 
     /// Returns the first level at which all nodes accept the document.
@@ -502,20 +526,9 @@ impl Wire<'_> {
         Some(members.get("aegis")?.get().to_owned())
     }
 
-    /// Returns the category. That of an action takes precedence over that of the type. The author can choose a higher
-    /// one, but not a lower one.
+    /// Returns the category. The author can choose a higher one than the default, but not a lower one.
     fn category(&self) -> Result<Category, Refusal> {
-        let by_action = match self.action.as_deref() {
-            Some("terminate" | "escalate") => Some(Category::Critical),
-            _ => None,
-        };
-        let default = by_action.unwrap_or(match self.r#type {
-            ProposalType::ConfigurationChange | ProposalType::PolicyUpdate => Category::Significant,
-            ProposalType::ModuleManagement | ProposalType::Decision | ProposalType::Approval => {
-                Category::Standard
-            }
-            ProposalType::EmergencyAction => Category::Emergency,
-        });
+        let default = default_category(self.r#type, self.action.as_deref());
         match self.category {
             None => Ok(default),
             Some(asked) if asked == default => Ok(asked),
@@ -603,6 +616,20 @@ impl Wire<'_> {
             return Err(Refusal::invalid("budget", reason));
         }
         Ok((sorted, self.budget.unwrap_or(0)))
+    }
+}
+
+/// Returns the category of a proposal. That of an action takes precedence over that of the type.
+fn default_category(kind: ProposalType, action: Option<&str>) -> Category {
+    match (action, kind) {
+        (Some("terminate" | "escalate"), _) => Category::Critical,
+        (_, ProposalType::ConfigurationChange | ProposalType::PolicyUpdate) => {
+            Category::Significant
+        }
+        (_, ProposalType::ModuleManagement | ProposalType::Decision | ProposalType::Approval) => {
+            Category::Standard
+        }
+        (_, ProposalType::EmergencyAction) => Category::Emergency,
     }
 }
 

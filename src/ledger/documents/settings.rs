@@ -3,6 +3,8 @@
 //! The settings are in `metadata` because released verifiers accept any `metadata`, but refuse unknown fields of a
 //! document. Below level 3 the ledger ignores this field, so an older document may contain anything there.
 
+use std::fmt;
+
 use aegis_crypto::{JsonLimits, from_slice_strict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -65,6 +67,16 @@ pub struct NamedRule {
     pub name: Name,
     /// The version of the rule. It must be the newest one when the request is submitted.
     pub version: u32,
+}
+
+impl fmt::Display for NamedRule {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}, version {}", self.name, self.version)?;
+        match &self.space {
+            Some(space) => write!(f, ", of the space {space}"),
+            None => Ok(()),
+        }
+    }
 }
 
 impl Record for ProposalSettings {

@@ -17,6 +17,7 @@ use crate::types::principal::Principal;
 
 pub use crate::decisions::after::{ReportEffect, Resume, Rule, VerifyOutcome};
 pub use crate::decisions::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
+pub use crate::decisions::approval_rules::required::{AllowAnyApprovers, RequireApprovalRules};
 pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
@@ -159,6 +160,10 @@ acts! {
 
     // Secret votes.
     AllowSecretVotes,
+
+    // Spaces that require rules for approvals.
+    RequireApprovalRules,
+    AllowAnyApprovers,
 }
 
 impl Act {

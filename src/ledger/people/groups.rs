@@ -6,6 +6,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::record::AgentRecord;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name};
 use crate::types::kinds::Role;
@@ -60,15 +61,15 @@ impl Operation for JoinGroup {
             return Err(Refusal::violation("groups_max", reason).into());
         }
         record.groups.insert(group);
-        ledger.store_agent(tx, &record);
-        Ok(Receipt::Done)
+        ledger.store_groups(tx, &record)
     }
 }
 
 input! {
     /// Remove an agent from a group
     ///
-    /// If a rule for approvals names the group, only owners of the space can change it.
+    /// If a rule for approvals names the group, only owners of the space can change it. The agent's approvals under that
+    /// rule no longer count, unless they were used already.
     LeaveGroup {
         /// The agent.
         agent: AgentId,
@@ -105,7 +106,17 @@ impl Operation for LeaveGroup {
         ledger.check_group_of_rule(tx, caller.by, &id, &group)?;
         let mut record = ledger.agent_record(tx, &id)?;
         record.groups.remove(&group);
-        ledger.store_agent(tx, &record);
+        ledger.store_groups(tx, &record)
+    }
+}
+
+impl Ledger {
+    /// Stores an agent whose groups have changed, which can decide the requests that ask it.
+    fn store_groups(&mut self, tx: &mut Transaction<'_>, record: &AgentRecord) -> CommandResult {
+        self.store_agent(tx, record);
+        if self.core.level.requires_approvers_in_groups() {
+            self.review_approvals_of(tx, &record.id)?;
+        }
         Ok(Receipt::Done)
     }
 }

@@ -59,6 +59,7 @@ use crate::types::principal::Principal;
 use crate::types::salted::without_salt;
 use rows::Rows;
 
+pub use crate::decisions::approval_rules::required::requires_rules;
 pub use crate::secret::awaited::awaits_contribution;
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
@@ -208,6 +209,14 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
 /// Returns the exact bytes of a proposal's document.
 pub fn document(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Vec<u8>>, ArchiveError> {
     archive.get(Table::Documents, &key::proposal(no))
+}
+
+/// Returns the document of a proposal that exists.
+pub fn parsed_document(
+    archive: &dyn Archive,
+    no: ProposalNo,
+) -> Result<crate::Document, ArchiveError> {
+    crate::documents::document::read_document(archive, no)
 }
 
 /// Returns the full result of a proposal's last closing, or of its ballots so far. Returns `None` before voting opens.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::approvals::document;
 use crate::history::check;
-use crate::requests::at_newest_level;
+use crate::requests::{at_level, at_newest_level};
 use crate::tables::Tables;
 use crate::world::*;
 
@@ -42,7 +42,11 @@ pub fn rule(groups: &[&str], need: u32) -> acts::SetApprovalRule {
 
 /// Agents 1 to 4 are in the group `ops`, and agent 5 in `managers`. The space has no owner yet.
 pub fn with_groups(seats: u32) -> World {
-    let mut world = at_newest_level(World::with_committee(seats).and_agents(10));
+    with_groups_at(Level::LATEST, seats)
+}
+
+fn with_groups_at(level: Level, seats: u32) -> World {
+    let mut world = at_level(level, World::with_committee(seats).and_agents(10));
     let joins = [
         (1, "ops"),
         (2, "ops"),
@@ -423,4 +427,95 @@ fn only_requests_that_match_their_rule_are_accepted() {
             Ok(())
         },
     );
+}
+
+fn leave(n: u32, group: &str) -> acts::LeaveGroup {
+    let (agent, group) = (id(n), name(group));
+    acts::LeaveGroup { agent, group }
+}
+
+fn use_up(world: &mut World, proposal: ProposalNo) -> Result<Receipt, Refusal> {
+    let step = Step::Execute;
+    world.run(agent(1), Command::Step { proposal, step })
+}
+
+#[test]
+fn an_agent_who_has_left_the_group_can_neither_approve_nor_veto() {
+    let mut world = with_a_rule();
+    let veto = acts::SetApprovalRule {
+        veto: true,
+        ..rule(&["ops"], 1)
+    };
+    act(&mut world, agent(OWNER), veto).unwrap();
+    let mut request = request(&[2, 3, 4], "1/3");
+    request["metadata"]["aegis"]["rule"]["version"] = json!(2);
+    let no = ask(&mut world, 1, &request).unwrap();
+    act(&mut world, agent(OWNER), leave(2, "ops")).unwrap();
+    world.restart();
+    for choice in [Choice::For, Choice::Against] {
+        let refusal = world.cast(2, no, choice).unwrap_err();
+        assert_eq!(refusal.code(), "not_eligible");
+        assert!(refusal.to_string().contains("left the groups"), "{refusal}");
+    }
+    act(&mut world, agent(OWNER), leave(3, "ops")).unwrap();
+    assert_eq!(world.status(no), Status::Voting);
+    act(&mut world, agent(OWNER), leave(4, "ops")).unwrap();
+    assert_eq!(world.status(no), Status::Cancelled);
+}
+
+#[test]
+fn an_approval_counts_only_while_its_approver_is_in_the_group() {
+    let mut world = with_a_rule();
+    let no = ask(&mut world, 1, &request(&[2, 3, 4], "2/3")).unwrap();
+    world.cast(2, no, Choice::For).unwrap();
+    act(&mut world, agent(OWNER), leave(2, "ops")).unwrap();
+    world.cast(3, no, Choice::For).unwrap();
+    assert_eq!(world.status(no), Status::Voting);
+    let view = query::approval(&world.tables, no).unwrap().unwrap();
+    assert_eq!(view.lapsed, [(id(2), Lapse::LeftGroup)].into());
+
+    let mut late = world.again();
+    late.end_round(no);
+    assert_eq!(late.status(no), Status::Cancelled);
+
+    act(&mut world, agent(OWNER), join(2, "ops")).unwrap();
+    assert_eq!(world.status(no), Status::Implementation);
+    act(&mut world, agent(OWNER), leave(3, "ops")).unwrap();
+    assert_eq!(code(use_up(&mut world, no)), "policy_violation");
+    act(&mut world, agent(OWNER), join(3, "ops")).unwrap();
+    use_up(&mut world, no).unwrap();
+}
+
+#[test]
+fn below_level_6_leaving_a_group_does_not_change_open_requests() {
+    let mut world = with_groups_at(Level::Five, 0);
+    act(&mut world, Principal::Administrator, rule(&["ops"], 1)).unwrap();
+    let no = ask(&mut world, 1, &request(&[2, 3, 4], "1/3")).unwrap();
+    act(&mut world, Principal::Administrator, leave(2, "ops")).unwrap();
+    world.cast(2, no, Choice::For).unwrap();
+    use_up(&mut world.again(), no).unwrap();
+    assert_eq!(
+        code(use_up(&mut at_newest_level(world), no)),
+        "policy_violation"
+    );
+}
+
+#[test]
+fn a_space_can_require_that_approvals_follow_a_rule() {
+    let mut world = with_a_rule();
+    let own_choice = document("1/1", &[9]);
+    let earlier = ask(&mut world, 1, &own_choice).unwrap();
+    world.cast(9, earlier, Choice::For).unwrap();
+    act(&mut world, agent(OWNER), acts::RequireApprovalRules {}).unwrap();
+    world.restart();
+    let refusal = ask(&mut world, 1, &own_choice).unwrap_err();
+    assert!(refusal.to_string().contains("follow a rule"), "{refusal}");
+    assert_eq!(use_up(&mut world, earlier), Err(refusal));
+
+    let ruled = ask(&mut world, 1, &request(&[2, 3, 4], "2/3")).unwrap();
+    world.sides(ruled, ".ff");
+    use_up(&mut world, ruled).unwrap();
+
+    act(&mut world, agent(OWNER), acts::AllowAnyApprovers {}).unwrap();
+    ask(&mut world, 1, &own_choice).unwrap();
 }

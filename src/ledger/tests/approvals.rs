@@ -271,3 +271,55 @@ fn a_pending_request_is_found_behind_many_newer_proposals() {
     let found: Vec<_> = found.items.iter().map(|view| view.record.no).collect();
     assert_eq!(found, [no]);
 }
+
+/// Creates a cluster in which agent 2 has approved a request of agent 1.
+fn approved(level: Level, seats: u32) -> (World, ProposalNo) {
+    let mut world = at_level(level, World::with_committee(seats).and_agents(3));
+    let no = ask(&mut world, &document("1/2", &[2, 3])).unwrap();
+    world.cast(2, no, Choice::For).unwrap();
+    (world, no)
+}
+
+fn take(world: &mut World, by: u32, proposal: ProposalNo, step: Step) -> Result<Receipt, Refusal> {
+    world.order_by(agent(by), by, Ordered::Step { proposal, step })
+}
+
+#[test]
+fn an_approval_can_be_cancelled_until_it_is_used() {
+    let (mut world, no) = approved(Level::LATEST, 4);
+    let early = take(&mut world, 1, no, Step::Cancel);
+    assert_eq!(early.unwrap_err().code(), "not_certified");
+    world.recount_and_certify(no);
+
+    let mut used = world.again();
+    take(&mut used, 1, no, Step::Execute).unwrap();
+    for step in [Step::Execute, Step::Cancel] {
+        let refusal = take(&mut used, 1, no, step).unwrap_err();
+        assert_eq!(refusal.code(), "illegal_transition");
+        assert_eq!(refusal.to_string(), "prop_1 has already been used");
+    }
+
+    let stranger = take(&mut world, 3, no, Step::Cancel);
+    assert_eq!(stranger.unwrap_err().code(), "forbidden");
+    take(&mut world, 1, no, Step::Cancel).unwrap();
+    assert!(take(&mut world, 1, no, Step::Execute).is_err());
+    world.restart();
+    world.recount_and_certify(no);
+    let statement = world.statement(2).unwrap();
+    assert_eq!(
+        (statement.outcome, statement.supersedes),
+        (Outcome::Cancelled, Some(Ordinal(1)))
+    );
+    assert!(take(&mut world, 1, no, Step::Execute).is_err());
+    let view = query::approval(&world.tables, no).unwrap().unwrap();
+    assert!(view.is_withdrawn());
+}
+
+#[test]
+fn below_level_6_an_approval_that_was_given_cannot_be_cancelled() {
+    let (mut world, no) = approved(Level::Five, 4);
+    world.recount_and_certify(no);
+    let refusal = take(&mut world, 1, no, Step::Cancel).unwrap_err();
+    assert_eq!(refusal.code(), "illegal_transition");
+    take(&mut at_newest_level(world), 1, no, Step::Cancel).unwrap();
+}

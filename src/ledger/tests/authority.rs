@@ -609,6 +609,8 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let rule = "operate".parse().unwrap();
             act(acts::EndApprovalRule { rule })
         }
+        "require_approval_rules" => act(acts::RequireApprovalRules {}),
+        "allow_any_approvers" => act(acts::AllowAnyApprovers {}),
         "record_override" => act(acts::RecordOverride {
             statement: scene.overriding(place),
             document: None,

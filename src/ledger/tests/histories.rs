@@ -295,7 +295,9 @@ fn random_histories_reach_all_important_states() {
     // These histories are played at level 1. Other tests cover the tables of later levels.
     let tables = Table::ALL.into_iter().filter(|it| it.is_in_all_versions());
     // Other tests also cover approvals.
-    let steps = TRANSITIONS.iter().filter(|step| step.cause != Cause::Doubt);
+    let steps = TRANSITIONS
+        .iter()
+        .filter(|step| ![Cause::Doubt, Cause::Withdrawal].contains(&step.cause));
     let missed: Vec<_> = TO_REACH
         .iter()
         .map(|reach| (*reach).to_owned())

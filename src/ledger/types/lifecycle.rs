@@ -156,6 +156,8 @@ pub enum Cause {
     Doubt,
     /// Too few approvals are still valid, because approvers have left or revoked their keys.
     Lapse,
+    /// An approval that was given is cancelled before it is used.
+    Withdrawal,
 }
 
 impl Cause {
@@ -193,6 +195,7 @@ impl Cause {
             }
             Self::Doubt => "answers to a request for approval were missing from the count",
             Self::Lapse => "too many approvers have left or revoked their keys",
+            Self::Withdrawal => "an approval is cancelled before it is used (`cancel`)",
         }
     }
 }
@@ -248,6 +251,7 @@ pub const TRANSITIONS: &[Transition] = &[
     step(Status::Appealed, Cause::Upheld, Status::Monitoring),
     step(Status::Appealed, Cause::Revote, Status::Voting),
     step(Status::Implementation, Cause::Execution, Status::Executed),
+    step(Status::Implementation, Cause::Withdrawal, Status::Cancelled),
     step(Status::Executed, Cause::Appeal, Status::Appealed),
     step(Status::Executed, Cause::Final, Status::Monitoring),
     step(Status::Monitoring, Cause::Report, Status::Closed),

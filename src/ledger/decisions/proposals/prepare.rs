@@ -3,6 +3,7 @@
 use aegis_crypto::Digest;
 
 use super::{OpeningRules, OpeningTerms, check_ethics, voting_ends};
+use crate::decisions::approval_rules::required::check_required_rule;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
@@ -62,6 +63,7 @@ impl Ledger {
         self.check_named_electors(&document)?;
         if document.is_approval() {
             self.check_approval(principal, &document)?;
+            check_required_rule(tx.archive, document.space.as_ref(), &settings)?;
         }
         self.check_rule(principal, &document, &settings)?;
         let no = ProposalNo(self.core.proposals.saturating_add(1));
@@ -99,6 +101,7 @@ impl Ledger {
         } else {
             // Refuse a draft now if it could never open.
             self.check_secret_vote(&settings, &document, &policy)?;
+            self.check_threshold(&document, &policy)?;
             let rules = OpeningRules::of(&policy, &document, self.core.level)?;
             let opens_at = settings.opens_at.unwrap_or(tx.time);
             voting_ends(&document, &policy, rules.max_rounds, opens_at)?;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::{agent, ballots, certificate, core, document, proposal, reason};
-use crate::decisions::approvers::Lapse;
+use crate::decisions::approvers::{Lapse, RuleGroups};
 use crate::documents::approvals::Approval;
 use crate::documents::document::{Document, Electorate};
-use crate::documents::settings::ProposalSettings;
+use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, ProposalRecord};
+use crate::tables::record::{AgentSummary, ProposalRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo, VoteId};
@@ -77,6 +77,8 @@ pub struct ApprovalView {
     pub reasons: BTreeMap<AgentId, String>,
     /// The latest time at which the approval can be used, if its author set one.
     pub use_until: Option<LedgerTime>,
+    /// The rule that determines the approvers, if the request follows one.
+    pub rule: Option<NamedRule>,
     /// The committee's certificate, once it exists.
     pub certificate: Option<String>,
 }
@@ -85,6 +87,12 @@ impl ApprovalView {
     #[must_use]
     pub fn status(&self) -> ApprovalStatus {
         ApprovalStatus::of(self.record.status)
+    }
+
+    /// Returns true if the approval was given, and then cancelled before it was used.
+    #[must_use]
+    pub fn is_withdrawn(&self) -> bool {
+        self.record.status == Status::Cancelled && self.record.implemented_from.is_some()
     }
 }
 
@@ -141,7 +149,7 @@ pub fn approval(
         found.map(|(id, _)| id.clone()).collect::<Vec<_>>()
     };
     let lapsed = match record.executed_at {
-        None => lapsed(archive, yes)?,
+        None => lapsed(archive, no, yes)?,
         Some(_) => BTreeMap::new(),
     };
     let frozen = record.frozen.as_ref();
@@ -149,7 +157,10 @@ pub fn approval(
         Some(closed) => certificate(archive, closed.ordinal)?,
         None => None,
     };
+    // Only settings that nodes have checked are stored.
+    let checked = Transaction::reading(archive).read::<ProposalSettings>(&key::proposal(no))?;
     Ok(Some(ApprovalView {
+        rule: checked.and_then(|settings| settings.rule),
         use_until: settings.use_until,
         certificate,
         need: frozen.map_or(0, |frozen| frozen.quorum_required),
@@ -167,17 +178,23 @@ pub fn approval(
 /// Returns the approvals that are no longer valid. Up to level 2, all stay valid.
 fn lapsed(
     archive: &dyn Archive,
+    no: ProposalNo,
     approvals: Vec<(AgentId, VoteId)>,
 ) -> Result<BTreeMap<AgentId, Lapse>, ArchiveError> {
     let mut lapsed = BTreeMap::new();
-    if !core(archive)?.level.ignores_lapsed_approvals() {
+    let level = core(archive)?.level;
+    if !level.ignores_lapsed_approvals() {
         return Ok(lapsed);
     }
     let view = Transaction::reading(archive);
+    let groups = RuleGroups::of(&view, no, level)?;
     for (id, vote) in approvals {
-        if let Some(approver) = agent(archive, &id)?
-            && let Some(lapse) = view.lapse(&AgentSummary::from(&approver), vote)?
-        {
+        let Some(approver) = agent(archive, &id)? else {
+            continue;
+        };
+        let approver = AgentSummary::from(&approver);
+        let left = (!groups.admit(&approver)).then_some(Lapse::LeftGroup);
+        if let Some(lapse) = view.lapse(&approver, vote)?.or(left) {
             lapsed.insert(id, lapse);
         }
     }

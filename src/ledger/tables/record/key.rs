@@ -141,6 +141,11 @@ pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<
     [prefixed(space), rule, (!version).to_be_bytes().to_vec()].concat()
 }
 
+/// The key of a space that accepts only approvals under a rule.
+pub(crate) fn ruled_space(space: Option<&SpaceId>) -> Vec<u8> {
+    prefixed(space.map_or("", SpaceId::as_str))
+}
+
 /// Returns the space in the key of a rule. It is empty for `default`.
 pub(crate) fn space_of_rule(row_key: &[u8]) -> Option<&str> {
     voter_of(row_key).and_then(|space| str::from_utf8(space).ok())

@@ -1,0 +1,100 @@
+//! Spaces that accept only approvals under a [rule](crate::ApprovalRuleRecord). In other spaces, a requester can name
+//! any approvers instead of a rule.
+
+use crate::authority::operation::{Caller, Operation, OperationSpec, input};
+use crate::authority::permission::PermissionSubject;
+use crate::documents::settings::ProposalSettings;
+use crate::memory::state::Ledger;
+use crate::refusals::answer::Receipt;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
+use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::record::key;
+use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::ids::SpaceId;
+use crate::types::level::Level;
+use crate::types::principal::AuthorizedGroup;
+
+input! {
+    /// Accept only approvals that follow a rule
+    ///
+    /// This applies in your own space. Requests that name their own approvers are refused, and earlier ones can no
+    /// longer be used.
+    RequireApprovalRules {}
+}
+
+impl Operation for RequireApprovalRules {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "require_approval_rules",
+            "POST /approval-rules/require",
+            AuthorizedGroup::Owner,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
+        tx.mark(Table::RuledSpaces, key::ruled_space(space.as_ref()));
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Let requests for approval name their own approvers again
+    ///
+    /// This undoes `require_approval_rules` in your own space.
+    AllowAnyApprovers {}
+}
+
+impl Operation for AllowAnyApprovers {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "allow_any_approvers",
+            "POST /approval-rules/allow-any",
+            AuthorizedGroup::Owner,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
+        tx.delete(Table::RuledSpaces, key::ruled_space(space.as_ref()));
+        Ok(Receipt::Done)
+    }
+}
+
+/// Returns true if a space accepts only approvals under a rule. `None` stands for `default`.
+pub fn requires_rules(
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+) -> Result<bool, ArchiveError> {
+    let mark = archive.get(Table::RuledSpaces, &key::ruled_space(space))?;
+    Ok(mark.is_some())
+}
+
+/// Fails if a request with these settings names no rule, although its space requires one.
+pub(crate) fn check_required_rule(
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+    settings: &ProposalSettings,
+) -> Result<(), CommandError> {
+    match settings.rule.is_none() && requires_rules(archive, space)? {
+        true => Err(Refusal::violation("approval_rule", Reason::RuleRequired).into()),
+        false => Ok(()),
+    }
+}

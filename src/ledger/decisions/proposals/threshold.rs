@@ -1,0 +1,152 @@
+//! Refuses settings with which a proposal above the category `standard` would need fewer votes than its policy asks for.
+//!
+//! The terms of a vote follow from [`OpeningRules::of`], which verifiers also run on old votes and which therefore
+//! cannot change. So these checks do not correct the terms: they refuse the document. They run when a proposal is
+//! submitted and again when voting opens, since the policy may have changed in between.
+
+use serde_json::value::to_raw_value;
+
+use super::OpeningRules;
+use crate::documents::document::Document;
+use crate::memory::state::Ledger;
+use crate::memory::tally::FALLBACK_ROUND;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
+use crate::rules::policy::Policy;
+use crate::tables::record::ElectorateRecord;
+use crate::types::kinds::{Category, Method, PowerSource};
+use crate::types::level::Level;
+use crate::types::number::Ratio;
+
+/// The last round in which `for` must reach the threshold.
+const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;
+
+impl Ledger {
+    /// Fails if the author's settings lower the threshold of the document's category. `policy` is that category's.
+    pub(crate) fn check_threshold(
+        &self,
+        document: &Document,
+        policy: &Policy,
+    ) -> Result<(), Refusal> {
+        if !self.protects_threshold_of(document) {
+            return Ok(());
+        }
+        let (category, default) = (document.category, document.default_category());
+        let of_default = self.policy_in(document.space.as_ref(), default);
+        if default > Category::Standard && share_needed(policy) < share_needed(of_default) {
+            let asked = category;
+            let reason = Reason::WeakerCategory { default, asked };
+            return Err(Refusal::violation("category", reason));
+        }
+        if !document.options.is_empty() {
+            let reason = Reason::OptionsInCategory(category);
+            return Err(Refusal::violation("options", reason));
+        }
+        let rules = OpeningRules::of(policy, document, self.core.level)?;
+        if rules.has_weaker_method_than(policy) {
+            return Err(weaker_method(category, rules.method));
+        }
+        if rules.threshold < policy.threshold {
+            let least = policy.threshold;
+            let reason = Reason::ThresholdOfCategory { category, least };
+            return Err(Refusal::violation("consensus_threshold", reason));
+        }
+        if rules.adds_majority_round_to(policy) {
+            let max = THRESHOLD_ROUNDS_MAX;
+            let reason = Reason::RoundsOfCategory { category, max };
+            return Err(Refusal::violation("max_rounds", reason));
+        }
+        Ok(())
+    }
+
+    /// Fails if the author has switched to or from quadratic voting, although the electors have different weights or
+    /// powers. Quadratic voting counts credits instead of power, so the switch would favour some of them.
+    pub(super) fn check_credits(
+        &self,
+        document: &Document,
+        policy: &Policy,
+        electorate: &ElectorateRecord,
+    ) -> Result<(), Refusal> {
+        let method = document.method.unwrap_or(policy.method);
+        let switches = (method == Method::Quadratic) != (policy.method == Method::Quadratic);
+        if !switches || method == Method::Unanimous || !self.protects_threshold_of(document) {
+            return Ok(());
+        }
+        let mut votes = electorate.electors.iter().map(|it| (it.power, it.credits));
+        let first = votes.next();
+        match votes.all(|other| Some(other) == first) {
+            true => Ok(()),
+            false => Err(weaker_method(document.category, method)),
+        }
+    }
+
+    fn protects_threshold_of(&self, document: &Document) -> bool {
+        self.core.level.protects_thresholds() && document.category > Category::Standard
+    }
+}
+
+impl OpeningRules {
+    /// Returns true if the author's method drops a demand of the policy's method, whatever the threshold is.
+    fn has_weaker_method_than(&self, policy: &Policy) -> bool {
+        if self.method == policy.method || self.method == Method::Unanimous {
+            return false;
+        }
+        let ignores_abstentions =
+            policy.counts_abstentions(policy.method) && !policy.counts_abstentions(self.method);
+        let ignores_power = self.power != policy.power && policy.power != PowerSource::Equal;
+        // With the policy's method, a single round that misses the threshold rejects the proposal.
+        let reaches_arbiter = self.method == Method::ConfidenceWeighted
+            && policy.max_rounds == 1
+            && policy.arbiter.is_some();
+        policy.method == Method::Unanimous
+            || ignores_abstentions
+            || ignores_power
+            || reaches_arbiter
+    }
+
+    /// Returns true if the vote has a round that a simple majority decides, and the policy has none.
+    const fn adds_majority_round_to(&self, policy: &Policy) -> bool {
+        self.max_rounds > THRESHOLD_ROUNDS_MAX && policy.max_rounds <= THRESHOLD_ROUNDS_MAX
+    }
+}
+
+impl Document {
+    /// Returns true if the defaults of the author's method may be too weak for the category. A client then completes
+    /// the document with [`Self::with_threshold_of`].
+    #[must_use]
+    pub fn may_need_threshold(&self) -> bool {
+        self.category > Category::Standard && self.method == Some(Method::ConfidenceWeighted)
+    }
+
+    /// Adds the threshold and the number of rounds that a policy needs to `text`, from which this document was read.
+    /// Settings that the author has chosen stay. The result is canonical if `text` was.
+    #[must_use]
+    pub fn with_threshold_of(&self, text: &str, policy: &Policy) -> String {
+        let mut text = text.to_owned();
+        // The ledger refuses such a document, and says why.
+        let Ok(rules) = OpeningRules::of(policy, self, Level::LATEST) else {
+            return text;
+        };
+        if self.threshold.is_none() && rules.threshold < policy.threshold {
+            let threshold = to_raw_value(&policy.threshold).expect("a ratio is JSON");
+            text = Self::with_field(&text, "consensus_threshold", &threshold);
+        }
+        if self.max_rounds.is_none() && rules.adds_majority_round_to(policy) {
+            let rounds = to_raw_value(&THRESHOLD_ROUNDS_MAX).expect("a number is JSON");
+            text = Self::with_field(&text, "max_rounds", &rounds);
+        }
+        text
+    }
+}
+
+/// Returns the share of the votes that a policy's own method needs.
+fn share_needed(policy: &Policy) -> Ratio {
+    match policy.method {
+        Method::Unanimous => Ratio::per_mille(1_000),
+        _ => policy.threshold,
+    }
+}
+
+fn weaker_method(category: Category, method: Method) -> Refusal {
+    Refusal::violation("method", Reason::MethodInCategory { category, method })
+}
