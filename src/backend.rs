@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use aegis_answers::RemedyCommand;
 use aegis_api::{
     Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction,
     HealthPart, Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole,
@@ -21,7 +22,7 @@ use aegis_storage::Store;
 use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
-use jiff::{Timestamp, Unit};
+use jiff::{SignedDuration, Timestamp, Unit};
 use tokio::sync::{Semaphore, watch};
 
 use crate::admin::{AdminOrder, OrderEffect, Orders, millis};
@@ -71,9 +72,12 @@ pub struct NodeBackend {
 struct RaisedAlarms(BTreeMap<String, Timestamp>);
 
 impl RaisedAlarms {
-    /// Sets the times of the alarms that are raised now.
-    fn date(&mut self, alarms: &mut [Alarm]) {
+    /// Sets the times of the alarms that are raised now. `ahead_ms` is the error of this node's clock.
+    fn date(&mut self, alarms: &mut [Alarm], ahead_ms: i64) {
         let now = Timestamp::now();
+        let now = now
+            .checked_sub(SignedDuration::from_millis(ahead_ms))
+            .unwrap_or(now);
         let now = now.round(Unit::Second).unwrap_or(now);
         self.0
             .retain(|code, _| alarms.iter().any(|alarm| alarm.code == *code));
@@ -245,9 +249,10 @@ impl NodeBackend {
                  written, and no deadline passes until the clocks catch up",
                 ahead.as_secs()
             );
-            let remedy = "run `aegis cluster correct-time` to correct it now";
+            let remedy = format!("run {} to correct it now", RemedyCommand::CorrectTime);
             alarms.push(Alarm::new("ledger_time_ahead", problem).with_remedy(remedy));
         }
+        alarms.extend(observe::founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
         alarms.extend(self.api_certificate.alarm());
         for (node, fault) in self.admission.distrusted() {
@@ -255,13 +260,16 @@ impl NodeBackend {
                 "this node does not accept node {node} as leader, because validators reported it ({})",
                 fault.name()
             );
-            let remedy = format!("check that node, then run `aegis committee trust {node}`");
+            let remedy = format!(
+                "check that node, then run {}",
+                RemedyCommand::Trust { id: node.get() }
+            );
             alarms.push(Alarm::new("distrusted_node", problem).with_remedy(remedy));
         }
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
-            .date(&mut alarms);
+            .date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
         alarms
     }
 

@@ -93,7 +93,7 @@ impl RemedyCommand<'_> {
                 format!("aegis cluster replace {old} --with {new}")
             }
             Self::RestoreHelp => "aegis restore --help".to_owned(),
-            Self::SaveSnapshot => "aegis snapshot save --into backups".to_owned(),
+            Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),
             Self::Status => "aegis status".to_owned(),
             Self::Trust { id } => format!("aegis committee trust {id}"),
         }

@@ -80,8 +80,7 @@ fn was_replaced(archive: &dyn Archive, working: WorkingCommittee) -> Result<bool
 }
 
 /// Returns the alarm `committee_replaced`, if this node has raised it.
-#[must_use]
-pub fn alarm(store: &Store) -> Option<Alarm> {
+pub(crate) fn alarm(store: &Store) -> Option<Alarm> {
     store.is_marked(REPLACED_FLAG).then(|| {
         let file = store.mark_file(REPLACED_FLAG);
         let path = std::path::absolute(&file).unwrap_or(file);
