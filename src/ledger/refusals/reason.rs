@@ -395,7 +395,9 @@ pub enum Reason {
     CreateSpaces,
     #[error("limit spaces")]
     LimitSpaces,
-    #[error("choose a space's policies; its owners may")]
+    #[error(
+        "choose a space's policies; administrators may, and so may its owners, except in `default`"
+    )]
     ChoosePolicies,
     #[error("give roles; owners of the agent's space may")]
     GrantRoles,
@@ -545,7 +547,7 @@ pub enum Reason {
     // Limits, agents and spaces.
     #[error("rename {0}; it may itself, and so may owners of its space")]
     RenameAgent(AgentId),
-    #[error("rename a space; its owners may")]
+    #[error("rename a space; operators and its owners may, but `default` keeps its name")]
     RenameSpaces,
     #[error(
         "the space's {max} megabytes are used up: vote with a shorter reason, or ask an operator for more room"

@@ -418,7 +418,10 @@ fn reasons() -> Vec<(Reason, &'static str)> {
         ),
         (CreateSpaces, "create spaces"),
         (LimitSpaces, "limit spaces"),
-        (ChoosePolicies, "choose a space's policies; its owners may"),
+        (
+            ChoosePolicies,
+            "choose a space's policies; administrators may, and so may its owners, except in `default`",
+        ),
         (GrantRoles, "give roles; owners of the agent's space may"),
         (WeighAgents, "register agents with a weight"),
         (
@@ -923,7 +926,10 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             RenameAgent(id("x")),
             "rename x; it may itself, and so may owners of its space",
         ),
-        (RenameSpaces, "rename a space; its owners may"),
+        (
+            RenameSpaces,
+            "rename a space; operators and its owners may, but `default` keeps its name",
+        ),
         (
             NoRoomForReasons { max: 8 },
             "the space's 8 megabytes are used up: vote with a shorter reason, or ask an operator for more room",
