@@ -155,7 +155,7 @@ impl Ledger {
             statement: None,
         };
         match command {
-            Command::Tick => Ok(Receipt::Done),
+            Command::Tick | Command::CompareTables => Ok(Receipt::Done),
             Command::RegisterAgents(registrations) => {
                 self.register_agents(tx, principal, registrations)
             }

@@ -169,6 +169,8 @@ pub enum Command {
         proposal: ProposalNo,
         partial_decryption: Box<PartialDecryption>,
     },
+    /// Does nothing in the ledger. Every node hashes its tables after this entry. Known from level 6 on.
+    CompareTables,
 }
 
 impl Command {
@@ -195,6 +197,7 @@ impl Command {
             Self::ReportCleaning { .. } => "report_cleaning",
             Self::JointKey(_) => "joint_key",
             Self::Decrypt { .. } => "decrypt",
+            Self::CompareTables => "compare_tables",
         }
     }
 
@@ -207,6 +210,7 @@ impl Command {
             Self::RefuseProposal { .. } => Level::Three,
             Self::ReportCleaning { .. } => Level::Four,
             Self::JointKey(_) | Self::Decrypt { .. } => Level::Five,
+            Self::CompareTables => Level::Six,
             Self::Act(act)
             | Self::Signed {
                 order: Ordered::Act(act),

@@ -191,6 +191,7 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::Events
         | Table::Justifications
         | Table::Committees
+        | Table::Foundings
         | Table::Tree
         | Table::RetiredKeys
         | Table::GuestKeys

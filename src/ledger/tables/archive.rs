@@ -135,11 +135,13 @@ pub enum Table {
     PartialDecryptions = 59,
     /// The spaces that accept only approvals under a rule; values are empty.
     RuledSpaces = 60,
+    /// The administrators' statements with which committees were founded, by epoch.
+    Foundings = 61,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 61] = [
+    pub const ALL: [Self; 62] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -201,6 +203,7 @@ impl Table {
         Self::EncryptedSums,
         Self::PartialDecryptions,
         Self::RuledSpaces,
+        Self::Foundings,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -281,6 +284,7 @@ impl Table {
             Self::EncryptedSums => "encrypted_sums",
             Self::PartialDecryptions => "partial_decryptions",
             Self::RuledSpaces => "spaces_that_require_rules",
+            Self::Foundings => "foundings",
         }
     }
 

@@ -142,6 +142,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::Justifications
         | Table::Texts
         | Table::MovedReasons
+        | Table::Foundings
         | Table::Certificates
         | Table::Results
         | Table::Tree => Change {

@@ -79,6 +79,8 @@
 //!
 //! | | level 5 | level 6 |
 //! | --- | --- | --- |
+//! | a snapshot from the leader | is trusted | is trusted if f + 1 seats confirm it; nodes compare their tables |
+//! | the statements of a founding | are only in the log | are stored, and can include one about the tables |
 //! | the appointment of a committee by administrators | produces no event | produces an event |
 //! | new keys of agents | have no event | have an event |
 //! | a ballot with a key that somebody else added during the vote | counts like any other | is shown in the result, keeps the round open until its deadline, and replaces no secret ballot |
@@ -432,6 +434,13 @@ impl Level {
     /// Returns true if an approver under a rule counts only while it is in one of the rule's groups.
     #[must_use]
     pub fn requires_approvers_in_groups(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if nodes compare their tables, and if the ledger stores the statements of foundings, with which
+    /// nodes prove the committee to each other.
+    #[must_use]
+    pub fn compares_tables(self) -> bool {
         self >= Self::Six
     }
 
