@@ -18,6 +18,7 @@
 //! [`Replica`] decides what to send. [`Guard`] checks each draft against everything that this seat
 //! has signed before, writes it to disk and only then signs it. [`Validator`] combines both.
 //! [`MessageVerifier`] checks incoming messages, since a validator accepts only a [`VerifiedFrame`].
+//! [`Confirmations`] decides whether a node can trust the tables in a snapshot.
 //!
 //! # Terms
 //! In this crate, a *proposal* is the value that the primary proposes for a closing in its pre-prepare. It is not a
@@ -64,6 +65,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod assertion;
+mod confirmation;
 mod draft;
 mod effect;
 mod evidence;
@@ -83,6 +85,7 @@ mod value;
 mod verify;
 
 pub use assertion::Assertion;
+pub use confirmation::{Confirmations, SnapshotVerdict, Testimony};
 pub use draft::Draft;
 pub use effect::{ProtocolStep, ReplicaEffect, To, ViewChangeReason};
 pub use evidence::Evidence;

@@ -36,4 +36,15 @@ pub enum Fault {
     Close,
     /// Changes a seat's opinion about a closing.
     Opinion(u8, Sequence, Opinion),
+    ForgedSnapshot(ForgedSnapshot),
+}
+
+/// A snapshot in which every closing has a [forged outcome](crate::history::FORGED_OUTCOME).
+#[derive(Clone, Copy, Debug)]
+pub struct ForgedSnapshot {
+    /// The seat of the Raft leader, which sends the snapshot and signs its digest.
+    pub leader: u8,
+    pub to: u8,
+    /// True if the other seats have a digest for the snapshot's position.
+    pub is_at_comparison: bool,
 }

@@ -7,6 +7,9 @@ use aegis_crypto::certificate::Certificate;
 use aegis_crypto::{Committee, Digest, Hasher, SeatNo};
 use aegis_pbft::{Request, Scope, Sequence, Value};
 
+/// The outcome of every closing in tables that a leader has forged.
+pub const FORGED_OUTCOME: &str = "forged-by-the-leader";
+
 /// An entry in the ledger's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SimulatedEntry {
@@ -143,6 +146,10 @@ impl RunHistory {
     /// Gives a seat's ledger another outcome for every closing.
     pub fn fork(&mut self, seat: SeatNo, outcome: &'static str) {
         self.forked.insert(seat, outcome);
+    }
+
+    pub(crate) fn is_forged(&self, seat: SeatNo) -> bool {
+        self.forked.get(&seat) == Some(&FORGED_OUTCOME)
     }
 
     /// The value of a closing according to a seat's own ledger.

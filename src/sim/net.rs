@@ -91,6 +91,11 @@ impl Net {
             .collect()
     }
 
+    /// Returns true if two seats can reach each other.
+    pub(crate) fn is_connected(&self, one: SeatNo, other: SeatNo) -> bool {
+        !self.cut.contains(&(one, other)) && !self.cut.contains(&(other, one))
+    }
+
     /// Cuts the connection from one seat to another. Messages in the other direction still arrive.
     pub fn cut_one_way(&mut self, from: SeatNo, to: SeatNo) {
         self.cut.insert((from, to));

@@ -37,6 +37,8 @@ pub struct SimulatedNode {
     recorded: BTreeMap<Sequence, Digest>,
     /// The last closing that was passed to the validator.
     last_passed: Sequence,
+    /// False after the node has installed a snapshot that too few seats have confirmed.
+    trusts_tables: bool,
 }
 
 impl SimulatedNode {
@@ -53,6 +55,7 @@ impl SimulatedNode {
             closed: 0,
             recorded: BTreeMap::new(),
             last_passed: Sequence(0),
+            trusts_tables: true,
         }
     }
 
@@ -106,6 +109,17 @@ impl SimulatedNode {
         self.last_passed = validator.status().low;
         self.validator = Some(validator);
         Ok(effects)
+    }
+
+    /// Returns true if the validator does not run, and may.
+    pub(crate) const fn can_start(&self) -> bool {
+        self.validator.is_none() && self.trusts_tables
+    }
+
+    /// Stops the validator for good.
+    pub(crate) fn distrust_tables(&mut self) {
+        self.trusts_tables = false;
+        self.stop();
     }
 
     /// Stops the process, which loses its memory.

@@ -20,6 +20,8 @@ pub struct Plan {
     pub answer_ms_max: u64,
     /// By how many thousandths a clock may be fast or slow.
     pub skew_permille: u64,
+    /// False plants a bug: nodes install and trust every snapshot.
+    pub checks_snapshots: bool,
 }
 
 impl Plan {
@@ -37,6 +39,7 @@ impl Plan {
             lag_ms_max: 20,
             answer_ms_max: 10,
             skew_permille: 0,
+            checks_snapshots: true,
         }
     }
 }

@@ -1,6 +1,8 @@
 //! The simulated world. It handles one event after another, in an order that a seed determines, and checks the
 //! invariants after each event.
 
+mod snapshots;
+
 use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
@@ -297,7 +299,7 @@ impl Simulation {
             }
             Fault::FailWrite { seat, kept } => self.node(seat).disk.fail_next(kept),
             Fault::Restart(seat) => {
-                if self.node(seat).validator().is_none() {
+                if self.node(seat).can_start() {
                     self.open(SeatNo(seat));
                 }
             }
@@ -320,6 +322,7 @@ impl Simulation {
                 self.close();
             }
             Fault::Opinion(seat, sequence, opinion) => self.form_opinion(seat, sequence, opinion),
+            Fault::ForgedSnapshot(snapshot) => self.receive_forged_snapshot(snapshot),
         }
     }
 

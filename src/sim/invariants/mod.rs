@@ -119,13 +119,14 @@ struct ReplicaMarks {
 type InvariantCheck = fn(&mut Invariants, &EventFacts, &Stage<'_>) -> Result<(), String>;
 
 /// All invariants, in the order in which they are checked.
-const ALL: [(&str, InvariantCheck); 16] = [
+const ALL: [(&str, InvariantCheck); 17] = [
     ("NoContradiction", Invariants::no_contradiction),
     ("Durability", Invariants::durability),
     ("NothingLeftOut", Invariants::nothing_left_out),
     ("CertificatesVerify", Invariants::certificates_verify),
     ("Agreement", Invariants::agreement),
     ("Validity", Invariants::validity),
+    ("NothingForged", Invariants::nothing_forged),
     ("DecidedOnce", Invariants::decided_once),
     ("StableIsRecorded", Invariants::stable_is_recorded),
     ("OneHistory", Invariants::one_history),

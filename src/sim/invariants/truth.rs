@@ -5,7 +5,7 @@ use aegis_crypto::{Committee, Digest, SeatSet};
 use aegis_pbft::{Head, Message, Sequence, StableCheckpoint};
 
 use super::{EventFacts, Invariants, Stage};
-use crate::history::RunHistory;
+use crate::history::{FORGED_OUTCOME, RunHistory};
 
 impl Invariants {
     fn certify(&mut self, sequence: Sequence, digest: Digest) {
@@ -74,6 +74,19 @@ impl Invariants {
             }
         }
         Ok(())
+    }
+
+    /// No certificate has an outcome that comes from a forged snapshot.
+    pub(super) fn nothing_forged(
+        &mut self,
+        facts: &EventFacts,
+        _: &Stage<'_>,
+    ) -> Result<(), String> {
+        let mut statements = facts.decided.iter().map(|(_, it)| it.statement());
+        match statements.find(|statement| statement.contains(FORGED_OUTCOME)) {
+            Some(statement) => Err(format!("{statement} is certified")),
+            None => Ok(()),
+        }
     }
 
     /// A validator reports only one decision for each sequence number, even if it learns of the decision in several
