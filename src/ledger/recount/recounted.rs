@@ -106,8 +106,7 @@ impl Recounted {
         }
     }
 
-    /// Returns the reason why the round closed at the time in the statement. Validators do not need this check, since
-    /// their own ledgers closed the round.
+    /// Returns the reason why the round closed at the time in the statement.
     ///
     /// # Errors
     /// Returns [`RecountError::Statement`] if the round could not have closed then.

@@ -94,7 +94,7 @@ fn known_tally_version(frozen: &FrozenTerms) -> String {
 
 impl Recount {
     /// Checks that the terms follow from the proposal's document and the policy, and that each elector can be one and
-    /// has a possible voting power. Validators do not need this check, since they computed the terms themselves.
+    /// has a possible voting power.
     ///
     /// # Errors
     /// Returns [`RecountError::Terms`] or [`RecountError::Elector`] with the first contradiction.

@@ -159,6 +159,7 @@ impl World {
         let recounted = recounted.unwrap().unwrap();
         let statement = self.statement(closed.ordinal.0).unwrap();
         assert_eq!(recounted.check(&statement), Ok(()));
+        recounted.timing(&statement).unwrap();
         self.certify(closed.ordinal.0);
         recounted
     }

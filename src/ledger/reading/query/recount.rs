@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::{Kid, PublicKey, Signatures};
+use aegis_crypto::{Digest, Kid, PublicKey, Signatures};
 
 use super::{
     ROWS_SCANNED_MAX, agent, ballots, closing, electorate, newest_committee, round_evidence,
 };
 use crate::authority::attested::BoundKey;
+use crate::documents::document::read_document;
 use crate::people::guests::GuestKeyRecord;
 use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerms, Recounted};
 use crate::secret::certificate::KeyCertificate;
@@ -16,6 +17,7 @@ use crate::tables::genesis::Genesis;
 use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
 use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
 use crate::tables::{epochs, statement};
+use crate::texts::erasing::ERASED;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;
 
@@ -218,7 +220,7 @@ impl KnownKeys {
     }
 }
 
-/// Begins a recount of a proposal. Returns `None` if voting never opened.
+/// Begins a recount of a proposal, and checks its terms as an offline verifier does. Returns `None` if voting never opened.
 pub fn begin_recount(
     archive: &dyn Archive,
     genesis: &Genesis,
@@ -242,7 +244,21 @@ pub fn begin_recount(
         earlier_ballots: record.earlier_ballots,
         frozen,
     };
-    Ok(Some(Recount::new(terms, electorate.electors)))
+    let text = super::document(archive, no)?;
+    let digest = Digest::of(text.unwrap_or_default());
+    // A document whose texts are erased has another digest, but the same rules.
+    if digest != record.digest && record.title != ERASED {
+        return Ok(Some(Err(RecountError::Terms {
+            field: "proposal_digest",
+            stated: record.digest.to_string(),
+            recomputed: digest.to_string(),
+        })));
+    }
+    let document = read_document(archive, no)?;
+    let recount = Recount::new(terms, electorate.electors);
+    Ok(Some(recount.and_then(|recount| {
+        recount.check_opening(&document).map(|()| recount)
+    })))
 }
 
 /// Counts the stored ballots that are not counted yet, up to the first invalid one.
