@@ -19,7 +19,7 @@ use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
     Archive, Change, Command, DelegationRecord, Entry, ErasureNo, ErasureRecord, Genesis, Ledger,
-    Level, LogIndex, Principal, Record as _,
+    Level, LogIndex, Principal, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use aegis_storage::{Identity, SnapshotHeader, SnapshotReader};
@@ -115,6 +115,7 @@ pub(crate) fn restore(
     let AmendmentResult {
         ended,
         left,
+        repeated_votes,
         numbers_from,
         ..
     } = amended.context("no data folder was created")?;
@@ -124,6 +125,7 @@ pub(crate) fn restore(
         folders,
         ended_again: ended,
         to_end_again: left,
+        repeated_votes,
         numbers_from,
         restores: incarnation_start.restores,
     })
@@ -176,6 +178,7 @@ struct AmendmentResult {
     changes: Vec<Change>,
     ended: Vec<String>,
     left: Vec<String>,
+    repeated_votes: Vec<String>,
     numbers_from: u64,
 }
 
@@ -231,10 +234,12 @@ impl Amendment<'_> {
         let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
         let last = core.skip_numbers(self.restores, greatest);
         pending.extend(vec![core.put(Vec::new())]);
+        let secret_votes = query::secret_votes(archive)?;
         Ok(AmendmentResult {
             changes: pending.into_changes(),
             ended,
             left,
+            repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
             numbers_from: last + 1,
         })
     }

@@ -96,6 +96,7 @@ impl Local for MockLocal {
             folders: nodes.to_vec(),
             ended_again: Vec::new(),
             to_end_again: Vec::new(),
+            repeated_votes: Vec::new(),
             numbers_from: 1_000_001,
             restores: 1,
         })

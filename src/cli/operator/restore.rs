@@ -104,6 +104,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
             "new_seat_keys": lost,
             "ended_again": restored.ended_again,
             "to_end_again": restored.to_end_again,
+            "repeated_votes": restored.repeated_votes,
             "numbers_from": restored.numbers_from,
             "restores": restored.restores,
         }));
@@ -153,6 +154,10 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
             }
         }
     };
+    list(
+        "These secret votes begin again with new keys. None of their ballots counts, so ask all electors to vote again:",
+        &restored.repeated_votes,
+    );
     list(
         "Revoked or removed again, because this had happened after the snapshot:",
         &restored.ended_again,

@@ -177,6 +177,8 @@ pub struct RestoreResult {
     /// Tokens, keys, agents and roles that were revoked or removed after the snapshot, and that people have to revoke
     /// again.
     pub to_end_again: Vec<String>,
+    /// The secret votes whose ballots are void, and which begin again.
+    pub repeated_votes: Vec<String>,
     /// The first number of new proposals and tokens.
     pub numbers_from: u64,
     /// How often the cluster was restored, including this time.

@@ -1,6 +1,7 @@
 //! `aegis act`: actions other than proposing, voting and moving proposals forward, for example delegating a vote.
 
 pub(crate) mod erasures;
+mod revote;
 mod typed;
 
 use std::collections::BTreeMap;
@@ -242,6 +243,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         }
         ActCommand::Act(typed) => complete_agents(&client, typed.act()?).await?,
     };
+    revote::confirm(&mut context.console, &client, &act).await?;
     let agent = home::agent_if_any(&client, args.by.agent()).await?;
     let standing = match (&act, agent) {
         (Act::Revoke(_) | Act::RevokeAll(_), Some(agent)) => {
