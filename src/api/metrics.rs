@@ -241,6 +241,8 @@ catalogue! {
         "Results in this node's ledger that wait for a certificate."
     Gauge COMMITTEE_WAITING = "aegis_committee_waiting_seconds", Seconds;
         "Time for which the oldest result has been waiting for its certificate; 0 if none waits."
+    Gauge COMMITTEE_UNDECRYPTED = "aegis_committee_undecrypted_seconds", Seconds;
+        "Time for which the oldest closed secret vote has been waiting for its decryption; 0 if none waits."
     Gauge COMMITTEE_BUFFERED = "aegis_committee_buffered_messages", Count;
         "Messages that wait for a new view or for a watermark to move."
     Gauge COMMITTEE_SEAT_LAG = "aegis_committee_seat_lag", Count;

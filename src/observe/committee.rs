@@ -18,6 +18,8 @@ pub(super) struct CommitteeReading {
     undecided: u64,
     /// When the oldest round without a certificate closed.
     oldest: Option<LedgerTime>,
+    /// When the oldest secret vote closed that waits for its decryption.
+    undecrypted: Option<LedgerTime>,
 }
 
 impl CommitteeReading {
@@ -35,6 +37,7 @@ impl CommitteeReading {
             seats: u8::try_from(committee.seats.len()).unwrap_or(u8::MAX),
             undecided: core.uncertified(query::certified_from(archive, genesis)?),
             oldest: query::closing(archive, first)?.map(|closing| closing.at),
+            undecrypted: query::oldest_sealed_round(archive, genesis)?.map(|round| round.since),
         }))
     }
 }
@@ -57,12 +60,16 @@ impl CommitteeMetrics {
         catalogue::COMMITTEE_UNDECIDED
             .with([])
             .set(value(reading.undecided));
-        let waiting_ms = reading
-            .oldest
-            .map_or(0, |oldest| now.0.saturating_sub(oldest.0));
+        let waited = |since: Option<LedgerTime>| {
+            let waited_ms = since.map_or(0, |since| now.0.saturating_sub(since.0));
+            Duration::from_millis(waited_ms).as_secs_f64()
+        };
         catalogue::COMMITTEE_WAITING
             .with([])
-            .set(Duration::from_millis(waiting_ms).as_secs_f64());
+            .set(waited(reading.oldest));
+        catalogue::COMMITTEE_UNDECRYPTED
+            .with([])
+            .set(waited(reading.undecrypted));
         for (seat, silent) in self.silences(reading.seats, held, Instant::now()) {
             catalogue::COMMITTEE_SEAT_SILENT
                 .with([("seat", &*seat.to_string())])
