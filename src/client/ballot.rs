@@ -21,6 +21,8 @@ use crate::statements::{Signer, VoterInput};
 const NOT_FOUND: &str = "not_found";
 /// The API's error code if the ballots of a vote have to be encrypted.
 const SECRET_VOTE: &str = "secret_vote";
+/// The API's error code if voting has ended.
+const VOTING_CLOSED: &str = "voting_closed";
 
 /// A proposal, and its ballot form: the claims that all ballots on it have in common. The digest in the form has been
 /// checked.
@@ -78,6 +80,22 @@ impl CheckedBallotForm {
             }
             answer => answer,
         }?;
+        Self::of_answer(proposal, answer)
+    }
+
+    /// Reads the last round of a secret vote, also if voting has ended.
+    pub async fn read_secret(client: &Client, proposal: &str) -> Result<Self, ClientError> {
+        match Self::read(client, proposal).await {
+            // Older nodes do not know the parameter, so it is sent only if it is needed.
+            Err(ClientError::Refused(problem)) if problem.code == VOTING_CLOSED => {
+                let path = format!("/proposals/{}/secret-ballot?ended=true", segment(proposal));
+                Self::of_answer(proposal, client.get(&path).await?)
+            }
+            read => read,
+        }
+    }
+
+    fn of_answer(proposal: &str, answer: NodeAnswer) -> Result<Self, ClientError> {
         let told: VotingAnswer = answer.read()?;
         let document = NodeAnswer {
             body: told.document.into(),

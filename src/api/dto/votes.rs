@@ -320,9 +320,12 @@ pub(crate) struct VoteEntryBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     encrypted: Option<EncryptedBallot>,
-    /// The code of the encrypted choice, by which its voter recognises it.
+    /// The first half of `long_code`.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
+    /// The code of the encrypted choice, by which its voter recognises it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    long_code: Option<String>,
     /// The voter's confidence, from 0 to 1.
     #[schema(value_type = f64)]
     confidence: Decimal,
@@ -375,7 +378,8 @@ impl VoteEntryBody {
             ranking,
             allocation,
             hidden,
-            code: encrypted.as_ref().map(EncryptedBallot::code),
+            code: encrypted.as_ref().map(EncryptedBallot::short_code),
+            long_code: encrypted.as_ref().map(EncryptedBallot::code),
             encrypted,
             confidence: Decimal(record.confidence),
             power: Decimal(record.power),

@@ -407,13 +407,21 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
             .map(|ballot| ballot.voter.as_str())
             .collect();
         let voters: Vec<_> = voters.into_iter().collect();
+        let heads = round.votes.heads;
+        let sides = [heads.r#for, heads.against, heads.abstain];
+        // Ballots that mark options, and those that were not decrypted, take no side.
+        let has_sides = round.votes.total == 0 || sides != [0; 3];
+        let [favour, against, abstain] = sides.map(|votes| match has_sides {
+            true => votes.to_string(),
+            false => "-".to_owned(),
+        });
         table.row(&[
             &round.round,
             &round.outcome,
             &round.closing,
-            &round.votes.heads.r#for,
-            &round.votes.heads.against,
-            &round.votes.heads.abstain,
+            &favour,
+            &against,
+            &abstain,
             &local(round.closed_at),
             &if round.certified { "yes" } else { "no" },
             &voters.join(", "),
@@ -437,7 +445,8 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
             (None, None) => String::new(),
         };
         let sides = [votes.heads.r#for, votes.heads.against, votes.heads.abstain];
-        let [favour, against, abstain] = sides.map(|votes| match proposal.hidden {
+        let is_encrypted = proposal.secret && proposal.status == "no_quorum";
+        let [favour, against, abstain] = sides.map(|votes| match proposal.hidden || is_encrypted {
             true => "-".to_owned(),
             false => votes.to_string(),
         });
