@@ -1,5 +1,7 @@
 //! Implements the API's [`Backend`] with Raft and the node's storage.
 
+mod undecrypted;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -254,6 +256,10 @@ impl NodeBackend {
         }
         alarms.extend(observe::founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
+        let now = LedgerTime(SystemClock.now_ms());
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let undecrypted = undecrypted::alarm(&self.store.view(), &self.genesis, now);
+        alarms.extend(undecrypted.ok().flatten());
         alarms.extend(self.api_certificate.alarm());
         for (node, fault) in self.admission.distrusted() {
             let problem = format!(
