@@ -127,12 +127,13 @@ pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord,
     Appellant, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord,
-    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord, FrozenTerms,
-    GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord,
-    KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord,
-    PreviousShares, ProposalRecord, Record, Report, RequestRecord, RetiredKeyRecord, RoundRecord,
-    SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder,
-    TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
+    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord, FoundingRecord,
+    FrozenTerms, GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification,
+    KeyQueueRecord, KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord,
+    PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report, RequestRecord,
+    RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally,
+    TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound,
+    key,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,

@@ -11,8 +11,9 @@
 
 use std::collections::BTreeSet;
 
-use aegis_crypto::claims::FoundingClaims;
+use aegis_crypto::claims::{FoundingClaims, TablesClaims};
 use aegis_crypto::{Digest, Jws, Kid, Typ};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::authority::operation::OperationSpec;
@@ -24,7 +25,9 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
 use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{CommitteeRecord, CoreRecord, ProposalRecord, Record, SeatRecord, key};
+use crate::tables::record::{
+    CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, key,
+};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::Ordinal;
@@ -73,30 +76,8 @@ impl Founding {
     }
 
     fn verify(trust: &TrustRoot, statements: &[String]) -> Result<Self, Refusal> {
-        let bad = |error| Refusal::bad_signature(&error);
-        let mut signed: Option<FoundingClaims> = None;
-        let mut administrators = BTreeSet::new();
-        // Statements beyond the number of administrators cannot add a signature.
-        for statement in statements.iter().take(trust.administrators.len()) {
-            let statement =
-                Jws::parse(statement, Typ::FOUNDING, STATEMENT_BYTES_MAX).map_err(bad)?;
-            let kid = *statement.kid();
-            let key = trust.key_of(Authority::Administrator, &kid)?;
-            statement.verify(&key).map_err(bad)?;
-            let claims: FoundingClaims = statement.claims().map_err(bad)?;
-            if signed.as_ref().is_some_and(|other| *other != claims) {
-                return Err(Refusal::invalid("statements", Reason::FoundingsDiffer));
-            }
-            signed = Some(claims);
-            administrators.insert(kid);
-        }
-        let (found, needed) = (
-            administrators.len(),
-            (trust.administrators.len() / 2).saturating_add(1),
-        );
-        let claims = signed.filter(|_| found >= needed).ok_or_else(|| {
-            Refusal::invalid("statements", Reason::FoundingSigners { found, needed })
-        })?;
+        let (claims, administrators) =
+            signed_by_majority::<FoundingClaims>(trust, Typ::FOUNDING, statements)?;
         if claims.aud != trust.cluster_id {
             return Err(Refusal::mismatch("aud", claims.aud, trust.cluster_id));
         }
@@ -115,6 +96,46 @@ impl Founding {
             administrators: administrators.into_iter().collect(),
         })
     }
+}
+
+/// Returns the claims that more than half of the administrators have signed, and the thumbprints of their keys.
+fn signed_by_majority<T: DeserializeOwned + PartialEq>(
+    trust: &TrustRoot,
+    typ: Typ,
+    statements: &[String],
+) -> Result<(T, BTreeSet<Kid>), Refusal> {
+    let bad = |error| Refusal::bad_signature(&error);
+    let mut signed: Option<T> = None;
+    let mut administrators = BTreeSet::new();
+    // Statements beyond the number of administrators cannot add a signature.
+    for statement in statements.iter().take(trust.administrators.len()) {
+        let statement = Jws::parse(statement, typ, STATEMENT_BYTES_MAX).map_err(bad)?;
+        let kid = *statement.kid();
+        let key = trust.key_of(Authority::Administrator, &kid)?;
+        statement.verify(&key).map_err(bad)?;
+        let claims: T = statement.claims().map_err(bad)?;
+        if signed.as_ref().is_some_and(|other| *other != claims) {
+            return Err(Refusal::invalid("statements", Reason::FoundingsDiffer));
+        }
+        signed = Some(claims);
+        administrators.insert(kid);
+    }
+    let (found, needed) = (
+        administrators.len(),
+        (trust.administrators.len() / 2).saturating_add(1),
+    );
+    let claims = signed
+        .filter(|_| found >= needed)
+        .ok_or_else(|| Refusal::invalid("statements", Reason::FoundingSigners { found, needed }))?;
+    Ok((claims, administrators))
+}
+
+/// Returns the tables that the administrators have accepted.
+pub(crate) fn signed_tables(
+    trust: &TrustRoot,
+    statements: &[String],
+) -> Result<TablesClaims, Refusal> {
+    signed_by_majority(trust, Typ::TABLES, statements).map(|(claims, _)| claims)
 }
 
 /// Checks the seats. All names and keys must be different.
@@ -202,7 +223,17 @@ impl Ledger {
     ) -> CommandResult {
         let newest = self.committee.as_ref().map_or(0, |newest| newest.epoch);
         let is_first = self.committee.is_none();
-        let founding = Founding::verify(&self.trust, statements)?;
+        let stored = self.split_statements(statements);
+        let founding = Founding::verify(&self.trust, &stored.statements)?;
+        if !stored.tables.is_empty() {
+            signed_tables(&self.trust, &stored.tables)?;
+        }
+        if self.lacks_statements(tx, &founding.committee)? {
+            let tables = Vec::new();
+            let epoch = founding.committee.epoch;
+            tx.put(key::number(epoch), &FoundingRecord { tables, ..stored });
+            return Ok(Receipt::Done);
+        }
         let since = founded_since(tx.archive, &self.core, !is_first)?;
         let record = founding.committee;
         for (field, signed, expected) in [
@@ -215,6 +246,9 @@ impl Ledger {
             }
         }
         tx.put(key::number(record.epoch), &record);
+        if self.core.level.compares_tables() {
+            tx.put(key::number(record.epoch), &stored);
+        }
         if self.core.level.announces_foundings() {
             let epoch = record.epoch;
             self.add_event(tx, EventKind::CommitteeFounded { epoch });
@@ -226,6 +260,32 @@ impl Ledger {
         }
         self.repeat_secret_votes(tx)?;
         Ok(Receipt::Done)
+    }
+
+    /// Separates the statements about the tables from those about the committee.
+    fn split_statements(&self, statements: &[String]) -> FoundingRecord {
+        let is_about_tables = |statement: &String| {
+            self.core.level.compares_tables()
+                && Jws::parse(statement, Typ::TABLES, STATEMENT_BYTES_MAX).is_ok()
+        };
+        let (mut tables, mut statements): (Vec<_>, Vec<_>) =
+            statements.iter().cloned().partition(is_about_tables);
+        for list in [&mut tables, &mut statements] {
+            list.truncate(self.trust.administrators.len());
+        }
+        FoundingRecord { statements, tables }
+    }
+
+    /// Returns true if this committee was founded at a level that did not store the statements.
+    fn lacks_statements(
+        &self,
+        tx: &Transaction<'_>,
+        committee: &CommitteeRecord,
+    ) -> Result<bool, ArchiveError> {
+        let row_key = key::number(committee.epoch);
+        Ok(self.core.level.compares_tables()
+            && tx.read::<CommitteeRecord>(&row_key)?.as_ref() == Some(committee)
+            && tx.read::<FoundingRecord>(&row_key)?.is_none())
     }
 
     /// Repeats all undecided rounds, since the new committee could not certify them.

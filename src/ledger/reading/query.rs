@@ -22,6 +22,7 @@ mod recount;
 mod requests;
 mod rows;
 mod spaces;
+mod succession;
 mod tree;
 
 use std::ops::ControlFlow;
@@ -89,6 +90,7 @@ pub use recount::{
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
 pub use spaces::{SpaceNames, is_withheld, space, space_of, space_of_agent, spaces, undecided};
+pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
 
 /// Returns the counters, the ledger time and the level.

@@ -35,7 +35,7 @@ pub use closing::{
     ClosingRecord, INCLUSION_GRACE_MS, OmissionsRecord, OmittedBallot, RoundRecord,
     UncertifiedRecord,
 };
-pub use committee::{CommitteeChange, CommitteeRecord, SeatRecord};
+pub use committee::{CommitteeChange, CommitteeRecord, FoundingRecord, SeatRecord};
 pub use core::CoreRecord;
 pub use effect::Effect;
 pub use joint_key::{
@@ -127,6 +127,11 @@ pub trait Record: Serialize + DeserializeOwned {
 impl Record for CommitteeRecord {
     const TABLE: Table = Table::Committees;
     const NAME: &'static str = "committee record";
+}
+
+impl Record for FoundingRecord {
+    const TABLE: Table = Table::Foundings;
+    const NAME: &'static str = "founding record";
 }
 
 /// The answer to a request with an idempotency key. Repeated requests get the same answer.

@@ -102,6 +102,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Evidence => of::<EvidenceRecord>(key, value),
         Table::Events => of::<Event>(key, value),
         Table::Committees => of::<CommitteeRecord>(key, value),
+        Table::Foundings => of::<FoundingRecord>(key, value),
         Table::Uncertified => of::<UncertifiedRecord>(key, value),
         Table::RetiredKeys => of::<RetiredKeyRecord>(key, value),
         Table::GuestKeys => of::<GuestKeyRecord>(key, value),
@@ -142,7 +143,6 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::Justifications
         | Table::Texts
         | Table::MovedReasons
-        | Table::Foundings
         | Table::Certificates
         | Table::Results
         | Table::Tree => Change {

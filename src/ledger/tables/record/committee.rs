@@ -24,6 +24,14 @@ pub struct CommitteeRecord {
     pub seats: Vec<SeatRecord>,
 }
 
+/// The administrators' statements (compact JWS) with which a committee was founded.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundingRecord {
+    pub statements: Vec<String>,
+    /// The statements with which they have accepted the digest of the tables. Usually there are none.
+    pub tables: Vec<String>,
+}
+
 /// A change of one seat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
