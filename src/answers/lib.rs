@@ -11,6 +11,7 @@ mod batch;
 pub mod bundle;
 mod cluster;
 mod committee;
+mod comparison;
 mod problem;
 mod proposals;
 mod readings;
@@ -33,6 +34,7 @@ pub use committee::{
     CommitteeEvidence, CommitteeOverview, CommitteeSummary, JointKeyCounts, SeatContradiction,
     SeatStatus, Watermarks,
 };
+pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
 pub use problem::ProblemDocument;
 pub use proposals::{
     AcceptedVote, ApprovalDetails, Breakdown, Count, CountRules, DocumentOption, OfferedOption,

@@ -6,6 +6,7 @@
 
 mod bottleneck;
 mod cluster;
+mod comparison;
 mod decision;
 mod diagnosis;
 mod option_count;
@@ -19,6 +20,7 @@ mod texts;
 pub use aegis_answers::SECRET_VOTE;
 pub use bottleneck::bottleneck;
 pub use cluster::{ClusterHealth, cluster_health};
+pub use comparison::{named_nodes, tables_differ};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
     ApiFault, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, new_node,
