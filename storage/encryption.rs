@@ -11,8 +11,11 @@ use std::path::{Path, PathBuf};
 
 use rustix::fs::{AtFlags, CWD, StatxAttributes, StatxFlags, major, minor, statx};
 
-/// The uuid of an encrypted volume contains this word, also if a partition on it has a prefix.
-const ENCRYPTED: &str = "CRYPT-";
+/// The uuid of a volume that cryptsetup has made contains this word and then the volume's kind. A partition on such a
+/// volume has a prefix before it.
+const CRYPTSETUP: &str = "CRYPT-";
+/// The kinds of volumes that cryptsetup makes, but that do not encrypt.
+const UNENCRYPTED_KINDS: [&str; 3] = ["INTEGRITY-", "VERITY-", "SUBDEV-"];
 /// The most volumes on top of each other.
 const DEPTH_MAX: usize = 16;
 
@@ -52,7 +55,7 @@ impl DiskEncryption {
     /// # Errors
     /// Fails if the folder or the kernel's information cannot be read.
     pub fn of(dir: &Path) -> io::Result<Self> {
-        let found = statx(CWD, dir, AtFlags::empty(), StatxFlags::empty())?;
+        let found = statx(CWD, dir, AtFlags::empty(), StatxFlags::MNT_ID)?;
         if found.stx_attributes.contains(StatxAttributes::ENCRYPTED) {
             return Ok(Self::Folder);
         }
@@ -62,7 +65,10 @@ impl DiskEncryption {
         if !disk.exists() {
             // Some file systems, like Btrfs, have a device number of their own. Their source is the disk.
             let mounts = fs::read_to_string("/proc/self/mountinfo")?;
-            let Some(source) = source(&mounts, &number(device)) else {
+            // Each subvolume of Btrfs has yet another number, so the id of the mount is needed (Linux 5.8).
+            let has_id = found.stx_mask & StatxFlags::MNT_ID.bits() != 0;
+            let mount_id = has_id.then_some(found.stx_mnt_id);
+            let Some(source) = source(&mounts, mount_id, &number(device)) else {
                 return Ok(Self::Unknown);
             };
             disk = match fs::metadata(&source) {
@@ -74,7 +80,10 @@ impl DiskEncryption {
                 },
             };
         }
-        Ok(match is_encrypted(&disk, DEPTH_MAX) {
+        let disks = btrfs_disks(Path::new("/sys/fs/btrfs"), &disk).unwrap_or_else(|| vec![disk]);
+        let found = disks.iter().map(|disk| is_encrypted(disk, DEPTH_MAX));
+        let found: Option<Vec<bool>> = found.collect();
+        Ok(match found.map(|found| !found.contains(&false)) {
             Some(true) => Self::Disk,
             Some(false) => Self::None,
             None => Self::Unknown,
@@ -87,14 +96,30 @@ fn number(device: u64) -> String {
     format!("{}:{}", major(device), minor(device))
 }
 
-/// Returns the device that is mounted as the file system with this number.
-fn source(mounts: &str, device: &str) -> Option<PathBuf> {
+/// Returns the device of the mount with this id. If the id is unknown, the file system's number selects the mount.
+fn source(mounts: &str, mount_id: Option<u64>, device: &str) -> Option<PathBuf> {
     let mut mounts = mounts.lines();
     mounts.find_map(|mount| {
         let (place, kind) = mount.split_once(" - ")?;
-        let is_it = place.split(' ').nth(2) == Some(device);
+        let mut fields = place.split(' ');
+        let is_it = match mount_id {
+            Some(id) => fields.next()?.parse() == Ok(id),
+            None => fields.nth(2)? == device,
+        };
         let source = kind.split(' ').nth(1).filter(|_| is_it)?;
         source.starts_with("/dev/").then(|| source.into())
+    })
+}
+
+/// Returns all disks of the Btrfs file system that has this disk. Its mount names only one of them.
+fn btrfs_disks(file_systems: &Path, disk: &Path) -> Option<Vec<PathBuf>> {
+    let disk = disk.canonicalize().ok()?;
+    let mut file_systems = fs::read_dir(file_systems).ok()?.flatten();
+    file_systems.find_map(|file_system| {
+        let links = fs::read_dir(file_system.path().join("devices")).ok()?;
+        let disks = links.map(|link| link?.path().canonicalize());
+        let disks: Vec<PathBuf> = disks.collect::<io::Result<_>>().ok()?;
+        disks.contains(&disk).then_some(disks)
     })
 }
 
@@ -115,7 +140,11 @@ fn is_encrypted(disk: &Path, depth: usize) -> Option<bool> {
         return None;
     }
     let uuid = fs::read_to_string(disk.join("dm/uuid")).unwrap_or_default();
-    if uuid.contains(ENCRYPTED) {
+    if let Some((_, kind)) = uuid.split_once(CRYPTSETUP)
+        && !UNENCRYPTED_KINDS
+            .iter()
+            .any(|plain| kind.starts_with(plain))
+    {
         return Some(true);
     }
     let below = fs::read_dir(disk.join("slaves")).into_iter().flatten();
@@ -162,12 +191,46 @@ mod tests {
     }
 
     #[test]
+    fn volumes_that_only_check_their_data_are_as_encrypted_as_their_disks() {
+        let sys = tempfile::tempdir().unwrap();
+        let sys = sys.path();
+        disk(sys, "sda", None, &[]);
+        disk(sys, "luks", Some("CRYPT-LUKS2-1f-data"), &["sda"]);
+        for kind in ["INTEGRITY", "VERITY", "SUBDEV"] {
+            for (below, expected) in [("sda", false), ("luks", true)] {
+                let (name, uuid) = (format!("{kind}-{below}"), format!("CRYPT-{kind}-data"));
+                disk(sys, &name, Some(&uuid), &[below]);
+                let raid = disk(sys, &format!("md-{name}"), None, &[&name]);
+                assert_eq!(is_encrypted(&raid, 16), Some(expected), "{name}");
+            }
+        }
+    }
+
+    #[test]
     fn the_source_of_a_file_system_is_its_disk() {
         let mounts = "29 1 0:26 / / rw,relatime shared:1 - btrfs /dev/mapper/data rw,subvol=/\n\
                       30 1 0:27 / /tmp rw - tmpfs tmpfs rw\n";
-        assert_eq!(source(mounts, "0:26"), Some("/dev/mapper/data".into()));
-        assert_eq!(source(mounts, "0:27"), None);
-        assert_eq!(source(mounts, "8:1"), None);
+        let data = Some(PathBuf::from("/dev/mapper/data"));
+        // The mounts do not show the number of a subvolume.
+        assert_eq!(source(mounts, Some(29), "0:41"), data);
+        assert_eq!(source(mounts, Some(30), "0:27"), None);
+        assert_eq!(source(mounts, None, "0:26"), data);
+        assert_eq!(source(mounts, None, "8:1"), None);
+    }
+
+    #[test]
+    fn all_disks_of_a_btrfs_file_system_are_found() {
+        let sys = tempfile::tempdir().unwrap();
+        let sys = sys.path().canonicalize().unwrap();
+        let [first, second, other] = ["dm-0", "sdb", "sdc"].map(|name| disk(&sys, name, None, &[]));
+        let (btrfs, devices) = (sys.join("btrfs"), sys.join("btrfs/1f/devices"));
+        fs::create_dir_all(&devices).unwrap();
+        symlink(&first, devices.join("dm-0")).unwrap();
+        symlink(&second, devices.join("sdb")).unwrap();
+        let mut found = btrfs_disks(&btrfs, &first).unwrap();
+        found.sort();
+        assert_eq!(found, [first, second]);
+        assert_eq!(btrfs_disks(&btrfs, &other), None);
     }
 
     #[test]
