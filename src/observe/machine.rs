@@ -1,49 +1,57 @@
 //! The limits and the load of the node's machine. Values that the operating system does not offer are left out.
 
+mod control_group;
+
 use std::fs;
+use std::ops::RangeInclusive;
 use std::thread::available_parallelism;
 
 use aegis_api::metrics as catalogue;
 use rustix::param::clock_ticks_per_second;
 use rustix::process::{Resource, getrlimit};
 
+use self::control_group::{ControlGroups, CpuQuota};
 use super::{count, value};
 
 pub(super) struct MachineReading {
     open_files_max: Option<u64>,
     memory_available: Option<u64>,
-    cpu_busy_ticks: Option<u64>,
+    cpu: CpuQuota,
 }
 
 impl MachineReading {
     pub(super) fn read() -> Self {
-        let text = |path: &str| fs::read_to_string(path).ok();
-        let of_machine = text("/proc/meminfo").and_then(|info| memory_of_machine(&info));
-        let of_group = || {
-            let files = ["max", "current", "stat"];
-            let [max, current, stat] =
-                files.map(|name| text(&format!("/sys/fs/cgroup/memory.{name}")));
-            memory_of_group(&max?, &current?, &stat?)
-        };
+        let text = |path: &str| fs::read_to_string(path).unwrap_or_default();
+        let groups = ControlGroups::of_this_process();
+        let memory = [
+            memory_of_machine(&text("/proc/meminfo")),
+            groups.memory_available(),
+        ];
+        let processors = allowed_processors(&text("/proc/self/status"), &text("/proc/stat"));
+        let processors = processors.unwrap_or_else(|| CpuQuota {
+            cpus: count(available_parallelism().map_or(1, usize::from)),
+            used_s: None,
+        });
+        let quota = groups
+            .cpu_quota()
+            .filter(|quota| quota.cpus < processors.cpus);
         Self {
             open_files_max: getrlimit(Resource::Nofile).current,
-            memory_available: of_machine.into_iter().chain(of_group()).min(),
-            cpu_busy_ticks: text("/proc/stat").and_then(|stat| busy_ticks(&stat)),
+            memory_available: memory.into_iter().flatten().min(),
+            cpu: quota.unwrap_or(processors),
         }
     }
 
     /// Shows the values as metrics.
     pub(super) fn show(&self) {
-        let cpus = available_parallelism().map_or(1, usize::from);
-        catalogue::CPUS.with([]).set(count(cpus));
+        catalogue::CPUS.with([]).set(self.cpu.cpus);
         if let Some(files) = self.open_files_max {
             catalogue::OPEN_FILES_MAX.with([]).set(value(files));
         }
         if let Some(bytes) = self.memory_available {
             catalogue::MEMORY_AVAILABLE.with([]).set(value(bytes));
         }
-        if let Some(ticks) = self.cpu_busy_ticks {
-            let seconds = value(ticks) / value(clock_ticks_per_second());
+        if let Some(seconds) = self.cpu.used_s {
             catalogue::CPU_BUSY.with([]).set(seconds);
         }
     }
@@ -57,20 +65,30 @@ fn memory_of_machine(meminfo: &str) -> Option<u64> {
     kib.checked_mul(1_024)
 }
 
-/// The memory that is left in a control group, such as a container. Files that the kernel can drop from its cache do not
-/// count as used. `None` without a limit.
-fn memory_of_group(max: &str, current: &str, stat: &str) -> Option<u64> {
-    let max: u64 = max.trim().parse().ok()?;
-    let used: u64 = current.trim().parse().ok()?;
-    let cached = stat
+/// Counts the processors on which this process may run, and the time for which any program has used them.
+fn allowed_processors(status: &str, stat: &str) -> Option<CpuQuota> {
+    let list = status
         .lines()
-        .find_map(|line| line.strip_prefix("inactive_file "))?;
-    Some(max.saturating_sub(used.saturating_sub(cached.parse().ok()?)))
+        .find_map(|line| line.strip_prefix("Cpus_allowed_list:"))?;
+    let allowed = list.trim().split(',').map(|range| {
+        let (first, last) = range.split_once('-').unwrap_or((range, range));
+        Some(first.parse().ok()?..=last.parse().ok()?)
+    });
+    let allowed: Vec<RangeInclusive<u32>> = allowed.collect::<Option<_>>()?;
+    let ticks = stat.lines().filter_map(|line| {
+        let (number, fields) = line.strip_prefix("cpu")?.split_once(' ')?;
+        let number: u32 = number.parse().ok()?;
+        busy_ticks(fields).filter(|_| allowed.iter().any(|range| range.contains(&number)))
+    });
+    let ticks: Vec<u64> = ticks.collect();
+    (!ticks.is_empty()).then(|| CpuQuota {
+        cpus: count(ticks.len()),
+        used_s: Some(value(ticks.iter().sum()) / value(clock_ticks_per_second())),
+    })
 }
 
-/// The time for which all processors together have not been idle (proc_stat(5)).
-fn busy_ticks(stat: &str) -> Option<u64> {
-    let fields = stat.lines().next()?.strip_prefix("cpu ")?;
+/// The time for which a processor has not been idle (proc_stat(5)).
+fn busy_ticks(fields: &str) -> Option<u64> {
     let fields: Vec<u64> = fields
         .split_whitespace()
         .map(str::parse)
@@ -90,13 +108,23 @@ mod tests {
     fn the_files_of_the_kernel_are_read() {
         let meminfo = "MemTotal:       24000000 kB\nMemFree: 1 kB\nMemAvailable:   2048 kB\n";
         assert_eq!(memory_of_machine(meminfo), Some(2 << 20));
-        let stat = "anon 700\ninactive_file 200\n";
-        assert_eq!(memory_of_group("1000\n", "900\n", stat), Some(300));
-        assert_eq!(memory_of_group("max\n", "900\n", stat), None);
+    }
+
+    #[test]
+    fn only_the_processors_that_the_node_may_use_count() {
+        let stat = "cpu  900 0 0 0 0 0 0 0\ncpu0 1 2 3 1000 1000 4 5 6 0 0\ncpu1 800 0 0 0 0 0 0 0\n\
+                    cpu2 79 0 0 0 0 0 0 0\nintr 5\n";
+        let expected = CpuQuota {
+            cpus: 2.0,
+            used_s: Some(100.0 / value(clock_ticks_per_second())),
+        };
         assert_eq!(
-            busy_ticks("cpu  1 2 3 1000 1000 4 5 6 0 0\ncpu0 9\n"),
-            Some(21)
+            allowed_processors("Cpus_allowed_list:\t0,2-7\n", stat),
+            Some(expected)
         );
-        assert_eq!(busy_ticks("cpu  1 2"), None);
+        assert_eq!(
+            allowed_processors("Cpus_allowed_list:\t0\n", "cpu0 1 2"),
+            None
+        );
     }
 }
