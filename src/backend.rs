@@ -702,7 +702,7 @@ impl Backend for NodeBackend {
                 len: file.bytes,
                 digest: file.digest,
                 index: LogIndex(file.index),
-                stream: backup::pieces(open, file.bytes, observe::backup_taken),
+                stream: backup::pieces(open, file.bytes),
             })
         }
         .boxed()

@@ -20,6 +20,7 @@ pub mod local;
 pub mod machine;
 pub mod node;
 pub mod observe;
+mod packing;
 pub mod random;
 mod readings;
 mod restore;

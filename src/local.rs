@@ -24,7 +24,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use crate::node::{Node, NodeEnd, check_files};
 use crate::telemetry::{self, Logs};
 use crate::traces::Traces;
-use crate::{random, restore, start_check};
+use crate::{packing, random, restore, start_check};
 
 /// Implements [`Local`] in this binary.
 pub struct NodeCommands;
@@ -166,6 +166,9 @@ impl Local for NodeCommands {
         let (info, committee) = read_snapshot(file).map_err(|error| match error {
             SnapshotFault::Bad(BadSnapshot::Io(_)) => {
                 Failure::context(format!("cannot read {}", file.display()))(error)
+            }
+            SnapshotFault::Bad(bad) if let Some(advice) = packing::how_to_unpack(file, &bad) => {
+                Failure::say(Exit::Negative, advice)
             }
             error => Failure::new(
                 Exit::Negative,

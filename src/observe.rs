@@ -151,11 +151,6 @@ pub(crate) fn snapshot_written(took: Duration) {
     set_time(&catalogue::SNAPSHOT_LAST_SUCCESS, SystemTime::now());
 }
 
-/// Records that an operator received a complete snapshot.
-pub(crate) fn backup_taken() {
-    set_time(&catalogue::BACKUP_LAST_SUCCESS, SystemTime::now());
-}
-
 /// Records when the certificate for other nodes expires.
 pub(crate) fn certificate_ends(at: SystemTime) {
     set_time(&catalogue::CERTIFICATE_ENDS, at);

@@ -6,6 +6,7 @@ pub(crate) mod analysis;
 pub(crate) mod approval_rules;
 pub(crate) mod approvals;
 pub(crate) mod audit;
+mod backups;
 mod bundle;
 pub(crate) mod certified;
 pub(crate) mod cluster;
@@ -176,7 +177,12 @@ pub(crate) fn table() -> Vec<Route> {
         post("/cluster/level", json, handler!(cluster::raise_level)),
         post("/cluster/level/hold", json, handler!(cluster::hold_level)),
         get("/cluster/autopilot", handler!(cluster::autopilot)),
-        get_all("/cluster/snapshot", handler!(cluster::snapshot)),
+        get_all("/cluster/snapshot", handler!(backups::snapshot)),
+        post(
+            "/cluster/backups",
+            BodyRule::Nothing,
+            handler!(backups::report),
+        ),
     ]
     .map(operator_only);
     let declared = steps::routes().chain(acts::routes());

@@ -81,6 +81,8 @@ struct NodeRequest {
 pub struct NodeAnswer {
     pub endpoint: String,
     pub body: Bytes,
+    /// The log index that the answer reflects, if the node has sent it.
+    pub index: Option<u64>,
 }
 
 impl NodeAnswer {
@@ -579,19 +581,20 @@ impl Client {
             let nodes = self.endpoints.len().saturating_sub(position);
             let share = left / u32::try_from(nodes).unwrap_or(u32::MAX).max(1);
             match timeout(share, self.exchange(endpoint, request)).await {
-                Ok((status, pause, body)) if request.repeat.may_follow(status) => {
+                Ok((status, headers, body)) if request.repeat.may_follow(status) => {
                     unserved = Some(RequestRound::Unserved {
-                        pause,
+                        pause: retry_after(&headers).unwrap_or_default().max(PAUSE_MIN),
                         error: (endpoint.text.clone(), problem(status, &body)),
                     });
                 }
-                Ok((status, _, body)) if status.is_success() => {
+                Ok((status, headers, body)) if status.is_success() => {
                     taken += 1;
                     if taken == confirmations {
                         self.prefer(endpoint);
                         return Ok(RequestRound::Answered(NodeAnswer {
                             endpoint: endpoint.text.clone(),
                             body,
+                            index: log_index(&headers),
                         }));
                     }
                 }
@@ -618,13 +621,10 @@ impl Client {
         &self,
         endpoint: &NodeUrl,
         request: &NodeRequest,
-    ) -> Result<(StatusCode, Duration, Bytes), ExchangeError> {
-        let response = self.send(endpoint, request).await?;
-        let status = response.status();
-        let pause = retry_after(response.headers())
-            .unwrap_or_default()
-            .max(PAUSE_MIN);
-        Ok((status, pause, read_whole(response).await?))
+    ) -> Result<(StatusCode, HeaderMap, Bytes), ExchangeError> {
+        let mut response = self.send(endpoint, request).await?;
+        let headers = std::mem::take(response.headers_mut());
+        Ok((response.status(), headers, read_whole(response).await?))
     }
 
     async fn send(
@@ -688,6 +688,11 @@ impl AnswerStream {
         self.response.content_length()
     }
 
+    /// The log index that the answer reflects, if the node has sent it.
+    pub fn index(&self) -> Option<u64> {
+        log_index(self.response.headers())
+    }
+
     /// The next piece of the body, or `None` at its end.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         let piece = async { Ok(self.response.chunk().await?) };
@@ -709,6 +714,10 @@ pub fn segment(text: &str) -> String {
         }
         encoded
     })
+}
+
+fn log_index(headers: &HeaderMap) -> Option<u64> {
+    headers.get("aegis-index")?.to_str().ok()?.parse().ok()
 }
 
 fn add_parameter(path: &mut String, parameter: &str) {

@@ -137,6 +137,9 @@ impl NewerData {
         match SnapshotReader::new(open()?) {
             Ok(reader) => Self::of_snapshot(reader)
                 .with_context(|| format!("{} is not a complete snapshot", path.display())),
+            Err(error) if let Some(advice) = crate::packing::how_to_unpack(path, &error) => {
+                Err(anyhow::Error::msg(advice))
+            }
             Err(BadSnapshot::Magic { .. } | BadSnapshot::Truncated { .. }) => {
                 Self::of_export(BufReader::new(open()?)).with_context(|| {
                     format!(

@@ -1,18 +1,24 @@
 //! Backups of a running cluster: they are saved and recorded, and leave nothing behind.
 
+mod freshness;
+mod proxy;
+
 use std::fs;
 use std::net::SocketAddr;
 use std::os::unix::fs::{PermissionsExt as _, chown};
-use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+use std::sync::atomic::{AtomicU8, Ordering};
 
 use aegis_crypto::Digest;
 use reqwest::StatusCode;
 use serde_json::json;
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
-use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpSocket;
 
+use self::proxy::Disturbance;
 use crate::cluster::{BIN, Cluster, eventually};
+use crate::rights;
 
 const BACKUP: &str = "aegis_backup_last_success_timestamp_seconds";
 
@@ -87,6 +93,9 @@ async fn an_interrupted_backup_is_not_recorded() {
 /// the file's mode, this looks as if root's group had access.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_accepts_a_token_from_systemd() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to give a file to another owner");
+    }
     const FOREIGN_GROUP: u32 = 4_242;
     let cluster = Cluster::start(1).await;
     let passed = cluster.dir.path().join("credentials");
@@ -116,7 +125,7 @@ async fn a_backup_accepts_a_token_from_systemd() {
     let passed = save("CREDENTIALS_DIRECTORY");
     let stderr = String::from_utf8(passed.stderr).unwrap();
     assert!(passed.status.success(), "{stderr}");
-    assert_eq!(fs::read_dir(&saved).unwrap().count(), 1);
+    assert_eq!(snapshots(&saved).len(), 1);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -145,52 +154,167 @@ async fn a_snapshot_goes_through_a_program_on_its_way_to_the_file() {
     }
 }
 
-/// Starts to save a snapshot into a folder, from the server at `address`.
-fn save(cluster: &Cluster, address: SocketAddr, folder: &Path) -> Child {
-    Command::new(BIN)
-        .args(["snapshot", "save", "--into"])
-        .arg(folder)
-        .env("AEGIS_ENDPOINT", format!("http://{address}"))
-        .env("AEGIS_TOKEN_FILE", cluster.token_file())
-        .stdout(Stdio::null())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap()
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_packed_snapshot_says_how_to_unpack_it() {
+    let cluster = Cluster::start(1).await;
+    let path = |name: &str| cluster.dir.path().join(name).to_str().unwrap().to_owned();
+    let (plain, operator) = (path("plain"), path("restored/operator"));
+    fs::create_dir(path("restored")).unwrap();
+    let copied = Command::new("cp")
+        .args(["-a", &path("c/operator"), &operator])
+        .status();
+    assert!(copied.unwrap().success());
+    cluster.cli_ok(&["snapshot", "save", &plain]);
+    let restore = ["restore", "--operator", &operator, "--host", "127.0.0.1"];
+    for program in ["gzip", "xz"] {
+        let packed = path(program);
+        cluster.cli_ok(&["snapshot", "save", &packed, "--", program]);
+        for words in [
+            vec!["snapshot", "status", &packed],
+            [&restore[..], &[&packed]].concat(),
+            [&restore[..], &[&plain, "--newer", &packed]].concat(),
+        ] {
+            let refused = cluster.cli(&words);
+            let advice = format!("is compressed with {program}; unpack it first: {program} -d");
+            assert!(!refused.status.success(), "{words:?}");
+            assert!(
+                stderr(&refused).contains(&advice),
+                "{words:?}: {}",
+                stderr(&refused)
+            );
+        }
+    }
 }
 
-async fn listen() -> (TcpListener, SocketAddr) {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let address = listener.local_addr().unwrap();
-    (listener, address)
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_program_that_saves_no_snapshot_makes_no_backup() {
+    let cluster = Cluster::start(1).await;
+    let folder = folder(&cluster);
+    let save = || save(&cluster, &cluster.root(1), &folder);
+    let saved = save().output().unwrap();
+    assert_eq!(String::from_utf8(saved.stdout).unwrap().lines().count(), 6);
+    let (before, counted) = (names(&folder), cluster.metric(1, BACKUP).await);
+    assert!(counted > Some(0.0));
+    for (program, reason) in [
+        ("dd of=/dev/null", "wrote 0 bytes"),
+        ("cat >/dev/null; echo uploaded", "wrote 9 bytes"),
+        ("head -c 200; cat >/dev/null", "is not a complete snapshot"),
+        ("cat; exit 1", "sh failed"),
+    ] {
+        let failed = save().args(["--", "sh", "-c", program]).output().unwrap();
+        assert!(!failed.status.success(), "{program}");
+        assert!(stderr(&failed).contains(reason), "{}", stderr(&failed));
+        assert_eq!(names(&folder), before, "{program}");
+        assert_eq!(cluster.metric(1, BACKUP).await, counted, "{program}");
+    }
+    for words in [
+        &["snapshot", "save", "-"][..],
+        &["audit", "export", "--out", "-"],
+    ] {
+        let mut command = command(&cluster, &cluster.root(1));
+        let refused = command.args(words).current_dir(&folder).output().unwrap();
+        assert_eq!(refused.status.code(), Some(2), "{}", stderr(&refused));
+        assert_eq!(names(&folder), before);
+    }
 }
 
-/// Returns the names in a folder.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn clusters_that_share_a_folder_rotate_only_their_own_backups() {
+    let (first, second) = tokio::join!(Cluster::start(1), Cluster::start(1));
+    let folder = folder(&first);
+    let unknown = "aegis-20200101T030000Z.snapshot";
+    fs::write(folder.join(unknown), "from an older version").unwrap();
+    let saved_by = |cluster: &Cluster| {
+        let mut save = save(cluster, &cluster.root(1), &folder);
+        let saved = save.args(["--", "gzip"]).output().unwrap();
+        assert!(saved.status.success(), "{}", stderr(&saved));
+        let reported = format!("{unknown}, because its origin is unknown");
+        assert!(stderr(&saved).contains(&reported), "{}", stderr(&saved));
+        snapshots(&folder).pop().unwrap()
+    };
+    let [of_first, _, of_second] = [&first, &second, &second].map(saved_by);
+    assert_eq!(snapshots(&folder), [unknown, &of_first, &of_second]);
+}
+
+fn command(cluster: &Cluster, endpoint: &str) -> Command {
+    let mut command = Command::new(BIN);
+    command
+        .env("AEGIS_ENDPOINT", endpoint)
+        .env("AEGIS_TOKEN_FILE", cluster.token_file());
+    command
+}
+
+/// The command that saves a snapshot into a folder, and keeps only that one.
+fn save(cluster: &Cluster, endpoint: &str, folder: &Path) -> Command {
+    let mut command = command(cluster, endpoint);
+    command
+        .args(["snapshot", "save", "--keep", "1", "--into"])
+        .arg(folder);
+    command
+}
+
+fn stderr(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+fn api_address(cluster: &Cluster, node: u64) -> SocketAddr {
+    (cluster.ip(node), 8003).into()
+}
+
+/// Creates a folder for backups.
+fn folder(cluster: &Cluster) -> PathBuf {
+    let folder = cluster.dir.path().join("saved");
+    fs::create_dir(&folder).unwrap();
+    folder
+}
+
+/// Returns the names in a folder, in order.
 fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).unwrap();
-    entries
+    let mut names: Vec<_> = entries
         .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-        .collect()
+        .collect();
+    names.sort();
+    names
+}
+
+fn snapshots(folder: &Path) -> Vec<String> {
+    let mut names = names(folder);
+    names.retain(|name| name.ends_with(".snapshot"));
+    names
+}
+
+/// A position in the middle of the answer with the snapshot of a cluster that has 200 agents.
+const MIDDLE: usize = 4_000;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_snapshot_that_is_cut_off_or_damaged_in_transit_leaves_no_file() {
+    let cluster = Cluster::start(1).await;
+    cluster.register(1, 200).await;
+    let (node, folder) = (api_address(&cluster, 1), folder(&cluster));
+    let cut = proxy::start(node, || Disturbance::EndsAfter(MIDDLE)).await;
+    let damaged = proxy::start(node, || Disturbance::Flips(MIDDLE)).await;
+    for (endpoint, code, reason) in [
+        (cut, 1, "the answer broke off"),
+        (damaged, 5, "is not a complete snapshot"),
+    ] {
+        let failed = save(&cluster, &endpoint, &folder).output().unwrap();
+        assert_eq!(failed.status.code(), Some(code), "{}", stderr(&failed));
+        assert!(stderr(&failed).contains(reason), "{}", stderr(&failed));
+        assert_eq!(names(&folder), Vec::<String>::new());
+    }
+    assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn interrupted_backups_do_not_fill_the_disk() {
     let cluster = Cluster::start(1).await;
-    let folder = cluster.dir.path().join("saved");
-    fs::create_dir(&folder).unwrap();
-    // A node that stops in the middle of its answer.
-    let (listener, address) = listen().await;
-    tokio::spawn(async move {
-        let mut clients = Vec::new();
-        while let Ok((mut client, _)) = listener.accept().await {
-            let mut request = [0; 4_096];
-            assert!(client.read(&mut request).await.unwrap() > 0);
-            let begun = b"HTTP/1.1 200 OK\r\ncontent-length: 1000\r\n\r\nbegun";
-            client.write_all(begun).await.unwrap();
-            clients.push(client);
-        }
-    });
+    cluster.register(1, 200).await;
+    let (node, folder) = (api_address(&cluster, 1), folder(&cluster));
+    let stalled = proxy::start(node, || Disturbance::StallsAfter(MIDDLE)).await;
     for (signal, left) in [("-INT", 0), ("-TERM", 0), ("-KILL", 1)] {
-        let mut saving = save(&cluster, address, &folder);
+        let mut saving = save(&cluster, &stalled, &folder);
+        let mut saving = saving.stderr(Stdio::null()).spawn().unwrap();
         eventually("the snapshot has begun", || {
             let sizes = names(&folder)
                 .into_iter()
@@ -211,11 +335,11 @@ async fn interrupted_backups_do_not_fill_the_disk() {
         assert!(!ended.success());
         assert_eq!(names(&folder).len(), left, "{signal}: {:?}", names(&folder));
     }
-    let node = (cluster.ip(1), 8003).into();
-    assert!(save(&cluster, node, &folder).wait().unwrap().success());
+    let saved = save(&cluster, &cluster.root(1), &folder).output().unwrap();
+    assert!(saved.status.success(), "{}", stderr(&saved));
     let saved = names(&folder);
     assert!(
-        saved.len() == 1 && saved[0].ends_with(".snapshot"),
+        saved.len() == 2 && saved.iter().all(|name| name.starts_with("aegis-")),
         "{saved:?}"
     );
 }
@@ -227,32 +351,20 @@ async fn a_backup_waits_while_the_node_makes_another() {
         content-length: 48\r\nretry-after: 1\r\nconnection: close\r\n\r\n\
         {\"code\":\"busy\",\"detail\":\"another is being made\"}";
     let cluster = Cluster::start(1).await;
-    let folder = cluster.dir.path().join("saved");
-    fs::create_dir(&folder).unwrap();
-    let (listener, address) = listen().await;
-    let node = (cluster.ip(1), 8003);
-    let busy_twice = async {
-        for _ in 0..2 {
-            let (mut client, _) = listener.accept().await.unwrap();
-            let mut request = [0; 4_096];
-            assert!(client.read(&mut request).await.unwrap() > 0);
-            client.write_all(BUSY).await.unwrap();
-        }
-        let (mut client, _) = listener.accept().await.unwrap();
-        let mut node = TcpStream::connect(node).await.unwrap();
-        // The client disconnects once it has its snapshot.
-        copy_bidirectional(&mut client, &mut node).await.ok();
+    let folder = folder(&cluster);
+    let requests = AtomicU8::new(0);
+    let busy_twice = move || match requests.fetch_add(1, Ordering::Relaxed) {
+        0 | 1 => Disturbance::Answer(BUSY),
+        _ => Disturbance::None,
     };
-    let saving = save(&cluster, address, &folder);
-    let saved = tokio::task::spawn_blocking(move || saving.wait_with_output().unwrap());
-    let (saved, ()) = tokio::join!(saved, busy_twice);
-    let saved = saved.unwrap();
-    let stderr = String::from_utf8(saved.stderr).unwrap();
+    let endpoint = proxy::start(api_address(&cluster, 1), busy_twice).await;
+    let saved = save(&cluster, &endpoint, &folder).output().unwrap();
+    let stderr = stderr(&saved);
     assert!(saved.status.success(), "{stderr}");
     assert_eq!(
         stderr.matches("another is being made").count(),
         1,
         "{stderr}"
     );
-    assert_eq!(names(&folder).len(), 1);
+    assert_eq!(snapshots(&folder).len(), 1);
 }

@@ -1,17 +1,10 @@
 //! What operators do: back up, restore, add nodes and replace them.
 
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
-use std::sync::Arc;
-
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::Notify;
 
 use crate::ballot::BallotTerms;
-use crate::cluster::{BIN, Cluster, HttpAnswer, aegis, aegis_ok, eventually};
+use crate::cluster::{Cluster, HttpAnswer, aegis, aegis_ok, eventually};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
 async fn prepared(voters: u32) -> (Cluster, BallotTerms) {
@@ -251,130 +244,4 @@ async fn a_step_that_risks_the_quorum_is_refused_unless_forced() {
     );
     let (status, body) = cluster.post(other, "/votes", &ballot.vote(1, "for")).await;
     assert_eq!(status, StatusCode::CREATED, "{body}");
-}
-
-/// What happens to the second half of an answer on its way to a client.
-#[derive(Clone, Copy)]
-enum SecondHalf {
-    /// The second half never arrives, and the test decides when the connection breaks.
-    Cut,
-    /// One bit of the second half is flipped.
-    Damaged,
-}
-
-/// A connection to a node that modifies the answers.
-struct Wire {
-    endpoint: String,
-    cut: Arc<Notify>,
-}
-
-impl Wire {
-    /// The address of such a connection in the network of a test's cluster. No node has it.
-    const ADDRESS: u64 = 98;
-
-    /// Creates a connection to a node that passes on the first `bytes` of an answer unchanged.
-    async fn new(cluster: &Cluster, node: u64, bytes: usize, then: SecondHalf) -> Self {
-        let place = format!("{}:8003", cluster.ip(Self::ADDRESS));
-        let listener = TcpListener::bind(&place).await.unwrap();
-        let node = format!("{}:8003", cluster.ip(node));
-        let cut = Arc::new(Notify::new());
-        let told = Arc::clone(&cut);
-        tokio::spawn(async move {
-            let (mut client, _) = listener.accept().await.unwrap();
-            let mut server = TcpStream::connect(node).await.unwrap();
-            let (mut requests, mut answers) = client.split();
-            let (mut from, mut to) = server.split();
-            let sent = async {
-                tokio::io::copy(&mut requests, &mut to).await.unwrap();
-                std::future::pending::<()>().await;
-            };
-            let answered = async {
-                let mut half = vec![0; bytes];
-                from.read_exact(&mut half).await.unwrap();
-                answers.write_all(&half).await.unwrap();
-                match then {
-                    SecondHalf::Cut => told.notified().await,
-                    SecondHalf::Damaged => {
-                        let byte = from.read_u8().await.unwrap();
-                        answers.write_u8(byte ^ 1).await.unwrap();
-                        tokio::io::copy(&mut from, &mut answers).await.unwrap();
-                    }
-                }
-            };
-            tokio::select! {
-                () = sent => {}
-                () = answered => {}
-            }
-        });
-        Self {
-            endpoint: format!("http://{place}"),
-            cut,
-        }
-    }
-
-    /// Starts to save a snapshot over this connection.
-    fn save(&self, cluster: &Cluster, file: &Path) -> Child {
-        Command::new(BIN)
-            .args(["--endpoint", &self.endpoint, "snapshot", "save"])
-            .arg(file)
-            .env("AEGIS_TOKEN_FILE", cluster.token_file())
-            .stdout(Stdio::null())
-            .stderr(Stdio::piped())
-            .spawn()
-            .unwrap()
-    }
-}
-
-fn names_in(folder: &Path) -> Vec<String> {
-    std::fs::read_dir(folder)
-        .unwrap()
-        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-        .collect()
-}
-
-/// Returns a folder for backups, the path of a file in it, and the size that the file would have.
-fn backup(cluster: &Cluster) -> (PathBuf, PathBuf, usize) {
-    let folder = cluster.dir.path().join("backups");
-    std::fs::create_dir(&folder).unwrap();
-    let whole = cluster.dir.path().join("whole.snap");
-    let saved = cluster.cli_ok(&["-o", "json", "snapshot", "save", whole.to_str().unwrap()]);
-    let summary: Value = serde_json::from_str(&saved).unwrap();
-    let bytes = usize::try_from(summary["bytes"].as_u64().unwrap()).unwrap();
-    let file = folder.join("backup.snap");
-    (folder, file, bytes)
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_interrupted_snapshot_leaves_no_file() {
-    let cluster = Cluster::start(1).await;
-    cluster.register(1, 200).await;
-    let (folder, file, bytes) = backup(&cluster);
-    let wire = Wire::new(&cluster, 1, bytes / 2, SecondHalf::Cut).await;
-    let saving = wire.save(&cluster, &file);
-    let partial = eventually("half of the snapshot was received", async || {
-        let names = names_in(&folder);
-        let len = |name: &String| std::fs::metadata(folder.join(name)).unwrap().len();
-        names.into_iter().find(|name| len(name) > 0)
-    })
-    .await;
-    assert!(partial.starts_with(".aegis-partial-"), "{partial}");
-    wire.cut.notify_one();
-    let output = saving.wait_with_output().unwrap();
-    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(1), "{stderr}");
-    assert!(stderr.contains("the answer broke off"), "{stderr}");
-    assert_eq!(names_in(&folder), Vec::<String>::new());
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_snapshot_that_was_damaged_in_transit_leaves_no_file() {
-    let cluster = Cluster::start(1).await;
-    cluster.register(1, 200).await;
-    let (folder, file, bytes) = backup(&cluster);
-    let wire = Wire::new(&cluster, 1, bytes / 2, SecondHalf::Damaged).await;
-    let output = wire.save(&cluster, &file).wait_with_output().unwrap();
-    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(5), "{stderr}");
-    assert!(stderr.contains("is not a complete snapshot"), "{stderr}");
-    assert_eq!(names_in(&folder), Vec::<String>::new());
 }

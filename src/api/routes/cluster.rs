@@ -1,10 +1,8 @@
-//! Leadership, membership, levels and snapshots, for operators.
+//! Leadership, membership and levels, for operators.
 
 use std::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
-use http::{HeaderName, HeaderValue, StatusCode};
+use http::StatusCode;
 
 use crate::backend::{AutopilotStatus, Leadership, MemberRole, NewLearner, NodeAddresses};
 use crate::dto::cluster::{
@@ -48,7 +46,8 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
 
 /// Add a learner
 ///
-/// A learner receives the log but does not vote.
+/// A learner receives the log but does not vote. Refused with `invalid_member` if another member has its name, or answers
+/// at one of its addresses.
 #[utoipa::path(
     post,
     path = "/cluster/learners",
@@ -64,7 +63,7 @@ pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
         id: learner.id,
         role: MemberRole::Learner,
     };
-    call.backend().add_learner(learner).await?;
+    call.service().add_learner(learner).await?;
     Ok(Reply::json(&body).status(StatusCode::CREATED))
 }
 
@@ -106,7 +105,7 @@ pub(crate) async fn promote(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn relocate(call: &Call) -> HandlerResult {
     let addresses: NodeAddresses = call.json()?;
-    call.backend().relocate(call.node()?, addresses).await?;
+    call.service().relocate(call.node()?, addresses).await?;
     Ok(Reply::no_content())
 }
 
@@ -207,33 +206,4 @@ fn is_forced(call: &Call) -> Result<bool, Problem> {
     let is_forced = parameters.flag("force")?;
     parameters.finish()?;
     Ok(is_forced)
-}
-
-/// Take a snapshot
-///
-/// Works on every node, without interrupting writes. The header `Repr-Digest` has the SHA-256 of the whole file. If the
-/// answer is shorter than its `Content-Length`, it was cut short.
-#[utoipa::path(
-    get,
-    path = "/cluster/snapshot",
-    operation_id = "read_snapshot",
-    tag = "cluster",
-    responses(
-        (status = 200, description = "The snapshot", body = Vec<u8>, content_type = "application/octet-stream"),
-    ),
-    security(("token" = [])),
-)]
-pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
-    call.query()?.finish()?;
-    let snapshot = call.backend().snapshot().await?;
-    let digest = format!("sha-256=:{}:", STANDARD.encode(snapshot.digest.as_bytes()));
-    let digest = HeaderValue::try_from(digest).expect("base64 is visible ASCII");
-    let reply = Reply::stream(
-        "application/octet-stream",
-        Some(snapshot.len),
-        snapshot.stream,
-    );
-    Ok(reply
-        .header(HeaderName::from_static("repr-digest"), digest)
-        .at(snapshot.index))
 }

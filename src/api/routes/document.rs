@@ -14,9 +14,9 @@ use utoipa::{Modify, OpenApi};
 use utoipa_swagger_ui::Config;
 
 use super::{
-    acts, agents, analysis, approval_rules, approvals, audit, certified, cluster, committee,
-    erasures, events, governance, node, proposals, results, rounds, search, spaces, steps, table,
-    tokens, votes,
+    acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
+    committee, erasures, events, governance, node, proposals, results, rounds, search, spaces,
+    steps, table, tokens, votes,
 };
 use crate::dto::erasures::ErasureOrderedBody;
 use crate::dto::proposals::SteppedBody;
@@ -166,7 +166,8 @@ struct PublicDocument;
     cluster::raise_level,
     cluster::hold_level,
     cluster::autopilot,
-    cluster::snapshot,
+    backups::snapshot,
+    backups::report,
 ))]
 struct BaseDocument;
 

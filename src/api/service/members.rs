@@ -1,11 +1,13 @@
-//! Promotes and removes nodes. Changes that could stop the cluster are refused unless they are forced.
+//! Adds, moves, promotes and removes nodes. Changes that could stop the cluster are refused unless they are forced.
 
 use aegis_crypto::SeatCount;
 use aegis_ledger::query;
 use http::StatusCode;
 
 use super::Service;
-use crate::backend::{Consistency, NodeNumber};
+use crate::backend::{
+    ChangeError, Consistency, Member, MemberState, NewLearner, NodeAddresses, NodeNumber,
+};
 use crate::problem::Problem;
 use crate::quorum::{QuorumOutlook, VoterChange, outlook, seats_left_without};
 
@@ -13,7 +15,59 @@ fn quorum_risk(detail: String) -> Problem {
     Problem::new(StatusCode::CONFLICT, "quorum_risk", detail)
 }
 
+/// Fails if another member answers at one of these addresses. The addresses of a silent member are free, so that a new
+/// node can run on the machine of a lost one. An API address that several members share belongs to a load balancer.
+fn check_addresses(others: &[Member], peer: &str, api: &str) -> Result<(), ChangeError> {
+    let has_api = |member: &Member| member.api_address.eq_ignore_ascii_case(api);
+    let is_shared = others.iter().filter(|member| has_api(member)).count() > 1;
+    for member in others
+        .iter()
+        .filter(|member| member.state != MemberState::Silent)
+    {
+        let mut addresses = [peer, api].into_iter();
+        let in_use = addresses.find(|address| {
+            member.peer_address.eq_ignore_ascii_case(address)
+                || (member.api_address.eq_ignore_ascii_case(address) && !is_shared)
+        });
+        if let Some(address) = in_use {
+            let reason = format!(
+                "node {} has the address {address} already; choose another one",
+                member.id
+            );
+            return Err(ChangeError::Invalid { reason });
+        }
+    }
+    Ok(())
+}
+
 impl Service {
+    pub(crate) async fn add_learner(&self, learner: NewLearner) -> Result<(), ChangeError> {
+        let members = self.backend.members().await?;
+        // For an existing member, the backend says whether the request repeats an earlier one or contradicts it.
+        if members.iter().all(|member| member.id != learner.id) {
+            if let Some(member) = members.iter().find(|member| member.name == learner.name) {
+                let reason = format!(
+                    "node {} has the name {} already; choose another one",
+                    member.id, member.name
+                );
+                return Err(ChangeError::Invalid { reason });
+            }
+            check_addresses(&members, &learner.peer_address, &learner.api_address)?;
+        }
+        self.backend.add_learner(learner).await
+    }
+
+    pub(crate) async fn relocate(
+        &self,
+        id: NodeNumber,
+        addresses: NodeAddresses,
+    ) -> Result<(), ChangeError> {
+        let mut others = self.backend.members().await?;
+        others.retain(|member| member.id != id);
+        check_addresses(&others, &addresses.peer_address, &addresses.api_address)?;
+        self.backend.relocate(id, addresses).await
+    }
+
     pub(crate) async fn promote(&self, id: NodeNumber, is_forced: bool) -> Result<(), Problem> {
         self.check_quorum(VoterChange::Promote(id), is_forced)
             .await?;

@@ -440,6 +440,7 @@ async fn administrator_operations_refuse_other_callers() {
         ("DELETE", "/tokens/tok_1"),
         ("GET", "/audit/export"),
         ("GET", "/cluster/snapshot"),
+        ("POST", "/cluster/backups"),
         ("POST", "/cluster/transfer-leader"),
         ("POST", "/cluster/learners"),
         ("POST", "/cluster/members"),

@@ -449,6 +449,47 @@ fn learner(id: u64) -> Value {
 }
 
 #[tokio::test]
+async fn a_member_cannot_get_the_name_or_an_address_of_another() {
+    let world = ApiWorld::new().await;
+    let mut members = [1, 2, 3].map(|id| member(id, MemberRole::Voter));
+    members[2].state = MemberState::Silent;
+    *world.node.members.lock().unwrap() = members.to_vec();
+    let add = async |field: &str, value: &str| {
+        let mut learner = learner(4);
+        learner[field] = json!(value);
+        world.admin("/cluster/learners", &learner).await
+    };
+    for (field, value) in [
+        ("name", "n2"),
+        ("peer_address", "127.0.0.1:8014"),
+        ("peer_address", "127.0.0.1:8013"),
+        ("api_address", "127.0.0.1:8013"),
+    ] {
+        let detail = add(field, value)
+            .await
+            .problem(422, "invalid_member")
+            .to_owned();
+        assert!(
+            detail.starts_with("node 2 has") && detail.contains(value),
+            "{detail}"
+        );
+    }
+    let of_node_2 = json!({"peer_address": "127.0.0.1:8014", "api_address": "127.0.0.1:8013"});
+    let moved = world.admin("/cluster/members/1/address", &of_node_2).await;
+    moved.problem(422, "invalid_member");
+    let stayed = world.admin("/cluster/members/2/address", &of_node_2).await;
+    assert_eq!(stayed.status, 204);
+
+    // A new node may run on the machine of a lost one, but under a name of its own.
+    add("name", "n3").await.problem(422, "invalid_member");
+    add("peer_address", "127.0.0.1:8024").await.ok(201);
+    for member in world.node.members.lock().unwrap().iter_mut() {
+        member.api_address = "balancer:443".to_owned();
+    }
+    add("api_address", "balancer:443").await.ok(201);
+}
+
+#[tokio::test]
 async fn membership_changes_that_risk_the_quorum_need_force() {
     let world = ApiWorld::new().await;
     let voters = |count| {

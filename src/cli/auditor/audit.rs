@@ -1,7 +1,7 @@
 //! `aegis audit`: verifies and exports the audit log. Each entry contains the hash of the one before (the audit chain).
 
 use std::fs::File;
-use std::io::{BufRead, BufReader, Write as _};
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
 use aegis_answers::{AuditVerdictBody, ConsistencyProof, InclusionProof};
@@ -14,6 +14,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use crate::connection::context::Context;
+use crate::connection::download::Download;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
@@ -419,13 +420,10 @@ async fn export(
         }
         return Ok(());
     };
-    let unwritten = |error| Failure::context(format!("cannot write {}", path.display()))(error);
-    secret::create(path, "").map_err(Failure::failed)?;
-    let mut file = File::options().append(true).open(path).map_err(unwritten)?;
-    while let Some(piece) = stream.next().await? {
-        file.write_all(&piece).map_err(unwritten)?;
-    }
-    file.sync_all().map_err(unwritten)?;
+    // The first part of a log is a valid log, so an incomplete export must not get the file's name.
+    let mut download = Download::begin(path)?;
+    download.receive(&mut stream, |_| Ok(())).await?;
+    download.keep(secret::FILE_MODE)?;
     let chain = verify_file(path, None)?;
     report(context, chain, &format!("written to {}", path.display()))
 }

@@ -36,6 +36,10 @@ pub(crate) struct Download {
 impl Download {
     /// Begins a download to a file that does not exist yet.
     pub(crate) fn begin(file: &Path) -> Result<Self, Failure> {
+        if file == Path::new("-") {
+            let refusal = "this command cannot write to `-`; name a file";
+            return Err(Failure::say(Exit::Usage, refusal));
+        }
         if file.exists() {
             return Err(exists(file));
         }

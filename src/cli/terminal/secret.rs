@@ -21,7 +21,7 @@ use rustix::process::{getegid, geteuid, getgroups};
 use zeroize::Zeroizing;
 
 /// Permissions of a secret file and of a folder that holds some.
-const FILE_MODE: u32 = 0o600;
+pub(crate) const FILE_MODE: u32 = 0o600;
 /// Permissions of a file that everyone may read.
 pub(crate) const PUBLIC_MODE: u32 = 0o644;
 const FOLDER_MODE: u32 = 0o700;

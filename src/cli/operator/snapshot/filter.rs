@@ -4,6 +4,8 @@
 //! checked while it passes.
 
 use std::fs::File;
+use std::io::Read as _;
+use std::path::Path;
 use std::process::Stdio;
 
 use aegis_client::AnswerStream;
@@ -13,9 +15,14 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin, Command};
 
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::Local;
 
 /// A snapshot ends with the SHA-256 of everything before.
 const DIGEST_BYTES: usize = 32;
+/// The first bytes of a snapshot.
+const MAGIC: &[u8] = b"AEGISNAP";
+/// No program can make a snapshot shorter than this, since it contains its own digest and that of the genesis document.
+const OUTPUT_BYTES_MIN: usize = 2 * DIGEST_BYTES;
 
 /// Checks a snapshot while it passes.
 struct StreamChecker {
@@ -118,6 +125,31 @@ pub(super) async fn receive(
             "the snapshot arrived incomplete or damaged; nothing was saved",
         )
     })
+}
+
+/// Checks what a program has written, as far as this is possible without knowing the program.
+pub(super) fn check_output(
+    local: &dyn Local,
+    file: &Path,
+    program: &[String],
+) -> Result<(), Failure> {
+    let mut start = Vec::new();
+    File::open(file)
+        .and_then(|file| file.take(OUTPUT_BYTES_MIN as u64).read_to_end(&mut start))
+        .map_err(Failure::context(format!("cannot read {}", file.display())))?;
+    if start.len() < OUTPUT_BYTES_MIN {
+        let message = format!(
+            "`{}` wrote {} bytes, which cannot be a snapshot; nothing was saved",
+            program.join(" "),
+            start.len()
+        );
+        return Err(Failure::say(Exit::Failed, message)
+            .advise("the program must write its result to standard output"));
+    }
+    if start.starts_with(MAGIC) {
+        local.snapshot_status(file)?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -1,0 +1,90 @@
+//! Snapshots for operators, and the time of the last backup.
+
+use std::time::{SystemTime, UNIX_EPOCH};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use futures::{StreamExt as _, TryStreamExt as _};
+use http::{HeaderName, HeaderValue};
+
+use crate::backend::Consistency;
+use crate::dto::schema;
+use crate::metrics;
+use crate::server::call::Call;
+use crate::server::reply::{HandlerResult, Reply};
+
+/// Take a snapshot
+///
+/// Works on every node, without interrupting writes. The header `Repr-Digest` has the SHA-256 of the whole file. If the
+/// answer is shorter than its `Content-Length`, it was cut short.
+///
+/// With `consistency=linearizable`, the snapshot has every write that was acknowledged before the request, or the request
+/// fails. Report the backup with `POST /cluster/backups` once you have stored it. Without `consistency`, the node also
+/// answers if it has no leader, and counts a complete download as a backup only if it was up to date.
+#[utoipa::path(
+    get,
+    path = "/cluster/snapshot",
+    operation_id = "read_snapshot",
+    tag = "cluster",
+    params((
+        "consistency" = inline(Option<schema::Consistency>), Query,
+        description = "`linearizable` fails without a leader; `stale` does not ask for one",
+    )),
+    responses(
+        (status = 200, description = "The snapshot", body = Vec<u8>, content_type = "application/octet-stream"),
+    ),
+    security(("token" = [])),
+)]
+pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
+    let backend = call.backend();
+    let counts_as_backup = match call.query()?.finish_optional()? {
+        Some(consistency) => {
+            backend.view(consistency).await?;
+            false
+        }
+        None => backend.view(Consistency::Linearizable).await.is_ok(),
+    };
+    let snapshot = backend.snapshot().await?;
+    let digest = format!("sha-256=:{}:", STANDARD.encode(snapshot.digest.as_bytes()));
+    let digest = HeaderValue::try_from(digest).expect("base64 is visible ASCII");
+    // An HTTP/1.1 connection knows the length and reads nothing after the last byte, so the stream never reports its end.
+    let mut left = snapshot.len;
+    let stream = snapshot.stream.inspect_ok(move |piece| {
+        left = left.saturating_sub(piece.len() as u64);
+        if left == 0 && counts_as_backup {
+            record_backup();
+        }
+    });
+    let reply = Reply::stream(
+        "application/octet-stream",
+        Some(snapshot.len),
+        stream.boxed(),
+    );
+    Ok(reply
+        .header(HeaderName::from_static("repr-digest"), digest)
+        .at(snapshot.index))
+}
+
+/// Report a backup
+///
+/// Sets this node's metric `aegis_backup_last_success_timestamp_seconds` to the current time. Call it when a snapshot
+/// that was taken with `consistency=linearizable` is checked and stored.
+#[utoipa::path(
+    post,
+    path = "/cluster/backups",
+    operation_id = "report_backup",
+    tag = "cluster",
+    responses((status = 204, description = "The backup is recorded")),
+    security(("token" = [])),
+)]
+pub(crate) async fn report(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    record_backup();
+    Ok(Reply::no_content())
+}
+
+fn record_backup() {
+    let now = SystemTime::now().duration_since(UNIX_EPOCH);
+    let seconds = now.unwrap_or_default().as_secs_f64();
+    metrics::BACKUP_LAST_SUCCESS.with([]).set(seconds);
+}

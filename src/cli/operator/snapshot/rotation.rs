@@ -1,0 +1,174 @@
+//! A folder of backups: the names of its files, the record of where each came from, and the removal of old ones.
+//!
+//! A snapshot may be encrypted, so its cluster is recorded in a file beside it. A snapshot without such a record is never
+//! removed.
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use aegis_crypto::Digest;
+use serde::{Deserialize, Serialize};
+
+use crate::terminal::failure::Failure;
+use crate::terminal::secret;
+
+/// The file name of a snapshot is this prefix, the time, and `SUFFIX`. So the names sort by time.
+const PREFIX: &str = "aegis-";
+const SUFFIX: &str = ".snapshot";
+/// The length of the time in a file name, such as `20270131T030000Z`.
+const TIME_CHARS: usize = 16;
+
+/// Where a snapshot came from.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(super) struct BackupOrigin {
+    pub(super) cluster_id: Digest,
+    pub(super) incarnation: u64,
+    /// Whether the snapshot may lack acknowledged writes.
+    pub(super) stale: bool,
+    /// The size of the file. If the file has another size now, this record does not describe it.
+    pub(super) bytes: u64,
+}
+
+impl BackupOrigin {
+    pub(super) fn write(&self, snapshot: &Path) -> Result<(), Failure> {
+        let text = serde_json::to_string(self).map_err(Failure::failed)?;
+        secret::replace(&origin_file(snapshot), &format!("{text}\n")).map_err(Failure::failed)
+    }
+
+    /// Returns `None` if the record is missing, unreadable, or describes another file.
+    fn read(snapshot: &Path) -> Option<Self> {
+        let origin: Self = serde_json::from_slice(&fs::read(origin_file(snapshot)).ok()?).ok()?;
+        (fs::metadata(snapshot).ok()?.len() == origin.bytes).then_some(origin)
+    }
+}
+
+fn origin_file(snapshot: &Path) -> PathBuf {
+    snapshot.with_extension("origin.json")
+}
+
+/// Returns the path for a new snapshot. If this second has one already, it waits for the next.
+pub(super) async fn next_file(folder: &Path) -> PathBuf {
+    loop {
+        let now = jiff::Timestamp::now().strftime("%Y%m%dT%H%M%SZ");
+        let file = folder.join(format!("{PREFIX}{now}{SUFFIX}"));
+        if !file.exists() {
+            return file;
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+/// What a rotation has done.
+#[derive(Debug, Default)]
+pub(super) struct Rotated {
+    pub(super) removed: Vec<PathBuf>,
+    /// The snapshots that stay because their origin is not known.
+    pub(super) unknown: Vec<PathBuf>,
+}
+
+/// Keeps the `new` snapshot and the fresh ones of its cluster before it, `keep` in all, and removes the cluster's older
+/// snapshots.
+pub(super) fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> io::Result<Rotated> {
+    let (mut rotated, mut kept) = (Rotated::default(), 1);
+    for snapshot in newest_first(secret::parent(new))? {
+        let Some(found) = BackupOrigin::read(&snapshot) else {
+            rotated.unknown.push(snapshot);
+            continue;
+        };
+        // A later name comes from a clock that was ahead, and a later incarnation from the cluster after a restore.
+        let is_older =
+            snapshot.file_name() < new.file_name() && found.incarnation <= origin.incarnation;
+        if found.cluster_id != origin.cluster_id || !is_older {
+            continue;
+        }
+        if kept < keep {
+            kept += u16::from(!found.stale);
+        } else {
+            fs::remove_file(&snapshot)?;
+            fs::remove_file(origin_file(&snapshot))?;
+            rotated.removed.push(snapshot);
+        }
+    }
+    Ok(rotated)
+}
+
+fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut snapshots = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        let name = path.file_name().and_then(|name| name.to_str());
+        let time = name.and_then(|name| name.strip_prefix(PREFIX)?.strip_suffix(SUFFIX));
+        if time.is_some_and(|time| time.len() == TIME_CHARS) {
+            snapshots.push(path);
+        }
+    }
+    snapshots.sort_unstable_by(|one, other| other.cmp(one));
+    Ok(snapshots)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const OURS: BackupOrigin = BackupOrigin {
+        cluster_id: Digest::ZERO,
+        incarnation: 1,
+        stale: false,
+        bytes: 4,
+    };
+
+    /// Saves one snapshot a day, and rotates for that of the day `new`. Returns the days that were removed, and those of
+    /// unknown origin.
+    fn rotated(origins: &[Option<BackupOrigin>], new: usize, keep: u16) -> [Vec<usize>; 2] {
+        let folder = tempfile::tempdir().unwrap();
+        let in_folder = |name: &str| folder.path().join(name);
+        let file = |day: usize| in_folder(&format!("aegis-2027011{day}T030000Z.snapshot"));
+        for (day, origin) in origins.iter().enumerate() {
+            fs::write(file(day), "data").unwrap();
+            if let Some(origin) = origin {
+                origin.write(&file(day)).unwrap();
+            }
+        }
+        let named_by_hand = in_folder("aegis-1-upgrade.snapshot");
+        fs::write(&named_by_hand, "data").unwrap();
+        OURS.write(&named_by_hand).unwrap();
+
+        let Rotated { removed, unknown } = rotate(&file(new), &OURS, keep).unwrap();
+        assert!(named_by_hand.exists());
+        for file in (0..origins.len()).map(file) {
+            assert_eq!(file.exists(), !removed.contains(&file));
+            assert!(file.exists() || !origin_file(&file).exists());
+        }
+        [removed, unknown].map(|files| {
+            let days = (0..origins.len()).filter(|day| files.contains(&file(*day)));
+            days.collect()
+        })
+    }
+
+    #[test]
+    fn only_older_snapshots_of_the_same_cluster_are_removed() {
+        let other = BackupOrigin {
+            cluster_id: Digest::of("other"),
+            ..OURS
+        };
+        let [earlier, later] = [0, 2].map(|incarnation| BackupOrigin {
+            incarnation,
+            ..OURS
+        });
+        let origins = [other, later, earlier, OURS, OURS, other, OURS, OURS, OURS];
+        assert_eq!(rotated(&origins.map(Some), 6, 2), [vec![2, 3], vec![]]);
+    }
+
+    #[test]
+    fn stale_and_unknown_snapshots_do_not_take_the_place_of_a_backup() {
+        let stale = Some(BackupOrigin {
+            stale: true,
+            ..OURS
+        });
+        let changed = Some(BackupOrigin { bytes: 5, ..OURS });
+        let origins = [None, stale, Some(OURS), changed, stale, Some(OURS)];
+        assert_eq!(rotated(&origins, 5, 2), [vec![1], vec![0, 3]]);
+    }
+}

@@ -1,0 +1,204 @@
+//! `aegis snapshot save`. It removes old backups and reports a new one only after the new one is checked and on disk.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use aegis_client::{Client, ClientError};
+use aegis_crypto::Digest;
+use clap::Args;
+use serde::Serialize;
+use serde_json::value::RawValue;
+
+use super::rotation::{self, BackupOrigin};
+use super::source::SnapshotSource;
+use super::{erased_texts, filter};
+use crate::connection::context::Context;
+use crate::connection::download::Download;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::SnapshotSummary;
+use crate::terminal::secret;
+use crate::terminal::stop::unless_stopped;
+use crate::voter::acts::erasures::ALL_ERASURES;
+
+#[derive(Debug, Args)]
+pub(crate) struct SaveArgs {
+    /// The file to create; an existing one is never overwritten
+    #[arg(required_unless_present = "into")]
+    file: Option<PathBuf>,
+    /// A folder to create it in, named after the current time
+    #[arg(long, value_name = "DIR", conflicts_with = "file")]
+    into: Option<PathBuf>,
+    /// How many backups of this cluster to keep in that folder; older ones are removed
+    #[arg(long, value_name = "N", requires = "into", default_value_t = 14,
+          value_parser = clap::value_parser!(u16).range(1..))]
+    keep: u16,
+    /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
+    #[arg(last = true, value_name = "PROGRAM")]
+    through: Vec<String>,
+}
+
+/// What is known about the content of a saved file.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum SavedContent {
+    Plain(SnapshotSummary),
+    /// The file has the output of a program. The digest is that of its input.
+    Filtered {
+        digest: Digest,
+        index: u64,
+    },
+}
+
+#[derive(Serialize)]
+struct SavedSnapshot {
+    #[serde(flatten)]
+    content: SavedContent,
+    stale: bool,
+}
+
+pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
+    let file = match (&args.file, &args.into) {
+        (Some(file), _) => file.clone(),
+        (None, Some(folder)) => rotation::next_file(folder).await,
+        (None, None) => {
+            let missing = "pass a file name, or a folder with --into";
+            return Err(Failure::say(Exit::Usage, missing));
+        }
+    };
+    // A backup covers all spaces, and so does its list of erased texts.
+    context.global.space = None;
+    // `--stale` applies only if no node is up to date.
+    let allows_stale = std::mem::take(&mut context.global.stale);
+    let client = context.client()?;
+    let mut download = Download::begin(&file)?;
+    let receiving = async {
+        let source = SnapshotSource::choose(context, &client, allows_stale).await?;
+        let content = receive(context, &source, &mut download, &args.through).await?;
+        Ok((source, content))
+    };
+    let received = unless_stopped(receiving, "nothing was saved").await;
+    // A closed output usually ends a command with the code 0, which would pass for a backup here.
+    let (source, content) = received.map_err(|failure| match failure.exit() {
+        Exit::Done => failure.ending(Exit::Failed),
+        _ => failure,
+    })?;
+    // Only its owner may read a snapshot, since it contains the texts of all proposals.
+    download.keep(secret::FILE_MODE)?;
+
+    let unreadable = Failure::context(format!("cannot read {}", file.display()));
+    let origin = BackupOrigin {
+        cluster_id: source.cluster_id,
+        incarnation: source.incarnation,
+        stale: source.is_stale,
+        bytes: fs::metadata(&file).map_err(unreadable)?.len(),
+    };
+    if args.into.is_some() {
+        origin.write(&file)?;
+    }
+    let mut notes = Vec::new();
+    if source.is_stale {
+        notes.push(format!(
+            "warning: no leader has confirmed the state of {}, so this snapshot may lack acknowledged writes. It \
+             does not count as a backup, and no older one was removed.",
+            source.endpoint
+        ));
+    } else {
+        save_erasures(&client, source.cluster_id, &file).await?;
+        if let Err(error) = source.report_saved().await {
+            notes.push(format!(
+                "warning: the backup is saved, but the node's metrics do not show it: {error}"
+            ));
+        }
+        if args.into.is_some() {
+            notes.extend(rotate(&file, &origin, args.keep)?);
+        }
+    }
+    for note in notes {
+        context.console.note(note)?;
+    }
+    show(context, &file, &origin, content, &args.through)
+}
+
+/// Downloads a snapshot into the hidden file of `download`, and checks it.
+async fn receive(
+    context: &mut Context<'_>,
+    source: &SnapshotSource,
+    download: &mut Download,
+    program: &[String],
+) -> Result<SavedContent, Failure> {
+    let (mut stream, index) = source.request(context).await?;
+    let len = stream.content_length();
+    let mut bar = context.console.progress("snapshot", len.unwrap_or(0));
+    let progress = |received| match len {
+        Some(_) => bar.at(received),
+        None => Ok(()),
+    };
+    Ok(if program.is_empty() {
+        download.receive(&mut stream, progress).await?;
+        SavedContent::Plain(context.local.snapshot_status(download.path())?)
+    } else {
+        let digest = filter::receive(&mut stream, program, download.file()?, progress).await?;
+        filter::check_output(context.local, download.path(), program)?;
+        SavedContent::Filtered { digest, index }
+    })
+}
+
+/// Saves the orders to erase texts beside a snapshot, if there are any.
+async fn save_erasures(client: &Client, cluster: Digest, snapshot: &Path) -> Result<(), Failure> {
+    let orders: Vec<Box<RawValue>> = match client.all(ALL_ERASURES, "erasures").await {
+        // An older node has no such orders.
+        Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
+        orders => orders?,
+    };
+    if orders.is_empty() {
+        return Ok(());
+    }
+    let lines: String = orders.iter().map(|order| format!("{order}\n")).collect();
+    let list = snapshot.with_file_name(erased_texts(cluster));
+    secret::replace(&list, &lines).map_err(Failure::failed)
+}
+
+/// Removes old backups, and returns what to tell the user about it.
+fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> Result<Vec<String>, Failure> {
+    let folder = secret::parent(new).display();
+    let failed = Failure::context(format!("cannot remove old snapshots in {folder}"));
+    let rotated = rotation::rotate(new, origin, keep).map_err(failed)?;
+    let removed = rotated.removed.iter();
+    let removed = removed.map(|file| format!("removed {}", file.display()));
+    let unknown = rotated.unknown.iter().map(|file| {
+        format!(
+            "kept {}, because its origin is unknown; remove it when you no longer need it",
+            file.display()
+        )
+    });
+    Ok(removed.chain(unknown).collect())
+}
+
+fn show(
+    context: &mut Context<'_>,
+    file: &Path,
+    origin: &BackupOrigin,
+    content: SavedContent,
+    program: &[String],
+) -> Result<(), Failure> {
+    if context.wants_json() {
+        let stale = origin.stale;
+        return context.console.json(&SavedSnapshot { content, stale });
+    }
+    let (index, digest) = match content {
+        SavedContent::Plain(summary) => (summary.index, summary.digest.to_string()),
+        SavedContent::Filtered { digest, index } => {
+            (index, format!("{digest} (before {})", program.join(" ")))
+        }
+    };
+    context.console.line(format_args!(
+        "file         {}\ncluster      {}\nincarnation  {}\nindex        {index}\nbytes        {}\ndigest       {digest}",
+        file.display(),
+        origin.cluster_id,
+        origin.incarnation,
+        origin.bytes,
+    ))?;
+    context.console.note(
+        "Keep the snapshot together with a copy of the folder `operator`: `aegis restore` needs both.",
+    )
+}
