@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::ballot::{BallotTerms, secret};
+use crate::rights;
 
 pub const BIN: &str = env!("CARGO_BIN_EXE_aegis");
 
@@ -274,8 +275,11 @@ impl Cluster {
         address(self.network, id)
     }
 
-    /// The group id of a node's process, which identifies it in firewall rules.
+    /// The group id of a node's process, which identifies it in firewall rules. Only root can give each node its own.
     pub fn group(&self, id: u64) -> u32 {
+        if !rights::is_root() {
+            return rustix::process::getegid().as_raw();
+        }
         let [_, process, number] = self.network;
         0x1000_0000 | u32::from(process) << 16 | u32::from(number) << 8 | u32::try_from(id).unwrap()
     }

@@ -5,14 +5,18 @@ use std::process::Command;
 
 use crate::cluster::BIN;
 use crate::monitoring::project;
+use crate::rights;
 
 #[test]
 fn the_cluster_in_compose_yaml_certifies_decisions_and_restarts() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to run services as other users");
+    }
     let output = Command::new("unshare")
         .args(["--mount", "--net", "--pid", "--fork", "--kill-child"])
         .arg("--mount-proc")
-        .arg(project("tests/it/compose.py"))
-        .arg(BIN)
+        .arg(project("tests/it/own-root.sh"))
+        .args([BIN, "tests/it/compose.py", "/program/aegis"])
         .output()
         .unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);

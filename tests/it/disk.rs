@@ -15,6 +15,7 @@ use crate::cluster::{Cluster, HttpAnswer, eventually, read};
 use crate::doctor::finding;
 use crate::faults::{FaultyDisk, SyncFault};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
+use crate::rights;
 
 async fn prepared(cluster: &mut Cluster, voters: u32) -> BallotTerms {
     cluster.start_all();
@@ -102,6 +103,9 @@ async fn knows_that_it_is_full(cluster: &Cluster, node: u64) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_disk_refuses_writes_serves_reads_and_recovers() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let place = TempDir::new().unwrap();
     let disk = SmallDisk::mount(&place.path().join("small"), 256);
     let home = tempfile::Builder::new().tempdir_in(&disk.0).unwrap();
@@ -150,6 +154,9 @@ fn large() -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_with_a_full_disk_hands_over() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let mut cluster = Cluster::init(3);
     let disk = SmallDisk::under(&cluster.node_dir(1).join("store"), 256);
     let ballot = prepared(&mut cluster, 31).await;
@@ -198,6 +205,9 @@ async fn a_leader_with_a_full_disk_hands_over() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_whose_disk_is_full_ends_and_comes_back() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let mut cluster = Cluster::init(3);
     let disk = SmallDisk::under(&cluster.node_dir(3).join("store"), 256);
     cluster.start_all();

@@ -10,6 +10,7 @@ use crate::clocks::WrongClock;
 use crate::cluster::{BIN, Cluster, aegis, eventually, read};
 use crate::disk::SmallDisk;
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
+use crate::rights;
 
 /// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
 pub fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
@@ -155,6 +156,9 @@ async fn the_doctor_says_why_a_node_does_not_start() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let mut cluster = Cluster::init(4);
     let (clock, disk) = (WrongClock::new(), FaultyDisk::new());
     let set = |command: &mut Command, settings: &[(&str, &str)]| {

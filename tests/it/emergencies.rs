@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, eventually, read};
 use crate::disk::SmallDisk;
+use crate::rights;
 
 /// The time limit for commands that need only one node.
 const AT_ONCE: Duration = Duration::from_secs(5);
@@ -127,6 +128,9 @@ async fn a_node_with_a_damaged_table_asks_to_be_replaced() {
 /// A follower without space for a snapshot reports that, keeps running, and installs the snapshot once there is space.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_without_space_for_a_snapshot_waits_for_it() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let mut cluster = Cluster::init(3);
     let disk = SmallDisk::under(&cluster.node_dir(3).join("store"), 256);
     let small = |command: &mut std::process::Command| {

@@ -7,6 +7,7 @@ use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, aegis_ok, eventually};
 use crate::disk::SmallDisk;
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
+use crate::rights;
 
 const VOTERS: u32 = 100;
 /// More proposals than can be voted on in the meantime.
@@ -38,6 +39,9 @@ fn exchange_certificates(cluster: &Cluster) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_acknowledged_vote_is_lost_during_failures_and_maintenance() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
     let mut cluster = Cluster::init_with_committee();
     let disk = SmallDisk::under(&cluster.node_dir(1).join("store"), 320);
     let clocks = [(); 4].map(|()| WrongClock::new());

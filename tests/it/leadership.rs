@@ -15,6 +15,7 @@ use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
 use crate::faults::Partition;
 use crate::load::{LoadResults, OnFailure, VoteLoad, assert_nothing_lost};
+use crate::rights;
 
 async fn prepared(voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
     let cluster = Cluster::start(3).await;
@@ -275,6 +276,9 @@ async fn impossible_leadership_transfers_are_refused() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_partitioned_leader_accepts_no_write_and_serves_no_stale_read() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to add firewall rules");
+    }
     let (cluster, ballots) = prepared(20, 1).await;
     let leader = cluster.leader().await;
     let others: Vec<_> = cluster

@@ -70,6 +70,7 @@ mod released;
 mod repeated;
 mod replay;
 mod restores;
+mod rights;
 mod rulebook;
 mod running;
 mod seats;

@@ -5,6 +5,7 @@ use std::process::Command;
 
 use crate::cluster::BIN;
 use crate::monitoring::{items, project, read, yaml};
+use crate::rights;
 
 #[test]
 fn the_image_is_built_with_a_toolchain_that_is_new_enough() {
@@ -95,6 +96,9 @@ fn the_image_contains_the_public_certificate_authorities() {
 /// A real systemd runs the units that ship.
 #[test]
 fn the_units_work_under_systemd() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to run systemd");
+    }
     let output = Command::new(project("tests/it/systemd.py"))
         .arg(BIN)
         .output()

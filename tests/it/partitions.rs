@@ -5,6 +5,7 @@ use reqwest::StatusCode;
 use crate::cluster::{Cluster, eventually};
 use crate::doctor::finding;
 use crate::faults::Partition;
+use crate::rights;
 
 /// Waits until `aegis status`, with only this node as its endpoint, prints all these texts.
 async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {
@@ -20,6 +21,9 @@ async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to add firewall rules");
+    }
     let mut cluster = Cluster::start(3).await;
     cluster.register(1, 1).await;
     let ballot = cluster.propose(1, "Decided meanwhile").await;

@@ -10,6 +10,7 @@ use crate::authors::Authors;
 use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, eventually};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
+use crate::rights;
 
 async fn prepared(nodes: u8, voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
     let cluster = Cluster::start(nodes).await;
@@ -137,6 +138,9 @@ impl Drop for LoopDisk {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_power_loss_loses_no_acknowledged_vote() {
+    if !rights::is_root() {
+        return rights::skip("it needs root to mount a disk image");
+    }
     let place = TempDir::new().unwrap();
     let disk = LoopDisk::make(place.path().join("disk.img"), place.path().join("disk"));
     let home = tempfile::Builder::new().tempdir_in(&disk.mount).unwrap();

@@ -14,7 +14,7 @@ import time
 from pathlib import Path
 from typing import Callable
 
-PROJECT = Path.cwd()
+PROJECT = Path("/run/project")
 UNITS = Path("/run/systemd/system")
 NODE = Path("/var/lib/aegis")
 REPORT = Path("/run/report")
@@ -37,10 +37,16 @@ def install(binary: Path, report: Path) -> None:
     run("mount", "--make-rprivate", "/")
     # systemd mounts credentials for a service, which has to see them.
     run("mount", "--make-rshared", "/")
+    # These are opened first, since they may be in one of the folders that are hidden next.
+    sources = {Path("/run/aegis"): binary, REPORT: report, PROJECT: Path.cwd()}
+    opened = {place: f"/proc/{os.getpid()}/fd/{os.open(source, os.O_PATH)}" for place, source in sources.items()}
     run("mount", "-t", "tmpfs", "-o", "mode=755", "none", "/run")
-    for file, place in {binary: Path("/run/aegis"), report: REPORT}.items():
-        place.touch()
-        run("mount", "--bind", file, place)
+    for place, source in opened.items():
+        if Path(source).is_dir():
+            place.mkdir()
+        else:
+            place.touch()
+        run("mount", "--no-canonicalize", "--bind", source, place)
     # The units of the real machine are hidden.
     units = ["/etc/systemd", "/usr/lib/systemd/system", "/usr/lib/systemd/system-generators"]
     for folder in [*units, "/tmp", "/var/lib", "/usr/local/bin", "/sys/fs"]:
@@ -60,7 +66,7 @@ def install(binary: Path, report: Path) -> None:
         (UNITS / unit.name).write_text(unit.read_text())
     (UNITS / "check.service").write_text(
         f"[Unit]\nDefaultDependencies=no\n"
-        f"[Service]\nType=oneshot\nWorkingDirectory={PROJECT}\nExecStart={Path(__file__).resolve()} check\n"
+        f"[Service]\nType=oneshot\nExecStart={PROJECT}/tests/it/systemd.py check\n"
         f"StandardOutput=file:{REPORT}\nStandardError=file:{REPORT}\nExecStopPost=systemctl --force exit\n"
     )
 
@@ -104,8 +110,13 @@ def check() -> None:
         f"LoadCredential=ca.pem:{secrets}/ca.pem\nEnvironment=AEGIS_ENDPOINT={endpoint}\n"
     ))
     run("systemctl", "start", "aegis-backup.service")
-    [backup] = Path("/var/lib/aegis-backup").iterdir()
+    [backup] = Path("/var/lib/aegis-backup").glob("*.snapshot")
     print(run("aegis", "snapshot", "status", backup))
+    # A backup that fails is tried again.
+    run("systemctl", "stop", "aegis.service")
+    run("systemctl", "start", "--no-block", "aegis-backup.service")
+    until("the next attempt is due", lambda: shown("aegis-backup.service", "SubState") == "auto-restart")
+    run("systemctl", "stop", "aegis-backup.service")
 
     config = NODE / "node.toml"
     config.write_text(f"{config.read_text()}\n[nonsense]\n")

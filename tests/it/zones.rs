@@ -9,12 +9,11 @@ use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, eventually, read};
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
+use crate::rights;
 
 /// The zones of the voting nodes 1 to 3 and of the standbys 4 and 5.
 const ZONES: [(u64, &str); 5] = [(1, "a"), (2, "b"), (3, "c"), (4, "a"), (5, "c")];
 const AGENTS: u32 = 1_000;
-/// This variable is set in the process that runs inside the namespaces.
-const INSIDE: &str = "AEGIS_TEST_IN_NAMESPACES";
 
 fn run(command: &str) {
     let output = Command::new("sh").args(["-ec", command]).output().unwrap();
@@ -121,36 +120,9 @@ async fn advances(load: &VoteLoad) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_vote_is_lost_and_the_membership_changes_safely() {
-    if std::env::var_os(INSIDE).is_some() {
-        return fail_in_three_zones().await;
+    if rights::ran_in_namespaces() {
+        return;
     }
-    // All processes, links and mounts end with these namespaces.
-    let output = Command::new("unshare")
-        .args([
-            "--mount",
-            "--net",
-            "--pid",
-            "--fork",
-            "--kill-child",
-            "--mount-proc",
-        ])
-        .arg(std::env::current_exe().unwrap())
-        .args([
-            "--exact",
-            "zones::no_vote_is_lost_and_the_membership_changes_safely",
-        ])
-        .env(INSIDE, "1")
-        .output()
-        .unwrap();
-    let [stdout, stderr] =
-        [&output.stdout, &output.stderr].map(|text| String::from_utf8_lossy(text));
-    assert!(
-        stdout.contains("test result: ok. 1 passed"),
-        "{stdout}\n{stderr}"
-    );
-}
-
-async fn fail_in_three_zones() {
     let mut cluster = Cluster::init(3);
     let standbys = [cluster.add_node(), cluster.add_node()];
     connect_zones(&cluster);
