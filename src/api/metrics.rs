@@ -186,7 +186,7 @@ catalogue! {
     Gauge SNAPSHOT_LAST_SUCCESS = "aegis_snapshot_last_success_timestamp_seconds", Seconds;
         "Unix time at which this node last wrote a snapshot file; 0 before the first."
     Gauge BACKUP_LAST_SUCCESS = "aegis_backup_last_success_timestamp_seconds", Seconds;
-        "Unix time of the last complete backup (`aegis snapshot save`) from this node; 0 before the first since its start."
+        "Unix time of the last backup (`aegis snapshot save`) from this node; 0 before the first since its start. Failed and stale backups do not count."
     Gauge CERTIFICATE_ENDS = "aegis_certificate_end_timestamp_seconds", Seconds;
         "Unix time at which the certificate for other nodes expires."
     Gauge API_CERTIFICATE_ENDS = "aegis_api_certificate_end_timestamp_seconds", Seconds;
@@ -204,11 +204,11 @@ catalogue! {
     Gauge OPEN_FILES_MAX = "aegis_open_files_max", Count;
         "Number of files and connections that the process may open."
     Gauge MEMORY_AVAILABLE = "aegis_memory_available_bytes", Bytes;
-        "Memory that is left on this node's machine, or in its container."
+        "Memory that is left on this node's machine, or below the limit of its container or systemd unit."
     Gauge CPUS = "aegis_machine_cpus", Count;
-        "Number of processors that the node can use."
+        "Number of processors that the node can use, or its CPU quota if that is lower."
     Gauge CPU_BUSY = "aegis_machine_cpu_busy_seconds", Seconds;
-        "Time for which the machine's processors have been busy, with all programs, since the machine started."
+        "Time for which the node's processors have been busy, with all programs. With a CPU quota, the time that counts towards the quota."
     Gauge STARTED = "aegis_start_timestamp_seconds", Seconds;
         "Unix time at which this node started."
     Gauge CLEANING_PENDING = "aegis_cleaning_pending", Count;
