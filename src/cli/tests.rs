@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_crypto::{Committee, Digest, SeatNo};
-use clap::{CommandFactory as _, Parser as _};
+use clap::CommandFactory as _;
 use serde_json::Value;
 
 use super::*;
@@ -101,13 +101,6 @@ impl Local for MockLocal {
             restores: 1,
         })
     }
-}
-
-/// Runs `work` with the context of a command.
-pub(crate) fn with_context(work: impl FnOnce(&mut Context<'_>)) {
-    let (console, ..): (_, Written, Written) = console(false);
-    let args = Args::try_parse_from(["aegis", "status"]).unwrap();
-    work(&mut Context::new(&MockLocal, console, args.global));
 }
 
 /// Runs a command line.
