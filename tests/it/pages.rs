@@ -241,14 +241,12 @@ impl Steps {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn people_vote_in_a_private_space_while_nodes_fail() {
-    let mut cluster = Cluster::init_with_committee();
-    cluster.start_all();
-    cluster.ready().await;
-    let nodes = cluster.ids().into_iter();
-    let nodes: Vec<SocketAddr> = nodes.map(|id| (cluster.ip(id), 8003).into()).collect();
-    let address = one_address(nodes).await;
+/// Creates the private space `board` and starts its registrar. Returns the registrar, and a link for each name.
+fn invite_to_board<const N: usize>(
+    cluster: &Cluster,
+    address: &str,
+    names: [&str; N],
+) -> (impl Sized + use<N>, [String; N]) {
     cluster.cli_ok(&["space", "create", "board"]);
     let registrar = |words: &[&str]| {
         let mut command = Command::new(BIN);
@@ -257,7 +255,7 @@ async fn people_vote_in_a_private_space_while_nodes_fail() {
             .args(words)
             .args(["--space", "board"])
             .current_dir(cluster.dir.path())
-            .env("AEGIS_ENDPOINT", &address)
+            .env("AEGIS_ENDPOINT", address)
             .env("AEGIS_TOKEN_FILE", cluster.token_file())
             .env(
                 "AEGIS_REGISTRAR_KEY",
@@ -265,7 +263,7 @@ async fn people_vote_in_a_private_space_while_nodes_fail() {
             );
         command
     };
-    let (_registrar, mut output) =
+    let (process, mut output) =
         Running::start(&mut registrar(&["serve", "--listen", "127.0.0.1:0"]));
     output.read_line(&mut String::new()).unwrap();
     let invite = |name| {
@@ -273,7 +271,32 @@ async fn people_vote_in_a_private_space_while_nodes_fail() {
         assert!(invited.status.success(), "{invited:?}");
         String::from_utf8(invited.stdout).unwrap().trim().to_owned()
     };
-    let [ann, ben] = ["Ann", "Ben"].map(invite);
+    ((process, output), names.map(invite))
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_of_a_private_space_proposes() {
+    let cluster = Cluster::start(1).await;
+    let address = one_address(vec![(cluster.ip(1), 8003).into()]).await;
+    let (_registrar, [link]) = invite_to_board(&cluster, &address, ["Ann Müller"]);
+    completes(
+        &mut journey("space.mjs", &[&link]),
+        &[
+            "proposed: A new roof",
+            "a stranger: There is nothing here that you can see",
+        ],
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_vote_in_a_private_space_while_nodes_fail() {
+    let mut cluster = Cluster::init_with_committee();
+    cluster.start_all();
+    cluster.ready().await;
+    let nodes = cluster.ids().into_iter();
+    let nodes: Vec<SocketAddr> = nodes.map(|id| (cluster.ip(id), 8003).into()).collect();
+    let address = one_address(nodes).await;
+    let (_registrar, [ann, ben]) = invite_to_board(&cluster, &address, ["Ann", "Ben"]);
     let mut people = Steps::start(&mut journey("together.mjs", &[&ann, &ben]));
 
     people.reaches("both have joined");
