@@ -89,6 +89,8 @@ impl Ports {
 pub(crate) enum NodeSeating {
     None,
     One,
+    /// One seat, whose key was made on the node's own machine.
+    WithKey(Jwk),
     /// The node is a whole `aegis dev` cluster, and has all seats.
     Trial,
 }
@@ -154,7 +156,7 @@ impl NodePlan {
     fn seats(&self) -> Vec<NewSeat> {
         match self.seating {
             NodeSeating::None => Vec::new(),
-            NodeSeating::One => vec![NewSeat {
+            NodeSeating::One | NodeSeating::WithKey(_) => vec![NewSeat {
                 name: self.name(),
                 file: SEAT_KEY.to_owned(),
             }],
@@ -238,7 +240,7 @@ impl NodePlan {
         // A trial cluster is never upgraded, so it can try the rules of the next level.
         let level = match self.seating {
             NodeSeating::Trial => Level::LATEST,
-            NodeSeating::None | NodeSeating::One => Level::OFFERED,
+            _ => Level::OFFERED,
         };
         config.cluster.level = Some(level.number());
         config.cluster.members = founders.iter().map(Self::member).collect();
@@ -251,7 +253,7 @@ impl NodePlan {
         let mut keys = self.seats().into_iter().map(|seat| seat.file.into());
         match self.seating {
             NodeSeating::Trial => config.committee.trial_keys = keys.collect(),
-            NodeSeating::None | NodeSeating::One => config.committee.key = keys.next(),
+            _ => config.committee.key = keys.next(),
         }
         config.autopilot.standby = self.standby;
         config.autopilot.zone.clone_from(&self.zone);
@@ -530,15 +532,8 @@ impl ClusterFolder {
         let administrators = administrators.collect::<Result<Vec<_>, _>>()?;
         let token = new_token()?;
         secret::create(&self.admin_token(), &token).map_err(Failure::failed)?;
-        let mut seat_keys = Vec::new();
-        for node in nodes {
-            for seat in node.seats() {
-                let key = SecretKey::generate().map_err(Failure::failed)?;
-                let node = node.id;
-                seat_keys.push(SeatKey { node, seat, key });
-            }
-        }
-        let genesis = genesis(name, &registrar, &administrators, seats(&seat_keys))?;
+        let (seats, seat_keys) = seats(nodes)?;
+        let genesis = genesis(name, &registrar, &administrators, seats)?;
         let authority = local.new_authority(genesis.cluster_id(), None)?;
         let certificate = authority.certificate.as_bytes();
         for (name, text) in [(GENESIS, genesis.bytes()), (AUTHORITY, certificate)] {
@@ -727,16 +722,30 @@ fn random() -> Result<[u8; 32], Failure> {
     Ok(bytes)
 }
 
-/// The seats for a new genesis document, in the order of the nodes.
-fn seats(keys: &[SeatKey]) -> Vec<GenesisSeat> {
-    (0..)
-        .zip(keys)
-        .map(|(number, SeatKey { seat, key, .. })| GenesisSeat {
+/// Returns the seats for a new genesis document, in the order of the nodes, and new keys for those that have none.
+fn seats(nodes: &[NodePlan]) -> Result<(Vec<GenesisSeat>, Vec<SeatKey>), Failure> {
+    let planned = nodes
+        .iter()
+        .flat_map(|node| node.seats().into_iter().map(move |seat| (node, seat)));
+    let (mut seats, mut keys) = (Vec::new(), Vec::new());
+    for (number, (node, seat)) in (0..).zip(planned) {
+        let name = seat.name.clone();
+        let public_key = match node.seating {
+            NodeSeating::WithKey(public_key) => public_key,
+            _ => {
+                let key = SecretKey::generate().map_err(Failure::failed)?;
+                let (node, public_key) = (node.id, key.public().into());
+                keys.push(SeatKey { node, seat, key });
+                public_key
+            }
+        };
+        seats.push(GenesisSeat {
             seat: number,
-            name: seat.name.clone(),
-            public_key: Jwk::from(key.public()),
-        })
-        .collect()
+            name,
+            public_key,
+        });
+    }
+    Ok((seats, keys))
 }
 
 /// Creates a new genesis document.

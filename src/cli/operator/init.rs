@@ -12,6 +12,7 @@ use crate::connection::context::Context;
 use crate::connection::folder::{
     ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, SeatKey, StoreFolder,
 };
+use crate::connection::keygen::parse_jwk;
 use crate::terminal::failure::{Exit, Failure};
 
 /// A cluster with this many voting nodes gets a witness by default. Its committee then has four seats, which tolerate
@@ -36,6 +37,12 @@ pub(crate) struct InitArgs {
     /// Create a committee that certifies decisions; every node gets a seat with its own key
     #[arg(long)]
     committee: bool,
+    /// The public key of a seat (a JWK), in the order of the nodes; repeat the option for each
+    ///
+    /// Run `aegis keygen seat-key.pem` on each node, so that no machine ever has the private keys of several seats.
+    #[arg(long = "seat-public-key", value_name = "JWK", value_parser = parse_jwk, requires = "committee",
+          conflicts_with = "rebuild")]
+    seat_public_keys: Vec<Jwk>,
     /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft; by
     /// default 1 with 3 voting nodes, else 0
     #[arg(long, value_name = "N", requires = "committee",
@@ -109,19 +116,24 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         witnesses: args.witnesses_of_new(),
     };
     let mut plan = plan(size, &args.hosts(), args.port)?;
-    if !args.zones.is_empty() && args.zones.len() != plan.len() {
-        return Err(Failure::say(
-            Exit::Usage,
-            format_args!(
-                "there are {} nodes and {} zones; give one --zone for each node",
-                plan.len(),
-                args.zones.len()
-            ),
-        ));
+    for (given, what, option) in [
+        (args.zones.len(), "zones", "--zone"),
+        (args.seat_public_keys.len(), "keys", "--seat-public-key"),
+    ] {
+        if given != 0 && given != plan.len() {
+            return Err(Failure::say(
+                Exit::Usage,
+                format_args!(
+                    "there are {} nodes and {given} {what}; give one {option} for each node",
+                    plan.len()
+                ),
+            ));
+        }
     }
     for (at, node) in plan.iter_mut().enumerate() {
         if args.committee {
-            node.seating = NodeSeating::One;
+            let key = args.seat_public_keys.get(at).copied();
+            node.seating = key.map_or(NodeSeating::One, NodeSeating::WithKey);
         }
         node.zone = args.zones.get(at).cloned();
     }
@@ -191,10 +203,13 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         ))?;
     }
     if let Some(seats) = seats(&plan) {
-        console.line(format_args!(
-            "\n{}\nThe only copy of a seat's key is {SEAT_KEY} in its node's folder.",
-            tolerance(seats)
-        ))?;
+        let keys = match args.seat_public_keys.is_empty() {
+            true => format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder."),
+            false => format!(
+                "On each node, move the seat's private key to {SEAT_KEY} in the node's folder."
+            ),
+        };
+        console.line(format_args!("\n{}\n{keys}", tolerance(seats)))?;
     }
     show_start(context, &folder, &plan)
 }
