@@ -37,13 +37,16 @@ pub use committee::{
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
 pub use problem::ProblemDocument;
 pub use proposals::{
-    AcceptedVote, ApprovalDetails, Breakdown, Count, CountRules, DocumentOption, OfferedOption,
-    OmittedVoter, OpenVote, OpenVotes, OptionsResult, Proposal, ProposalDetails, ProposalReceipt,
-    Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts, VoteReceipt, VoteShares,
+    AcceptedVote, ApprovalDetails, Breakdown, Count, CountRules, DocumentOption, GivenKeyCounts,
+    OfferedOption, OmittedVoter, OpenVote, OpenVotes, OptionsResult, Proposal, ProposalDetails,
+    ProposalReceipt, Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts,
+    VoteReceipt, VoteShares,
 };
 pub use readings::{ClusterReadings, NodeReading};
 pub use remedy::{RemedyCommand, quoted};
 pub use requests::{BallotForm, RegistrationBody, VoteBody};
 pub use search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
-pub use secret::{BundleDecryption, KeyCertificateBody, SECRET_VOTE};
+pub use secret::{
+    BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
+};
 pub use text::plain;

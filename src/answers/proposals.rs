@@ -8,6 +8,8 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::secret::{SecretRound, SecretRoundStage};
+
 /// The number of ballots, not weighted by power.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct VoteCounts {
@@ -102,6 +104,7 @@ pub struct ProposalDetails {
     /// Whether the ballots are encrypted. Absent in answers of older nodes.
     #[serde(default)]
     pub secret: bool,
+    pub secret_round: Option<SecretRound>,
     pub series: Option<SeriesPosition>,
     pub outcome: Option<String>,
     pub winner: Option<String>,
@@ -110,6 +113,13 @@ pub struct ProposalDetails {
 }
 
 impl ProposalDetails {
+    /// Returns true if ballots can be cast now. A secret vote has the status `voting` until it is decrypted.
+    #[must_use]
+    pub fn takes_ballots(&self) -> bool {
+        let round = self.secret_round.as_ref();
+        self.status == "voting" && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
+    }
+
     /// The names of the options, by id. Only some proposals, like imported elections, have names beside the ids.
     #[must_use]
     pub fn option_names(&self) -> BTreeMap<&str, &str> {
@@ -235,8 +245,10 @@ pub struct AcceptedVote {
     pub ranking: Option<Vec<Rank>>,
     pub allocation: Option<BTreeMap<String, u32>>,
     pub justification: Option<String>,
-    /// The code of the encrypted ballot, in a secret vote.
+    /// The short code of the encrypted ballot, in a secret vote.
     pub code: Option<String>,
+    /// Absent in answers of older nodes.
+    pub long_code: Option<String>,
 }
 
 /// The open votes in which an agent can take part.
@@ -312,6 +324,16 @@ pub struct Results {
     pub certified: bool,
     pub winner: Option<String>,
     pub full_result: Option<OptionsResult>,
+    pub given_keys: Option<GivenKeyCounts>,
+}
+
+/// The ballots that are signed with a key that somebody else added for their voter during the vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct GivenKeyCounts {
+    /// The number of these ballots in the last round.
+    pub ballots: u64,
+    /// How many of them have replaced an earlier ballot.
+    pub replacing: u64,
 }
 
 /// The full result of a vote on options.

@@ -1,10 +1,12 @@
-//! The proofs of a secret vote: the certificate of its joint key, and the decryption of its ballots.
+//! Secret votes: their progress, the certificate of their joint key, and the decryption of their ballots.
 
 use std::collections::BTreeMap;
 
 use aegis_crypto::secret::{KeyRecord, PartialDecryption};
 use aegis_crypto::{Digest, SeatNo};
-use aegis_ledger::{JointKeyId, KeyCertificate, SeatSignature};
+use aegis_ledger::{
+    JointKeyId, KeyCertificate, RepeatCause, SeatName, SeatSignature, SecretProgress, SecretStage,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -12,6 +14,52 @@ use crate::schema;
 
 /// Says what readers should know about every secret vote.
 pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
+
+/// The present round of a secret vote that has no result yet.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct SecretRound {
+    pub stage: SecretRoundStage,
+    /// While the round is open: the seats that have no share of its key.
+    pub without_share: Vec<String>,
+    /// Once the round is sealed: the seats that have not decrypted the sum yet.
+    pub waits_for: Vec<String>,
+    /// Why the ballots of the previous round do not count: `restore`, `appeal`, `omission` or `administrator`. Null in
+    /// the first round.
+    pub repeated: Option<String>,
+}
+
+/// `open`: the round takes ballots. `sealed`: voting has ended, and the seats decrypt the sum. `void`: the ballots do not
+/// count, and the next round has not begun.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SecretRoundStage {
+    Open,
+    Sealed,
+    Void,
+}
+
+impl From<SecretProgress> for SecretRound {
+    fn from(progress: SecretProgress) -> Self {
+        let (stage, without_share, waits_for) = match progress.stage {
+            SecretStage::Open { without_share } => (SecretRoundStage::Open, without_share, vec![]),
+            SecretStage::Sealed(round) => (SecretRoundStage::Sealed, vec![], round.waits_for),
+            SecretStage::Void => (SecretRoundStage::Void, vec![], vec![]),
+        };
+        let names = |seats: Vec<SeatName>| seats.iter().map(ToString::to_string).collect();
+        let repeated = progress.repeated.map(|cause| match cause {
+            RepeatCause::Restore => "restore",
+            RepeatCause::Appeal => "appeal",
+            RepeatCause::Omission => "omission",
+            RepeatCause::Administrator => "administrator",
+        });
+        Self {
+            stage,
+            without_share: names(without_share),
+            waits_for: names(waits_for),
+            repeated: repeated.map(str::to_owned),
+        }
+    }
+}
 
 /// A joint key, confirmed by a quorum of the committee. Check it before you encrypt a ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

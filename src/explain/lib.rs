@@ -12,6 +12,7 @@ mod diagnosis;
 mod option_count;
 mod results;
 mod rules;
+mod secret;
 mod sentence;
 #[cfg(test)]
 mod tests;
@@ -29,7 +30,10 @@ pub use diagnosis::{
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
 };
-pub use results::{hidden, percent, quorum, series_text, support, tie, why_left_out};
+pub use results::{
+    given_keys, hidden, percent, quorum, series_text, support, tie, why_left_out, withheld,
+};
 pub use rules::rules;
+pub use secret::{closed_round, missing_shares, repeated_round};
 pub use sentence::{capitalised, sentence};
 pub use texts::DecisionTexts;

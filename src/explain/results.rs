@@ -1,6 +1,6 @@
 //! Explains the result of a vote: the turnout, the quorum, the threshold and ties.
 
-use aegis_answers::{Results, SeriesPosition};
+use aegis_answers::{GivenKeyCounts, Results, SeriesPosition};
 use aegis_ledger::Ppb;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
@@ -124,6 +124,27 @@ pub fn hidden(status: &str) -> &'static str {
         "cancelled" => "hidden for good, because the vote was cancelled",
         _ => "hidden until the result is certified and no other round follows",
     }
+}
+
+/// Says why a result has no numbers of votes. Returns `None` if it has them.
+#[must_use]
+pub fn withheld(results: &Results) -> Option<String> {
+    let status = &results.results.status;
+    if results.hidden {
+        return Some(format!("The answers are {}.", hidden(status)));
+    }
+    let is_encrypted = results.secret && status == "no_quorum";
+    is_encrypted.then(|| "Not decrypted, since too few voted.".to_owned())
+}
+
+/// Says how many ballots are signed with keys that somebody else added during the vote, if there are any.
+#[must_use]
+pub fn given_keys(results: &Results) -> Option<String> {
+    let GivenKeyCounts { ballots, replacing } = results.given_keys?;
+    Some(format!(
+        "Ballots with a key that somebody else added for the voter during the vote: {ballots}, of which {replacing} \
+         replaced an earlier ballot."
+    ))
 }
 
 /// Says which vote of a series this is, and how the series continues.

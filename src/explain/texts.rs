@@ -194,7 +194,7 @@ impl DecisionTexts {
         };
         let policy = &rules.policy;
         let rest = [
-            ("votes", self.result.votes(rules)),
+            ("votes", self.result.votes(rules, outcome)),
             ("voted", self.result.turnout(rules)),
             needed,
             (
@@ -202,13 +202,18 @@ impl DecisionTexts {
                 format!("{}, version {}", policy.name, policy.version),
             ),
         ];
-        let is_secret = rules.tally_version == Number(SECRET_TALLY_VERSION.into());
-        let secret = is_secret.then(|| ("ballots", SECRET_VOTE.to_owned()));
+        let secret = rules
+            .is_secret()
+            .then(|| ("ballots", SECRET_VOTE.to_owned()));
         chosen.into_iter().chain(rest).chain(secret).collect()
     }
 }
 
 impl Rules {
+    fn is_secret(&self) -> bool {
+        self.tally_version == Number(SECRET_TALLY_VERSION.into())
+    }
+
     /// The id of the option at a position.
     fn option(&self, Number(place): Number) -> &str {
         let option = usize::try_from(place).ok();
@@ -240,12 +245,20 @@ impl ResultTexts {
     }
 
     /// The votes for each side, or for each option.
-    fn votes(&self, rules: &Rules) -> String {
+    fn votes(&self, rules: &Rules, outcome: Outcome) -> String {
         let Choices {
             abstain,
             against,
             r#for: favour,
         } = &self.choices;
+        // Before the decryption, all voters of a secret vote count as having marked options, and nothing else is known.
+        let is_counted = match rules.options.is_empty() {
+            true => self.options.heads == Number(0) && outcome != Outcome::NoQuorum,
+            false => !self.count.options.is_empty(),
+        };
+        if rules.is_secret() && !is_counted {
+            return "not decrypted".to_owned();
+        }
         if rules.options.is_empty() {
             return format!("{favour} for, {against} against, {abstain} abstained");
         }
@@ -263,7 +276,11 @@ impl ResultTexts {
             0 | 1 => String::new(),
             rounds => format!(" in the last of {rounds} counts"),
         };
-        format!("{behind}{last}; {abstain} abstained")
+        // An encrypted ballot that approves nothing looks like any other.
+        match rules.is_secret() && rules.method == Method::Approval.as_str() {
+            true => behind,
+            false => format!("{behind}{last}; {abstain} abstained"),
+        }
     }
 
     /// The turnout and the quorum.

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use aegis_answers::SECRET_VOTE;
-use aegis_answers::{BallotForm, Breakdown, KeyCertificateBody, VoteCounts};
+use aegis_answers::{
+    BallotForm, Breakdown, GivenKeyCounts, KeyCertificateBody, SecretRound, VoteCounts,
+};
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
@@ -334,6 +336,9 @@ pub(crate) struct ProposalBody<'a> {
     /// Says that the proofs of secret votes are not yet reviewed. Absent in other votes.
     #[serde(skip_serializing_if = "Option::is_none")]
     notice: Option<&'static str>,
+    /// What a secret vote waits for. Present only if a single proposal is read, from its opening until its result.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) secret_round: Option<SecretRound>,
     /// How voting ended: `approved`, `rejected`, `no_quorum`, `no_consensus`, `escalated`, `halted`, `expired` or
     /// `cancelled`. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
@@ -371,6 +376,7 @@ impl<'a> ProposalBody<'a> {
             hidden: view.is_hidden,
             secret: view.is_secret,
             notice: view.is_secret.then_some(SECRET_VOTE),
+            secret_round: None,
             outcome: record.closed.as_ref().map(|closed| closed.outcome),
             winner: view.winner().cloned().map(Text),
             certified: record.is_certified(),
@@ -499,6 +505,9 @@ pub(crate) struct ResultsBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<std::collections::BTreeMap<String, serde_json::Value>>)]
     full_result: Option<Box<RawValue>>,
+    /// The ballots with keys that somebody else added for their voters during the vote. Absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    given_keys: Option<GivenKeyCounts>,
 }
 
 /// The figures of a result.
@@ -554,6 +563,7 @@ impl ResultsBody {
             .tally
             .power
             .map(|power| Decimal(Ppb::fraction(power, cast)));
+        let given_keys = view.record.given_keys.filter(|given| given.ballots > 0);
         Self {
             proposal_id: Text(view.record.no),
             results: ResultFigures {
@@ -582,6 +592,10 @@ impl ResultsBody {
             certified: view.record.is_certified(),
             winner: view.winner().cloned().map(Text),
             full_result,
+            given_keys: given_keys.map(|given| GivenKeyCounts {
+                ballots: given.ballots,
+                replacing: given.replacing,
+            }),
         }
     }
 }

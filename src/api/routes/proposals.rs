@@ -1,6 +1,6 @@
 //! Proposals: submission and reading.
 
-use aegis_answers::{BallotForm, SECRET_VOTE};
+use aegis_answers::{BallotForm, SECRET_VOTE, SecretRound};
 use aegis_crypto::secret::ChoiceRule;
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
@@ -155,8 +155,19 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let proposal =
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let body = proposal_json(&*view.archive, &proposal)?;
+    let document = stored_document(&*view.archive, no)?;
+    let mut body = ProposalBody::new(&proposal, read_document(no, &document)?);
+    if proposal.is_secret {
+        body.secret_round = secret_round(call, no).await?;
+    }
     Ok(Reply::json(&body).at(view.index))
+}
+
+/// Reads the progress of a secret vote that the caller may read. It follows from closings that are hidden from all callers.
+async fn secret_round(call: &Call, no: ProposalNo) -> Result<Option<SecretRound>, Problem> {
+    let view = call.backend().view(Consistency::Stale).await?;
+    let progress = query::secret_progress(&*view.archive, call.backend().genesis(), no)?;
+    Ok(progress.map(SecretRound::from))
 }
 
 /// Read a proposal's document
@@ -245,7 +256,11 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
     path = "/proposals/{id}/secret-ballot",
     operation_id = "read_secret_ballot",
     tag = "votes",
-    params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
+    params(
+        ("id" = String, Path, description = "The proposal's id"),
+        ("ended" = Option<bool>, Query, description = "Whether to answer also if voting has ended, so that a voter can still check a device"),
+        super::parameters::ConsistencyParameter,
+    ),
     responses(
         (status = 200, description = "The document, the terms, the claims and the key", body = SecretVotingBody),
         (status = 409, description = "`not_secret`: the ballots of this vote are not encrypted", body = ProblemBody, content_type = "application/problem+json"),
@@ -253,9 +268,11 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
 )]
 pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
-    let view = call.read(call.query()?.finish()?).await?;
+    let mut parameters = call.query()?;
+    let may_have_ended = parameters.flag("ended")?;
+    let view = call.read(parameters.finish()?).await?;
     let archive = &*view.archive;
-    let (frozen, ballot) = open_round(call, archive, no)?;
+    let (frozen, ballot) = last_round(call, archive, no, may_have_ended)?;
     let certificate = query::key_certificate(archive, no, ballot.round)?;
     let Some((form, certificate)) = frozen.ballot_form().zip(certificate) else {
         let detail = format!("{no} is not a secret vote; read `/proposals/{no}/voting` instead");
@@ -291,20 +308,21 @@ fn open_vote(
     archive: &dyn Archive,
     no: ProposalNo,
 ) -> Result<(FrozenTerms, BallotForm), Problem> {
-    let (frozen, ballot) = open_round(call, archive, no)?;
+    let (frozen, ballot) = last_round(call, archive, no, false)?;
     match frozen.joint_key {
         None => Ok((frozen, ballot)),
         Some(_) => Err(Refusal::SecretVote.into()),
     }
 }
 
-fn open_round(
+fn last_round(
     call: &Call,
     archive: &dyn Archive,
     no: ProposalNo,
+    may_have_ended: bool,
 ) -> Result<(FrozenTerms, BallotForm), Problem> {
     let (record, frozen) = frozen(archive, no)?;
-    if record.closed.is_some() {
+    if record.closed.is_some() && !may_have_ended {
         return Err(Refusal::VotingClosed {
             proposal: no,
             status: record.status,

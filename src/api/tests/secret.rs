@@ -165,7 +165,8 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         assert_eq!(shown["voter"], format!("a{n}"));
         let encrypted: EncryptedBallot =
             serde_json::from_value(shown["encrypted"].clone()).unwrap();
-        assert!(shown["code"] == encrypted.code() && shown.get("vote").is_none());
+        assert!(shown["long_code"] == encrypted.code() && shown.get("vote").is_none());
+        assert_eq!(shown["code"], encrypted.short_code());
         let again = world.post("/votes").json(&body).send().await.ok(200);
         assert_eq!(again["vote_id"], vote);
     }
@@ -175,6 +176,9 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         (&json!(true), &json!(5))
     );
     assert_eq!(during["results"]["breakdown"]["for"], 0);
+    let round = world.read(&path).await["secret_round"].take();
+    assert_eq!(round["stage"], "sealed");
+    assert_eq!(round["waits_for"].as_array().unwrap().len(), 4);
     assert!(
         during["notice"]
             .as_str()
@@ -199,6 +203,10 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         (&after["secret"], &after["hidden"]),
         (&json!(true), &json!(false))
     );
+    assert!(world.read(&path).await.get("secret_round").is_none());
+    let form = format!("{path}/secret-ballot");
+    world.get(&form).send().await.problem(409, "voting_closed");
+    world.read(&format!("{form}?ended=true")).await;
     let votes = world.read(&format!("{path}/votes")).await;
     for vote in votes["votes"].as_array().unwrap() {
         assert!(vote.get("vote").is_none());

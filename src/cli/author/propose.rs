@@ -18,9 +18,9 @@ use serde_json::value::RawValue;
 use serde_json::{Map, Value, json};
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::connection::settings::SettingFlags;
+use crate::connection::{home, steps};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
@@ -264,15 +264,15 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
             _ => failure,
         }
     })?;
+    let receipt: ProposalReceipt = answer.read()?;
     if args.settings.is_secret() {
-        context
-            .console
-            .note(format_args!("the vote is {SECRET_VOTE}"))?;
+        let console = &mut context.console;
+        console.note(format_args!("the vote is {SECRET_VOTE}"))?;
+        steps::warn_of_missing_shares(console, &client, &receipt.proposal_id).await?;
     }
     if context.wants_json() {
         return context.show_json(&answer);
     }
-    let receipt: ProposalReceipt = answer.read()?;
     let id = plain(&receipt.proposal_id);
     if args.quiet {
         return context.console.line(id);

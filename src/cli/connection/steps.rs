@@ -1,7 +1,8 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
-use aegis_answers::SteppedReceipt;
-use aegis_client::{Client, NodeAnswer, OrderRequest};
+use aegis_answers::{ProposalDetails, SteppedReceipt};
+use aegis_client::{Client, NodeAnswer, OrderRequest, segment};
+use aegis_explain::missing_shares;
 use aegis_ledger::{Ordered, ProposalNo, Step};
 use clap::Args;
 use reqwest::Method;
@@ -9,7 +10,7 @@ use serde_json::Map;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
-use crate::terminal::console::plain;
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::Failure;
 
 /// The arguments of a step.
@@ -46,6 +47,10 @@ impl StepArgs {
         step: Step,
     ) -> Result<(), Failure> {
         let answer = take(context, client, &self.by, self.proposal, step).await?;
+        if step == Step::Open {
+            let proposal = self.proposal.to_string();
+            warn_of_missing_shares(&mut context.console, client, &proposal).await?;
+        }
         if context.wants_json() {
             return context.show_json(&answer);
         }
@@ -55,5 +60,23 @@ impl StepArgs {
             plain(&receipt.proposal_id),
             plain(&receipt.status)
         ))
+    }
+}
+
+/// Warns if a secret vote has opened with a key of which some seats have no share.
+/// The vote is open already, so the command does not fail if the proposal cannot be read.
+pub(crate) async fn warn_of_missing_shares(
+    console: &mut Console,
+    client: &Client,
+    proposal: &str,
+) -> Result<(), Failure> {
+    let answer = client
+        .get(&format!("/proposals/{}", segment(proposal)))
+        .await;
+    let details = answer.and_then(|answer| answer.read::<ProposalDetails>());
+    let round = details.ok().and_then(|details| details.secret_round);
+    match round.as_ref().and_then(missing_shares) {
+        Some(warning) => console.note(format_args!("warning: {}", plain(&warning))),
+        None => Ok(()),
     }
 }

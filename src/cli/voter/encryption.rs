@@ -15,6 +15,7 @@ use crate::auditor::verify;
 use crate::connection::committee::committee_of;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::shell::quoted;
 
 const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
     the node can read your choice, add --genesis";
@@ -33,6 +34,21 @@ pub(crate) struct CommitteeArgs {
 }
 
 impl CommitteeArgs {
+    /// The trusted genesis document, if there is one, and the accepted foundings.
+    pub(crate) fn trusted(&self) -> Option<(&Path, &[PathBuf])> {
+        Some((self.genesis.as_deref()?, &self.accept_founding))
+    }
+
+    /// Returns these options as a shell needs them, each after a space.
+    pub(crate) fn as_words(&self) -> String {
+        let genesis = self.genesis.iter().map(|path| ("--genesis", path));
+        let foundings = self.accept_founding.iter();
+        let options = genesis.chain(foundings.map(|path| ("--accept-founding", path)));
+        options
+            .map(|(option, path)| format!(" {option} {}", quoted(&path.to_string_lossy())))
+            .collect()
+    }
+
     /// Says what a voter should know about a secret vote. Returns `None` if the vote is not secret.
     pub(crate) async fn encrypter<'b>(
         &self,

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use aegis_answers::{Count, OptionsResult, ProposalDetails, Results};
 use aegis_client::{Client, segment};
 use aegis_explain::{
-    OptionCount, SECRET_VOTE, hidden, percent, quorum, support, tie, why_left_out,
+    OptionCount, SECRET_VOTE, closed_round, given_keys, percent, quorum, repeated_round, sentence,
+    support, tie, why_left_out, withheld,
 };
 use clap::Args;
 use jiff::Timestamp;
@@ -103,11 +104,11 @@ impl ResultSheetData {
             plain(&count.status),
             plain(&text.title)
         );
-        let counted = match &results.full_result {
-            _ if results.hidden => format!("The answers are {}.", hidden(&count.status)),
+        let counted = withheld(results).unwrap_or_else(|| match &results.full_result {
             Some(full) => between_options(full, text, count.breakdown.abstain),
             None => sides(count).to_string(),
-        };
+        });
+        let repeated = text.secret_round.as_ref().and_then(repeated_round);
         let winner = results.winner.as_ref().map(|id| {
             let name = text
                 .option_names()
@@ -120,10 +121,12 @@ impl ResultSheetData {
             Some(quorum(results)),
             tie(results, text.outcome.as_deref()),
             self.told_left_out(),
+            given_keys(results),
             Some(self.rules()),
             results
                 .secret
                 .then(|| format!("The vote is {SECRET_VOTE}.")),
+            repeated.map(|why| sentence(&why)),
             self.waits(now),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
@@ -140,16 +143,21 @@ impl ResultSheetData {
         };
         let method = plain(&results.method);
         match results.full_result {
-            // A vote between options has no threshold.
             _ if results.hidden => format!("Decided by {method}."),
-            Some(_) => format!("Decided by {method}, {certified}."),
-            None => format!("Decided by {method}, {certified}: {}.", support(results)),
+            // A vote between options has no threshold.
+            None if withheld(results).is_none() => {
+                format!("Decided by {method}, {certified}: {}.", support(results))
+            }
+            _ => format!("Decided by {method}, {certified}."),
         }
     }
 
     /// Says for whose votes a proposal waits and until when, or when it was closed.
     fn waits(&self, now: Timestamp) -> Option<String> {
         let text = &self.text;
+        if let Some(closed) = text.secret_round.as_ref().and_then(closed_round) {
+            return Some(sentence(&plain(&closed)));
+        }
         let act = match text.status.as_str() {
             "voting" => {
                 let deadline = text.voting_deadline?;

@@ -4,7 +4,9 @@ use std::fmt::Write as _;
 
 use aegis_answers::{DocumentOption, ProposalDetails};
 use aegis_client::{Client, ClientError, segment};
-use aegis_explain::{SECRET_VOTE, hidden, series_text};
+use aegis_explain::{
+    SECRET_VOTE, closed_round, hidden, missing_shares, repeated_round, series_text,
+};
 use aegis_ledger::AgentId;
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -121,7 +123,16 @@ fn render(
         text.r#type, text.category, text.method
     );
     put("kind", &rules);
-    put("status", &format!("{}, round {}", text.status, text.round));
+    let round = text.secret_round.as_ref();
+    let closed = round.and_then(closed_round);
+    let status = closed.as_ref().unwrap_or(&text.status);
+    put("status", &format!("{status}, round {}", text.round));
+    if let Some(why) = round.and_then(repeated_round) {
+        put("repeated", &why);
+    }
+    if let Some(warning) = round.and_then(missing_shares) {
+        put("warning", &warning);
+    }
     if let Some(outcome) = &text.outcome {
         let winner = text.winner.as_ref();
         let winner = winner.map_or_else(String::new, |winner| format!(": {winner}"));
@@ -147,7 +158,8 @@ fn render(
     if text.hidden {
         put("answers", hidden(&text.status));
     }
-    if let Some(deadline) = text.voting_deadline.filter(|_| text.outcome.is_none()) {
+    let has_ended = text.outcome.is_some() || closed.is_some();
+    if let Some(deadline) = text.voting_deadline.filter(|_| !has_ended) {
         put(
             "until",
             &format!("{}, {}", local(deadline), left(deadline, now)),
@@ -171,6 +183,9 @@ fn render(
     }
     let size = text.electorate_size.unwrap_or(0);
     put("voted", &format!("{} of {size}", text.votes.total));
+    if has_ended {
+        return out;
+    }
     if let Some(awaited) = electors.awaited() {
         put("waits for", &awaited);
     }
@@ -279,6 +294,35 @@ mod tests {
         let shown = render(&text, &Electors::default(), None, now);
         let expected = "  reason    voting could not open: agent ann was removed\n";
         assert!(shown.contains(expected), "{shown}");
+    }
+
+    #[test]
+    fn a_secret_vote_says_what_it_waits_for_and_why_it_is_repeated() {
+        let now: Timestamp = "2027-01-01T00:00:00Z".parse().unwrap();
+        let shown = |stage: &str| {
+            let round = serde_json::json!({"stage": stage, "waits_for": ["node-3"], "without_share": ["node-4"],
+                "repeated": "restore"});
+            let mut text = text("simple_majority", "[]");
+            text.secret_round = serde_json::from_value(round).unwrap();
+            render(&text, &Electors::default(), None, now)
+        };
+        let open = shown("open");
+        for part in [
+            "restored from a backup",
+            "made without node-4",
+            "aegis vote",
+        ] {
+            assert!(open.contains(part), "{open}");
+        }
+        let sealed = shown("sealed");
+        assert!(
+            sealed.contains("closed, waits for node-3 to decrypt"),
+            "{sealed}"
+        );
+        assert!(
+            !sealed.contains("aegis vote") && !sealed.contains("  until"),
+            "{sealed}"
+        );
     }
 
     #[test]

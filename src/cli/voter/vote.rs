@@ -155,12 +155,14 @@ fn encrypt(
         match console.choose("Cast it, or check it?", &["cast", "check"])? {
             Some("cast") => return Ok(ballot),
             Some(_) => console.note(format_args!(
-                "This ballot is discarded. Run this on another device; it must show the code that you wrote down:\n  \
-                 aegis ballot check {} {} --agent {} --seed {}\n",
+                "This ballot is discarded. Check that this command has the code that you wrote down, and run it on \
+                 another device:\n  \
+                 aegis ballot check {} {} --agent {} --seed {} --code {code}{}\n",
                 quoted(&args.proposal),
                 quoted(&written(&args.said)),
                 quoted(args.agent.as_str()),
-                seed.reveal()
+                seed.reveal(),
+                args.committee.as_words(),
             ))?,
             None => return Err(Failure::say(Exit::Failed, "nothing was signed")),
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::{AcceptedVote, ProposalDetails};
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{SECRET_VOTE, rules, sentence, series_text};
+use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence, series_text};
 use aegis_ledger::Terms;
 use askama::Template;
 use jiff::Timestamp;
@@ -144,7 +144,13 @@ pub(super) async fn page(
         digest: String::new(),
         shell,
     };
-    if proposal.status == "voting" {
+    if let Some(closed) = proposal.secret_round.as_ref().and_then(closed_round) {
+        page.no_ballot = Some(NoBallot {
+            heading: "You cannot vote now",
+            detail: sentence(&closed),
+        });
+    }
+    if proposal.takes_ballots() {
         let part = match proposal.secret {
             true => "secret-ballot",
             false => "voting",
@@ -241,12 +247,15 @@ fn remarks(proposal: &ProposalDetails) -> Vec<String> {
     let unopened = unopened.map(|reason| format!("Voting could not open: {reason}."));
     let series = proposal.series.as_ref();
     let series = series.map(|series| format!("This vote repeats: {}.", series_text(series)));
-    let round = (proposal.round > 1).then(|| {
-        format!(
-            "This is round {}. The last one ended without a decision, so everybody votes again.",
-            proposal.round
-        )
-    });
+    let round = match proposal.secret_round.as_ref().and_then(repeated_round) {
+        Some(why) => Some(sentence(&why)),
+        None => (proposal.round > 1).then(|| {
+            format!(
+                "This is round {}. The last one ended without a decision, so everybody votes again.",
+                proposal.round
+            )
+        }),
+    };
     let secret = proposal
         .secret
         .then(|| format!("This vote is {SECRET_VOTE}."));

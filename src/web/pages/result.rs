@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use aegis_answers::{Breakdown, ProposalDetails, Results};
 use aegis_explain::{
-    Figure, FigureColumn, FigureTable, OptionCount, SECRET_VOTE, hidden, outcome_text, percent,
-    quorum, sentence, support, tie, why_left_out,
+    Figure, FigureColumn, FigureTable, OptionCount, SECRET_VOTE, given_keys, outcome_text, percent,
+    quorum, sentence, support, tie, why_left_out, withheld,
 };
 use aegis_ledger::Outcome;
 use askama::Template;
@@ -202,11 +202,9 @@ fn count(results: &Results, proposal: &ProposalDetails) -> CountView {
             .secret
             .then(|| format!("The vote was {SECRET_VOTE}.")),
     );
-    if results.hidden {
-        sentences.insert(
-            0,
-            format!("The answers are {}.", hidden(&results.results.status)),
-        );
+    sentences.extend(given_keys(results));
+    if let Some(why) = withheld(results) {
+        sentences.insert(0, why);
         return CountView {
             table: None,
             sentences,

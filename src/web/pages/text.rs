@@ -104,7 +104,7 @@ pub(super) fn own_answer(vote: &AcceptedVote, proposal: &ProposalDetails) -> Str
         Some("against" | "reject") => "You voted against it.".to_owned(),
         Some("abstain") => "You abstained.".to_owned(),
         Some(option) => name(option),
-        None if proposal.secret => match &vote.code {
+        None if proposal.secret => match vote.long_code.as_ref().or(vote.code.as_ref()) {
             Some(code) => format!("Your answer is encrypted. Your ballot has the code {code}."),
             None => "Your answer is encrypted.".to_owned(),
         },

@@ -19,8 +19,8 @@ const shellWord = (word) => (/^[\w%+,./:@-]+$/.test(word) ? word : `'${word.repl
  * Returns the command that encrypts a discarded ballot again.
  * @param {Prepared} ballot
  */
-function checkCommand({ proposal, answer, voter, seed }) {
-  const words = [proposal.id, [answer].flat().join(','), '--agent', voter, '--seed', seed];
+function checkCommand({ proposal, answer, voter, seed, code }) {
+  const words = [proposal.id, [answer].flat().join(','), '--agent', voter, '--seed', seed, '--code', code];
   return `aegis ballot check ${words.map(shellWord).join(' ')}`;
 }
 

@@ -11,6 +11,7 @@ mod delivery;
 mod ending;
 mod mail;
 mod message;
+mod new_keys;
 mod notice;
 mod outbound;
 mod records;
@@ -125,6 +126,11 @@ async fn serve(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), F
         let (client, notes) = (Arc::clone(&client), notes_of_all.clone());
         let cluster = cluster.clone();
         tasks.spawn(async move { subscribe(&subscription, &client, &cluster, &notes).await });
+    }
+    if !config.voter.is_empty() || !config.approver.is_empty() {
+        let keys = new_keys::KeyNotifier::open(config, cluster.clone())?;
+        let (client, notes) = (Arc::clone(&client), notes_of_all.clone());
+        tasks.spawn(async move { keys.run(&client, &notes).await });
     }
     if !config.voter.is_empty() {
         let voters = VoteReminder::open(config, cluster.clone())?;

@@ -1,15 +1,17 @@
 //! Reminds people to vote, once before the end of each round.
 //!
-//! People who have voted or delegated their vote are not reminded. Each message is sent in its own task, so a slow
+//! If a secret vote is repeated, they are told at once. People who have voted or delegated their vote are not reminded. Each message is sent in its own task, so a slow
 //! server delays nobody else.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use aegis_answers::{SecretRound, SecretRoundStage};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, ClientError, segment, until_answered};
 use aegis_crypto::Hasher;
+use aegis_explain::{repeated_round, sentence};
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use tokio::task::JoinSet;
@@ -45,9 +47,15 @@ struct RemindedVote {
     round: u32,
     voting_opened_at: Option<Timestamp>,
     voting_deadline: Option<Timestamp>,
+    secret_round: Option<SecretRound>,
 }
 
 impl RemindedVote {
+    /// Why people who have voted in a secret vote must vote again.
+    fn repeated(&self) -> Option<String> {
+        self.secret_round.as_ref().and_then(repeated_round)
+    }
+
     /// The time when voting ends; `None` if nobody can vote now. It is also `None` for approvals, whose approvers get
     /// other messages.
     fn until(&self, now: Timestamp) -> Option<Timestamp> {
@@ -56,9 +64,12 @@ impl RemindedVote {
     }
 
     /// The time of the reminder: `before` is how long before the end of voting it is sent, but never in the first half
-    /// of the voting period.
+    /// of the voting period, unless the vote is repeated.
     fn remind_at(&self, until: Timestamp, before: SignedDuration) -> Timestamp {
         let opened_at = self.voting_opened_at.unwrap_or(until);
+        if self.repeated().is_some() {
+            return opened_at;
+        }
         let half = until.duration_since(opened_at) / 2;
         until - before.min(half)
     }
@@ -76,8 +87,10 @@ impl RemindedVote {
             plain(&self.author),
             words.join("\n").trim()
         );
+        let repeated = self.repeated().map(|why| sentence(&why) + "\n");
         let answer = format!(
-            "You can vote until {}.\nRead it, and see how to vote: aegis proposals show {id}",
+            "{}You can vote until {}.\nRead it, and see how to vote: aegis proposals show {id}",
+            repeated.unwrap_or_default(),
             local(until)
         );
         Notice::new(&subject, &text, &answer).linked(cluster.page_of(&self.proposal_id))
@@ -199,6 +212,11 @@ impl VoteReminder {
             Err(_) => return Ok(Some(Timestamp::now() + PAUSES.0)),
         };
         let now = Timestamp::now();
+        // No event says when a secret vote that has closed begins again.
+        let round = vote.secret_round.as_ref();
+        if round.is_some_and(|round| round.stage != SecretRoundStage::Open) {
+            return Ok(Some(now + PAUSES.0));
+        }
         let Some(until) = vote.until(now) else {
             return self.forget(id);
         };
@@ -356,6 +374,20 @@ mod tests {
             let at = vote(opened_at).remind_at(until, SignedDuration::from_hours(24));
             assert_eq!(at, time(expected));
         }
+    }
+
+    #[test]
+    fn voters_are_told_at_once_why_a_secret_vote_is_repeated() {
+        let round = serde_json::json!({"stage": "open", "without_share": [], "waits_for": [], "repeated": "restore"});
+        let vote = RemindedVote {
+            secret_round: serde_json::from_value(round).unwrap(),
+            ..vote("2027-01-01T09:00:00Z")
+        };
+        let until = vote.voting_deadline.unwrap();
+        let at = vote.remind_at(until, SignedDuration::from_hours(24));
+        assert_eq!(Some(at), vote.voting_opened_at);
+        let text = vote.notice(until, &cluster("prod")).text(4_000);
+        assert!(text.contains("restored from a backup"), "{text}");
     }
 
     #[test]
