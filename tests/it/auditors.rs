@@ -200,7 +200,7 @@ fn the_documentation_is_enough_to_recount_released_bundles() {
         if !folder.join("genesis.json").exists() {
             continue;
         }
-        let bundles = ["approved.bundle", "ranked.bundle"].map(path);
+        let bundles = crate::released::bundles_in(&folder);
         other_verifier(&path("genesis.json"), &bundles);
     }
 }

@@ -7,19 +7,15 @@
 mod answers;
 mod completions;
 mod openapi;
+mod running;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::fs;
-use std::path::PathBuf;
-use std::process::Command;
+use std::path::{Path, PathBuf};
 
-use jiff::Timestamp;
 use serde_json::Value;
-use tempfile::TempDir;
 
-use crate::cluster::{Cluster, aegis_ok, eventually};
-use answers::{AllowedChange, RESTORE, TIME};
+use crate::cluster::aegis_ok;
 
 /// The known mistakes in released API documents, by release. A `*` matches any text.
 const CORRECTED: &str = include_str!("released/corrected.txt");
@@ -27,6 +23,8 @@ const CORRECTED: &str = include_str!("released/corrected.txt");
 const FIRST: &str = "7496736";
 /// The second release, which renamed most operations of the first one. Since then, operations keep their names.
 const SECOND: &str = "7534562";
+/// The first release with secret votes and with orders to erase texts.
+const THIRD: &str = "9009866";
 
 /// The folder with the data of a released version.
 struct Release(PathBuf);
@@ -41,6 +39,10 @@ impl Release {
         releases
     }
 
+    fn of(commit: &str) -> Self {
+        Self(crate::monitoring::project("tests/data/released").join(commit))
+    }
+
     fn path(&self, name: &str) -> String {
         self.0.join(name).to_str().unwrap().to_owned()
     }
@@ -52,10 +54,12 @@ impl Release {
     /// The known mistakes in this release's API document.
     fn corrected(&self) -> impl Iterator<Item = &'static str> {
         let commit = self.0.file_name().unwrap().to_str().unwrap();
-        [commit, "every release"].into_iter().flat_map(|section| {
-            let (_, rest) = CORRECTED.split_once(&format!("[{section}]\n")).unwrap();
-            rest.lines().take_while(|line| !line.is_empty())
-        })
+        let sections = CORRECTED.split("\n\n").map(str::lines);
+        let own = sections.filter_map(move |mut lines| {
+            let heading = lines.next()?;
+            (heading.starts_with('[') && heading.contains(commit)).then_some(lines)
+        });
+        own.flatten()
     }
 
     /// The release's answers, each with its path below `/api/v1/consensus/`.
@@ -71,39 +75,6 @@ impl Release {
             })
             .collect()
     }
-
-    /// Unpacks these files of the stopped cluster, or all if none are named, to a temporary folder.
-    fn unpacked(&self, files: &[&str]) -> TempDir {
-        let folder = TempDir::new().unwrap();
-        let status = Command::new("tar")
-            .args(["--no-same-owner", "-xJf", &self.path("nodes.tar.xz"), "-C"])
-            .arg(folder.path())
-            .args(files)
-            .status()
-            .unwrap();
-        assert!(status.success());
-        folder
-    }
-
-    /// Checks that node 1 still gives the answers that it gave in the release, apart from `changes`.
-    async fn assert_served_by(&self, cluster: &Cluster, changes: &[&[AllowedChange]]) {
-        // A node answers requests before its committee seat is ready.
-        eventually("the node has taken its seat", async || {
-            let (_, committee) = cluster.get(1, "/committee").await;
-            (!committee["seat"].is_null()).then_some(())
-        })
-        .await;
-        let mut lost = Vec::new();
-        let answers = self.answers();
-        assert!(answers.len() > 100, "{}", answers.len());
-        for (path, then) in answers {
-            let now = cluster.http.get(cluster.url(1, &format!("/{path}")));
-            let now: Value = now.send().await.unwrap().json().await.unwrap();
-            let place = path.split('?').next().unwrap();
-            lost.extend(answers::lost(place, &then, &now, changes));
-        }
-        assert!(lost.is_empty(), "{}: {lost:#?}", self.0.display());
-    }
 }
 
 /// Whether a line matches a pattern, in which a `*` matches any text.
@@ -117,154 +88,42 @@ fn is_like(line: &str, pattern: &str) -> bool {
     }
 }
 
-/// Gives each node a loopback address of its own in all configurations. At 127.0.0.1, any other connection of this
-/// machine may use their ports.
-fn move_to_free_addresses(cluster: &Cluster) {
-    for id in cluster.ids() {
-        let file = cluster.node_dir(id).join("node.toml");
-        let text = fs::read_to_string(&file).unwrap();
-        let mut parts = text.split("127.0.0.1:");
-        let mut moved = parts.next().unwrap().to_owned();
-        for part in parts {
-            // The ports of the nodes are ten apart.
-            let node = part.as_bytes()[3] - b'0' + 1;
-            write!(moved, "{}:{part}", cluster.ip(node.into())).unwrap();
-        }
-        fs::write(file, moved).unwrap();
-    }
+/// Returns the paths of the bundles in the folder of a release.
+pub fn bundles_in(folder: &Path) -> Vec<String> {
+    let paths = fs::read_dir(folder).unwrap();
+    let paths = paths.map(|entry| entry.unwrap().path().to_str().unwrap().to_owned());
+    let bundles: Vec<_> = paths.filter(|path| path.ends_with(".bundle")).collect();
+    assert!(bundles.len() >= 2, "{bundles:?}");
+    bundles
 }
 
-/// Waits until every proposal that ended while the nodes were stopped is closed and certified.
-async fn caught_up(cluster: &Cluster) {
-    eventually(
-        "all votes that have ended are closed and certified",
-        async || {
-            let (_, page) = cluster.get(1, "/proposals?limit=1000").await;
-            let open = |proposal: &Value| match proposal["voting_deadline"].as_str() {
-                Some(deadline) if proposal["status"] == "voting" => {
-                    deadline.parse::<Timestamp>().unwrap() < Timestamp::now()
-                }
-                _ => !proposal["closed_at"].is_null() && proposal["certified"] == false,
-            };
-            let proposals = page["proposals"].as_array()?;
-            (!proposals.iter().any(open)).then_some(())
-        },
-    )
-    .await;
-}
-
-/// Checks that an agent of the release can decide a proposal with its old key, and that the committee certifies it.
-fn goes_on(cluster: &Cluster) {
-    let key = cluster.data().join("keys/ben.pem");
-    let propose = [
-        "propose",
-        "--quiet",
-        "--open",
-        "--title",
-        "Later",
-        "--electorate",
-        "ben",
-    ];
-    let proposal = cluster.cli_ok(&propose);
-    let proposal = proposal.trim();
-    cluster.cli_ok(&[
-        "vote",
-        "--agent",
-        "ben",
-        "--key",
-        key.to_str().unwrap(),
-        proposal,
-        "for",
-    ]);
-    cluster.cli_ok(&["proposals", "certificate", proposal, "--wait"]);
-}
-
-async fn same_chain(cluster: &Cluster) {
-    eventually("every node has the same audit log", async || {
-        let mut chains = BTreeSet::new();
-        for id in cluster.ids() {
-            let (_, chain) = cluster.get(id, "/audit/verify?consistency=stale").await;
-            assert_eq!(chain["valid"], true, "node {id}: {chain}");
-            chains.insert(chain.to_string());
-        }
-        (chains.len() == 1).then_some(())
-    })
-    .await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
-    for release in Release::all() {
-        let mut cluster = Cluster::found_in(release.unpacked(&[]), 4);
-        move_to_free_addresses(&cluster);
-        for id in cluster.ids() {
-            let host = cluster.ip(id);
-            cluster.start_with(id, |node| {
-                node.env("AEGIS__API__LISTEN", format!("{host}:8003"))
-                    .env("AEGIS__API__EVENTS_LISTEN", format!("{host}:8006"));
-            });
-        }
-        cluster.ready().await;
-        caught_up(&cluster).await;
-        release.assert_served_by(&cluster, &[TIME]).await;
-        goes_on(&cluster);
-        same_chain(&cluster).await;
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
-    for release in Release::all() {
-        let files = [
-            "c/operator",
-            "c/genesis.json",
-            "c/ca.pem",
-            "c/node-1/seat-key.pem",
-        ];
-        let mut cluster = Cluster::found_in(release.unpacked(&files), 1);
-        let (data, old) = (cluster.data(), cluster.dir.path().join("old"));
-        fs::rename(cluster.node_dir(1), &old).unwrap();
-        let (data, host) = (data.to_str().unwrap(), cluster.ip(1).to_string());
-        let rebuild = [
-            "init",
-            "--rebuild",
-            "--dir",
-            data,
-            "--host",
-            &host,
-            "--nodes",
-            "1",
-        ];
-        aegis_ok(&[&rebuild[..], &["--committee", "--witnesses", "0"]].concat());
-        fs::copy(
-            old.join("seat-key.pem"),
-            cluster.node_dir(1).join("seat-key.pem"),
-        )
-        .unwrap();
-        let (snapshot, node) = (release.path("state.snapshot"), cluster.node_dir(1));
-        let config = node.join("node.toml");
-        aegis_ok(&["snapshot", "status", &snapshot]);
-        aegis_ok(&[
-            "snapshot",
-            "restore",
-            &snapshot,
-            "--to",
-            config.to_str().unwrap(),
-        ]);
-        cluster.start_all();
-        cluster.ready().await;
-        release.assert_served_by(&cluster, &[TIME, RESTORE]).await;
-    }
+/// Saves the certificates in a bundle that have changed the committee, and returns their paths.
+fn save_committee_changes(bundle: &str, folder: &Path) -> Vec<String> {
+    let bundle: Value = serde_json::from_slice(&fs::read(bundle).unwrap()).unwrap();
+    let changes = bundle["committee_changes"].as_array().unwrap().iter();
+    let save = |(number, change): (usize, &Value)| {
+        let file = folder.join(number.to_string());
+        fs::write(&file, change.as_str().unwrap()).unwrap();
+        file.to_str().unwrap().to_owned()
+    };
+    changes.enumerate().map(save).collect()
 }
 
 #[test]
 fn certificates_and_bundles_of_a_release_are_valid_offline() {
     for release in Release::all() {
         let genesis = release.path("genesis.json");
-        for name in ["approved", "ranked"] {
-            let certificate = release.path(&format!("{name}.certificate"));
-            let bundle = release.path(&format!("{name}.bundle"));
-            aegis_ok(&["verify", &certificate, "--genesis", &genesis]);
+        for bundle in bundles_in(&release.0) {
+            let certificate = bundle.replace(".bundle", ".certificate");
+            let folder = tempfile::tempdir().unwrap();
+            let changes = save_committee_changes(&bundle, folder.path());
+            let mut verify = vec!["verify", &certificate, "--genesis", &genesis];
+            verify.extend(
+                changes
+                    .iter()
+                    .flat_map(|file| ["--committee-certificates", file]),
+            );
+            aegis_ok(&verify);
             aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
         }
         aegis_ok(&["audit", "verify", "--file", &release.path("audit.ndjson")]);
@@ -298,10 +157,8 @@ fn generated_clients_of_a_release_find_every_name() {
     let document = |release: &Release| -> Value {
         serde_json::from_str(&release.read("openapi.json")).unwrap()
     };
-    let releases = Release::all();
-    let second = releases.iter().find(|release| release.0.ends_with(SECOND));
-    let kept_by_second = operations(&document(second.unwrap()));
-    for release in &releases {
+    let kept_by_second = operations(&document(&Release::of(SECOND)));
+    for release in &Release::all() {
         let then = document(release);
         let schemas = names(&then["components"]["schemas"]);
         let gone: Vec<_> = schemas.difference(&schemas_now).collect();

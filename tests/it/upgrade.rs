@@ -6,6 +6,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
+use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, script};
@@ -182,28 +183,62 @@ async fn an_unreachable_member_delays_the_level_until_an_operator_decides() {
     cluster.assert_states_agree().await;
 }
 
+/// Creates a command of the older version for a cluster of this version.
+fn older_command(four: &Four, words: &[&str]) -> Command {
+    let mut command = Command::new(older_binary().unwrap_or_else(|| BIN.into()));
+    command
+        .args(words)
+        .env("AEGIS_ENDPOINT", four.endpoints().join(","))
+        .current_dir(four.path("."));
+    command
+}
+
+/// Runs a command of the older version with the administrator's token. It must succeed.
+fn run_older(four: &Four, words: &[&str]) -> String {
+    let mut command = older_command(four, words);
+    let command = command.env("AEGIS_TOKEN_FILE", "c/operator/admin.token");
+    let output = command.output().unwrap();
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert!(output.status.success(), "{words:?}: {stderr}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+fn older_version_has(four: &Four, command: &[&str]) -> bool {
+    let help = older_command(four, command).arg("--help").output();
+    help.unwrap().status.success()
+}
+
+async fn at_the_newest_level() -> Four {
+    let four = Four::start().await;
+    let status = four.ask(&["-o", "json", "status"]).unwrap();
+    assert_eq!(status["level"]["number"], Level::LATEST.number());
+    four
+}
+
+/// Lets the older version run a script once `b` and `c` have approved it. `asked` says who must approve.
+fn gate_with_older(four: &Four, asked: &[&str]) {
+    script(four, "#!/bin/sh\nexit 7\n");
+    let gate = ["gate", "--agent", "a", "--key", "a.pem"];
+    let command = ["--genesis", "c/genesis.json", "--", "./deploy.sh"];
+    let words = [&gate[..], asked, &command].concat();
+    let gate = Gate::begin(&mut older_command(four, &words));
+    for agent in ["b", "c"] {
+        let key = format!("{agent}.pem");
+        let approve = ["approvals", "approve", &gate.id, "--yes"];
+        run_older(
+            four,
+            &[&approve[..], &["--agent", agent, "--key", &key]].concat(),
+        );
+    }
+    let (code, stderr) = gate.end();
+    assert_eq!(code, Some(7), "{stderr}");
+}
+
 /// People and programs keep the commands that they have when the cluster's nodes get a newer version.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn older_commands_work_with_a_cluster_at_the_newest_level() {
-    let four = Four::start().await;
-    let older = |words: &[&str]| {
-        let mut command = Command::new(older_binary().unwrap_or_else(|| BIN.into()));
-        command
-            .args(words)
-            .env("AEGIS_ENDPOINT", four.endpoints().join(","))
-            .current_dir(four.path("."));
-        command
-    };
-    let run = |words: &[&str]| {
-        let mut command = older(words);
-        let output = command
-            .env("AEGIS_TOKEN_FILE", "c/operator/admin.token")
-            .output();
-        let output = output.unwrap();
-        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert!(output.status.success(), "{words:?}: {stderr}");
-        String::from_utf8(output.stdout).unwrap()
-    };
+    let four = at_the_newest_level().await;
+    let run = |words: &[&str]| run_older(&four, words);
     let proposal = run(&["propose", "--quiet", "--open", "--title", "Still here?"]);
     let proposal = proposal.trim();
     for agent in ["a", "b", "c"] {
@@ -223,35 +258,50 @@ async fn older_commands_work_with_a_cluster_at_the_newest_level() {
     run(&[&["verify", "certificate"][..], &genesis].concat());
 
     // Released version 7496736 has no approvals, and counts only with the rules of level 1.
-    if !older(&["gate", "--help"])
-        .output()
-        .unwrap()
-        .status
-        .success()
-    {
+    if !older_version_has(&four, &["gate"]) {
         return;
     }
     run(&[&["verify", "--bundle", "bundle"][..], &genesis].concat());
-    script(&four, "#!/bin/sh\nexit 7\n");
-    let asks = [
-        "gate", "--need", "2", "--of", "b,c", "--agent", "a", "--key", "a.pem",
-    ];
-    let gate = Gate::begin(&mut older(
-        &[&asks[..], &genesis, &["--", "./deploy.sh"]].concat(),
-    ));
-    for agent in ["b", "c"] {
-        let key = format!("{agent}.pem");
-        run(&[
-            "approvals",
-            "approve",
-            &gate.id,
-            "--agent",
-            agent,
-            "--key",
-            &key,
-            "--yes",
-        ]);
+    gate_with_older(&four, &["--need", "2", "--of", "b,c"]);
+    if older_version_has(&four, &["act", "set-approval-rule"]) {
+        run(&["space", "group", "ops", "b", "c"]);
+        run(&["act", "set-approval-rule", "deploy", "ops", "2"]);
+        gate_with_older(&four, &["--rule", "deploy"]);
     }
-    let (code, stderr) = gate.end();
-    assert_eq!(code, Some(7), "{stderr}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn older_commands_take_part_in_a_secret_vote_at_the_newest_level() {
+    let four = at_the_newest_level().await;
+    if !older_version_has(&four, &["act", "allow-secret-votes"]) {
+        return;
+    }
+    let run = |words: &[&str]| run_older(&four, words);
+    run(&["act", "allow-secret-votes"]);
+    for agent in ["d", "e"] {
+        let key = format!("{agent}.pem");
+        run(&["keygen", &key]);
+        let register = ["agent", "register", agent, "--type", "human", "--key", &key];
+        run(&[
+            &register[..],
+            &["--registrar-key", "c/operator/registrar.pem"],
+        ]
+        .concat());
+    }
+    let propose = [
+        "-o", "json", "propose", "--open", "--secret", "--title", "Chair",
+    ];
+    let proposed = eventually("a joint key is ready", async || four.ask(&propose)).await;
+    let proposal = proposed["proposal_id"].as_str().unwrap();
+    let genesis = ["--genesis", "c/genesis.json"];
+    let answers = ["for", "for", "for", "against", "against"];
+    for (agent, answer) in ["a", "b", "c", "d", "e"].into_iter().zip(answers) {
+        let key = format!("{agent}.pem");
+        let vote = ["vote", proposal, answer, "--agent", agent, "--key", &key];
+        run(&[&vote[..], &genesis].concat());
+    }
+    run(&["proposals", "certificate", proposal, "--wait"]);
+    run(&["proposals", "bundle", proposal, "--out", "bundle"]);
+    let verified = run(&[&["verify", "--bundle", "bundle"][..], &genesis].concat());
+    assert!(verified.contains("3 for, 2 against"), "{verified}");
 }

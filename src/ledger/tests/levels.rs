@@ -3,6 +3,7 @@
 
 use aegis_ledger::*;
 use proptest::prelude::*;
+use serde::Deserialize;
 use serde_json::json;
 
 use crate::history::*;
@@ -11,39 +12,80 @@ use crate::rules::*;
 use crate::tables::Tables;
 use crate::world::*;
 
-/// Histories that released versions have played: the size of the committee, the log as (timestamp, entry), and digests
-/// of the tables and of all answers and changes.
-type ReleasedHistories = Vec<(u32, Vec<(u64, Vec<u8>)>, [u8; 32], [u8; 32])>;
+/// A log as (timestamp, entry).
+type EncodedLog = Vec<(u64, Vec<u8>)>;
 
-const RELEASED: [(&str, Level, &[u8]); 2] = [
-    (
-        "7496736",
-        Level::One,
-        include_bytes!("../../../tests/data/released/7496736/histories.postcard"),
-    ),
-    (
-        "7534562",
-        Level::Two,
-        include_bytes!("../../../tests/data/released/7534562/histories.postcard"),
-    ),
-];
+/// A history that a released version has played.
+#[derive(Deserialize)]
+struct ReleasedHistory {
+    /// The test that has produced the log.
+    name: String,
+    genesis: Vec<u8>,
+    /// The level at the end of the log.
+    level: u32,
+    log: EncodedLog,
+    /// The digest of the tables at the end of the log.
+    state: [u8; 32],
+    /// The digest of all answers and changes.
+    trace: [u8; 32],
+}
+
+/// Reads the histories of a release that stored the size of the committee in place of a genesis document.
+fn random_histories(level: Level, file: &[u8]) -> Vec<ReleasedHistory> {
+    let histories: Vec<(u32, EncodedLog, [u8; 32], [u8; 32])> = postcard::from_bytes(file).unwrap();
+    let complete = |(seats, log, state, trace)| ReleasedHistory {
+        name: "random".to_owned(),
+        genesis: genesis_with(seats).bytes().to_vec(),
+        level: level.number(),
+        log,
+        state,
+        trace,
+    };
+    histories.into_iter().map(complete).collect()
+}
+
+fn assert_same_bytes(histories: Vec<ReleasedHistory>) {
+    assert!(!histories.is_empty());
+    for (index, history) in histories.into_iter().enumerate() {
+        let entries = history.log.into_iter();
+        let log = entries.map(|(stamp, entry)| (stamp, Entry::decode(&entry).unwrap()));
+        let genesis = Genesis::parse(history.genesis).unwrap();
+        let replayed = replay(&genesis, &log.collect(), 7, ReplayInterruption::Restart);
+        let name = format!("history {index} ({})", history.name);
+        assert_eq!(
+            replayed.tables.digest().as_bytes(),
+            &history.state,
+            "{name}"
+        );
+        assert_eq!(replayed.trace.as_bytes(), &history.trace, "{name}");
+        assert_eq!(
+            replayed.ledger.core().level.number(),
+            history.level,
+            "{name}"
+        );
+    }
+}
 
 #[test]
-fn histories_of_released_versions_produce_the_same_bytes() {
-    for (version, level, histories) in RELEASED {
-        let histories: ReleasedHistories = postcard::from_bytes(histories).unwrap();
-        assert!(!histories.is_empty());
-        for (index, (seats, entries, state, trace)) in histories.into_iter().enumerate() {
-            let entries = entries.into_iter();
-            let log = entries.map(|(stamp, entry)| (stamp, Entry::decode(&entry).unwrap()));
-            let log: Log = log.collect();
-            let replayed = replay(&genesis_with(seats), &log, 7, ReplayInterruption::Restart);
-            let history = format!("history {index} of {version}");
-            assert_eq!(replayed.tables.digest().as_bytes(), &state, "{history}");
-            assert_eq!(replayed.trace.as_bytes(), &trace, "{history}");
-            assert_eq!(replayed.ledger.core().level, level, "{history}");
-        }
+fn released_histories_of_level_1_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/7496736/histories.postcard");
+    assert_same_bytes(random_histories(Level::One, file));
+}
+
+#[test]
+fn released_histories_of_level_2_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/7534562/histories.postcard");
+    assert_same_bytes(random_histories(Level::Two, file));
+}
+
+#[test]
+fn released_histories_of_levels_3_to_5_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/9009866/histories.postcard");
+    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
+    for level in 3..=5 {
+        assert!(histories.iter().any(|history| history.level == level));
     }
+    assert_same_bytes(histories);
 }
 
 /// Before the level rises, everything is the same as if it never rose. Afterwards replicas agree however they replay

@@ -76,13 +76,16 @@ pub const TIME: &[AllowedChange] = &[
         &[
             "committee/certified_through",
             "committee/changing_view",
+            "committee/joint_keys/**",
             "committee/members/**/committed",
+            "committee/members/**/node",
             "committee/primary",
             "committee/stable_checkpoint",
             "committee/view",
             "committee/watermarks/**",
             "status/committee/certified",
             "status/committee/primary",
+            "status/committee/silent_seats",
             "status/committee/uncertified",
             "status/committee/view",
         ],
@@ -113,9 +116,14 @@ pub const TIME: &[AllowedChange] = &[
 ];
 
 /// The fields that a restore changes as well. The restored cluster has a new incarnation, and one member at first.
+/// The waiting time of the deciders' new keys begins again.
 pub const RESTORE: &[AllowedChange] = &[(
     AllowedDifference::From(|_| true),
-    &["status/incarnation", "status/members"],
+    &[
+        "status/deciders/new_keys/**/counts_from",
+        "status/incarnation",
+        "status/members",
+    ],
 )];
 
 /// Returns true if a proposal with this status can get another one without anybody's action.

@@ -1,0 +1,296 @@
+//! Runs this version on the data folders and the snapshot of a release.
+//!
+//! The clock of the nodes begins at the time at which the release was stopped, so the tests do not depend on today's
+//! date.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::fs;
+use std::process::Command;
+
+use aegis_ledger::Level;
+use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use super::answers::{self, AllowedChange, RESTORE, TIME};
+use super::{Release, THIRD};
+use crate::clocks::WrongClock;
+use crate::cluster::{BIN, Cluster, eventually};
+
+/// A time after which all deadlines, schedules and orders in the data of a release have passed.
+const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
+/// The secret vote of the third release in which only `eve` has not voted yet.
+const OPEN_SECRET_VOTE: &str = "prop_27";
+
+/// The cluster of a release.
+struct ReleasedCluster {
+    cluster: Cluster,
+    release: Release,
+    clock: WrongClock,
+    /// How far the cluster's clock is ahead of this machine's.
+    ahead: SignedDuration,
+}
+
+impl ReleasedCluster {
+    /// Unpacks these files of the stopped cluster, or all if none are named.
+    fn unpack(release: Release, files: &[&str], nodes: u8) -> Self {
+        let folder = TempDir::new().unwrap();
+        let status = Command::new("tar")
+            .args([
+                "--no-same-owner",
+                "-xJf",
+                &release.path("nodes.tar.xz"),
+                "-C",
+            ])
+            .arg(folder.path())
+            .args(files)
+            .status()
+            .unwrap();
+        assert!(status.success());
+        let audit = release.read("answers/audit_limit_1000.json");
+        let audit: Value = serde_json::from_str(&audit).unwrap();
+        let last = audit["entries"].as_array().unwrap().last().unwrap();
+        let stopped: Timestamp = last["time"].as_str().unwrap().parse().unwrap();
+        let mut unpacked = Self {
+            cluster: Cluster::found_in(folder, nodes),
+            release,
+            clock: WrongClock::new(),
+            ahead: stopped.duration_since(Timestamp::now()),
+        };
+        unpacked.advance(SignedDuration::from_mins(1));
+        unpacked
+    }
+
+    /// Starts the four nodes from their data folders.
+    async fn start(release: Release) -> Self {
+        let mut released = Self::unpack(release, &[], 4);
+        move_to_free_addresses(&released.cluster);
+        released.start_nodes().await;
+        released
+    }
+
+    async fn restart_after(&mut self, time: SignedDuration) {
+        self.cluster.kill_all();
+        self.advance(time);
+        self.start_nodes().await;
+    }
+
+    async fn start_nodes(&mut self) {
+        for id in self.cluster.ids() {
+            let host = self.cluster.ip(id);
+            self.cluster.start_with(id, |node| {
+                self.clock.rule()(node);
+                node.env("AEGIS__API__LISTEN", format!("{host}:8003"))
+                    .env("AEGIS__API__EVENTS_LISTEN", format!("{host}:8006"));
+            });
+        }
+        self.cluster.ready().await;
+    }
+
+    fn advance(&mut self, time: SignedDuration) {
+        self.ahead += time;
+        self.clock.set(&format!("{:+}", self.ahead.as_secs()));
+    }
+
+    /// Runs a command as the administrator, in the cluster's folder and with its clock.
+    fn run(&self, words: &[&str]) -> String {
+        let mut command = Command::new(BIN);
+        command
+            .args(words)
+            .current_dir(self.cluster.data())
+            .env("AEGIS_ENDPOINT", self.cluster.endpoints())
+            .env("AEGIS_TOKEN_FILE", self.cluster.token_file());
+        self.clock.rule()(&mut command);
+        let output = command.output().unwrap();
+        assert!(output.status.success(), "{words:?}: {output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    fn vote(&self, agent: &str, proposal: &str, answer: &str) {
+        let key = format!("keys/{agent}.pem");
+        let voter = ["--agent", agent, "--key", &key, "--genesis", "genesis.json"];
+        self.run(&[&["vote", proposal, answer][..], &voter].concat());
+    }
+
+    /// Checks that node 1 still gives the answers that it gave in the release, apart from `changes`.
+    async fn assert_same_answers(&self, changes: &[&[AllowedChange]]) {
+        let Self {
+            cluster, release, ..
+        } = self;
+        // A node answers requests before its committee seat is ready.
+        eventually("the node has taken its seat", async || {
+            let (_, committee) = cluster.get(1, "/committee").await;
+            (!committee["seat"].is_null()).then_some(())
+        })
+        .await;
+        let mut lost = Vec::new();
+        let answers = release.answers();
+        assert!(answers.len() > 100, "{}", answers.len());
+        for (path, then) in answers {
+            let now = cluster.http.get(cluster.url(1, &format!("/{path}")));
+            let now: Value = now.send().await.unwrap().json().await.unwrap();
+            let place = path.split('?').next().unwrap();
+            lost.extend(answers::lost(place, &then, &now, changes));
+        }
+        assert!(lost.is_empty(), "{}: {lost:#?}", release.0.display());
+    }
+
+    /// Waits until every proposal whose deadline has passed is closed and certified.
+    async fn caught_up(&self) {
+        let open = |proposal: &Value| match proposal["voting_deadline"].as_str() {
+            Some(deadline) if proposal["status"] == "voting" => {
+                deadline.parse::<Timestamp>().unwrap() < Timestamp::now() + self.ahead
+            }
+            _ => !proposal["closed_at"].is_null() && proposal["certified"] == false,
+        };
+        eventually("all votes that have ended are certified", async || {
+            let (_, page) = self.cluster.get(1, "/proposals?limit=1000").await;
+            let proposals = page["proposals"].as_array()?;
+            (!proposals.iter().any(open)).then_some(())
+        })
+        .await;
+    }
+
+    /// Checks that an agent of the release can decide a proposal with its old key, and that the committee certifies it.
+    fn goes_on(&self) {
+        let propose = ["propose", "--quiet", "--open", "--title", "Later"];
+        let proposal = self.run(&[&propose[..], &["--electorate", "ben"]].concat());
+        self.vote("ben", proposal.trim(), "for");
+        self.run(&["proposals", "certificate", proposal.trim(), "--wait"]);
+    }
+
+    async fn same_chain(&self) {
+        eventually("every node has the same audit log", async || {
+            let mut chains = BTreeSet::new();
+            for id in self.cluster.ids() {
+                let verified = self.cluster.get(id, "/audit/verify?consistency=stale");
+                let (_, chain) = verified.await;
+                assert_eq!(chain["valid"], true, "node {id}: {chain}");
+                chains.insert(chain.to_string());
+            }
+            (chains.len() == 1).then_some(())
+        })
+        .await;
+    }
+
+    async fn raise_to_the_newest_level(&self) {
+        eventually("all nodes know the newest level", async || {
+            let status = self.cluster.status(1).await?;
+            status["level"]["rises_in_s"].as_u64()
+        })
+        .await;
+        self.run(&["cluster", "level", "raise"]);
+        eventually("the cluster is at the newest level", async || {
+            let status = self.cluster.status(1).await?;
+            (status["level"]["number"] == Level::LATEST.number()).then_some(())
+        })
+        .await;
+    }
+
+    /// Casts the last ballot of the open secret vote, and verifies its result.
+    fn finish_secret_vote(&self) {
+        self.vote("eve", OPEN_SECRET_VOTE, "against");
+        self.run(&["proposals", "certificate", OPEN_SECRET_VOTE, "--wait"]);
+        self.run(&["proposals", "bundle", OPEN_SECRET_VOTE, "--out", "bundle"]);
+        let verified = self.run(&["verify", "--bundle", "bundle", "--genesis", "genesis.json"]);
+        assert!(
+            verified.contains("3 for, 2 against, 0 abstain make it approved"),
+            "{verified}"
+        );
+    }
+}
+
+/// Gives each node a loopback address of its own in all configurations. At 127.0.0.1, any other connection of this
+/// machine may use their ports.
+fn move_to_free_addresses(cluster: &Cluster) {
+    for id in cluster.ids() {
+        let file = cluster.node_dir(id).join("node.toml");
+        let text = fs::read_to_string(&file).unwrap();
+        let mut parts = text.split("127.0.0.1:");
+        let mut moved = parts.next().unwrap().to_owned();
+        for part in parts {
+            // The ports of the nodes are ten apart.
+            let node = part.as_bytes()[3] - b'0' + 1;
+            write!(moved, "{}:{part}", cluster.ip(node.into())).unwrap();
+        }
+        fs::write(file, moved).unwrap();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
+    for release in Release::all() {
+        let mut released = ReleasedCluster::start(release).await;
+        released.caught_up().await;
+        released.assert_same_answers(&[TIME]).await;
+        released.restart_after(MUCH_LATER).await;
+        released.caught_up().await;
+        released.goes_on();
+        released.same_chain().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
+    for release in Release::all() {
+        let files = [
+            "c/operator",
+            "c/genesis.json",
+            "c/ca.pem",
+            "c/node-1/seat-key.pem",
+        ];
+        let mut released = ReleasedCluster::unpack(release, &files, 1);
+        let (node, old) = (
+            released.cluster.node_dir(1),
+            released.cluster.dir.path().join("old"),
+        );
+        fs::rename(&node, &old).unwrap();
+        let (data, host) = (released.cluster.data(), released.cluster.ip(1).to_string());
+        let rebuild = ["init", "--rebuild", "--dir", data.to_str().unwrap()];
+        let one_node = ["--nodes", "1", "--committee", "--witnesses", "0"];
+        released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
+        fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
+        // The list of orders to erase texts is beside the snapshot, so the restore reads it too.
+        let snapshot = released.release.path("state.snapshot");
+        released.run(&["snapshot", "status", &snapshot]);
+        released.run(&["snapshot", "restore", &snapshot, "--to", "node-1/node.toml"]);
+        released.cluster.start_all_with(released.clock.rule());
+        released.cluster.ready().await;
+        released.assert_same_answers(&[TIME, RESTORE]).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_secret_vote_that_a_release_has_opened_gets_its_result() {
+    let released = ReleasedCluster::start(Release::of(THIRD)).await;
+    released.finish_secret_vote();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_level() {
+    let released = ReleasedCluster::start(Release::of(THIRD)).await;
+    released.raise_to_the_newest_level().await;
+    released.finish_secret_vote();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn orders_to_erase_texts_that_a_release_has_taken_are_carried_out() {
+    let mut released = ReleasedCluster::start(Release::of(THIRD)).await;
+    released
+        .restart_after(SignedDuration::from_hours(8 * 24))
+        .await;
+    let cluster = &released.cluster;
+    eventually("the texts of dan are erased", async || {
+        let (_, order) = cluster.get(1, "/erasures/erasure_1").await;
+        (order["status"] == "done").then_some(())
+    })
+    .await;
+    let (_, suspended) = cluster.get(1, "/erasures/erasure_2").await;
+    assert_eq!(suspended["status"], "waiting");
+    let (_, page) = cluster.get(1, "/proposals/prop_1/votes").await;
+    let votes = page["votes"].as_array().unwrap().iter();
+    let erased = votes.filter(|vote| vote["justification"].is_null());
+    let erased: Value = erased.map(|vote| vote["voter"].clone()).collect();
+    assert_eq!(erased, json!(["dan"]));
+}
