@@ -305,6 +305,7 @@ impl LedgerMetrics {
             | EventKind::ProposalUpdated { .. }
             | EventKind::HabitsFound { .. }
             | EventKind::ErasureOrdered { .. }
+            | EventKind::KeyAdded { .. }
             | EventKind::TextsErased { .. }
             | EventKind::CommitteeFounded { .. }
             | EventKind::ApprovalOverridden { .. } => {}

@@ -200,6 +200,9 @@ pub fn log_event(event: &Event) {
             target: EVENTS, event = "APPROVAL_OVERRIDDEN", principal = %agent,
             rule = %rule, document = %document, index
         ),
+        EventKind::KeyAdded { agent, kid, by } => tracing::info!(
+            target: EVENTS, event = "KEY_ADDED", principal = %by, agent = %agent, kid = %kid, index
+        ),
         EventKind::ErasureOrdered { erasure, due } => tracing::info!(
             target: EVENTS, event = "ERASURE_ORDERED", principal = "system",
             erasure = %erasure, due = due.rfc3339(), index

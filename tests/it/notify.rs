@@ -469,6 +469,33 @@ async fn people_who_have_not_voted_are_reminded_once() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
+    let mut told = NotifySetup::at_level("6", 1, &PEOPLE.replace("approver", "voter")).await;
+    told.cluster.register(1, 2).await;
+    let record = told.folder.join("notify/keys.json");
+    eventually("the position is stored", async || {
+        record.exists().then_some(())
+    })
+    .await;
+    told.notify = None;
+    let key = told.folder.join("new.pem").display().to_string();
+    crate::cluster::aegis_ok(&["keygen", &key]);
+    told.cluster
+        .cli_ok(&["agent", "add-key", "a2", "--new-key", &key]);
+    told.notify();
+    let event = told.wait_for("the webhook is told", |line| line["type"] == "key.added");
+    let event = event.await["data"].take();
+    assert_eq!(event["by"], "administrator");
+    let chat = told.wait_for("the member is told", |line| !line["chat"].is_null());
+    let chat = chat.await["chat"]["text"].to_string();
+    let kid = event["kid"].as_str().unwrap();
+    assert!(
+        chat.contains("aegis agent end-key a2") && chat.contains(kid),
+        "{chat}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_is_notified_of_an_override() {
     let told = NotifySetup::at_level("3", 1, PEOPLE).await;
     told.cluster.register(1, 2).await;

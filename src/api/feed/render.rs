@@ -1,9 +1,9 @@
 //! Converts events to the JSON texts that subscribers receive.
 
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, Kid};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, ErasureNo, Event, EventKind, EventPosition, EvidenceKind, Name,
-    Outcome, ProposalNo, Status, VoteId, query,
+    Outcome, Principal, ProposalNo, Status, VoteId, query,
 };
 use serde::Serialize;
 
@@ -57,6 +57,11 @@ enum EventFields<'a> {
         rule: &'a Name,
         digest: Digest,
         reason: &'a str,
+    },
+    KeyAdded {
+        agent_id: Text<&'a AgentId>,
+        kid: Kid,
+        by: Text<&'a Principal>,
     },
     ErasureOrdered {
         erasure_id: Text<ErasureNo>,
@@ -163,6 +168,14 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
                 rule,
                 digest: *document,
                 reason,
+            },
+        ),
+        EventKind::KeyAdded { agent, kid, by } => text(
+            "key_added",
+            EventFields::KeyAdded {
+                agent_id: Text(agent),
+                kid: *kid,
+                by: Text(by),
             },
         ),
         EventKind::ErasureOrdered { erasure, due } => text(

@@ -17,6 +17,7 @@ use crate::people::deciders::OBJECTION_S;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AgentRecord, GivenKeyBallots, ProposalRecord, Record, key};
 use crate::tables::transaction::Transaction;
+use crate::types::event::EventKind;
 use crate::types::ids::ProposalNo;
 use crate::types::principal::Principal;
 
@@ -27,11 +28,17 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         agent: &AgentRecord,
         kid: Kid,
-        _by: &Principal,
+        by: &Principal,
     ) {
         if !self.core.level.watches_given_keys() {
             return;
         }
+        let added = EventKind::KeyAdded {
+            agent: agent.id.clone(),
+            kid,
+            by: by.clone(),
+        };
+        self.add_event(tx, added);
         if agent.can_decide_with(&kid, tx.time) {
             return;
         }

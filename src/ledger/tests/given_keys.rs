@@ -73,6 +73,12 @@ fn a_given_key_votes_but_does_not_close_the_vote_early() {
         (world.status(no), counted(&world, no)),
         (Status::Voting, (2, 1))
     );
+    let added = EventKind::KeyAdded {
+        agent: id(3),
+        kid: secret(NEW + 3).public().kid(),
+        by: Principal::Registrar,
+    };
+    assert!(world.events.contains(&added));
 
     // The member has time to vote with her own key.
     world.now += 1_000;

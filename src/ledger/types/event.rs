@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::types::choice::Marks;
@@ -71,6 +71,7 @@ impl EventKind {
             Self::ApprovalOverridden { .. }
             | Self::CommitteeFounded { .. }
             | Self::ErasureOrdered { .. }
+            | Self::KeyAdded { .. }
             | Self::TextsErased { .. } => return None,
             Self::VoteCast { vote, .. } => vote.proposal,
             Self::ProposalCreated { proposal, .. }
@@ -153,5 +154,11 @@ pub enum EventKind {
     CommitteeFounded {
         /// The epoch of the new committee.
         epoch: u64,
+    },
+    /// An agent got another key, or a key that replaces one.
+    KeyAdded {
+        agent: AgentId,
+        kid: Kid,
+        by: Principal,
     },
 }

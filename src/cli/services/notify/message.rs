@@ -47,6 +47,7 @@ kinds! {
     EvidenceFound = "evidence.found", of "evidence_found";
     HabitsFound = "habits.found", of "habits_found";
     ApprovalOverridden = "approval.overridden", of "approval_overridden";
+    KeyAdded = "key.added", of "key_added";
     ErasureOrdered = "erasure.ordered", of "erasure_ordered";
     TextsErased = "texts.erased", of "texts_erased";
     CommitteeFounded = "committee.founded", of "committee_founded";
