@@ -36,8 +36,8 @@ static METRICS: LazyLock<Exporter> = LazyLock::new(|| aegis_api::metrics::instal
 /// The id of the node that lies. Its peers are processes of their own.
 const LIAR: u64 = 1;
 
-/// The admission control of a leader that refuses the ballots of some voters from other nodes,
-/// while `lies` is set.
+/// The admission control of a leader that refuses the ballots of some voters from other nodes, and the messages of seat 1
+/// about joint keys, while `lies` is set.
 struct VoteDroppingAdmission {
     admission: Arc<AdmissionControl>,
     voters: BTreeSet<String>,
@@ -47,13 +47,14 @@ struct VoteDroppingAdmission {
 impl Admission for VoteDroppingAdmission {
     fn admit(&self, payload: &[u8]) -> Result<(), Decline> {
         let entry = Entry::decode(payload).unwrap();
-        let Command::Cast(ballots) = entry.command else {
-            return self.admission.admit(payload);
+        let of_victim = match entry.command {
+            Command::Cast(ballots) => ballots.iter().any(|ballot| {
+                let ballot = CheckedBallot::parse(&ballot.jws).unwrap();
+                self.voters.contains(ballot.voter.as_str())
+            }),
+            Command::JointKey(message) => message.seat.0 == 1,
+            _ => false,
         };
-        let of_victim = ballots.iter().any(|ballot| {
-            let ballot = CheckedBallot::parse(&ballot.jws).unwrap();
-            self.voters.contains(ballot.voter.as_str())
-        });
         if of_victim && self.lies.load(Ordering::SeqCst) {
             return Err(Decline::Busy);
         }
@@ -295,6 +296,23 @@ async fn a_leader_that_drops_ballots_is_replaced() {
             .await;
     }
     scene.take_the_lead().await;
+}
+
+/// One seat's complaint is not enough, so the others have to learn that its message is missing.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_leader_that_drops_the_key_messages_of_one_seat_is_replaced() {
+    let scene = LyingLeader::begin(&[], 2_000).await;
+    scene.lies.store(true, Ordering::SeqCst);
+    scene.cluster.cli_ok(&["act", "allow-secret-votes"]);
+    for id in 2..=4 {
+        let cluster = &scene.cluster;
+        cluster.metric_is(id, "aegis_nodes_distrusted", 1.0).await;
+    }
+    eventually("a joint key is ready", async || {
+        let (_, committee) = scene.cluster.get(2, "/committee").await;
+        (committee["joint_keys"]["ready"].as_u64()? > 0).then_some(())
+    })
+    .await;
 }
 
 /// A lying leader writes a forged ballot into the log. It does not replace the voter's own ballot.

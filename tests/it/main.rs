@@ -75,6 +75,7 @@ mod rulebook;
 mod running;
 mod seats;
 mod secret;
+mod secret_checks;
 mod secret_voters;
 mod server;
 mod signers;

@@ -146,6 +146,12 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
         assert_eq!(counted[side], votes, "{results}");
     }
 
+    // The seat remembers what it has sealed and what it has decrypted, although the key is deleted.
+    cluster.kill(4);
+    let store = Store::open(&cluster.node_dir(4).join("store"), &StoreOptions::default());
+    assert_eq!(store.unwrap().committee_records(b"u").unwrap().len(), 2);
+    cluster.start_node(4);
+
     cluster.start_node(2);
     cluster.node_ready(2).await;
     cluster.proposal_is(2, &proposal, "approved").await;

@@ -76,7 +76,8 @@ fn after<'t>(text: &'t str, marker: &str) -> Vec<&'t str> {
 
 /// Checks a revealed ballot as another device does, and finds the ballot that was cast on every node.
 async fn check_and_find(cluster: &Cluster, command: &str, [checked, cast]: [&str; 2]) {
-    let mut words: Vec<&str> = command.split(' ').chain(["--code", checked]).collect();
+    let mut words: Vec<&str> = command.split(' ').collect();
+    assert_eq!(words[7..9], ["--code", checked]);
     let ballot = |words: &[&str]| cluster.cli(&[&["ballot"], words].concat());
     assert!(ballot(&words).status.success(), "{words:?}");
     let (proposal, agent) = (words[1], words[4]);
@@ -132,7 +133,8 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against"]);
     assert!(told.contains("add --genesis"), "{told}");
     let codes = after(&told, "encrypted ballot: ").try_into().unwrap();
-    check_and_find(&cluster, after(&told, "  aegis ballot ")[0], codes).await;
+    let check = after(&told, "  aegis ballot ")[0].to_owned();
+    check_and_find(&cluster, &check, codes).await;
     run_client("/usr/bin/python3", "secret.py", &cluster, 3, &proposal);
     let page = format!("{}/{proposal}", cluster.root(1));
     let mut browser = journey("secret.mjs", &[&page, "a5", &path(&key(&cluster, 5))]);
@@ -157,6 +159,8 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     .await;
     let counted = &results["results"]["breakdown"];
     assert_eq!(*counted, json!({"for": 3, "against": 1, "abstain": 1}));
+    let late: Vec<_> = ["ballot"].into_iter().chain(check.split(' ')).collect();
+    cluster.cli_ok(&late);
     let told = cluster.cli_ok(&["results", &proposal]);
     assert!(told.contains(UNREVIEWED), "{told}");
 
