@@ -128,10 +128,6 @@ async fn the_doctor_says_why_a_node_does_not_start() {
     cluster.signal(1, "-STOP");
     examine(&cluster, 5, "runs, but does not answer");
     cluster.signal(1, "-CONT");
-    let greedy = format!("{logging}\n[storage]\nfree_floor_mib = {}\n", u32::MAX);
-    fs::write(&config, greedy).unwrap();
-    examine(&cluster, 5, "MiB are free");
-    fs::write(&config, &logging).unwrap();
     cluster.stop(1).await;
     let bundle = examine(&cluster, 0, "ports are in order");
     assert!(
@@ -170,7 +166,7 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
             command.env(format!("AEGIS__{key}"), value);
         }
     };
-    let _small = SmallDisk::under(&cluster.node_dir(1), 256);
+    let small = SmallDisk::under(&cluster.node_dir(1), 256);
     cluster.start_with(1, |command| {
         set(
             command,
@@ -275,6 +271,11 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
         missing.is_empty().then_some(())
     })
     .await;
+    let _filler = small.fill_but(32);
+    let examined = examine_node(&cluster, 1, &[]);
+    let stderr = String::from_utf8(examined.stderr).unwrap();
+    assert_eq!(examined.status.code(), Some(5), "{stderr}");
+    assert!(stderr.contains("MiB are free"), "{stderr}");
     drop(cluster);
 }
 

@@ -67,6 +67,7 @@ mod receipts;
 mod recovery;
 mod refused;
 mod released;
+mod remedies;
 mod repeated;
 mod replay;
 mod restores;
