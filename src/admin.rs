@@ -19,6 +19,7 @@ use futures::future::{self, BoxFuture};
 use serde::{Deserialize, Serialize};
 
 use crate::autopilot::Autopilot;
+use crate::comparison::{Comparisons, TABLES};
 use crate::level::{LEVEL, Levels, RaiseLevelError};
 use crate::readings::{OwnReading, READING};
 
@@ -427,13 +428,14 @@ impl From<OrderEffect> for Option<Leadership> {
     }
 }
 
-/// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level and
-/// about its health, and messages of the committee.
+/// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level,
+/// about its health and about its tables, and messages of the committee.
 pub struct NodeService {
     operations: Operations,
     inner: Arc<dyn PeerService>,
     seat: Option<SeatHandle>,
     reading: OwnReading,
+    comparisons: Arc<Comparisons>,
 }
 
 impl NodeService {
@@ -441,12 +443,14 @@ impl NodeService {
         operations: Operations,
         seat: Option<SeatHandle>,
         reading: OwnReading,
+        comparisons: Arc<Comparisons>,
     ) -> Self {
         Self {
             inner: operations.raft.service(),
             operations,
             seat,
             reading,
+            comparisons,
         }
     }
 }
@@ -463,6 +467,9 @@ impl PeerService for NodeService {
         }
         if method == READING {
             return self.reading.clone().answer().boxed();
+        }
+        if method == TABLES {
+            return Arc::clone(&self.comparisons).answer(body).boxed();
         }
         if method != ORDER {
             return self.inner.call(from, method, body);

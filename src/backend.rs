@@ -11,6 +11,7 @@ use aegis_api::{
     Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction,
     HealthPart, Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole,
     NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    TablesComparison,
 };
 use aegis_committee::{BallotForwarder, SeatHandle};
 use aegis_crypto::{Digest, SeatNo, Signatures};
@@ -31,6 +32,7 @@ use crate::admin::{AdminOrder, OrderEffect, Orders, millis};
 use crate::admission::AdmissionControl;
 use crate::api_certificate::ApiCertificate;
 use crate::backup;
+use crate::comparison::Comparisons;
 use crate::leaderless;
 use crate::level::Levels;
 use crate::machine::LedgerProgress;
@@ -57,6 +59,7 @@ pub struct NodeBackend {
     orders: Orders,
     readings: ReadingCollector,
     levels: Arc<Levels>,
+    comparisons: Arc<Comparisons>,
     progress: LedgerProgress,
     seats: Vec<SeatHandle>,
     forwarder: Option<BallotForwarder>,
@@ -139,6 +142,8 @@ pub struct BackendParts {
     pub readings: ReadingCollector,
     /// Tracks the cluster's level.
     pub levels: Arc<Levels>,
+    /// Compares the node's tables with those of the others.
+    pub comparisons: Arc<Comparisons>,
     /// Reports the ledger's progress.
     pub progress: LedgerProgress,
     /// The node's seats in the committee.
@@ -170,6 +175,7 @@ impl NodeBackend {
             orders,
             readings,
             levels,
+            comparisons,
             progress,
             seats,
             forwarder,
@@ -189,6 +195,7 @@ impl NodeBackend {
             orders,
             readings,
             levels,
+            comparisons,
             progress,
             seats,
             forwarder,
@@ -256,6 +263,7 @@ impl NodeBackend {
         }
         alarms.extend(observe::founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
+        alarms.extend(self.comparisons.alarms());
         let now = LedgerTime(SystemClock.now_ms());
         // The error can be ignored here, since a node stops if its store cannot be read.
         let undecrypted = undecrypted::alarm(&self.store.view(), &self.genesis, now);
@@ -655,6 +663,17 @@ impl Backend for NodeBackend {
                     retry_after: LEADER_RETRY,
                 }),
             }
+        }
+        .boxed()
+    }
+
+    fn comparison(&self, index: u64) -> BoxFuture<'_, Result<TablesComparison, ChangeError>> {
+        async move {
+            let members: Vec<_> = self.raft.members().iter().map(|member| member.id).collect();
+            let comparison = self.comparisons.comparison(&members, index).await;
+            comparison.map_err(|error| ChangeError::Failed {
+                reason: format!("{error:#}"),
+            })
         }
         .boxed()
     }

@@ -9,6 +9,7 @@ mod autopilot;
 pub mod backend;
 mod backup;
 mod cleaning;
+mod comparison;
 mod contacts;
 pub mod edge;
 mod hand_over;

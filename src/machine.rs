@@ -90,6 +90,12 @@ impl ValidatorLinks {
         }
     }
 
+    /// Makes the validators read the ledger again, after the tables or the node's trust in them have changed.
+    pub(crate) fn wake(&self) {
+        self.ring();
+        self.notify_seat_tasks();
+    }
+
     fn notify_seat_tasks(&self) {
         for inbox in &self.inboxes {
             inbox.notify_seat_tasks();
@@ -207,8 +213,7 @@ impl Machine for LedgerMachine {
         self.events.send_replace(core.events);
         self.ledger = Some(ledger);
         if let Some(validators) = &self.validators {
-            validators.ring();
-            validators.notify_seat_tasks();
+            validators.wake();
         }
         Ok(())
     }
@@ -245,7 +250,8 @@ impl Machine for LedgerMachine {
             verify_on_all_cores(ledger, ballots);
         }
         self.has_new_reputations |= ledger.is_unsettled();
-        let closings = ledger.core().closings;
+        let (closings, level) = (ledger.core().closings, ledger.core().level);
+        let asks_to_compare = matches!(command.command, Command::CompareTables);
         let applied = ledger
             .apply(archive, index, stamp, command)
             .map_err(MachineError::new)?;
@@ -266,6 +272,9 @@ impl Machine for LedgerMachine {
             answer,
             // The committee can certify a closing only once the nodes have it on disk.
             urgent: ledger.core().closings != closings,
+            // Tables that an older level has left are compared once when the level rises.
+            compares: ledger.core().level.compares_tables()
+                && (asks_to_compare || !level.compares_tables()),
         })
     }
 

@@ -38,6 +38,7 @@ use crate::api_certificate::ApiCertificate;
 use crate::autopilot::Autopilot;
 use crate::backend::{self, NodeBackend};
 use crate::cleaning::FileCleaner;
+use crate::comparison::{Comparisons, Reviewer, SnapshotCheck, TABLES};
 use crate::edge::{self, ServerTasks};
 use crate::hand_over::hand_over_when_disk_is_unusable;
 use crate::leader_tasks::LeaderTasks;
@@ -172,6 +173,15 @@ impl Node {
             floor_bytes,
             distrust.clone(),
         ));
+        let seat_key = config.committee.key.as_deref().map(secret::read_key);
+        let comparisons = Comparisons::open(
+            store.clone(),
+            Arc::clone(&genesis),
+            peers.clone(),
+            seat_key.transpose()?,
+            validators.clone(),
+        )
+        .context("cannot read whether this node trusts its tables")?;
         let raft = RaftNode::start(RaftParts {
             settings: raft_settings(&config.raft),
             store: store.clone(),
@@ -179,6 +189,7 @@ impl Node {
             roster,
             machine: Box::new(machine),
             admission: admitting(Arc::clone(&admission)),
+            guard: Arc::new(SnapshotCheck(Arc::clone(&comparisons))),
             clock: Arc::clone(&clock),
             observer: observers.raft(),
         });
@@ -210,6 +221,7 @@ impl Node {
                     due: progress.due.clone(),
                     clock: Arc::clone(&clock),
                     admission: Arc::clone(&admission),
+                    comparisons: Arc::clone(&comparisons),
                 },
                 distrust: distrust.clone().context("a seat belongs to a committee")?,
                 validators,
@@ -257,6 +269,7 @@ impl Node {
             operations.clone(),
             seats.handle_for_nodes(),
             reading.clone(),
+            Arc::clone(&comparisons),
         );
         let server = serve_peers(&config, endpoint, service, stop_peers.clone()).await?;
         if config.is_founder() {
@@ -281,6 +294,7 @@ impl Node {
             orders,
             readings,
             levels: Arc::clone(&levels),
+            comparisons: Arc::clone(&comparisons),
             progress: progress.clone(),
             seats: seats.seat_handles(),
             forwarder,
@@ -321,6 +335,12 @@ impl Node {
             interval: Duration::from_secs(config.storage.cleaning_interval_s.into()),
             erased: progress.erased.clone(),
         };
+        let reviewer = Reviewer {
+            comparisons: Arc::clone(&comparisons),
+            raft: Arc::clone(&raft),
+            clock: Arc::clone(&clock),
+            interval: Duration::from_secs(config.storage.comparison_interval_s.into()),
+        };
         let leader_tasks = LeaderTasks {
             raft: Arc::clone(&raft),
             store: store.clone(),
@@ -337,6 +357,12 @@ impl Node {
             )),
             tokio::spawn(until_stopped(stop_tasks.clone(), levels.follow())),
             tokio::spawn(until_stopped(stop_tasks.clone(), autopilot.run())),
+            tokio::spawn(comparisons.hash(stop_tasks.clone())),
+            tokio::spawn(until_stopped(
+                stop_tasks.clone(),
+                reviewer.clone().schedule(),
+            )),
+            tokio::spawn(until_stopped(stop_tasks.clone(), reviewer.run())),
             tokio::spawn(until_stopped(stop_tasks.clone(), cleaner.run())),
             tokio::spawn(until_stopped(stop_tasks.clone(), api_certificate.follow())),
             tokio::spawn(observe::watch(sources, stop_tasks.clone())),
@@ -575,6 +601,7 @@ async fn serve_peers(
         .and_then(|methods| methods.and(NOTICES))
         .and_then(|methods| methods.and(LEVEL))
         .and_then(|methods| methods.and(READING))
+        .and_then(|methods| methods.and(TABLES))
         .context("two methods have the same path")?;
     let listen = listenable(config.peers.listen);
     let server = PeerServer::bind(listen, endpoint, methods, Arc::new(service))

@@ -24,6 +24,7 @@ use futures::{FutureExt as _, StreamExt as _};
 use tokio::sync::watch;
 
 use crate::admission::AdmissionControl;
+use crate::comparison::Comparisons;
 use crate::machine::ValidatorLinks;
 use crate::observe::Observers;
 
@@ -91,6 +92,7 @@ impl SeatParts<'_> {
             patience: Duration::from_millis(config.complaint_ms),
             distrust: Arc::clone(&self.distrust),
             store: self.store.clone(),
+            gate: self.leader.comparisons.gate(),
             network,
             signatures: self.validators.signatures.clone(),
             recorder: Arc::new(recorder),
@@ -160,6 +162,7 @@ pub(crate) struct LeaderWatch {
     pub(crate) due: watch::Receiver<Option<LedgerTime>>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) admission: Arc<AdmissionControl>,
+    pub(crate) comparisons: Arc<Comparisons>,
 }
 
 impl LeaderRecorder {
@@ -215,6 +218,7 @@ impl Recorder for LeaderRecorder {
             due,
             clock,
             admission,
+            comparisons,
         } = &self.0;
         let status = raft.status();
         let committed = status.committed_index.unwrap_or(0);
@@ -225,11 +229,13 @@ impl Recorder for LeaderRecorder {
         let due = due.borrow().map(|due| due.0);
         let now = LedgerTime(clock.now_ms());
         let voters = status.members.iter();
+        let leader = leader.map(|leader| Leader {
+            node: leader.get(),
+            term: status.term,
+        });
         LeaderReport {
-            leader: leader.map(|leader| Leader {
-                node: leader.get(),
-                term: status.term,
-            }),
+            leader,
+            has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
             is_behind,
             now,
             overdue: due.filter(|due| *due < now.0),

@@ -85,7 +85,7 @@ pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
 pub use snapshot::{
     BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir,
     SnapshotFile, SnapshotHeader, SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord,
-    restore, save_atomic, verify, write_snapshot,
+    VerifiedSnapshot, restore, save_atomic, tables_digest, verify, write_snapshot,
 };
 pub use space::DiskSpace;
 pub use state::{Applied, CommitError};

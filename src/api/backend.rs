@@ -9,6 +9,7 @@ use std::time::Duration;
 
 pub use aegis_answers::{
     Absence, Alarm, AutopilotStatus, ClusterReadings, Hindrance, KeptBack, NodeNumber,
+    TablesComparison,
 };
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal};
@@ -115,6 +116,9 @@ pub trait Backend: Send + Sync + 'static {
     /// Raises the cluster to the next level now, even if the members in `without` do not support that level. A member
     /// that does not support it stops until it is upgraded.
     fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>>;
+
+    /// Asks every member for the digest of its tables after a log entry.
+    fn comparison(&self, index: u64) -> BoxFuture<'_, Result<TablesComparison, ChangeError>>;
 
     /// Which dead voting nodes the leader would replace. A node that does not lead asks the leader.
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>>;

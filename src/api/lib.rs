@@ -32,7 +32,7 @@ pub use backend::{
     Absence, Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency,
     Contradiction, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, Member,
     MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus,
-    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError, TablesComparison,
 };
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};

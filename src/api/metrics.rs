@@ -213,6 +213,8 @@ catalogue! {
         "Unix time at which this node started."
     Gauge CLEANING_PENDING = "aegis_cleaning_pending", Count;
         "1 while this node's files still contain erased texts, else 0."
+    Gauge TABLES_HASH_DURATION = "aegis_tables_hash_seconds", Seconds;
+        "Duration of the last computation of the tables' digest, including its pauses."
     Gauge ALARM = "aegis_alarm", Count;
         "1 if this alarm is active, else 0."
     Gauge PROPOSALS = "aegis_proposals", Count;

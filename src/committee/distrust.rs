@@ -26,10 +26,17 @@ pub enum LeaderFault {
     ClosesNothing,
     /// The timestamps of the leader's entries are in the future.
     StampsAhead,
+    /// The leader has, or has sent, other tables than f + 1 seats. Known from level 6 on.
+    WrongTables,
 }
 
 impl LeaderFault {
-    pub const ALL: [Self; 3] = [Self::DropsBallots, Self::ClosesNothing, Self::StampsAhead];
+    pub const ALL: [Self; 4] = [
+        Self::DropsBallots,
+        Self::ClosesNothing,
+        Self::StampsAhead,
+        Self::WrongTables,
+    ];
 
     /// The name in metrics, logs and API responses.
     #[must_use]
@@ -38,6 +45,7 @@ impl LeaderFault {
             Self::DropsBallots => "drops_ballots",
             Self::ClosesNothing => "closes_nothing",
             Self::StampsAhead => "stamps_ahead",
+            Self::WrongTables => "wrong_tables",
         }
     }
 }

@@ -238,7 +238,12 @@ impl LedgerFollower {
             Ok(count) => query::decrypted(archive, &self.genesis, count.finish(&evidence))?,
             Err(error) => Err(error),
         };
-        match recounted.and_then(|recounted| recounted.check(statement).map(|()| recounted)) {
+        let checked = recounted.and_then(|recounted| {
+            recounted.check(statement)?;
+            recounted.timing(statement)?;
+            Ok(recounted)
+        });
+        match checked {
             Ok(recounted) => self.seal(recounted.terms.frozen.joint_key, statement),
             Err(error) => Ok(Err(error.into())),
         }

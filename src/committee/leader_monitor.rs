@@ -24,6 +24,8 @@ pub struct LeaderReport {
     pub overdue: Option<u64>,
     /// Number of appends that this node has rejected since its start because their timestamps were in the future.
     pub stamps_refused: u64,
+    /// True if the leader has, or has sent, other tables than f + 1 seats.
+    pub has_wrong_tables: bool,
     /// The number of voting Raft nodes.
     pub voters: usize,
 }
@@ -79,6 +81,9 @@ impl LeaderMonitor {
             };
         }
         let leader = self.leader?;
+        if report.has_wrong_tables {
+            return Some((leader, LeaderFault::WrongTables));
+        }
         self.count_rejected_timestamps(report.stamps_refused, now);
         self.overdue = report.overdue.map(|due| {
             let before = self.overdue.filter(|(first, _)| *first == due);
@@ -127,6 +132,7 @@ mod tests {
             now: LedgerTime(0),
             overdue: None,
             stamps_refused: 0,
+            has_wrong_tables: false,
             voters: 3,
         }
     }

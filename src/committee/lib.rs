@@ -18,13 +18,15 @@
 //! committee tolerates).
 //!
 //! A validator accepts only what its own node has applied and what it has recounted from the ballots. It rejects any
-//! other result that the primary proposes, and logs the field that differs.
+//! other result that the primary proposes, and logs the field that differs. It does not run while its node cannot trust
+//! its tables ([`SigningGate`]).
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod disk;
 mod distrust;
 mod follow;
+mod gate;
 mod held;
 mod inbox;
 mod leader_monitor;
@@ -45,6 +47,7 @@ mod validator;
 pub use aegis_pbft::PbftSettings;
 pub use disk::{Arrangement, DiskError};
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
+pub use gate::SigningGate;
 pub use inbox::Inbox;
 pub use leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;

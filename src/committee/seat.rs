@@ -19,6 +19,7 @@ use tokio::sync::{oneshot, watch};
 
 use crate::disk::{Arrangement, SafetyDisk};
 use crate::distrust::DistrustedNodes;
+use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::network::Network;
 use crate::notice::NOTICES;
@@ -40,6 +41,7 @@ pub struct SeatConfig {
     /// The nodes that may not lead.
     pub distrust: Arc<DistrustedNodes>,
     pub store: Store,
+    pub gate: Arc<SigningGate>,
     pub network: Network,
     /// A cache of verified signatures.
     pub signatures: Signatures,
@@ -121,6 +123,7 @@ impl CommitteeSeat {
         let ledger = SeatLedger {
             genesis: Arc::clone(&config.genesis),
             store: config.store.clone(),
+            gate: Arc::clone(&config.gate),
         };
         let secrets = SeatSecrets {
             key: config.key.clone(),
@@ -142,6 +145,7 @@ impl CommitteeSeat {
             patience: config.patience,
             distrust: config.distrust,
             store: config.store,
+            gate: config.gate,
             signatures: config.signatures,
             recorder: config.recorder,
             observer: config.observer,

@@ -23,6 +23,7 @@ use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 pub(crate) use self::inclusion::HeldContributions;
 use self::inclusion::Resubmitter;
+use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::outbox::Outbox;
 use crate::record::{RecordError, Recorder};
@@ -44,11 +45,16 @@ pub(crate) struct SecretVoting {
 pub(crate) struct SeatLedger {
     pub(crate) genesis: Arc<Genesis>,
     pub(crate) store: Store,
+    pub(crate) gate: Arc<SigningGate>,
 }
 
 impl SeatLedger {
     /// Reads what the seat should do. Also deletes the secrets for joint keys that nobody needs any more.
     fn tasks(&self, secrets: &SeatSecrets) -> Result<Vec<SeatTask>, ValidatorError> {
+        let gate = self.gate.hold();
+        if gate.is_none() {
+            return Ok(Vec::new());
+        }
         let view = self.store.view();
         let needed = query::joint_keys(&view)?;
         let needed = needed.iter().map(|joint_key| &joint_key.id);

@@ -34,6 +34,7 @@ use tokio::task::JoinError;
 use crate::disk::{DiskError, SafetyDisk, SaveEvidenceError};
 use crate::distrust::{Complaints, DistrustedNodes};
 use crate::follow::{CheckedClosing, LedgerFollower};
+use crate::gate::SigningGate;
 use crate::held::HeldBallots;
 use crate::inbox::{Inbox, InboxBatch};
 use crate::leader_monitor::LeaderMonitor;
@@ -123,6 +124,7 @@ pub(crate) struct NodeContext {
     pub(crate) patience: Duration,
     pub(crate) distrust: Arc<DistrustedNodes>,
     pub(crate) store: Store,
+    pub(crate) gate: Arc<SigningGate>,
     pub(crate) signatures: Signatures,
     pub(crate) recorder: Arc<dyn Recorder>,
     pub(crate) observer: Arc<dyn ValidatorObserver>,
@@ -140,6 +142,8 @@ pub(crate) struct ValidatorLoop {
     context: NodeContext,
     began: Instant,
     session: Option<EpochSession>,
+    /// The first epoch in which the seat may sign; `None` while its node cannot trust its tables.
+    epoch_min: Option<u64>,
     held: HeldBallots,
     ballots: BallotVerifier,
     /// True while ballots are being submitted again.
@@ -166,6 +170,7 @@ impl ValidatorLoop {
             context,
             began: now,
             session: None,
+            epoch_min: None,
             held: HeldBallots::default(),
             ballots,
             submitting: false,
@@ -184,14 +189,38 @@ impl ValidatorLoop {
 
     /// Runs until the node stops.
     pub(crate) fn run(mut self) -> Result<(), ValidatorError> {
-        self.advance(Vec::new(), true)?;
+        self.behind_gate(|this| this.advance(Vec::new(), true))?;
         loop {
             let batch = self.context.inbox.take(self.wake_at());
             if batch.stopping {
                 return Ok(());
             }
-            self.process_batch(batch)?;
+            self.behind_gate(|this| this.process_batch(batch))?;
         }
+    }
+
+    /// Does some work, during which the node cannot replace its tables by unconfirmed ones. Without a session, the
+    /// validator signs nothing.
+    fn behind_gate(
+        &mut self,
+        work: impl FnOnce(&mut Self) -> Result<(), ValidatorError>,
+    ) -> Result<(), ValidatorError> {
+        let gate = Arc::clone(&self.context.gate);
+        let epoch_min = gate.hold();
+        self.epoch_min = *epoch_min;
+        if self
+            .session
+            .as_ref()
+            .is_some_and(|session| !self.may_sign_in(session.epoch))
+        {
+            self.session = None;
+            self.publish();
+        }
+        work(self)
+    }
+
+    fn may_sign_in(&self, epoch: u64) -> bool {
+        self.epoch_min.is_some_and(|min| min <= epoch)
     }
 
     fn wake_at(&self) -> Option<Instant> {
@@ -326,6 +355,9 @@ impl ValidatorLoop {
         let Some(Epoch::Decided(record)) = query::epoch_of(view, genesis, first)? else {
             return Ok(None);
         };
+        if !self.may_sign_in(record.epoch) {
+            return Ok(None);
+        }
         let committee = Arc::new(record.committee().map_err(|error| ArchiveError {
             reason: format!("the committee of epoch {}: {error}", record.epoch),
         })?);

@@ -212,6 +212,11 @@ impl StorageConfig {
             1..=2_592_000,
         );
         checks.range(
+            "storage.comparison_interval_s",
+            self.comparison_interval_s,
+            1..=2_592_000,
+        );
+        checks.range(
             "storage.snapshot_mib_max",
             self.snapshot_mib_max,
             1..=u32::MAX,

@@ -217,6 +217,8 @@ pub struct StorageConfig {
     pub snapshot_mib_max: u32,
     /// The shortest time between two cleanings of the files, which remove erased texts.
     pub cleaning_interval_s: u32,
+    /// The time between two comparisons of all nodes' tables.
+    pub comparison_interval_s: u32,
     /// Whether the data folder must be on an encrypted disk.
     pub encryption: DiskEncryptionPolicy,
 }
@@ -247,6 +249,7 @@ impl Default for StorageConfig {
             snapshots_kept: 2,
             snapshot_mib_max: 65_536,
             cleaning_interval_s: 86_400,
+            comparison_interval_s: 86_400,
             encryption: DiskEncryptionPolicy::Optional,
         }
     }

@@ -1,8 +1,8 @@
 //! Owns the state machine: applies committed batches, and sends the results to the submitters.
 
-use std::io;
 use std::sync::Arc;
 use std::time::Instant;
+use std::{io, vec};
 
 use aegis_ledger::Archive;
 use aegis_storage::Store;
@@ -13,11 +13,12 @@ use tokio::sync::watch;
 
 use crate::commits::UrgentCommits;
 use crate::disk::AppliedState;
-use crate::machine::{self, Machine, MachineAnswer, Position};
+use crate::machine::{self, AppliedCommand, Machine, Position};
 use crate::observer::Observer;
 use crate::overlay::{Overlay, PendingChanges};
 use crate::record::{self, EntryRecordError};
 use crate::roster::Roster;
+use crate::snapshot::Snapshots;
 use crate::submit::Committed;
 use crate::types::{LogId, RaftCommand, RaftEntry, Types};
 
@@ -37,6 +38,7 @@ const BRIEF_ENTRIES_MAX: usize = 4;
 pub(crate) struct Applier {
     machine: Box<dyn Machine>,
     store: Store,
+    snapshots: Snapshots,
     state: AppliedState,
     roster: Arc<Roster>,
     applied: watch::Sender<Option<u64>>,
@@ -50,6 +52,7 @@ impl Applier {
     pub(crate) fn new(
         machine: Box<dyn Machine>,
         store: Store,
+        snapshots: Snapshots,
         roster: Arc<Roster>,
         urgent: UrgentCommits,
         observer: Arc<dyn Observer>,
@@ -58,6 +61,7 @@ impl Applier {
         let this = Self {
             machine,
             store,
+            snapshots,
             state: AppliedState::default(),
             roster,
             applied,
@@ -114,19 +118,30 @@ impl Applier {
                 .is_some_and(|(last, _)| self.store.is_written(last.log_id.index))
     }
 
-    /// Applies the entries in order, and writes all changes in one atomic batch. Then sends the results to the
-    /// submitters, and tells the machine that the batch is committed.
+    /// Applies the entries in order.
     pub(crate) fn apply(&mut self, items: Vec<ApplierItem>) -> io::Result<()> {
+        let mut items = items.into_iter();
+        while items.len() > 0 {
+            self.apply_batch(&mut items)?;
+        }
+        Ok(())
+    }
+
+    /// Applies entries up to the next comparison, and writes all changes in one atomic batch. Then sends the results to
+    /// the submitters, and tells the machine that the batch is committed.
+    fn apply_batch(&mut self, items: &mut vec::IntoIter<ApplierItem>) -> io::Result<()> {
         let began = Instant::now();
-        let count = items.len();
+        let waiting = items.len();
         let tables = self.store.tables();
         let mut pending = PendingChanges::default();
-        let mut answers = Vec::with_capacity(count);
-        let mut membership_changed = false;
-        for (entry, responder) in items {
+        let mut answers = Vec::with_capacity(waiting);
+        let (mut membership_changed, mut compares) = (false, false);
+        while !compares && let Some((entry, responder)) = items.next() {
             membership_changed |= matches!(entry.payload, EntryPayload::Membership(_));
-            let answer = self.apply_entry(&tables, &mut pending, entry)?;
-            answers.extend(responder.map(|responder| (responder, answer)));
+            let applied = self.apply_entry(&tables, &pending, entry)?;
+            pending.extend(applied.changes);
+            compares = applied.compares;
+            answers.extend(responder.map(|responder| (responder, applied.answer)));
         }
         let Some(applied) = self.state.encode() else {
             return Ok(());
@@ -134,6 +149,9 @@ impl Applier {
         self.store
             .commit_state(&pending.into_changes(), &applied)
             .map_err(io::Error::other)?;
+        if compares {
+            self.snapshots.compare();
+        }
 
         self.applied.send_replace(Some(applied.index));
         for (responder, answer) in answers {
@@ -145,16 +163,17 @@ impl Applier {
         if let Some(last) = self.state.last {
             self.machine.committed(position(last));
         }
-        self.observer.applied(count, began.elapsed());
+        self.observer
+            .applied(waiting - items.len(), began.elapsed());
         Ok(())
     }
 
     fn apply_entry(
         &mut self,
         tables: &dyn Archive,
-        pending: &mut PendingChanges,
+        pending: &PendingChanges,
         entry: RaftEntry,
-    ) -> io::Result<MachineAnswer> {
+    ) -> io::Result<AppliedCommand> {
         let at = entry.log_id;
         if let Some(last) = self.state.last.filter(|last| at.index <= last.index) {
             return Err(io::Error::other(AppliedTwice {
@@ -164,14 +183,14 @@ impl Applier {
         }
         self.state.last = Some(at);
         match entry.payload {
-            EntryPayload::Blank => Ok(MachineAnswer::new()),
+            EntryPayload::Blank => Ok(AppliedCommand::default()),
             EntryPayload::Membership(membership) => {
                 // A joint membership has two sets of voters, and needs a majority of each.
                 let voters = membership.get_joint_config();
                 let members: Vec<_> = membership.nodes().map(|(id, _)| id).collect();
                 tracing::info!(index = at.index, ?voters, ?members, "membership changed");
                 self.state.set_membership(at, membership);
-                Ok(MachineAnswer::new())
+                Ok(AppliedCommand::default())
             }
             EntryPayload::Normal(command) => self.apply_command(tables, pending, at, &command),
         }
@@ -180,10 +199,10 @@ impl Applier {
     fn apply_command(
         &mut self,
         tables: &dyn Archive,
-        pending: &mut PendingChanges,
+        pending: &PendingChanges,
         at: LogId,
         command: &RaftCommand,
-    ) -> io::Result<MachineAnswer> {
+    ) -> io::Result<AppliedCommand> {
         let entry = machine_entry(at, command).map_err(io::Error::other)?;
         let archive = Overlay {
             base: tables,
@@ -196,8 +215,7 @@ impl Applier {
         if applied.urgent {
             self.urgent.add(at.index);
         }
-        pending.extend(applied.changes);
-        Ok(applied.answer)
+        Ok(applied)
     }
 }
 

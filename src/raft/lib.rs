@@ -26,7 +26,7 @@
 //! | `log_store`, `disk`, `record` | the log, and its bytes |
 //! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
-//! | `snapshot` | building, sending, receiving, installing |
+//! | `snapshot`, `guard` | building, sending, receiving, checking, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
 //! | `commits` | when followers learn that entries are committed |
 //! | `change`, `transfer`, `roster`, `members` | members and leadership |
@@ -42,6 +42,7 @@ mod clock_check;
 mod clock_watch;
 mod commits;
 mod disk;
+mod guard;
 mod leader_access;
 mod leaderless;
 mod log_store;
@@ -75,6 +76,7 @@ pub use admission::{Admission, Decline};
 pub use change::MembershipError;
 pub use clock::{Clock, SystemClock};
 pub use clock_check::ClockError;
+pub use guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard};
 pub use leaderless::Leaderless;
 pub use machine::{AppliedCommand, CommittedEntry, Machine, MachineAnswer, MachineError, Position};
 pub use members::{MemberAddresses, RaftMember, RaftMemberRole, RaftMemberState};

@@ -49,6 +49,8 @@ pub struct AppliedCommand {
     /// True if a caller on another node waits for the command, so the other nodes must learn at once that it is
     /// committed.
     pub urgent: bool,
+    /// True if the node's [guard](crate::SnapshotGuard) must get the tables as they are after this command.
+    pub compares: bool,
 }
 
 /// A local failure of the machine: the data on disk cannot be read, or are invalid. A command never causes this error,

@@ -29,6 +29,7 @@ use crate::clock_check::ClockOffsets;
 use crate::commits::{self, UrgentCommits};
 use crate::members::MemberAddresses;
 use crate::snapshot::{SnapshotData, Snapshots, Transmission};
+use crate::submit::Submitter;
 use crate::types::{RaftVote, RawId, Types, node_id};
 use crate::wire::{
     self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE,
@@ -42,6 +43,7 @@ type AppendAnswers<'s> = BoxStream<'s, Result<StreamAppendResult<Types>, RpcErro
 pub(crate) struct NodeClients {
     pub(crate) peers: Peers,
     pub(crate) snapshots: Snapshots,
+    pub(crate) submitter: Submitter,
     pub(crate) offsets: Arc<ClockOffsets>,
     pub(crate) replication_timeout: Duration,
     pub(crate) urgent: UrgentCommits,
@@ -360,6 +362,7 @@ impl NetSnapshot<Types> for RaftClient {
         let transmission = Transmission {
             snapshots: &self.network.snapshots,
             peers: &self.network.peers,
+            submitter: &self.network.submitter,
             to: node_id(self.target),
             leader: vote,
             step_timeout: option.hard_ttl(),

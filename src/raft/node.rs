@@ -22,6 +22,7 @@ use crate::clock::Clock;
 use crate::clock_check::{ClockError, ClockOffsets};
 use crate::clock_watch::{ClockWatch, others};
 use crate::commits::UrgentCommits;
+use crate::guard::SnapshotGuard;
 use crate::leader_access::LeaderAccess;
 use crate::leaderless::{LeaderCheck, Leaderless};
 use crate::log_store::LogStore;
@@ -107,6 +108,8 @@ pub struct RaftParts {
     pub machine: Box<dyn Machine>,
     /// Decides which commands of other nodes this node proposes.
     pub admission: Arc<dyn Admission>,
+    /// Decides which snapshots this node installs.
+    pub guard: Arc<dyn SnapshotGuard>,
     /// The node's clock.
     pub clock: Arc<dyn Clock>,
     /// Receives the node's measurements.
@@ -129,6 +132,7 @@ impl RaftNode {
             roster,
             machine,
             admission,
+            guard,
             clock,
             observer,
         } = parts;
@@ -139,7 +143,7 @@ impl RaftNode {
         let config = settings.to_config()?;
         let offsets = Arc::new(ClockOffsets::new(Arc::clone(&clock)));
 
-        let snapshots = Snapshots::new(store.clone(), Arc::clone(&observer));
+        let snapshots = Snapshots::new(store.clone(), Arc::clone(&guard), Arc::clone(&observer));
         let urgent = UrgentCommits::default();
         let (machine, applied) = StateMachine::start(
             machine,
@@ -152,9 +156,13 @@ impl RaftNode {
         .await
         .map_err(StartError::Machine)?;
         let refusal_check = machine.refusal_check();
+        let deadline = settings.submit_deadline;
+        let (submitter, queue) =
+            Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let network = NodeClients {
             peers: peers.clone(),
             snapshots,
+            submitter: submitter.clone(),
             offsets: Arc::clone(&offsets),
             replication_timeout: settings.replication_timeout,
             urgent,
@@ -172,9 +180,6 @@ impl RaftNode {
             })?;
 
         let (leadership_sender, leadership) = watch::channel(RaftLeadership::default());
-        let deadline = settings.submit_deadline;
-        let (submitter, queue) =
-            Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let leader_access = LeaderAccess {
             id: id.get(),
             core: core.clone(),
@@ -203,7 +208,12 @@ impl RaftNode {
             applied: applied.clone(),
             submitter: submitter.clone(),
             admission,
-            receiver: Arc::new(TransferReceiver::new(core.clone(), store)),
+            receiver: Arc::new(TransferReceiver::new(
+                core.clone(),
+                store,
+                peers.clone(),
+                guard,
+            )),
             observer: Arc::clone(&observer),
         };
 

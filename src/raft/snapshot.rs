@@ -8,39 +8,32 @@
 //! The leader offers a file with its digest and its size. The follower answers with the offset from which it needs the
 //! file, so an interrupted transfer continues where it stopped, even after a restart of either node. Both nodes hold
 //! only one piece of the file in memory. The follower verifies the digest of the whole file before it installs the
-//! snapshot.
+//! snapshot, and asks its [guard](crate::guard).
 //!
 //! A file counts as this node's snapshot only if this node has applied the entries that the file covers. A file that
 //! was received but never installed must not be used at the next start, because it may contradict the log.
 
+mod receive;
 mod send;
 
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use aegis_crypto::Digest;
-use aegis_peers::{NodeId, PeerRefusal};
-use aegis_storage::{
-    ReceiveError, SaveError, SnapshotFile, SnapshotHeader, SnapshotReader, SnapshotReceiver, Store,
-    StoreView,
-};
-use bytes::Bytes;
-use openraft::async_runtime::watch::WatchReceiver as _;
+use aegis_storage::{SaveError, SnapshotFile, SnapshotHeader, SnapshotReader, Store, StoreView};
 use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use openraft::{RaftSnapshotBuilder, Snapshot};
-use tokio::sync::{Mutex, watch};
+use tokio::sync::{Mutex, broadcast};
 use tokio::task::spawn_blocking;
-use tokio::time::sleep;
 
+pub(crate) use self::receive::TransferReceiver;
 pub(crate) use self::send::Transmission;
 use crate::disk::{AppliedState, CorruptionError};
+use crate::guard::{Installation, SnapshotGuard};
 use crate::observer::Observer;
-use crate::server::check_sender;
-use crate::state::Core;
-use crate::types::{RaftVote, Types};
-use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
+use crate::types::Types;
 
 /// The data of a snapshot, in the form that openraft receives.
 pub(crate) enum SnapshotData {
@@ -48,6 +41,8 @@ pub(crate) enum SnapshotData {
     View(StoreView),
     /// A complete file.
     File(SnapshotFile),
+    /// A file from the leader that the guard has accepted.
+    Received(SnapshotFile, Box<dyn Installation>),
 }
 
 type RaftSnapshot = SnapshotOf<Types, SnapshotData>;
@@ -64,16 +59,37 @@ pub(crate) struct Snapshots {
     writing: Arc<Mutex<()>>,
     /// The number of transfers to followers in progress.
     sending: Arc<AtomicUsize>,
+    guard: Arc<dyn SnapshotGuard>,
+    /// Passes the tables at each comparison to the transfers that wait for one.
+    compared: broadcast::Sender<StoreView>,
+    /// The last file that this process has written for followers, unless one of them has refused it. Other files, such
+    /// as those for operators' backups, are from positions for which no node has a digest.
+    confirmable: Arc<Mutex<Option<Digest>>>,
 }
 
 impl Snapshots {
-    pub(crate) fn new(store: Store, observer: Arc<dyn Observer>) -> Self {
+    pub(crate) fn new(
+        store: Store,
+        guard: Arc<dyn SnapshotGuard>,
+        observer: Arc<dyn Observer>,
+    ) -> Self {
         Self {
             store,
             observer,
             writing: Arc::default(),
             sending: Arc::default(),
+            guard,
+            compared: broadcast::Sender::new(1),
+            confirmable: Arc::default(),
         }
+    }
+
+    /// Passes the present tables to the guard, and to the transfers that wait for a comparison.
+    pub(crate) fn compare(&self) {
+        let view = self.store.view();
+        // Sending fails if no transfer waits.
+        self.compared.send(view.clone()).ok();
+        self.guard.compare(view);
     }
 
     /// Returns a builder for a snapshot of the current state, or `None` while a snapshot is being sent to a follower.
@@ -137,7 +153,7 @@ impl Snapshots {
     /// Returns the file of a snapshot. If the snapshot is only a view, writes the file first.
     pub(crate) async fn file(&self, data: SnapshotData) -> Result<SnapshotFile, SaveError> {
         let view = match data {
-            SnapshotData::File(file) => return Ok(file),
+            SnapshotData::File(file) | SnapshotData::Received(file, _) => return Ok(file),
             SnapshotData::View(view) => view,
         };
         let _writing = self.writing.lock().await;
@@ -164,12 +180,18 @@ impl Snapshots {
         data: SnapshotData,
     ) -> io::Result<()> {
         let began = Instant::now();
-        // openraft installs only snapshots that a leader has sent, and such a snapshot is always a file.
-        let SnapshotData::File(file) = data else {
-            return Err(io::Error::other(OwnView));
+        // openraft installs only snapshots that a leader has sent.
+        let SnapshotData::Received(file, installation) = data else {
+            return Err(io::Error::other(OwnSnapshot));
         };
         let (store, bytes) = (self.store.clone(), file.bytes);
-        let info = blocking(move || store.install(&file.path).map_err(io::Error::other)).await?;
+        let info = blocking(move || {
+            installation.begin()?;
+            let info = store.install(&file.path).map_err(io::Error::other)?;
+            installation.complete()?;
+            Ok(info)
+        });
+        let info = info.await?;
         let found = meta_of(&info.header).map_err(io::Error::other)?;
         if found.last_log_id != meta.last_log_id {
             let (expected, found) = (
@@ -195,10 +217,10 @@ struct OtherPosition {
     found: String,
 }
 
-/// The error if openraft asks a node to install a view of its own state.
+/// The error if openraft asks a node to install a snapshot of its own state.
 #[derive(Debug, thiserror::Error)]
-#[error("a view of this node's own tables cannot be installed")]
-struct OwnView;
+#[error("a snapshot of this node's own tables cannot be installed")]
+struct OwnSnapshot;
 
 /// Builds one snapshot from a view of the database. Later writes do not change the view.
 pub(crate) struct SnapshotBuilder(StoreView);
@@ -251,197 +273,4 @@ async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> io::Result<T> {
     spawn_blocking(work).await.map_err(io::Error::other)?
-}
-
-/// A transfer in progress, on the receiving follower.
-struct SnapshotTransfer {
-    digest: Digest,
-    receiver: SnapshotReceiver,
-}
-
-/// A follower without space for a snapshot waits this long before it refuses the snapshot. Without this pause, the
-/// leader would offer the snapshot again at once, long before an operator can free space.
-const NO_SPACE_PAUSE: Duration = Duration::from_secs(2);
-
-/// Receives snapshots, one at a time.
-pub(crate) struct TransferReceiver {
-    core: Core,
-    store: Store,
-    transfer: Mutex<Option<SnapshotTransfer>>,
-    /// The reason why the last offered snapshot does not fit on the disk; `None` if it fits.
-    no_space: watch::Sender<Option<String>>,
-}
-
-impl TransferReceiver {
-    pub(crate) fn new(core: Core, store: Store) -> Self {
-        Self {
-            core,
-            store,
-            transfer: Mutex::new(None),
-            no_space: watch::Sender::default(),
-        }
-    }
-
-    /// Returns a channel with the reason why the last offered snapshot does not fit on the disk; `None` if it fits.
-    pub(crate) fn no_space(&self) -> watch::Receiver<Option<String>> {
-        self.no_space.subscribe()
-    }
-
-    /// Creates the refusal of a snapshot. If the disk lacks space, also records the reason for the node's status.
-    async fn refuse(&self, error: &ReceiveError) -> PeerRefusal {
-        if let ReceiveError::NoSpace { .. } = error {
-            self.no_space.send_replace(Some(error.to_string()));
-            sleep(NO_SPACE_PAUSE).await;
-        }
-        refuse(error)
-    }
-
-    /// Handles one step of a transfer.
-    pub(crate) async fn step(&self, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let wire::Snapshot::V1 {
-            leader,
-            last,
-            digest,
-            step,
-        } = wire::decode(&body).map_err(|error| error.to_refusal())?;
-        let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
-        check_sender(from, &leader)?;
-        let mut transfer = self.transfer.lock().await;
-        let result = match self.newer_vote(&leader) {
-            Some(vote) => SnapshotResult::Outvoted { vote: vote.into() },
-            None => match step {
-                SnapshotStep::Offer { .. } if self.covers(last.index) => {
-                    self.no_space.send_replace(None);
-                    SnapshotResult::Done {
-                        vote: leader.into(),
-                    }
-                }
-                SnapshotStep::Offer { bytes } => {
-                    tracing::info!(
-                        %from,
-                        index = last.index,
-                        bytes,
-                        "the leader offers a snapshot"
-                    );
-                    self.start_transfer(&mut transfer, digest, bytes).await?
-                }
-                SnapshotStep::Chunk { offset, data } => {
-                    let piece = body.slice_ref(data.0);
-                    receive_chunk(&mut transfer, digest, offset, piece).await?
-                }
-                SnapshotStep::Install => self.install(&mut transfer, leader, digest).await?,
-            },
-        };
-        Ok(wire::encode(&SnapshotAnswer::V1(result)))
-    }
-
-    /// Returns this node's vote, if it is newer than the sender's.
-    fn newer_vote(&self, leader: &RaftVote) -> Option<RaftVote> {
-        let vote = self.core.metrics().borrow_watched().vote;
-        (vote > *leader).then_some(vote)
-    }
-
-    /// Returns true if this node has applied all entries up to `index`. In that case, the snapshot was already
-    /// installed, and only the answer was lost.
-    fn covers(&self, index: u64) -> bool {
-        self.core
-            .metrics()
-            .borrow_watched()
-            .last_applied
-            .is_some_and(|applied| applied.index >= index)
-    }
-
-    async fn start_transfer(
-        &self,
-        transfer: &mut Option<SnapshotTransfer>,
-        digest: Digest,
-        bytes: u64,
-    ) -> Result<SnapshotResult, PeerRefusal> {
-        // The received part of a file stays on disk, so a transfer of the same file continues. A transfer of another
-        // file starts again.
-        drop(transfer.take());
-        let store = self.store.clone();
-        let receiver = spawn_blocking(move || store.snapshots().receive(digest, bytes)).await;
-        let receiver = match receiver.map_err(PeerRefusal::failed)? {
-            Ok(receiver) => receiver,
-            Err(error) => return Err(self.refuse(&error).await),
-        };
-        self.no_space.send_replace(None);
-        let offset = receiver.offset();
-        *transfer = Some(SnapshotTransfer { digest, receiver });
-        Ok(SnapshotResult::SendFrom { offset })
-    }
-
-    async fn install(
-        &self,
-        transfer: &mut Option<SnapshotTransfer>,
-        leader: RaftVote,
-        digest: Digest,
-    ) -> Result<SnapshotResult, PeerRefusal> {
-        let Some(SnapshotTransfer { receiver, .. }) = take_matching(transfer, digest) else {
-            return Ok(FROM_THE_START);
-        };
-        // If the disk has filled up in the meantime, installing the snapshot would stop this node. So this node
-        // refuses, and keeps the received file for later.
-        if let Err(error) = receiver.check_space() {
-            drop(receiver);
-            return Err(self.refuse(&error).await);
-        }
-        let finished = spawn_blocking(move || receiver.finish())
-            .await
-            .map_err(PeerRefusal::failed)?;
-        let (file, _) = finished.map_err(|error| refuse(&error))?;
-        let snapshot = blocking(move || open(file))
-            .await
-            .map_err(PeerRefusal::failed)?;
-        let response = self
-            .core
-            .install_full_snapshot(leader, snapshot)
-            .await
-            .map_err(PeerRefusal::failed)?;
-        Ok(SnapshotResult::Done {
-            vote: response.vote.into(),
-        })
-    }
-}
-
-/// The answer to a step of an unknown transfer: the leader must send the file from the start.
-const FROM_THE_START: SnapshotResult = SnapshotResult::SendFrom { offset: 0 };
-
-fn take_matching(
-    transfer: &mut Option<SnapshotTransfer>,
-    digest: Digest,
-) -> Option<SnapshotTransfer> {
-    transfer.take_if(|transfer| transfer.digest == digest)
-}
-
-async fn receive_chunk(
-    transfer: &mut Option<SnapshotTransfer>,
-    digest: Digest,
-    offset: u64,
-    piece: Bytes,
-) -> Result<SnapshotResult, PeerRefusal> {
-    let Some(SnapshotTransfer { mut receiver, .. }) = take_matching(transfer, digest) else {
-        return Err(PeerRefusal::unavailable(
-            "no transfer of this snapshot is in progress",
-        ));
-    };
-    let written = spawn_blocking(move || {
-        // If the leader has sent a piece twice, this node does not write it again, and answers with its current offset.
-        let written = if offset == receiver.offset() {
-            receiver.append(offset, &piece)
-        } else {
-            Ok(receiver.offset())
-        };
-        (receiver, written)
-    });
-    let (receiver, written) = written.await.map_err(PeerRefusal::failed)?;
-    *transfer = Some(SnapshotTransfer { digest, receiver });
-    let offset = written.map_err(|error| refuse(&error))?;
-    Ok(SnapshotResult::SendFrom { offset })
-}
-
-fn refuse(error: &ReceiveError) -> PeerRefusal {
-    tracing::warn!(%error, "could not receive a snapshot");
-    PeerRefusal::failed(error)
 }

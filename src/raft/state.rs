@@ -107,8 +107,14 @@ impl StateMachine {
         urgent: UrgentCommits,
         observer: Arc<dyn Observer>,
     ) -> io::Result<(Self, watch::Receiver<Option<u64>>)> {
-        let (applier, applied_watch) =
-            Applier::new(machine, store.clone(), roster, urgent, observer);
+        let (applier, applied_watch) = Applier::new(
+            machine,
+            store.clone(),
+            snapshots.clone(),
+            roster,
+            urgent,
+            observer,
+        );
         let applier = Arc::new(Mutex::new(applier));
         let this = Self {
             worker: Worker::start(Arc::clone(&applier))?,

@@ -14,6 +14,7 @@ use openraft::{OptionalSend, StorageError};
 use tempfile::TempDir;
 
 use crate::commits::UrgentCommits;
+use crate::guard::NoGuard;
 use crate::log_store::LogStore;
 use crate::machine::{AppliedCommand, CommittedEntry, Machine, MachineError, Position};
 use crate::observer::NoObserver;
@@ -88,8 +89,8 @@ impl RaftStateMachine<Types> for Receiving {
             .receive(sent.digest, sent.bytes)
             .unwrap();
         receiver.append(0, &std::fs::read(&sent.path)?).unwrap();
-        let (received, _) = receiver.finish().unwrap();
-        let received = SnapshotData::File(received);
+        let received = receiver.verify().unwrap().keep().unwrap();
+        let received = SnapshotData::Received(received, Box::new(NoGuard));
         self.machine.install_snapshot(meta, received).await
     }
 
@@ -116,7 +117,7 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
         let store = Store::open(&path, &StoreOptions::default()).unwrap();
         let roster = Roster::open(&store).unwrap();
         let observer = Arc::new(NoObserver);
-        let snapshots = Snapshots::new(store.clone(), observer.clone());
+        let snapshots = Snapshots::new(store.clone(), Arc::new(NoGuard), observer.clone());
         let machine = StateMachine::start(
             Box::new(StatelessMachine),
             store.clone(),

@@ -29,13 +29,7 @@ pub enum SaveError {
 
 /// Writes the snapshot of a view to `sink`, which should be buffered. The caller must sync the file.
 pub fn write_snapshot(view: &StoreView, sink: impl Write) -> Result<SnapshotInfo, SaveError> {
-    let applied = view.applied()?.ok_or(SaveError::NothingApplied)?;
-    let identity = view.identity();
-    let header = SnapshotHeader {
-        cluster_id: identity.cluster_id,
-        incarnation: identity.incarnation,
-        applied,
-    };
+    let header = SnapshotHeader::of(view)?.ok_or(SaveError::NothingApplied)?;
     let mut encoder = Encoder::begin(sink, header)?;
     for table in Table::ALL {
         encoder.table(view, table)?;

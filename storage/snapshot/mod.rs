@@ -30,13 +30,14 @@
 //!
 //! Records are in ascending order of table and key, without duplicates. A chunk ends with the
 //! record with which it reaches [`CHUNK_BYTES`]. Nothing in the file depends on the node or the
-//! clock: the same state at the same position gives the same bytes on every node, so nodes can
-//! compare digests.
+//! clock: the same state at the same position gives the same bytes on every node, so a transfer can
+//! continue with another leader.
 //!
 //! A reader trusts no length: each has a limit, and only one chunk is in memory. A file is known to
 //! be complete only when [`SnapshotReader::read`] has returned.
 
 mod decode;
+mod digest;
 mod encode;
 mod files;
 pub(crate) mod install;
@@ -46,16 +47,18 @@ mod restore;
 use std::io;
 
 use aegis_crypto::Digest;
-use aegis_ledger::Table;
+use aegis_ledger::{ArchiveError, Table};
 
 pub use decode::{Chunk, SnapshotReader, SnapshotRecord};
+pub use digest::tables_digest;
 pub use encode::{SaveError, write_snapshot};
 pub use files::{SnapshotDir, SnapshotFile, save_atomic, verify};
 pub use install::InstallError;
-pub use receive::{ReceiveError, SnapshotReceiver};
+pub use receive::{ReceiveError, SnapshotReceiver, VerifiedSnapshot};
 pub use restore::{RestoreError, restore};
 
 use crate::state::Applied;
+use crate::view::StoreView;
 
 const MAGIC: [u8; 8] = *b"AEGISNAP";
 /// The version of the format that is written, and the newest that can be read.
@@ -93,6 +96,18 @@ pub struct SnapshotHeader {
     pub incarnation: u64,
     /// The applied position of the tables.
     pub applied: Applied,
+}
+
+impl SnapshotHeader {
+    /// Returns the header for a view, or `None` if no entry was applied yet.
+    fn of(view: &StoreView) -> Result<Option<Self>, ArchiveError> {
+        let identity = view.identity();
+        Ok(view.applied()?.map(|applied| Self {
+            cluster_id: identity.cluster_id,
+            incarnation: identity.incarnation,
+            applied,
+        }))
+    }
 }
 
 /// A snapshot that was completely written or read.

@@ -7,9 +7,10 @@ use std::path::PathBuf;
 
 use aegis_crypto::Digest;
 
-use super::files::{SnapshotDir, SnapshotFile, verify};
+use super::digest::TablesHasher;
+use super::files::{SnapshotDir, SnapshotFile};
 use super::install::tables_bytes;
-use super::{BadSnapshot, SnapshotInfo};
+use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
 use crate::files::private_file;
 
 /// The suffix of a file that is being received. The rest of its name is the snapshot's digest.
@@ -138,8 +139,8 @@ impl SnapshotReceiver {
         Ok(end)
     }
 
-    /// Checks the received file, and makes it a complete snapshot.
-    pub fn finish(self) -> Result<(SnapshotFile, SnapshotInfo), ReceiveError> {
+    /// Checks that the received file is intact. A damaged file is removed.
+    pub fn verify(self) -> Result<VerifiedSnapshot, ReceiveError> {
         if self.offset != self.bytes {
             return Err(ReceiveError::Incomplete {
                 size: self.bytes,
@@ -147,28 +148,60 @@ impl SnapshotReceiver {
             });
         }
         self.file.sync_all()?;
-        let info = match self.check() {
-            Ok(info) => info,
+        match self.check() {
+            Ok((info, tables)) => Ok(VerifiedSnapshot {
+                receiver: self,
+                info,
+                tables,
+            }),
             Err(error) => {
                 fs::remove_file(&self.path)?;
-                return Err(error);
+                Err(error)
             }
-        };
-        let file = self.dir.file_of(&info);
-        fs::rename(&self.path, &file.path)?;
-        self.dir.added(&file)?;
-        Ok((file, info))
+        }
     }
 
-    fn check(&self) -> Result<SnapshotInfo, ReceiveError> {
-        let info = verify(&self.path)?;
+    fn check(&self) -> Result<(SnapshotInfo, Digest), ReceiveError> {
+        let mut hasher = TablesHasher::default();
+        let info = SnapshotReader::new(File::open(&self.path)?)?.read(|chunk| {
+            for record in chunk.records() {
+                hasher.record(record.table, record.key, record.value);
+            }
+            Ok::<_, BadSnapshot>(())
+        })?;
         if info.digest != self.digest {
             return Err(ReceiveError::OtherDigest {
                 announced: self.digest,
                 found: info.digest,
             });
         }
-        Ok(info)
+        let tables = hasher.finish(&info.header);
+        Ok((info, tables))
+    }
+}
+
+/// A received file that is intact. It is not among the node's snapshots yet, because its tables may be forged.
+#[derive(Debug)]
+pub struct VerifiedSnapshot {
+    receiver: SnapshotReceiver,
+    pub info: SnapshotInfo,
+    /// The [digest of its tables](super::tables_digest).
+    pub tables: Digest,
+}
+
+impl VerifiedSnapshot {
+    /// Adds the file to the node's snapshots.
+    pub fn keep(self) -> Result<SnapshotFile, ReceiveError> {
+        let SnapshotReceiver { dir, path, .. } = &self.receiver;
+        let file = dir.file_of(&self.info);
+        fs::rename(path, &file.path)?;
+        dir.added(&file)?;
+        Ok(file)
+    }
+
+    /// Removes the file.
+    pub fn discard(self) -> Result<(), ReceiveError> {
+        Ok(fs::remove_file(&self.receiver.path)?)
     }
 }
 

@@ -1,6 +1,8 @@
 //! The committee with real processes: every decision gets a certificate, no matter what one of the
 //! four machines does.
 
+mod comparisons;
+
 use std::time::{Duration, Instant};
 
 use aegis_crypto::certificate::Certificate;

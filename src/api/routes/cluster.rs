@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use aegis_answers::{ComparisonReceipt, TablesComparison};
+use aegis_ledger::{Command, Principal};
 use http::StatusCode;
 
 use crate::backend::{AutopilotStatus, Leadership, MemberRole, NewLearner, NodeAddresses};
@@ -182,6 +184,45 @@ pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
     let HoldLevelRequest { hold } = call.json()?;
     call.backend().hold_level(hold).await?;
     Ok(Reply::no_content())
+}
+
+/// Compare the tables of all nodes
+///
+/// Every node computes the digest of its tables after the same log entry. Needs level 6.
+#[utoipa::path(
+    post,
+    path = "/cluster/comparisons",
+    operation_id = "compare_tables",
+    tag = "cluster",
+    responses((status = 202, description = "The nodes are computing their digests", body = ComparisonReceipt)),
+    security(("token" = [])),
+)]
+pub(crate) async fn compare(call: &Call) -> HandlerResult {
+    let (service, caller) = (call.service(), call.caller());
+    let compared = service.carry_out(&caller, Principal::System, Command::CompareTables);
+    let (index, _) = compared.await?;
+    let receipt = ComparisonReceipt { index: index.0 };
+    Ok(Reply::json(&receipt).status(StatusCode::ACCEPTED).at(index))
+}
+
+/// Read the digests of a comparison
+///
+/// Ask again while a node is `hashing` or `behind`.
+#[utoipa::path(
+    get,
+    path = "/cluster/comparisons/{index}",
+    operation_id = "read_comparison",
+    tag = "cluster",
+    params(("index" = u64, Path, description = "The log entry of the comparison")),
+    responses((status = 200, description = "What each member reports", body = TablesComparison)),
+    security(("token" = [])),
+)]
+pub(crate) async fn comparison(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    let index = call.param().parse();
+    let index = index
+        .map_err(|_| Problem::invalid_field("index", "it must be the index of a log entry"))?;
+    Ok(Reply::json(&call.backend().comparison(index).await?))
 }
 
 /// Read which voting nodes are dead, and what replaces them

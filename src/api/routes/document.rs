@@ -165,6 +165,8 @@ struct PublicDocument;
     cluster::trust,
     cluster::raise_level,
     cluster::hold_level,
+    cluster::compare,
+    cluster::comparison,
     cluster::autopilot,
     backups::snapshot,
     backups::report,

@@ -423,6 +423,14 @@ impl Backend for TestNode {
         Box::pin(async { aegis_api::ClusterReadings::default() })
     }
 
+    fn comparison(
+        &self,
+        index: u64,
+    ) -> BoxFuture<'_, Result<aegis_api::TablesComparison, ChangeError>> {
+        let nodes = Vec::new();
+        Box::pin(async move { Ok(aegis_api::TablesComparison { index, nodes }) })
+    }
+
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>> {
         Box::pin(async { Ok(AutopilotStatus::default()) })
     }

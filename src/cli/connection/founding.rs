@@ -2,6 +2,7 @@
 //! good or because there was none.
 
 mod seats;
+mod tables;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -36,6 +37,9 @@ pub(crate) struct FoundArgs {
     /// Add your signature to this file, which another administrator has created
     #[arg(long, value_name = "FILE", conflicts_with = "out")]
     sign: Option<PathBuf>,
+    /// Do not compare the nodes' tables first; seats with unconfirmed tables may then stay silent
+    #[arg(long, conflicts_with = "sign")]
+    no_comparison: bool,
     /// Do not ask for confirmation
     #[arg(short, long)]
     yes: bool,
@@ -61,7 +65,8 @@ pub(crate) async fn run(
     args: &FoundArgs,
 ) -> Result<(), Failure> {
     let genesis = client.genesis().await?;
-    let operator = context.global.token_file.as_deref().map(secret::parent);
+    let token_file = context.global.token_file.clone();
+    let operator = token_file.as_deref().map(secret::parent);
     let (path, claims, mut file) = match (&args.sign, &args.out) {
         (Some(begun), _) => {
             let file = read_file(begun)?;
@@ -80,6 +85,18 @@ pub(crate) async fn run(
         }
         (None, None) => return Err(Failure::say(Exit::Usage, "give --out or --sign")),
     };
+    let mut about_tables = tables::take_statements(&mut file);
+    let accepted = match about_tables.first() {
+        Some(statement) => tables::claims_of(statement),
+        None if args.sign.is_some() || args.no_comparison => None,
+        None => tables::to_accept(context, client, &claims).await?,
+    };
+    if let Some(accepted) = accepted {
+        context.console.note(format_args!(
+            "You also accept the tables with the digest {}, which all new seats have after log entry {}.",
+            accepted.digest, accepted.index
+        ))?;
+    }
     let shown = path.display();
     let seats = claims.seats.iter();
     let seats: Vec<_> = seats
@@ -104,18 +121,24 @@ pub(crate) async fn run(
         // Ed25519 is deterministic, so a repeated signature is the same text.
         if !file.statements.contains(&statement) {
             file.statements.push(statement);
+            about_tables.extend(accepted.map(|accepted| accepted.sign(&key)));
         }
     }
-    let text =
-        serde_json::to_string_pretty(&file).map_err(Failure::context("cannot write JSON"))?;
-    let write = || match args.sign {
-        Some(_) => secret::replace_public(path, &text),
-        None => secret::create_public(path, text.as_bytes()),
+    let mut with_tables = file.clone();
+    with_tables.statements.extend(about_tables);
+    let write = |file: &FoundingFile| {
+        let text =
+            serde_json::to_string_pretty(file).map_err(Failure::context("cannot write JSON"))?;
+        let written = match args.sign {
+            Some(_) => secret::replace_public(path, &text),
+            None => secret::create_public(path, text.as_bytes()),
+        };
+        written.map_err(Failure::failed)
     };
     let needed = genesis.administrators().len() / 2 + 1;
     let signed = file.statements.len();
     if signed < needed {
-        write().map_err(Failure::failed)?;
+        write(&with_tables)?;
         return context.console.line(format_args!(
             "{signed} of {needed} required administrators have signed. The next one runs:\n  \
              aegis committee found --sign {shown} --administrator-key FILE"
@@ -123,8 +146,8 @@ pub(crate) async fn run(
     }
     // Finds errors before the file is written.
     let founding = Founding::read(&genesis, &file.statements).map_err(Failure::failed)?;
-    write().map_err(Failure::failed)?;
-    let answer = client.post_once("/committee/founding", &file).await;
+    write(&file)?;
+    let answer = client.post_once("/committee/founding", &with_tables).await;
     let answer = answer.map_err(|error| {
         Failure::from(error).advise(format_args!(
             "if the cluster has changed since the first signature, remove {shown} and start again"

@@ -2,6 +2,7 @@
 
 pub(crate) mod advice;
 pub(crate) mod committee;
+pub(crate) mod comparison;
 pub(crate) mod context;
 pub(crate) mod deciders;
 pub(crate) mod download;

@@ -9,6 +9,7 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
+use crate::operator::compare;
 use crate::operator::correct_time::{self, CorrectTimeArgs};
 use crate::operator::membership::{Consent, MembershipChange, done};
 use crate::operator::replace::{self, ReplaceArgs};
@@ -63,6 +64,8 @@ pub(crate) enum ClusterCommand {
         #[arg(long, value_name = "ADDRESS")]
         api_address: String,
     },
+    /// Check that all nodes have the same tables
+    Compare,
     /// Set the cluster's time back to real time, after the clocks of all nodes were ahead
     CorrectTime(Box<CorrectTimeArgs>),
     /// Remove a node for good
@@ -133,6 +136,7 @@ pub(crate) async fn run(
                 .await
         }
         ClusterCommand::Replace(args) => replace::run(context, &client, args).await,
+        ClusterCommand::Compare => compare::run(context, &client).await,
         ClusterCommand::CorrectTime(args) => correct_time::run(context, &client, args).await,
         ClusterCommand::Move {
             id,

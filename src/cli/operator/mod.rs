@@ -4,6 +4,7 @@ pub(crate) mod agent;
 pub(crate) mod autopilot;
 pub(crate) mod cluster;
 pub(crate) mod committee;
+pub(crate) mod compare;
 pub(crate) mod config_check;
 pub(crate) mod correct_time;
 pub(crate) mod doctor;

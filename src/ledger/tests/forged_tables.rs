@@ -40,6 +40,32 @@ fn step(world: &mut World, seats: &mut Seats) {
     }
 }
 
+/// The voting digest does not cover the quorum, so a validator works it out from the signed terms.
+#[test]
+fn a_validator_refuses_a_lower_quorum_and_another_document() {
+    let mut world = World::with_committee(4).and_agents(30);
+    let no = world.propose();
+    world.cast(1, no, Choice::For).unwrap();
+    let refused = |world: &World| {
+        let recount = query::recount(&world.tables, &world.genesis, no);
+        recount.unwrap().unwrap().unwrap_err().to_string()
+    };
+    let mut other = world.again();
+    forge(&mut world, key::proposal(no), |it: &mut ProposalRecord| {
+        it.frozen.as_mut().unwrap().quorum_required = 1;
+    });
+    assert!(refused(&world).contains("1 as their quorum_required"));
+
+    let mut text = query::document(&other.tables, no).unwrap().unwrap();
+    text.push(b' ');
+    other.tables.write(vec![Change {
+        table: Table::Documents,
+        key: key::proposal(no),
+        value: Some(text),
+    }]);
+    assert!(refused(&other).contains("proposal_digest"));
+}
+
 #[test]
 fn a_seat_decrypts_the_sum_of_the_certified_ballots_whatever_the_tables_say() {
     let (mut world, no) = sealed();

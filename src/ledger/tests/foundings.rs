@@ -14,7 +14,7 @@ use crate::walk::recount_every_closing;
 use crate::world::*;
 
 /// Returns the valid claims of a founding at this moment. The seats have the keys of new validators.
-fn claims(world: &World) -> FoundingClaims {
+pub fn claims(world: &World) -> FoundingClaims {
     let core = world.ledger.core();
     let seat = |n: u32| FoundedSeat {
         name: format!("w{n}"),
@@ -33,11 +33,11 @@ fn claims(world: &World) -> FoundingClaims {
     }
 }
 
-fn sign(claims: &FoundingClaims, signer: u32) -> String {
+pub fn sign(claims: &FoundingClaims, signer: u32) -> String {
     jws::sign(Typ::FOUNDING, &secret(signer), claims).unwrap()
 }
 
-fn found(world: &mut World, statements: Vec<String>) -> Result<Receipt, Refusal> {
+pub fn found(world: &mut World, statements: Vec<String>) -> Result<Receipt, Refusal> {
     world.admin(Command::FoundCommittee { statements })
 }
 

@@ -69,6 +69,7 @@ mod series;
 mod settings;
 mod spaces;
 mod statements;
+mod succession;
 mod tables;
 
 mod trees;

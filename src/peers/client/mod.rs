@@ -116,6 +116,12 @@ impl Peers {
         drop(removed);
     }
 
+    /// The second addresses, also of nodes that are not peers.
+    #[must_use]
+    pub fn second_addresses(&self) -> &BTreeMap<NodeId, PeerAddress> {
+        &self.pool.second_addresses
+    }
+
     /// The peers that have an address.
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {

@@ -8,11 +8,12 @@ use std::time::Duration;
 
 use aegis_peers::{NodeId, PeerError, Peers};
 use aegis_storage::{SaveError, SnapshotFile};
-use openraft::errors::{NetworkError, StreamingError};
+use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 
-use super::{RaftSnapshot, Snapshots, blocking};
+use super::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
 use crate::network::rpc_error;
+use crate::submit::Submitter;
 use crate::types::{LogId, RaftVote, Types};
 use crate::wire::{
     self, Blob, CHUNK_BYTES, SNAPSHOT, SnapshotAnswer, SnapshotResult, SnapshotStep,
@@ -33,11 +34,19 @@ enum SendError {
     Offset { to: NodeId, offset: u64, bytes: u64 },
     #[error("node {to} did not install the snapshot and asks for it again from byte {offset}")]
     NotInstalled { to: NodeId, offset: u64 },
+    #[error("there is no connection to node {to}")]
+    NotConnected { to: NodeId },
+    #[error("node {to} has refused the snapshot, because too few seats confirm it")]
+    Refused { to: NodeId },
 }
 
 impl From<SendError> for StreamingError<Types> {
     fn from(error: SendError) -> Self {
-        NetworkError::new(&error).into()
+        match error {
+            // openraft waits before it tries again.
+            SendError::NotConnected { .. } => Unreachable::new(&error).into(),
+            error => NetworkError::new(&error).into(),
+        }
     }
 }
 
@@ -81,6 +90,7 @@ impl Drop for RunningTransfer<'_> {
 pub(crate) struct Transmission<'a> {
     pub(crate) snapshots: &'a Snapshots,
     pub(crate) peers: &'a Peers,
+    pub(crate) submitter: &'a Submitter,
     pub(crate) to: NodeId,
     pub(crate) leader: RaftVote,
     /// The timeout of each request to the follower.
@@ -93,10 +103,17 @@ impl Transmission<'_> {
         self,
         snapshot: RaftSnapshot,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+        // openraft also starts transfers to dead members, again and again. They must not cost a file each.
+        let link = self.peers.status(self.to);
+        if !link.is_some_and(|link| link.bulk.connected) {
+            return Err(SendError::NotConnected { to: self.to }.into());
+        }
         let _sending = RunningTransfer::start(&self.snapshots.sending);
-        let last = snapshot.meta.last_log_id.ok_or(SendError::Empty)?;
-        let file = self.snapshots.file(snapshot.snapshot).await;
-        let file = file.map_err(SendError::from)?;
+        let file = self.file_to_send(snapshot.snapshot).await?;
+        let opened = file.clone();
+        let opened = blocking(move || open(opened)).await;
+        let last = opened.map_err(SendError::from)?.meta.last_log_id;
+        let last = last.ok_or(SendError::Empty)?;
         match self.send_file(last, &file).await {
             Ok(response) => Ok(response),
             Err(SendFailure::OfPeer(error)) => Err(error),
@@ -105,6 +122,32 @@ impl Transmission<'_> {
                 Err(error)
             }
         }
+    }
+
+    /// Returns a file that the follower can have confirmed. It may be newer than the snapshot that openraft has chosen.
+    /// openraft then sends some entries that the follower has already, and the follower skips them.
+    async fn file_to_send(&self, chosen: SnapshotData) -> Result<SnapshotFile, SendError> {
+        let snapshots = self.snapshots;
+        let Some(comparison) = snapshots.guard.comparison() else {
+            return Ok(snapshots.file(chosen).await?);
+        };
+        let mut confirmable = snapshots.confirmable.lock().await;
+        match chosen {
+            SnapshotData::File(file) if *confirmable == Some(file.digest) => return Ok(file),
+            other => drop(other),
+        }
+        let mut compared = snapshots.compared.subscribe();
+        let submitted = self.submitter.submit(vec![comparison]).await;
+        if let Err(error) = submitted.and_then(|mut results| results.remove(0)) {
+            tracing::info!(%error, "cannot commit a comparison, so the snapshot has the applied tables");
+        }
+        // The first result is an error if the channel has dropped an older view.
+        let view = compared.try_recv().or_else(|_| compared.try_recv());
+        drop(compared);
+        let view = view.unwrap_or_else(|_| snapshots.store.view());
+        let file = snapshots.file(SnapshotData::View(view)).await?;
+        *confirmable = Some(file.digest);
+        Ok(file)
     }
 
     async fn send_file(
@@ -130,6 +173,12 @@ impl Transmission<'_> {
             let SnapshotAnswer::V1(result) = wire::decode(&answer).map_err(SendError::from)?;
             Ok(result)
         };
+        let install = async || match step(SnapshotStep::Install).await {
+            Ok(SnapshotResult::SendFrom { offset }) => {
+                Err(SendError::NotInstalled { to, offset }.into())
+            }
+            result => result.map_err(SendFailure::OfFile),
+        };
 
         let mut result = step(SnapshotStep::Offer { bytes }).await?;
         loop {
@@ -140,16 +189,12 @@ impl Transmission<'_> {
                 SnapshotResult::SendFrom { offset } if offset > bytes => {
                     return Err(SendError::Offset { to, offset, bytes }.into());
                 }
-                SnapshotResult::SendFrom { offset } if offset == bytes => {
-                    match step(SnapshotStep::Install)
-                        .await
-                        .map_err(SendFailure::OfFile)?
-                    {
-                        SnapshotResult::SendFrom { offset } => {
-                            return Err(SendError::NotInstalled { to, offset }.into());
-                        }
-                        done => done,
-                    }
+                SnapshotResult::SendFrom { offset } if offset == bytes => install().await?,
+                SnapshotResult::Installing => install().await?,
+                SnapshotResult::Refused => {
+                    let mut confirmable = self.snapshots.confirmable.lock().await;
+                    confirmable.take_if(|confirmable| *confirmable == digest);
+                    return Err(SendError::Refused { to }.into());
                 }
                 SnapshotResult::SendFrom { offset } => {
                     let piece = read_piece(Arc::clone(&open), offset, bytes);

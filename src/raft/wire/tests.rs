@@ -174,6 +174,8 @@ fn the_encoding_of_snapshot_messages_is_stable() {
         SnapshotAnswer::V1(SnapshotResult::Outvoted { vote: VOTER }),
         "0002030201"
     );
+    pinned!(SnapshotAnswer::V1(SnapshotResult::Installing), "0003");
+    pinned!(SnapshotAnswer::V1(SnapshotResult::Refused), "0004");
 }
 
 fn append() -> AppendEntriesRequest<Types> {

@@ -228,4 +228,8 @@ pub(crate) enum SnapshotResult {
     Done { vote: WireVote },
     /// The follower has voted for a leader with a newer term.
     Outvoted { vote: WireVote },
+    /// The follower is still checking or installing the file. The leader repeats the step.
+    Installing,
+    /// The follower's guard has refused the file. The leader sends a newer one.
+    Refused,
 }

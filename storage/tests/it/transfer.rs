@@ -1,10 +1,11 @@
 //! Tests of the folder with snapshots, and of receiving a snapshot.
 
 use std::fs;
+use std::ops::ControlFlow;
 
 use aegis_crypto::Digest;
 use aegis_ledger::Table;
-use aegis_storage::{ReceiveError, SaveError, SnapshotFile, Store, StoreOptions};
+use aegis_storage::{ReceiveError, SaveError, SnapshotFile, Store, StoreOptions, tables_digest};
 
 use crate::support::{DataFolder, append, applied, dump, put, records};
 
@@ -45,11 +46,64 @@ fn an_interrupted_transfer_continues_at_its_offset() {
         })
     ));
     receiver.append(100, rest).unwrap();
-    let (file, info) = receiver.finish().unwrap();
+    let verified = receiver.verify().unwrap();
+    let info = verified.info.clone();
+    let file = verified.keep().unwrap();
     assert_eq!(info.digest, sent.digest);
     assert_eq!(store.snapshots().latest().unwrap(), Some(file.clone()));
     store.install(&file.path).unwrap();
     assert_eq!(dump(&store.view()), dump(&source.view()));
+}
+
+fn digest_of(store: &Store) -> Digest {
+    let digest = tables_digest(&store.view(), || ControlFlow::Continue(()));
+    digest.unwrap().unwrap()
+}
+
+/// Sends a snapshot of `source` to `store`, which discards it. Returns the digest of its tables.
+fn received_digest(source: &Store, store: &Store) -> Digest {
+    let (sent, _) = source.snapshots().save(&source.view()).unwrap();
+    let mut receiver = store.snapshots().receive(sent.digest, sent.bytes).unwrap();
+    assert_eq!(receiver.offset(), 0, "a discarded file was kept");
+    receiver.append(0, &fs::read(sent.path).unwrap()).unwrap();
+    let verified = receiver.verify().unwrap();
+    assert_eq!(store.snapshots().list().unwrap(), [], "it may be forged");
+    let digest = verified.tables;
+    verified.discard().unwrap();
+    digest
+}
+
+/// Nodes of different versions compare these digests.
+#[test]
+fn the_digest_of_tables_has_not_changed() {
+    let (_folder, source, ..) = source();
+    assert_eq!(
+        digest_of(&source).to_string(),
+        "3717a3f59e759a515c5154ab9189c1e8a83fa7a5098d5c4c73ae27bba159d315"
+    );
+    let folder = DataFolder::new();
+    let store = folder.open();
+    for _ in 0..2 {
+        assert_eq!(received_digest(&source, &store), digest_of(&source));
+    }
+}
+
+#[test]
+fn a_changed_row_of_any_table_changes_the_digest_of_a_snapshot() {
+    let (_folder, source, ..) = source();
+    let folder = DataFolder::new();
+    let store = folder.open();
+    let mut digests = vec![digest_of(&source)];
+    for table in Table::ALL {
+        for value in [b"1", b"2"] {
+            let changes = [put(table, b"row", value)];
+            source.commit_state(&changes, &applied(9)).unwrap();
+            let digest = received_digest(&source, &store);
+            assert_eq!(digest, digest_of(&source), "{table:?}");
+            assert!(!digests.contains(&digest), "{table:?}");
+            digests.push(digest);
+        }
+    }
 }
 
 #[test]
@@ -89,14 +143,14 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
         Err(ReceiveError::Overrun { .. })
     ));
     assert!(matches!(
-        receiver.finish(),
+        receiver.verify(),
         Err(ReceiveError::Incomplete { found: 0, .. })
     ));
 
     let mut receiver = dir.receive(Digest::of("other"), sent.bytes).unwrap();
     receiver.append(0, &bytes).unwrap();
     assert!(matches!(
-        receiver.finish(),
+        receiver.verify(),
         Err(ReceiveError::OtherDigest { .. })
     ));
 
@@ -104,7 +158,7 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
     damaged[200] ^= 1;
     let mut receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     receiver.append(0, &damaged).unwrap();
-    assert!(matches!(receiver.finish(), Err(ReceiveError::Bad(_))));
+    assert!(matches!(receiver.verify(), Err(ReceiveError::Bad(_))));
     let receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     assert_eq!(receiver.offset(), 0, "the damaged bytes were kept");
     assert_eq!(dir.latest().unwrap(), None);

@@ -226,6 +226,7 @@ impl RaftCluster {
                 Arc::clone(&slowness_ms),
             )),
             admission: Arc::new(NoPoison),
+            guard: Arc::new(aegis_raft::NoGuard),
             clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             observer: Arc::new(NoObserver),
         };

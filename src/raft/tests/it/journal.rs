@@ -86,9 +86,8 @@ impl Machine for Journal {
             .map_err(MachineError::new)?;
         if let Some(number) = known {
             return Ok(AppliedCommand {
-                changes: Vec::new(),
                 answer: number.into(),
-                urgent: false,
+                ..AppliedCommand::default()
             });
         }
         self.count += 1;
@@ -106,7 +105,7 @@ impl Machine for Journal {
         Ok(AppliedCommand {
             changes,
             answer: number.into(),
-            urgent: false,
+            ..AppliedCommand::default()
         })
     }
 

@@ -1,0 +1,339 @@
+//! Receiving a snapshot from the leader.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_crypto::Digest;
+use aegis_peers::{NodeId, PeerRefusal, Peers};
+use aegis_storage::{ReceiveError, SnapshotHeader, SnapshotReceiver, Store};
+use bytes::Bytes;
+use openraft::Snapshot;
+use openraft::async_runtime::watch::WatchReceiver as _;
+use tokio::sync::{Mutex, watch};
+use tokio::task::spawn_blocking;
+use tokio::time::{sleep, timeout};
+use tokio_util::task::AbortOnDropHandle;
+
+use super::{SnapshotData, meta_of};
+use crate::change::nodes;
+use crate::guard::{ReceivedSnapshot, SnapshotGuard};
+use crate::restore::former_members;
+use crate::server::check_sender;
+use crate::state::Core;
+use crate::types::RaftVote;
+use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
+
+/// A follower waits this long before it refuses a snapshot. Without this pause, the leader would offer another one at
+/// once, long before the cause can be gone.
+const REFUSAL_PAUSE: Duration = Duration::from_secs(2);
+/// The longest time for which a follower holds back its answer while it checks and installs a snapshot. It is shorter
+/// than the shortest timeout of a step.
+const ANSWER_WITHIN: Duration = Duration::from_secs(5);
+/// The most members of a snapshot to which a follower connects. A forged snapshot could name thousands.
+const MEMBERS_MAX: usize = 64;
+/// The answer to a step of an unknown transfer: the leader must send the file from the start.
+const FROM_THE_START: SnapshotResult = SnapshotResult::SendFrom { offset: 0 };
+
+/// A transfer in progress, on the receiving follower.
+enum Transfer {
+    Receiving {
+        digest: Digest,
+        receiver: SnapshotReceiver,
+    },
+    /// The file is complete. A task checks and installs it, so the work continues if a request of the leader times out.
+    Installing {
+        digest: Digest,
+        leader: RaftVote,
+        task: AbortOnDropHandle<Result<SnapshotResult, PeerRefusal>>,
+    },
+}
+
+impl Transfer {
+    fn installs(&self, file: Digest, sender: RaftVote) -> bool {
+        matches!(self, Self::Installing { digest, leader, .. } if (*digest, *leader) == (file, sender))
+    }
+}
+
+/// Receives snapshots, one at a time.
+pub(crate) struct TransferReceiver {
+    installer: Installer,
+    store: Store,
+    transfer: Mutex<Option<Transfer>>,
+    /// The reason why the last offered snapshot does not fit on the disk; `None` if it fits.
+    no_space: watch::Sender<Option<String>>,
+}
+
+impl TransferReceiver {
+    pub(crate) fn new(
+        core: Core,
+        store: Store,
+        peers: Peers,
+        guard: Arc<dyn SnapshotGuard>,
+    ) -> Self {
+        Self {
+            installer: Installer { core, peers, guard },
+            store,
+            transfer: Mutex::new(None),
+            no_space: watch::Sender::default(),
+        }
+    }
+
+    /// Returns a channel with the reason why the last offered snapshot does not fit on the disk; `None` if it fits.
+    pub(crate) fn no_space(&self) -> watch::Receiver<Option<String>> {
+        self.no_space.subscribe()
+    }
+
+    /// Creates the refusal of a snapshot. If the disk lacks space, also records the reason for the node's status.
+    async fn refuse(&self, error: &ReceiveError) -> PeerRefusal {
+        if let ReceiveError::NoSpace { .. } = error {
+            self.no_space.send_replace(Some(error.to_string()));
+            sleep(REFUSAL_PAUSE).await;
+        }
+        refuse(error)
+    }
+
+    /// Handles one step of a transfer.
+    pub(crate) async fn step(&self, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
+        let wire::Snapshot::V1 {
+            leader,
+            last,
+            digest,
+            step,
+        } = wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
+        check_sender(from, &leader)?;
+        let mut transfer = self.transfer.lock().await;
+        let is_installing = transfer
+            .as_ref()
+            .is_some_and(|transfer| transfer.installs(digest, leader));
+        let result = match self.newer_vote(&leader) {
+            Some(vote) => SnapshotResult::Outvoted { vote: vote.into() },
+            None => match step {
+                SnapshotStep::Offer { .. } if self.covers(last.index) => {
+                    self.no_space.send_replace(None);
+                    SnapshotResult::Done {
+                        vote: leader.into(),
+                    }
+                }
+                SnapshotStep::Offer { bytes } if is_installing => {
+                    SnapshotResult::SendFrom { offset: bytes }
+                }
+                SnapshotStep::Offer { bytes } => {
+                    tracing::info!(
+                        %from,
+                        index = last.index,
+                        bytes,
+                        "the leader offers a snapshot"
+                    );
+                    self.start_transfer(&mut transfer, digest, bytes).await?
+                }
+                SnapshotStep::Chunk { offset, data } => {
+                    let piece = body.slice_ref(data.0);
+                    receive_chunk(&mut transfer, digest, offset, piece).await?
+                }
+                SnapshotStep::Install if is_installing => outcome(&mut transfer).await?,
+                SnapshotStep::Install => self.install(&mut transfer, from, leader, digest).await?,
+            },
+        };
+        Ok(wire::encode(&SnapshotAnswer::V1(result)))
+    }
+
+    /// Returns this node's vote, if it is newer than the sender's.
+    fn newer_vote(&self, leader: &RaftVote) -> Option<RaftVote> {
+        let vote = self.installer.core.metrics().borrow_watched().vote;
+        (vote > *leader).then_some(vote)
+    }
+
+    /// Returns true if this node has applied all entries up to `index`. In that case, the snapshot was already
+    /// installed, and only the answer was lost.
+    fn covers(&self, index: u64) -> bool {
+        let applied = self.installer.core.metrics().borrow_watched().last_applied;
+        applied.is_some_and(|applied| applied.index >= index)
+    }
+
+    async fn start_transfer(
+        &self,
+        transfer: &mut Option<Transfer>,
+        digest: Digest,
+        bytes: u64,
+    ) -> Result<SnapshotResult, PeerRefusal> {
+        // The received part of a file stays on disk, so a transfer of the same file continues. A transfer of another
+        // file starts again.
+        drop(transfer.take());
+        let store = self.store.clone();
+        let receiver = spawn_blocking(move || store.snapshots().receive(digest, bytes)).await;
+        let receiver = match receiver.map_err(PeerRefusal::failed)? {
+            Ok(receiver) => receiver,
+            Err(error) => return Err(self.refuse(&error).await),
+        };
+        self.no_space.send_replace(None);
+        let offset = receiver.offset();
+        *transfer = Some(Transfer::Receiving { digest, receiver });
+        Ok(SnapshotResult::SendFrom { offset })
+    }
+
+    async fn install(
+        &self,
+        transfer: &mut Option<Transfer>,
+        from: NodeId,
+        leader: RaftVote,
+        digest: Digest,
+    ) -> Result<SnapshotResult, PeerRefusal> {
+        let Some(receiver) = take_receiver(transfer, digest) else {
+            return Ok(FROM_THE_START);
+        };
+        // If the disk has filled up in the meantime, installing the snapshot would stop this node. So this node
+        // refuses, and keeps the received file for later.
+        if let Err(error) = receiver.check_space() {
+            drop(receiver);
+            return Err(self.refuse(&error).await);
+        }
+        let task = tokio::spawn(self.installer.clone().run(receiver, from, leader));
+        *transfer = Some(Transfer::Installing {
+            digest,
+            leader,
+            task: AbortOnDropHandle::new(task),
+        });
+        outcome(transfer).await
+    }
+}
+
+/// Waits a while for the end of an installation. A leader of an older version cannot decode
+/// [`SnapshotResult::Installing`]; it offers the file again, and so gets here again.
+async fn outcome(transfer: &mut Option<Transfer>) -> Result<SnapshotResult, PeerRefusal> {
+    let Some(Transfer::Installing { task, .. }) = transfer else {
+        return Ok(FROM_THE_START);
+    };
+    let Ok(ended) = timeout(ANSWER_WITHIN, task).await else {
+        return Ok(SnapshotResult::Installing);
+    };
+    *transfer = None;
+    ended.map_err(PeerRefusal::failed)?
+}
+
+/// Checks and installs complete files.
+#[derive(Clone)]
+struct Installer {
+    core: Core,
+    peers: Peers,
+    guard: Arc<dyn SnapshotGuard>,
+}
+
+impl Installer {
+    async fn run(
+        self,
+        receiver: SnapshotReceiver,
+        from: NodeId,
+        leader: RaftVote,
+    ) -> Result<SnapshotResult, PeerRefusal> {
+        let verified = on_disk(move || receiver.verify()).await?;
+        let meta = meta_of(&verified.info.header).map_err(PeerRefusal::failed)?;
+        let connections = self.connect(&verified.info.header)?;
+        let checked = self.guard.check(ReceivedSnapshot {
+            leader: from,
+            term: leader.leader_id.term,
+            info: verified.info.clone(),
+            tables: verified.tables,
+        });
+        let installation = checked.await;
+        drop(connections);
+        let Some(installation) = installation else {
+            on_disk(move || verified.discard()).await?;
+            sleep(REFUSAL_PAUSE).await;
+            return Ok(SnapshotResult::Refused);
+        };
+        let file = on_disk(move || verified.keep()).await?;
+        let snapshot = SnapshotData::Received(file, installation);
+        let installed = self
+            .core
+            .install_full_snapshot(leader, Snapshot { meta, snapshot });
+        let vote = installed.await.map_err(PeerRefusal::failed)?.vote.into();
+        Ok(SnapshotResult::Done { vote })
+    }
+
+    /// Connects to the members that this node does not know yet, so that the guard can ask them. The configuration
+    /// counts too, since a forged snapshot may leave members out.
+    fn connect(&self, header: &SnapshotHeader) -> Result<TemporaryConnections, PeerRefusal> {
+        let members = former_members(header).map_err(PeerRefusal::failed)?;
+        let members = members.into_iter().take(MEMBERS_MAX);
+        let members =
+            members.filter_map(|(id, (node, _))| Some((id, node.peer_addr.parse().ok()?)));
+        let own = self.core.metrics().borrow_watched().id;
+        let mut added = BTreeSet::new();
+        for (id, address) in members.chain(self.peers.second_addresses().clone()) {
+            if id.get() != own && self.peers.status(id).is_none() {
+                self.peers.set_address(id, address);
+                added.insert(id);
+            }
+        }
+        let installer = self.clone();
+        Ok(TemporaryConnections { installer, added })
+    }
+}
+
+/// Connections that close when this value is dropped, unless their nodes have become members.
+struct TemporaryConnections {
+    installer: Installer,
+    added: BTreeSet<NodeId>,
+}
+
+impl Drop for TemporaryConnections {
+    fn drop(&mut self) {
+        let Installer { core, peers, .. } = &self.installer;
+        let members = nodes(&core.server_metrics().borrow_watched().membership_config);
+        for id in &self.added {
+            if !members.contains_key(&id.get()) {
+                peers.remove(*id);
+            }
+        }
+    }
+}
+
+async fn on_disk<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, ReceiveError> + Send + 'static,
+) -> Result<T, PeerRefusal> {
+    let done = spawn_blocking(work).await.map_err(PeerRefusal::failed)?;
+    done.map_err(|error| refuse(&error))
+}
+
+fn take_receiver(transfer: &mut Option<Transfer>, file: Digest) -> Option<SnapshotReceiver> {
+    match transfer.take() {
+        Some(Transfer::Receiving { digest, receiver }) if digest == file => Some(receiver),
+        other => {
+            *transfer = other;
+            None
+        }
+    }
+}
+
+async fn receive_chunk(
+    transfer: &mut Option<Transfer>,
+    digest: Digest,
+    offset: u64,
+    piece: Bytes,
+) -> Result<SnapshotResult, PeerRefusal> {
+    let Some(mut receiver) = take_receiver(transfer, digest) else {
+        return Err(PeerRefusal::unavailable(
+            "no transfer of this snapshot is in progress",
+        ));
+    };
+    let written = spawn_blocking(move || {
+        // If the leader has sent a piece twice, this node does not write it again, and answers with its current offset.
+        let written = if offset == receiver.offset() {
+            receiver.append(offset, &piece)
+        } else {
+            Ok(receiver.offset())
+        };
+        (receiver, written)
+    });
+    let (receiver, written) = written.await.map_err(PeerRefusal::failed)?;
+    *transfer = Some(Transfer::Receiving { digest, receiver });
+    let offset = written.map_err(|error| refuse(&error))?;
+    Ok(SnapshotResult::SendFrom { offset })
+}
+
+fn refuse(error: &ReceiveError) -> PeerRefusal {
+    tracing::warn!(%error, "could not receive a snapshot");
+    PeerRefusal::failed(error)
+}
