@@ -30,6 +30,9 @@ const SIDES = ['for', 'against', 'abstain', 'approve', 'reject'];
  * @type {Record<string, string>}
  */
 const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ranking', condorcet: 'ranking' };
+// The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
+const CONFIDENCE_THRESHOLD = 0.67;
+const THRESHOLD_ROUNDS_MAX = 3;
 
 const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
 const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
@@ -306,6 +309,9 @@ export class Client {
    * day return the id of the same proposal.
    *
    * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
+   *
+   * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
+   * `max_rounds` that the category needs, unless the document has them.
    * @param {Members} document
    * @param {{ name?: string, secret?: boolean }} [options]
    */
@@ -313,7 +319,7 @@ export class Client {
     const { metadata } = document;
     const asked = secret
       ? { ...document, metadata: { ...metadata, aegis: { ...metadata?.aegis, results: 'secret' } } } : document;
-    return this.#propose('/proposals', await this.#written(asked), name);
+    return this.#propose('/proposals', await this.#written(await this.#withThreshold(asked)), name);
   }
 
   /**
@@ -343,6 +349,10 @@ export class Client {
     if (rule) {
       const path = `/approval-rules/${encodeURIComponent(rule)}?requester=${encodeURIComponent(this.agent)}`;
       asked = (await this.get(path)).request;
+      // This node may lie, but all nodes compare a request with the rule that it names.
+      if (asked?.metadata?.aegis?.rule?.name !== rule) {
+        throw new Mismatch(`the node's answer is not a request under the rule ${rule}, so nobody was asked`);
+      }
     }
     const document = await this.#written({
       ...asked, type: 'approval', title, description: reason, voting_period_s: withinS,
@@ -494,15 +504,51 @@ export class Client {
    * @param {Members} document
    */
   async #written(document) {
-    const [space, name] = this.agent.split('.', 2);
+    const space = await this.#space();
+    return canonical(space ? { space: space.id, ...document } : document);
+  }
+
+  /**
+   * The agent's space, or `undefined` for `default`.
+   * @returns {Promise<Members | undefined>}
+   */
+  async #space() {
+    const [id, name] = this.agent.split('.', 2);
     if (name !== undefined) {
-      for await (const { id } of this.each('/spaces', 'spaces')) {
-        if (id === space) {
-          return canonical({ space, ...document });
+      for await (const space of this.each('/spaces', 'spaces')) {
+        if (space.id === id) {
+          return space;
         }
       }
     }
-    return canonical(document);
+    return undefined;
+  }
+
+  /**
+   * Adds the threshold and the number of rounds that the document's category needs.
+   * @param {Members} document
+   */
+  async #withThreshold(document) {
+    const category = document.category ?? 'standard';
+    if (document.method !== 'confidence_weighted' || category === 'standard') {
+      return document;
+    }
+    const chosen = (await this.#space())?.policies[category];
+    /** @type {Members[]} */
+    const policies = (await this.get('/policies')).policies;
+    const policy = policies.find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
+    if (!policy || policy.method === 'confidence_weighted') {
+      return document;
+    }
+    const needed = { ...document };
+    const [numerator, denominator = 1] = String(policy.threshold).split('/');
+    if (Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD) {
+      needed.consensus_threshold ??= policy.threshold;
+    }
+    if (policy.max_rounds <= THRESHOLD_ROUNDS_MAX) {
+      needed.max_rounds ??= THRESHOLD_ROUNDS_MAX;
+    }
+    return needed;
   }
 
   /**

@@ -1,7 +1,8 @@
 # GitHub Actions: asks for an approval when a tag is pushed, and deploys in a later run, so that no runner has to wait.
 #
-# After two of three people have approved, start this workflow by hand or through GitHub's API, with the number of the run
-# that asked. It needs the same secrets and variables as github.yml. The ticket is useless without the deployer's key.
+# After two of three people have approved, start this workflow for the same tag, by hand or through GitHub's API, with the
+# number of the run that asked. It needs the same files, secrets and variables as github.yml. The ticket is useless without
+# the deployer's key.
 name: deploy-later
 on:
   push:
@@ -16,6 +17,7 @@ permissions:
   contents: read
 env:
   AEGIS_AGENT: deployer
+  AEGIS_CA_FILE: ca.pem
   AEGIS_ENDPOINT: ${{ vars.AEGIS_ENDPOINT }}
 jobs:
   ask:
@@ -23,6 +25,16 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
+      - name: Install aegis
+        env:
+          TARBALL_URL: ${{ vars.TARBALL_URL }}
+          TARBALL_SHA256: ${{ vars.TARBALL_SHA256 }}
+        run: |
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output aegis.tar.gz "$TARBALL_URL"
+          echo "$TARBALL_SHA256  aegis.tar.gz" | sha256sum --check
+          mkdir aegis && tar --extract --file aegis.tar.gz --strip-components 1 --directory aegis
+          echo "$RUNNER_TEMP/aegis" >>"$GITHUB_PATH"
       - name: Ask for the approval
         env:
           DEPLOYER_KEY: ${{ secrets.DEPLOYER_KEY }}
@@ -30,10 +42,12 @@ jobs:
         run: |
           export AEGIS_KEY_FILE="$RUNNER_TEMP/deployer.pem"
           (umask 077 && printf '%s\n' "$DEPLOYER_KEY" >"$AEGIS_KEY_FILE")
+          # Both jobs write their commit to this file, so the approval is valid for no other commit.
+          echo "$GITHUB_SHA" >commit.txt
           aegis gate --detach ticket.json --any-machine --need 2 --of alice,bob,carol --within 8h \
             --genesis genesis.json --title "Deploy $GITHUB_REF_NAME" \
             --reason "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID" \
-            --secret-env DEPLOY_TOKEN -- ./deploy.sh "$GITHUB_SHA"
+            --bind commit.txt --secret-env DEPLOY_TOKEN -- ./deploy.sh "$GITHUB_SHA"
       - uses: actions/upload-artifact@v4
         with:
           name: ticket
@@ -43,8 +57,17 @@ jobs:
     if: github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     steps:
-      # Start the workflow for the approved tag. A deploy.sh that differs from the approved one is refused.
       - uses: actions/checkout@v4
+      - name: Install aegis
+        env:
+          TARBALL_URL: ${{ vars.TARBALL_URL }}
+          TARBALL_SHA256: ${{ vars.TARBALL_SHA256 }}
+        run: |
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output aegis.tar.gz "$TARBALL_URL"
+          echo "$TARBALL_SHA256  aegis.tar.gz" | sha256sum --check
+          mkdir aegis && tar --extract --file aegis.tar.gz --strip-components 1 --directory aegis
+          echo "$RUNNER_TEMP/aegis" >>"$GITHUB_PATH"
       - uses: actions/download-artifact@v4
         with:
           name: ticket
@@ -59,4 +82,5 @@ jobs:
           (umask 077 && printf '%s\n' "$DEPLOYER_KEY" >"$AEGIS_KEY_FILE")
           # GitHub does not keep the permissions of artifacts.
           chmod 600 ticket.json
+          echo "$GITHUB_SHA" >commit.txt
           exec aegis gate --resume ticket.json --no-wait --genesis genesis.json

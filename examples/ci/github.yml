@@ -1,7 +1,8 @@
 # GitHub Actions: a job that deploys after two of three people have approved it.
 #
-# Needs: `aegis` on the runner, and in the repository a genesis.json from somebody you trust.
-# Secrets: DEPLOYER_KEY (the agent's private key), DEPLOY_TOKEN (for deploy.sh). Variable: AEGIS_ENDPOINT.
+# The repository needs the cluster's genesis.json and ca.pem, from somebody you trust.
+# Secrets: DEPLOYER_KEY (the agent's private key), DEPLOY_TOKEN (for deploy.sh).
+# Variables: AEGIS_ENDPOINT; TARBALL_URL and TARBALL_SHA256, for the tarball of aegis that `make dist` creates.
 # The runner waits for the approvers, which uses paid minutes. github-later.yml does not wait.
 name: deploy
 on:
@@ -16,9 +17,20 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+      - name: Install aegis
+        env:
+          TARBALL_URL: ${{ vars.TARBALL_URL }}
+          TARBALL_SHA256: ${{ vars.TARBALL_SHA256 }}
+        run: |
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output aegis.tar.gz "$TARBALL_URL"
+          echo "$TARBALL_SHA256  aegis.tar.gz" | sha256sum --check
+          mkdir aegis && tar --extract --file aegis.tar.gz --strip-components 1 --directory aegis
+          echo "$RUNNER_TEMP/aegis" >>"$GITHUB_PATH"
       - name: Deploy once it is approved
         env:
           AEGIS_AGENT: deployer
+          AEGIS_CA_FILE: ca.pem
           AEGIS_ENDPOINT: ${{ vars.AEGIS_ENDPOINT }}
           DEPLOYER_KEY: ${{ secrets.DEPLOYER_KEY }}
           DEPLOY_TOKEN: ${{ secrets.DEPLOY_TOKEN }}

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::{Digest, NumberText};
-use aegis_ledger::{Rank, Tally};
+use aegis_ledger::{NamedRule, ProposalType, Rank, Tally};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -120,6 +120,12 @@ impl ProposalDetails {
         self.status == "voting" && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
     }
 
+    /// Returns true if the author has named or filtered the electors. Approvers do not count as electors here.
+    #[must_use]
+    pub fn has_chosen_electors(&self) -> bool {
+        self.electorate.is_some() && self.r#type != ProposalType::Approval.as_str()
+    }
+
     /// The names of the options, by id. Only some proposals, like imported elections, have names beside the ids.
     #[must_use]
     pub fn option_names(&self) -> BTreeMap<&str, &str> {
@@ -205,6 +211,12 @@ pub struct ApprovalDetails {
     /// The latest time at which the approval can be used, if the requester has set one.
     #[serde(default)]
     pub use_until: Option<Timestamp>,
+    /// The rule that the request follows, if it names one. Absent in answers of older nodes.
+    #[serde(default)]
+    pub rule: Option<NamedRule>,
+    /// Whether the approval was given, and then cancelled. Absent in answers of older nodes.
+    #[serde(default)]
+    pub withdrawn: bool,
     /// SHA-256 of the request's document. Absent in answers of older nodes.
     #[serde(default)]
     pub digest: Option<Digest>,
@@ -321,6 +333,9 @@ pub struct Results {
     pub abstain_in_threshold: bool,
     pub method: String,
     pub electorate_size: u64,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    pub author_chose_electors: bool,
     pub certified: bool,
     pub winner: Option<String>,
     pub full_result: Option<OptionsResult>,

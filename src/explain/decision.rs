@@ -48,6 +48,12 @@ impl Explanation {
                 statement.ballots_count, statement.ballots_root
             ),
         );
+        if statement.voting.is_some() {
+            explanation.put(
+                "electors",
+                "only the document shows whether the author chose them",
+            );
+        }
         explanation.put("result", statement.result);
         explanation.put_consequences(statement);
         explanation

@@ -71,7 +71,8 @@ pub fn support(results: &Results) -> String {
     format!("the votes for it have {share} of the voting power{who}; {needed}")
 }
 
-/// Says how many voted, whether that is a quorum, and whether the abstentions made the difference.
+/// Says how many voted, whether that is a quorum, whether the abstentions made the difference, and whether the author
+/// chose the electors.
 #[must_use]
 pub fn quorum(results: &Results) -> String {
     let count = &results.results;
@@ -94,10 +95,13 @@ pub fn quorum(results: &Results) -> String {
         }
         (true, false) => format!("The quorum of {needed} is reached"),
     };
-    format!(
-        "{voted} of {} voted{delegated}. {made}.",
-        results.electorate_size
-    )
+    let electors = results.electorate_size;
+    let chosen = match (results.author_chose_electors, electors) {
+        (false, _) => String::new(),
+        (true, 1) => " The author chose the only elector.".to_owned(),
+        (true, _) => format!(" The author chose the {electors} electors."),
+    };
+    format!("{voted} of {electors} voted{delegated}. {made}.{chosen}")
 }
 
 /// Says what a tie between `for` and `against` means for the outcome.

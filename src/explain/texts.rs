@@ -10,8 +10,9 @@ use std::num::ParseIntError;
 
 use aegis_answers::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
-use aegis_ledger::{Approval, Method, Outcome, Ppb, SECRET_TALLY_VERSION};
+use aegis_ledger::{Approval, Document, Method, NamedRule, Outcome, Ppb, SECRET_TALLY_VERSION};
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::value::RawValue;
 
 /// The limits for parsing a text. The committee has certified the text's digest, so its length needs no limit.
@@ -27,6 +28,8 @@ const ONE_PPB: u128 = Ppb::ONE.0 as u128;
 pub struct DecisionTexts {
     document: DocumentTexts,
     result: ResultTexts,
+    /// The approval rule that the document names.
+    rule: Option<NamedRule>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -34,6 +37,7 @@ struct DocumentTexts {
     title: String,
     #[serde(default)]
     content: Box<RawValue>,
+    electorate: Option<IgnoredAny>,
 }
 
 /// The fields of the full result that are shown.
@@ -157,7 +161,14 @@ impl DecisionTexts {
         Ok(Self {
             document: from_slice_strict(document.as_bytes(), LIMITS)?,
             result: from_slice_strict(result.as_bytes(), LIMITS)?,
+            rule: Document::parse(document).ok().and_then(|it| it.rule()),
         })
+    }
+
+    /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
+    #[must_use]
+    pub const fn has_chosen_electors(&self) -> bool {
+        self.document.electorate.is_some() && self.rule.is_none()
     }
 
     pub(crate) fn title(&self) -> &str {
@@ -174,11 +185,16 @@ impl DecisionTexts {
         {
             let (yes, needed) = (self.result.choices.r#for.heads, rules.quorum_required);
             let asked = rules.electorate_size;
+            let rule = self.rule.as_ref().map_or_else(
+                || "none; the requester chose the approvers".to_owned(),
+                NamedRule::to_string,
+            );
             return vec![
                 (
                     "approved",
                     format!("by {yes} of {asked} approvers; {needed} were needed"),
                 ),
+                ("rule", rule),
                 ("requester", approval.requester),
                 ("action", approval.action.get().to_owned()),
             ];
@@ -205,7 +221,14 @@ impl DecisionTexts {
         let secret = rules
             .is_secret()
             .then(|| ("ballots", SECRET_VOTE.to_owned()));
-        chosen.into_iter().chain(rest).chain(secret).collect()
+        let electors = format!("{}, chosen by the author", rules.electorate_size);
+        let electors = self.has_chosen_electors().then_some(("electors", electors));
+        chosen
+            .into_iter()
+            .chain(rest)
+            .chain(electors)
+            .chain(secret)
+            .collect()
     }
 }
 

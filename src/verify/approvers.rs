@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use aegis_crypto::Digest;
 use aegis_ledger::{
     AgentId, Approval, CheckedBallot, Choice, Document, Electorate, FrozenTerms, LedgerTime,
-    without_salt,
+    NamedRule, without_salt,
 };
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -36,6 +36,8 @@ pub struct Approvers {
     run_sha256: Digest,
     /// The number of approvals that were required.
     need: u64,
+    /// The rule that determined the approvers. `None` if the requester chose them.
+    pub rule: Option<NamedRule>,
     pub approved_by: Vec<ApproverAnswer>,
     pub refused_by: Vec<ApproverAnswer>,
     pub asked: Vec<AgentId>,
@@ -80,6 +82,7 @@ impl Approvers {
             action,
             run_sha256,
             need: frozen.quorum_required,
+            rule: document.rule(),
             approved_by,
             refused_by,
             asked: asked.clone(),

@@ -9,6 +9,7 @@ use crate::checkpoint::CheckpointFault;
 use crate::decision_file::FormError;
 use crate::epochs::EpochError;
 use crate::findings::FindingFault;
+use crate::rule::RuleFault;
 
 /// The reason why a check failed.
 #[derive(Debug, thiserror::Error)]
@@ -77,6 +78,8 @@ pub enum CheckFault {
     Finding(#[from] FindingFault),
     #[error(transparent)]
     Recount(#[from] RecountError),
+    #[error(transparent)]
+    Rule(#[from] RuleFault),
 }
 
 /// Fails if a value differs from the certified one.

@@ -34,6 +34,7 @@ mod last_ballot;
 mod new_keys;
 mod presented;
 mod recount;
+mod rule;
 #[cfg(test)]
 mod tests;
 
@@ -50,3 +51,4 @@ pub use in_order::ReceiverStopped;
 pub use issued::Pin;
 pub use last_ballot::last_ballot;
 pub use recount::{BundleFile, ProvenBundle};
+pub use rule::{DemandedRule, RuleFault};

@@ -453,7 +453,6 @@ async fn a_command_can_be_approved_now_and_run_later() {
         let words = ["--detach", "ticket.json", "--secret-env", "DEPLOY_TOKEN"];
         gate(four, &words).env("DEPLOY_TOKEN", "hunter2").output()
     };
-    // The command runs in the folder of the original request, even if it is resumed from another folder.
     let resume = |four: &Four, ticket: &str, words: &[&str]| {
         let mut command = Command::new(BIN);
         command
@@ -461,7 +460,7 @@ async fn a_command_can_be_approved_now_and_run_later() {
             .args(["--key", &four.path("a.pem")])
             .args(["--genesis", &four.path("c/genesis.json")])
             .args(words)
-            .current_dir(four.path("c"))
+            .current_dir(four.path("."))
             .env("AEGIS_ENDPOINT", four.endpoints().join(","))
             .env("DEPLOY_TOKEN", "hunter3");
         ended(&mut command)

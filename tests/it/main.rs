@@ -81,6 +81,7 @@ mod secret_voters;
 mod server;
 mod signers;
 mod survival;
+mod thresholds;
 mod tools;
 mod traces;
 mod trial;

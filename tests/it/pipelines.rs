@@ -6,6 +6,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use aegis_crypto::Digest;
+
 use crate::approvals::{Gate, answer};
 use crate::cluster::{BIN, aegis_ok};
 use crate::four::Four;
@@ -19,6 +21,13 @@ struct Pipeline(String);
 impl Pipeline {
     fn new(name: &str) -> Self {
         Self(read(&format!("examples/ci/{name}")))
+    }
+
+    /// Returns the steps that run `aegis gate`.
+    fn gates(&self) -> Vec<String> {
+        let mut steps = self.steps();
+        steps.retain(|step| step.contains("aegis gate"));
+        steps
     }
 
     /// Returns the shell commands of each step, which are in a block of their own.
@@ -45,13 +54,13 @@ impl Pipeline {
             .filter_map(|line| line.trim().split_once(": "));
         let is_name = |name: &str| {
             name.bytes()
-                .all(|byte| byte.is_ascii_uppercase() || byte == b'_')
+                .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
         };
         let variables = pairs.filter(|(name, _)| is_name(name));
         let value = |text: &str| match text.strip_prefix("${{ ") {
             Some(wanted) => {
                 let (_, name) = wanted.trim_end_matches(" }}").split_once('.').unwrap();
-                given[name].clone()
+                given.get(name).cloned().unwrap_or_default()
             }
             None => text.to_owned(),
         };
@@ -80,6 +89,7 @@ impl Runner {
         let project = PathBuf::from(four.path("project"));
         fs::create_dir(&project).unwrap();
         fs::copy(four.path("c/genesis.json"), project.join("genesis.json")).unwrap();
+        fs::copy(four.path("c/ca.pem"), project.join("ca.pem")).unwrap();
         let script = project.join("deploy.sh");
         fs::write(&script, "#!/bin/sh\necho \"$1 $DEPLOY_TOKEN\" >deployed\n").unwrap();
         fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).unwrap();
@@ -89,13 +99,14 @@ impl Runner {
     /// A step, with the environment that its service gives it. Its output goes to the log.
     fn step(&self, pipeline: &Pipeline, step: usize) -> Command {
         let key = fs::read_to_string(self.four.path("deployer.pem")).unwrap();
+        let endpoints = self.four.endpoints().join(",");
         let given = BTreeMap::from([
-            ("AEGIS_ENDPOINT", self.four.endpoints().join(",")),
+            ("AEGIS_ENDPOINT", endpoints.replace("http:", "https:")),
             ("DEPLOYER_KEY", key.trim_end().to_owned()),
             ("DEPLOY_TOKEN", TOKEN.to_owned()),
         ]);
         let script = self.four.path("step.sh");
-        fs::write(&script, &pipeline.steps()[step]).unwrap();
+        fs::write(&script, &pipeline.gates()[step]).unwrap();
         let programs = Path::new(BIN).parent().unwrap().display();
         let path = format!("{programs}:{}", std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
@@ -147,14 +158,16 @@ impl Runner {
 
     /// Asks for an approval in one step, and deploys in another one after the approval.
     fn deploy_later(&self, pipeline: &Pipeline, prepare: impl Fn(&mut Command)) {
-        let run = |step| {
+        let run_with = |step, alter: &dyn Fn(&mut Command)| {
             let mut command = self.step(pipeline, step);
             prepare(&mut command);
+            alter(&mut command);
             let output = command.output().unwrap();
             let stderr = String::from_utf8(output.stderr).unwrap();
             self.check_log(&stderr);
             (output.status.code(), stderr)
         };
+        let run = |step| run_with(step, &|_| {});
         let (code, stderr) = run(0);
         assert_eq!(code, Some(0), "{stderr}");
         let id = stderr.split(' ').next().unwrap();
@@ -168,6 +181,37 @@ impl Runner {
             "{stderr}"
         );
         self.approve(id);
+
+        // The job was started for another commit, whose deploy.sh is the same.
+        let (code, stderr) = run_with(1, &|command| {
+            command.envs(["GITHUB_SHA", "CI_COMMIT_SHA"].map(|name| (name, "9c1e")));
+        });
+        assert_eq!(
+            (code, self.deployed().as_str()),
+            (Some(122), ""),
+            "{stderr}"
+        );
+        assert!(stderr.contains("commit.txt has changed"), "{stderr}");
+
+        // The runner has checked out the project in another folder.
+        fs::write(self.project.join("commit.txt"), "4f2a\n").unwrap();
+        let other = self.four.path("other");
+        let copied = Command::new("cp")
+            .arg("-a")
+            .arg(&self.project)
+            .arg(&other)
+            .status();
+        assert!(copied.unwrap().success());
+        let (code, stderr) = run_with(1, &|command| {
+            command.current_dir(&other);
+        });
+        assert_eq!(
+            (code, self.deployed().as_str()),
+            (Some(122), ""),
+            "{stderr}"
+        );
+        assert!(stderr.contains("approved for the folder"), "{stderr}");
+
         let (code, stderr) = run(1);
         assert_eq!(
             (code, self.deployed().as_str()),
@@ -215,4 +259,44 @@ async fn a_later_job_on_gitlab_deploys_what_was_approved() {
     runner.deploy_later(&Pipeline::new("gitlab.yml"), |command| {
         command.env("DEPLOYER_KEY", &key);
     });
+}
+
+#[test]
+fn every_job_on_github_installs_aegis_if_the_checksum_is_right() {
+    let folder = tempfile::tempdir().unwrap();
+    let release = folder.path().join("aegis-1.0.0-x86_64-linux");
+    fs::create_dir(&release).unwrap();
+    fs::write(release.join("aegis"), "the program").unwrap();
+    let mut tar = Command::new("tar");
+    tar.args(["-czf", "release.tar.gz", "aegis-1.0.0-x86_64-linux"]);
+    assert!(tar.current_dir(&folder).status().unwrap().success());
+    let tarball = folder.path().join("release.tar.gz");
+    let right = Digest::of(fs::read(&tarball).unwrap());
+
+    for name in ["github.yml", "github-later.yml"] {
+        let pipeline = Pipeline::new(name);
+        let steps = pipeline.steps();
+        assert_eq!(steps.len(), 2 * pipeline.gates().len(), "{name}");
+        for install in steps.iter().step_by(2) {
+            for (checksum, expected) in [(right, Some("the program")), (Digest::ZERO, None)] {
+                let temp = tempfile::tempdir().unwrap();
+                let path = temp.path().join("path");
+                let given = BTreeMap::from([
+                    ("TARBALL_URL", format!("file://{}", tarball.display())),
+                    ("TARBALL_SHA256", checksum.to_string()),
+                ]);
+                let output = Command::new("bash")
+                    .args(["-ec", install])
+                    .envs(pipeline.variables(&given))
+                    .envs([("RUNNER_TEMP", temp.path()), ("GITHUB_PATH", &path)])
+                    .output()
+                    .unwrap();
+                let installed = fs::read_to_string(&path).ok().map(|added| {
+                    fs::read_to_string(Path::new(added.trim_end()).join("aegis")).unwrap()
+                });
+                assert_eq!(installed.as_deref(), expected, "{name}: {output:?}");
+                assert_eq!(output.status.success(), expected.is_some(), "{name}");
+            }
+        }
+    }
 }

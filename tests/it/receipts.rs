@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::runtime::Handle;
 
 use crate::approvals::{Gate, answer, gate, script};
@@ -56,6 +56,8 @@ enum NodeLie {
     Uses,
     /// The node forwards the use of an approval, but does not answer.
     KeepsSilent,
+    /// The node answers that a request under a rule asks only `b`, and need not name the rule.
+    DropsRule,
 }
 
 impl NodeLie {
@@ -89,6 +91,10 @@ impl NodeLie {
             }
             // Older nodes do not say which document an approval is about.
             Self::Names(_) if is_approval => with(&text, "digest", Value::Null),
+            Self::DropsRule if path.starts_with("/approval-rules/") => {
+                let request = json!({"electorate": ["b"], "quorum": "1/1", "metadata": {}});
+                with(&text, "request", request)
+            }
             Self::Shows if is_approval => text.replace("./deploy.sh", "./harmless.sh"),
             Self::Approves | Self::Forges if is_approval => {
                 with(&text, "status", "approved".into())
@@ -229,6 +235,11 @@ async fn an_approval_is_used_once_on_any_machine_and_after_a_restore() {
     let ended = machines.map(|machine| machine.unwrap().wait_with_output().unwrap());
     let used = ended.iter().filter(|output| output.status.success());
     assert_eq!(used.count(), 1, "{ended:?}");
+    let errors = ended
+        .iter()
+        .map(|output| String::from_utf8_lossy(&output.stderr));
+    let told = errors.filter(|text| text.contains("has already been used"));
+    assert_eq!(told.count(), 3, "{ended:?}");
 
     let uses_again = |four: &Four| {
         let output = four.run(&["proposals", "execute", &id, "--agent", "a", "--key", &key]);
@@ -284,7 +295,38 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert!(stderr.contains("nothing was signed"), "{stderr}");
     let id = gate.abandon();
-    assert_eq!(shown(&four, &id)["approved_by"], serde_json::json!([]));
+    assert_eq!(shown(&four, &id)["approved_by"], json!([]));
+
+    // A node cannot replace the approvers of a rule.
+    four.ok(&["space", "group", "ops", "b", "c"]);
+    four.ok(&["act", "set-approval-rule", "deploy", "ops", "2"]);
+    let (liar, key) = (NodeLie::DropsRule.start_liar(&four), four.path("a.pem"));
+    let (genesis, ticket) = (four.path("c/genesis.json"), four.path("ticket"));
+    let words = [
+        "--endpoint",
+        &liar,
+        "gate",
+        "--rule",
+        "deploy",
+        "--detach",
+        &ticket,
+    ];
+    let signer = [
+        "--agent",
+        "a",
+        "--key",
+        &key,
+        "--genesis",
+        &genesis,
+        "--",
+        "true",
+    ];
+    let output = four.run(&[&words[..], &signer].concat());
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(
+        stderr.contains("not a request under the rule deploy"),
+        "{stderr}"
+    );
 
     // If it is unknown whether the approval was used, it counts as used.
     let liar = NodeLie::KeepsSilent.start_liar(&four);

@@ -116,6 +116,9 @@ export class Client {
      * day return the id of the same proposal.
      *
      * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
+     *
+     * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
+     * `max_rounds` that the category needs, unless the document has them.
      * @param {Members} document
      * @param {{ name?: string, secret?: boolean }} [options]
      */

@@ -11,6 +11,7 @@ import time
 import uuid
 import warnings
 from contextlib import suppress
+from fractions import Fraction
 from http.client import HTTPException, InvalidURL
 from typing import Any, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
 from urllib.parse import quote, urlsplit
@@ -41,6 +42,9 @@ SHORT_CODE_CHARS = 24
 SIDES = ("for", "against", "abstain", "approve", "reject")
 # The member of a ballot that holds the answer, for each method that takes several options.
 SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ranking", "condorcet": "ranking"}
+# The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
+CONFIDENCE_THRESHOLD = Fraction("0.67")
+THRESHOLD_ROUNDS_MAX = 3
 
 UNREVIEWED = "secret votes are an experiment, and their proofs are not yet reviewed"
 UNVERIFIED_COMMITTEE = (
@@ -235,12 +239,15 @@ class Client:
         within a day return the id of the same proposal.
 
         With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
+
+        With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold`
+        and the `max_rounds` that the category needs, unless the document has them.
         """
         if secret:
             metadata = document.get("metadata") or {}
             settings = {**metadata.get("aegis", {}), "results": "secret"}
             document = {**document, "metadata": {**metadata, "aegis": settings}}
-        return self._propose("/proposals", self._written(document), name)
+        return self._propose("/proposals", self._written(self._with_threshold(document)), name)
 
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
@@ -260,6 +267,9 @@ class Client:
         if rule:
             path = f"/approval-rules/{quote(rule, safe='')}?requester={quote(self.agent, safe='')}"
             asked = self.get(path)["request"]
+            # This node may lie, but all nodes compare a request with the rule that it names.
+            if _setting(asked, "rule", "name") != rule:
+                raise Mismatch(f"the node's answer is not a request under the rule {rule}, so nobody was asked")
         document = self._written({
             **asked, "type": "approval", "title": title, "description": reason, "voting_period_s": within_s,
             # Nobody else knows the random number, so that the approval is good for this run alone.
@@ -352,9 +362,32 @@ class Client:
 
     def _written(self, document: Mapping[str, Any]) -> str:
         """The text of a document to sign. It names the space of its author if the author's id begins with one."""
+        space = self._space()
+        return canonical({"space": space["id"], **document} if space else document)
+
+    def _space(self) -> dict[str, Any] | None:
+        """The agent's space, or `None` for `default`."""
         space, dot, _ = self.agent.partition(".")
-        is_there = dot and any(found["id"] == space for found in self.each("/spaces", "spaces"))
-        return canonical({"space": space, **document} if is_there else document)
+        spaces = self.each("/spaces", "spaces") if dot else ()
+        return next((found for found in spaces if found["id"] == space), None)
+
+    def _with_threshold(self, document: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Adds the threshold and the number of rounds that the document's category needs."""
+        category = document.get("category") or "standard"
+        if document.get("method") != "confidence_weighted" or category == "standard":
+            return document
+        chosen = (self._space() or {}).get("policies", {}).get(category)
+        policies = self.get("/policies")["policies"]
+        used = (it for it in policies if (it["name"] == chosen if chosen else category in it["categories"]))
+        policy = next(used, None)
+        if policy is None or policy["method"] == "confidence_weighted":
+            return document
+        needed = dict(document)
+        if needed.get("consensus_threshold") is None and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
+            needed["consensus_threshold"] = policy["threshold"]
+        if needed.get("max_rounds") is None and policy["max_rounds"] <= THRESHOLD_ROUNDS_MAX:
+            needed["max_rounds"] = THRESHOLD_ROUNDS_MAX
+        return needed
 
     def _propose(self, path: str, document: str, name: str) -> str:
         digest = sha256(document)
@@ -500,9 +533,15 @@ def _listed(given: str | Sequence[str]) -> list[str]:
 
 def _is_secret(document: Mapping[str, Any]) -> bool:
     """Whether the author has asked for encrypted ballots."""
-    metadata = document.get("metadata")
-    settings = metadata.get("aegis") if isinstance(metadata, dict) else None
-    return isinstance(settings, dict) and settings.get("results") == "secret"
+    return _setting(document, "results") == "secret"
+
+
+def _setting(document: Mapping[str, Any], *names: str) -> Any:
+    """The value at a path below `metadata.aegis`, or `None`."""
+    value: Any = document
+    for name in ("metadata", "aegis", *names):
+        value = value.get(name) if isinstance(value, Mapping) else None
+    return value
 
 
 def _path(proposal: str, part: str) -> str:

@@ -2,7 +2,8 @@
 
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
-    AgentId, AgentRecord, ApprovalRuleRecord, Name, OverrideRecord, Principal, SpaceId,
+    AgentId, AgentRecord, ApprovalRuleRecord, Archive, ArchiveError, Name, OverrideRecord,
+    Principal, SpaceId, query,
 };
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -43,11 +44,17 @@ pub(crate) struct ApprovalRuleBody {
     /// When the rule ended, or null while it is in force.
     #[schema(value_type = Option<String>, format = DateTime)]
     ended_at: Option<Time>,
+    /// Whether the rule's space accepts only approvals that follow one of its rules.
+    space_requires_rules: bool,
 }
 
-impl From<ApprovalRuleRecord> for ApprovalRuleBody {
-    fn from(record: ApprovalRuleRecord) -> Self {
-        Self {
+impl ApprovalRuleBody {
+    pub(crate) fn read(
+        archive: &dyn Archive,
+        record: ApprovalRuleRecord,
+    ) -> Result<Self, ArchiveError> {
+        Ok(Self {
+            space_requires_rules: query::requires_rules(archive, record.space.as_ref())?,
             rule: record.rule,
             space: record.space,
             version: record.version,
@@ -58,7 +65,7 @@ impl From<ApprovalRuleRecord> for ApprovalRuleBody {
             set_by: Text(record.set_by),
             set_at: Time(record.set_at),
             ended_at: record.ended_at.map(Time),
-        }
+        })
     }
 }
 

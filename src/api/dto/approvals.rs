@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
 use aegis_ledger::query::ApprovalView;
-use aegis_ledger::{AgentId, LedgerTime, ProposalNo};
+use aegis_ledger::{AgentId, LedgerTime, Name, NamedRule, ProposalNo, SpaceId};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
@@ -35,14 +35,20 @@ pub(crate) struct ApprovalBody {
     /// number.
     #[schema(value_type = String)]
     run_sha256: Digest,
+    /// The rule that determines the approvers. Absent if the requester chose them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    rule: Option<NamedRuleBody>,
+    /// Whether the approval was given, and then cancelled before it was used. Its status is then `refused`.
+    withdrawn: bool,
     /// How many approvals are needed.
     need: u64,
     /// The ids of the agents that have approved.
     #[schema(value_type = Vec<String>)]
     approved_by: Vec<AgentId>,
     /// The reasons why some approvals no longer count, by the agent's id: `removed`, `suspended`, `reader` (the agent
-    /// only has that role now) or `key_ended` (the key that signed the approval was revoked). An approval counts again
-    /// if its reason goes away. An agent whose key was revoked can approve again with another key.
+    /// only has that role now), `left_group` (the agent is no longer in a group of the request's rule) or `key_ended`
+    /// (the key that signed the approval was revoked). An approval counts again if its reason goes away. An agent whose
+    /// key was revoked can approve again with another key.
     #[schema(value_type = BTreeMap<String, String>)]
     lapsed: BTreeMap<AgentId, &'static str>,
     /// The ids of the agents that have refused.
@@ -69,9 +75,33 @@ pub(crate) struct ApprovalBody {
     certificate: Option<String>,
 }
 
+/// The version of a rule that a request follows.
+#[derive(Serialize, ToSchema)]
+#[schema(as = NamedRule)]
+struct NamedRuleBody {
+    /// The rule's name.
+    #[schema(value_type = String, example = "deploy")]
+    name: Name,
+    /// The version, from 1.
+    version: u32,
+    /// The id of the rule's space, or null for `default`.
+    #[schema(value_type = Option<String>)]
+    space: Option<SpaceId>,
+}
+
+impl From<NamedRule> for NamedRuleBody {
+    fn from(rule: NamedRule) -> Self {
+        Self {
+            name: rule.name,
+            version: rule.version,
+            space: rule.space,
+        }
+    }
+}
+
 impl From<ApprovalView> for ApprovalBody {
     fn from(view: ApprovalView) -> Self {
-        let status = view.status().as_str();
+        let (status, withdrawn) = (view.status().as_str(), view.is_withdrawn());
         let lapsed = view.lapsed.into_iter();
         let lapsed = lapsed.map(|(agent, lapse)| (agent, lapse.as_str()));
         let frozen = view.record.frozen;
@@ -84,6 +114,8 @@ impl From<ApprovalView> for ApprovalBody {
             requester: view.approval.requester,
             action: view.approval.action,
             run_sha256: view.approval.run_sha256,
+            rule: view.rule.map(NamedRuleBody::from),
+            withdrawn,
             need: view.need,
             approved_by: view.approved_by,
             lapsed: lapsed.collect(),

@@ -10,8 +10,8 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    Category, ClosingRecord, Electorate, FrozenTerms, Method, OptionId, Ordinal, Outcome, Ppb,
-    Principal, ProposalNo, ProposalType, Series, Status, Terms,
+    Category, ClosingRecord, Document, Electorate, FrozenTerms, Method, OptionId, Ordinal, Outcome,
+    Ppb, Principal, ProposalNo, ProposalType, Series, Status, Terms,
 };
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -63,7 +63,9 @@ pub(crate) struct ProposalRequest<'a> {
     options: Option<&'a RawValue>,
     /// The maximum total cost of the winning options, for the method `budget`.
     budget: Option<u64>,
-    /// The share that a side must reach, for the method `confidence_weighted`: more than one half.
+    /// The share that a side must reach, for the method `confidence_weighted`: more than one half, and 0.67 by default.
+    /// Above the category `standard` it must reach the policy's threshold, and `max_rounds` must be at most 3 unless the
+    /// policy has more rounds.
     #[serde(borrow)]
     #[schema(value_type = Option<schema::RatioSchema>)]
     consensus_threshold: Option<&'a RawValue>,
@@ -494,6 +496,8 @@ pub(crate) struct ResultsBody {
     method: &'static str,
     /// The number of agents who may vote.
     electorate_size: u64,
+    /// Whether the author has named or filtered the agents who may vote.
+    author_chose_electors: bool,
     /// Whether there is a certificate for the result.
     certified: bool,
     /// The winning option, if there is one.
@@ -552,6 +556,7 @@ impl ResultsBody {
     pub(crate) fn new(
         view: &ProposalView,
         frozen: &FrozenTerms,
+        document: &Document,
         full_result: Option<Box<RawValue>>,
     ) -> Self {
         let cast = view
@@ -589,6 +594,7 @@ impl ResultsBody {
             abstain_in_threshold: frozen.counts_abstentions(),
             method: frozen.method.as_str(),
             electorate_size: frozen.electorate_size,
+            author_chose_electors: document.has_chosen_electors(),
             certified: view.record.is_certified(),
             winner: view.winner().cloned().map(Text),
             full_result,

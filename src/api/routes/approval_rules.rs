@@ -32,7 +32,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let found = query::approval_rules(archive, after.as_deref(), page.limit)?;
         let next = found.next.map(RuleKey);
         let list_page = ListPage::render(found.items, next, |(key, rule)| {
-            Ok((RuleKey(key), ApprovalRuleBody::from(rule)))
+            Ok((RuleKey(key), ApprovalRuleBody::read(archive, rule)?))
         })?;
         Ok(ApprovalRuleList {
             rules: list_page.items,
@@ -91,7 +91,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             None => None,
         };
         Ok(ApprovalRuleAnswer {
-            rule: ApprovalRuleBody::from(rule),
+            rule: ApprovalRuleBody::read(archive, rule)?,
             overriders: overriders.into_iter().map(Overrider::from).collect(),
             request,
         })

@@ -29,6 +29,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let frozen = proposal.record.frozen.as_ref();
     let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal.record))?;
+    let document = query::parsed_document(&*view.archive, no)?;
     let index = view.index;
     let full = if frozen.options.is_empty() {
         None
@@ -38,7 +39,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         let text = result.await?.map(FullResult::into_canonical);
         text.map(|text| RawValue::from_string(text).expect("a result is JSON"))
     };
-    Ok(Reply::json(&ResultsBody::new(&proposal, frozen, full)).at(index))
+    Ok(Reply::json(&ResultsBody::new(&proposal, frozen, &document, full)).at(index))
 }
 
 /// List decisions

@@ -3,3 +3,4 @@
 pub(crate) mod policy;
 pub(crate) mod proposals;
 pub(crate) mod propose;
+mod threshold;

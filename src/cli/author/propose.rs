@@ -151,7 +151,8 @@ struct Flags {
     /// With --method budget: how much the chosen options can cost together
     #[arg(long, value_name = "SUM", requires = "options", hide_short_help = true)]
     budget: Option<u64>,
-    /// With --method confidence_weighted: the share that a side must reach, like 0.6 or 2/3
+    /// With --method confidence_weighted: the share that a side must reach, like 0.6 or 2/3. By default 0.67, or more
+    /// if a category above `standard` needs more
     #[arg(long, value_name = "SHARE", requires = "method", value_parser = parse_share, hide_short_help = true)]
     threshold: Option<Value>,
     /// The share of electors that must vote, like 0.5, 2/3 or 1; it cannot be smaller than the share in the policy
@@ -288,7 +289,8 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     }
 }
 
-/// Converts a document to canonical form, and adds the space of the author, or else of the client.
+/// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds the
+/// threshold and the number of rounds if the category needs them.
 pub(crate) async fn document_of(
     client: &Client,
     author: Option<&AgentId>,
@@ -309,10 +311,11 @@ pub(crate) async fn document_of(
         Some(id) => home::of_agent(client, id).await?,
         None => home::current(client).await?,
     };
-    Ok(match space {
+    let document = match space {
         Some(space) => Document::with_space(&document, &space),
         None => document,
-    })
+    };
+    super::threshold::complete(client, document).await
 }
 
 /// Converts a document to canonical form.

@@ -22,6 +22,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
 use crate::voter::acts::{give, parse_category};
+use crate::voter::approvals::{confirm_all_touched, confirm_touched};
 
 /// The number of spaces in a page.
 const PAGE: usize = 1_000;
@@ -228,10 +229,16 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             leave,
             by,
         } => {
-            let members = members.iter().cloned().chain(listed(file.as_deref())?);
-            let members: Vec<_> = members.collect();
+            let typed = members.iter().cloned().chain(listed(file.as_deref())?);
+            let mut members = Vec::new();
+            for agent in typed {
+                members.push(home::agent(&client, &agent).await?);
+            }
+            if *leave {
+                confirm_all_touched(context, &client, &members).await?;
+            }
             for agent in &members {
-                let (agent, group) = (home::agent(&client, agent).await?, group.clone());
+                let (agent, group) = (agent.clone(), group.clone());
                 let act = match leave {
                     true => LeaveGroup { agent, group }.into(),
                     false => JoinGroup { agent, group }.into(),
@@ -320,6 +327,9 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 agent: home::agent(&client, member).await?,
                 role: *role,
             };
+            if *role == Role::Reader {
+                confirm_touched(context, &client, &act.agent).await?;
+            }
             if *role < Role::Owner && is_last_owner(&client, &act.agent).await? {
                 let doubt = format!(
                     "{member} is the last owner of the space: without an owner, only an administrator can give roles there"

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::ApprovalDetails;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput, segment};
-use aegis_ledger::{AgentId, Choice};
+use aegis_ledger::{AgentId, Choice, NamedRule};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -28,8 +28,8 @@ pub(crate) use ending::ApprovalEnding;
 pub(crate) use overrides::{KeptOverride, remove as remove_override};
 pub(crate) use rules::{KnownRule, request_under};
 pub(crate) use text::{awaited, listed, shown, with_reasons};
-pub(crate) use touched::confirm_touched;
 use touched::part;
+pub(crate) use touched::{confirm_all_touched, confirm_touched};
 
 /// The number of approvals on a page.
 const PAGE: usize = 100;
@@ -126,6 +126,11 @@ impl SignedDocument {
     fn use_until(&self) -> Option<Timestamp> {
         let settings = self.metadata.as_ref()?.get("aegis")?;
         settings.get("use_until")?.as_str()?.parse().ok()
+    }
+
+    fn rule(&self) -> Option<NamedRule> {
+        let settings = self.metadata.as_ref()?.get("aegis")?;
+        NamedRule::deserialize(settings.get("rule")?).ok()
     }
 }
 
@@ -277,8 +282,8 @@ pub(crate) async fn read(
     let path = format!("/approvals/{}", segment(id));
     let mut approval: ApprovalDetails = client.get(&path).await?.read()?;
     let text: SignedDocument = ballot.document.read()?;
-    // The signed document always has this time; answers of older nodes lack it.
-    approval.use_until = text.use_until();
+    // The signed document always has these settings; answers of older nodes lack them.
+    (approval.use_until, approval.rule) = (text.use_until(), text.rule());
     match text.is_shown_by(&approval) {
         true => Ok((ballot, approval)),
         false => Err(Failure::say(
@@ -306,7 +311,16 @@ async fn answer(
 ) -> Result<(), Failure> {
     let key = secret::read_key(&args.key).map_err(Failure::failed)?;
     let who = &home::agent(client, &args.agent).await?;
-    let (ballot, approval) = read(client, &args.approval).await?;
+    let (ballot, approval) = match read(client, &args.approval).await {
+        Err(failure) if choice == Choice::Against && failure.refusal() == Some("voting_closed") => {
+            return Err(failure.advise(format_args!(
+                "until an approval is used, its requester, a manager or an administrator can withdraw it:\n  \
+                 aegis proposals cancel {}",
+                plain(&args.approval)
+            )));
+        }
+        read => read?,
+    };
     context.console.note(shown(&approval).trim_end())?;
     if approval.status == "refused" {
         let ending = ApprovalEnding::read(client, &approval)

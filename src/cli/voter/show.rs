@@ -172,6 +172,9 @@ fn render(
             Some(names) => put("electors", &format!("{size}: {names}")),
         },
     }
+    if text.has_chosen_electors() {
+        put("", "chosen by the author");
+    }
     if let Some(quorum) = &text.quorum {
         put(
             "quorum",

@@ -1,6 +1,7 @@
 //! Approvals: a fixed number of named agents permit one action, once.
 
-use aegis_crypto::Digest;
+use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
+use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
 use serde_json::{Value, json};
 
@@ -322,4 +323,52 @@ fn below_level_6_an_approval_that_was_given_cannot_be_cancelled() {
     let refusal = take(&mut world, 1, no, Step::Cancel).unwrap_err();
     assert_eq!(refusal.code(), "illegal_transition");
     take(&mut at_newest_level(world), 1, no, Step::Cancel).unwrap();
+}
+
+#[test]
+fn an_approval_whose_texts_were_erased_is_cancelled_without_a_closing() {
+    let (mut world, no) = approved(Level::LATEST, 4);
+    world.recount_and_certify(no);
+    let erase = acts::EraseProposal {
+        proposal: no,
+        ground: None,
+    };
+    world.act(Principal::Administrator, erase.into()).unwrap();
+    world.wait_s(8 * 86_400);
+    while world.ledger.is_due(LedgerTime(world.now)) {
+        world.tick_at(world.now);
+    }
+    take(&mut world, 1, no, Step::Cancel).unwrap();
+    world.restart();
+    assert_eq!(world.status(no), Status::Cancelled);
+    assert_eq!(world.statement(2), None);
+}
+
+/// The committee could not recount the ballot of an agent who is not attested.
+#[test]
+fn an_approval_from_before_the_first_committee_is_cancelled_without_a_closing() {
+    let mut world = at_newest_level(World::new()).and_agents(1);
+    let unattested = world.unattested(2);
+    world.register(vec![unattested]).remove(0).unwrap();
+    let no = ask(&mut world, &document("1/1", &[2])).unwrap();
+    world.cast(2, no, Choice::For).unwrap();
+    let seat = FoundedSeat {
+        name: "v0".to_owned(),
+        public_key: secret(VALIDATOR).public().into(),
+    };
+    let founding = FoundingClaims {
+        aud: world.genesis.cluster_id(),
+        incarnation: 0,
+        epoch: 1,
+        since: 2,
+        head: world.ledger.core().audit_head,
+        seats: vec![seat],
+        iat: (world.now / 1_000) as i64,
+    };
+    let statements = vec![jws::sign(Typ::FOUNDING, &secret(ADMINISTRATOR), &founding).unwrap()];
+    world.admin(Command::FoundCommittee { statements }).unwrap();
+    take(&mut world, 1, no, Step::Cancel).unwrap();
+    world.restart();
+    assert_eq!(world.status(no), Status::Cancelled);
+    assert_eq!(world.ledger.core().closings, 1);
 }

@@ -71,6 +71,7 @@ mod spaces;
 mod statements;
 mod succession;
 mod tables;
+mod thresholds;
 
 mod trees;
 mod walk;

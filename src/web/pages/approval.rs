@@ -1,6 +1,7 @@
 //! A request for approval, with exactly the action that is to be approved.
 
 use aegis_answers::ApprovalDetails;
+use aegis_ledger::NamedRule;
 use askama::Template;
 use jiff::Timestamp;
 use serde_json::{Map, Value};
@@ -29,6 +30,7 @@ struct ApprovalPage {
     progress: String,
     until: Option<(Moment, String)>,
     use_until: Option<Moment>,
+    rule: Option<NamedRule>,
     action: Vec<(String, String)>,
     people: Vec<ApproverRow>,
     is_pending: bool,
@@ -62,6 +64,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
         "pending" => ("is off", "Waits for answers"),
         "approved" => ("is", "Approved, and not used yet"),
         "used" => ("is", "Approved and used"),
+        _ if approval.withdrawn => ("is no", "Withdrawn before it was used"),
         _ => ("is no", "Not approved"),
     };
     let approved = approval
@@ -96,6 +99,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
         progress: format!("{approved} of {} approvals so far.", approval.need),
         until: is_pending.then(|| (Moment(approval.until), time_left(approval.until, now))),
         use_until: approval.use_until.map(Moment),
+        rule: approval.rule,
         id: approval.approval_id,
         title: approval.title,
         description: approval.description,
@@ -172,6 +176,7 @@ fn why_lapsed(lapse: &str) -> &'static str {
         "removed" => "the agent was removed",
         "suspended" => "the agent is suspended",
         "reader" => "the agent is only a reader now",
+        "left_group" => "the agent has left the groups of the rule",
         "key_ended" => "the key that signed has ended",
         _ => "its reason has a newer version",
     }

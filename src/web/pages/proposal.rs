@@ -233,7 +233,7 @@ impl ProposalPage {
     }
 }
 
-/// Sentences about a proposal's schedule.
+/// Sentences about a proposal's schedule and settings.
 fn remarks(proposal: &ProposalDetails) -> Vec<String> {
     let opens = match (proposal.status.as_str(), proposal.opens_at) {
         ("draft", Some(opens)) => Some(format!(
@@ -259,7 +259,9 @@ fn remarks(proposal: &ProposalDetails) -> Vec<String> {
     let secret = proposal
         .secret
         .then(|| format!("This vote is {SECRET_VOTE}."));
-    [opens, unopened, series, round, secret]
+    let chosen = proposal.has_chosen_electors();
+    let chosen = chosen.then(|| "The author chose the electors.".to_owned());
+    [opens, unopened, series, round, chosen, secret]
         .into_iter()
         .flatten()
         .collect()

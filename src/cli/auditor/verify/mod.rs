@@ -16,10 +16,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Certificate, Digest, SeatCount};
-use aegis_ledger::{Founding, Genesis, Statement};
+use aegis_ledger::{Founding, Genesis, Name, SpaceId, Statement};
 use aegis_verify::{
-    CertificateFile, CheckpointFault, DecisionFile, EpochError, Epochs, Pin, SignedCheckpoint,
-    verify_checkpoint,
+    CertificateFile, CheckpointFault, DecisionFile, DemandedRule, EpochError, Epochs, Pin,
+    SignedCheckpoint, verify_checkpoint,
 };
 use clap::Args;
 
@@ -55,6 +55,37 @@ pub(crate) struct VerifyArgs {
         conflicts_with = "genesis"
     )]
     cluster_id: Option<Digest>,
+    /// With --bundle: fail unless the bundle proves an approval that was given under this rule
+    #[arg(
+        long,
+        value_name = "NAME",
+        requires = "bundle",
+        conflicts_with = "file"
+    )]
+    rule: Option<Name>,
+    /// With --rule: the version that the rule must have; by default any
+    #[arg(long, value_name = "N", requires = "rule")]
+    rule_version: Option<u32>,
+    /// With --rule: the id of the rule's space, which `aegis space show` prints; by default the space `default`
+    #[arg(long, value_name = "ID", requires = "rule")]
+    rule_space: Option<SpaceId>,
+}
+
+impl VerifyArgs {
+    /// The rule that `--rule` demands. Without a trusted cluster, anybody could have made a rule of that name.
+    fn demanded_rule(&self, pin: Pin<'_>) -> Result<Option<DemandedRule>, Failure> {
+        if self.rule.is_some() && pin.cluster().is_none() {
+            return Err(Failure::say(
+                Exit::Usage,
+                "--rule needs --genesis or --cluster-id",
+            ));
+        }
+        Ok(self.rule.clone().map(|name| DemandedRule {
+            space: self.rule_space.clone(),
+            name,
+            version: self.rule_version,
+        }))
+    }
 }
 
 /// The trusted documents, and the certificates of later committees.
@@ -124,7 +155,8 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
                 (None, Some(cluster)) => Pin::Id(cluster),
                 (None, None) => Pin::None,
             };
-            recount::verify(printed, files(bundle), pin, &args.roots.accept_founding)
+            let (foundings, rule) = (&args.roots.accept_founding, args.demanded_rule(pin)?);
+            recount::verify(printed, files(bundle), pin, foundings, rule.as_ref())
         }
         (Some(file), None, Some(genesis)) => {
             certificate::verify(printed, files(file), &genesis, &args.roots)

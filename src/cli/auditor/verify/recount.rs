@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_explain::{DecisionTexts, Explanation};
 use aegis_ledger::{Outcome, Statement};
-use aegis_verify::{Approvers, BundleFile, DecisionFile, Pin, ProvenBundle};
+use aegis_verify::{Approvers, BundleFile, DecisionFile, DemandedRule, Pin, ProvenBundle};
 use serde::Serialize;
 
 use super::checks::PrintedChecks;
@@ -21,6 +21,7 @@ struct RecountJson<'f> {
     genesis_pinned: bool,
     signers: Vec<&'f str>,
     statement: &'f Statement,
+    author_chose_electors: bool,
     /// For an approval, the approvers who have answered.
     #[serde(skip_serializing_if = "Option::is_none")]
     approval: Option<&'f Approvers>,
@@ -32,19 +33,24 @@ pub(super) fn verify(
     files: VerifiedFiles<'_>,
     pin: Pin<'_>,
     foundings: &[PathBuf],
+    rule: Option<&DemandedRule>,
 ) -> Result<(), Failure> {
     let proven = recount(&mut printed, files, pin, foundings)?;
     files.check(&mut printed, |checks| proven.check_log(checks))?;
+    if let Some(rule) = rule {
+        files.check(&mut printed, |checks| rule.check(checks, &proven))?;
+    }
     let (decision, approvers) = (proven.decision(), proven.approvers());
     let statement = &decision.statement;
     let signers = decision.signers.iter().map(|(_, name)| name.as_str());
+    let texts = DecisionTexts::read(proven.document(), proven.result().as_canonical());
     let found = RecountJson {
+        author_chose_electors: texts.as_ref().is_ok_and(DecisionTexts::has_chosen_electors),
         genesis_pinned: pin.cluster().is_some(),
         signers: signers.collect(),
         statement,
         approval: approvers,
     };
-    let texts = DecisionTexts::read(proven.document(), proven.result().as_canonical());
     let explanation = texts.map_or_else(
         |_| Explanation::of_statement(statement),
         |texts| Explanation::of_decision(statement, &texts, approvers),
@@ -52,7 +58,7 @@ pub(super) fn verify(
     let mut rests_on = rests_on(statement, pin, printed.lacks_any());
     if approvers.is_some() && statement.outcome == Outcome::Approved {
         rests_on.push_str(&format!(
-            "\n\nA bundle does not show whether the approval was used. Ask the cluster:\n  aegis approvals show {}",
+            "\n\nA bundle does not show whether the approval was used or cancelled since. Ask the cluster:\n  aegis approvals show {}",
             statement.proposal
         ));
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use aegis_client::Client;
+use aegis_ledger::AgentId;
 use serde_json::Value;
 
 use super::GateArgs;
@@ -39,6 +40,28 @@ impl RequiredApprovals {
             need: args.need.unwrap_or_default(),
             metadata: Value::Null,
         })
+    }
+}
+
+/// Adds advice to the refusal of a request if `--of` names a group instead of an agent.
+pub(super) async fn explain_refusal(args: &GateArgs, client: &Client, failure: Failure) -> Failure {
+    if failure.refusal() != Some("unknown_agent") {
+        return failure;
+    }
+    // The refusal is the error to report, also if the requester may not list agents.
+    let Ok(agents) = agent::all(client).await else {
+        return failure;
+    };
+    let is_group = |name: &&str| {
+        let mut groups = agents.iter().flat_map(|agent| &agent.groups);
+        groups.any(|group| group == name) && agents.iter().all(|agent| agent.agent_id != *name)
+    };
+    match args.of.iter().map(AgentId::as_str).find(is_group) {
+        Some(group) => failure.advise(format_args!(
+            "{group} is a group. Ask its members with --group {group}, or follow a rule with --rule NAME; `aegis \
+             approvals rules` lists the rules"
+        )),
+        None => failure,
     }
 }
 

@@ -25,7 +25,7 @@ pub(super) fn detached(
 ) -> Result<(), Failure> {
     let (id, name, until) = (&ticket.approval, file.display(), local(use_until));
     context.console.note(format_args!(
-        "to run the command once it is approved, and before {until}: aegis gate --resume {name}"
+        "to run the command once it is approved, in this folder and before {until}: aegis gate --resume {name}"
     ))?;
     if context.wants_json() {
         return context.console.json(&json!({

@@ -146,7 +146,8 @@ pub(crate) struct GateArgs {
     /// Allow --resume on any machine that has the same files at the same paths
     #[arg(long, requires = "detach", hide_short_help = true)]
     any_machine: bool,
-    /// Wait for the approval that --detach has asked for, then run the command of this ticket
+    /// Wait for the approval that --detach has asked for, then run the command of this ticket. This works only in the
+    /// folder in which the approval was requested
     #[arg(long, value_name = "TICKET", conflicts_with_all = OF_REQUESTS)]
     resume: Option<PathBuf>,
     /// Do not wait for the approvers: exit with 123 if they have not decided yet
@@ -214,7 +215,10 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
         ticket::remove(ticket)?;
     }
-    let sent: ProposalReceipt = sent?.read()?;
+    let sent: ProposalReceipt = match sent {
+        Ok(answer) => answer.read()?,
+        Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
+    };
     let id: ProposalNo = sent
         .proposal_id
         .parse()
@@ -260,6 +264,10 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     pending.run(context, &client, &action, &mut stop).await
 }
 
+fn current_folder() -> Result<PathBuf, Failure> {
+    env::current_dir().map_err(Failure::context("cannot find the current folder"))
+}
+
 /// The time `seconds` from now, without fractions of a second.
 fn in_seconds(seconds: u64) -> Result<Timestamp, Failure> {
     let now = Timestamp::now().as_second();
@@ -303,11 +311,9 @@ impl GateArgs {
     }
 
     fn prepare(&self) -> Result<Action, Failure> {
-        let folder =
-            env::current_dir().map_err(Failure::context("cannot find the current folder"))?;
         Action::prepare(CommandRequest {
             words: &self.command,
-            folder: &folder,
+            folder: &current_folder()?,
             bound: &self.bind,
             environment: &Environment::take(&self.variables, &self.secret_variables)?,
             copies_program: self.copy,

@@ -259,6 +259,7 @@ async fn not_given(client: &Client, approval: &ApprovalDetails) -> Failure {
     };
     let exit = match ending {
         ApprovalEnding::Void => Exit::InDoubt,
+        ApprovalEnding::Withdrawn => Exit::Silence,
         _ if !approval.refused_by.is_empty() => Exit::NotApproved,
         _ => Exit::Silence,
     };

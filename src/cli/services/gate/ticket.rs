@@ -9,6 +9,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::action::{Action, CommandDescription};
+use super::current_folder;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::secret;
 
@@ -111,6 +112,6 @@ impl Ticket {
 
     /// Prepares the command. Fails if anything differs from what approvers saw.
     pub(super) fn action(&self, ticketed: &TicketedCommand) -> Result<Action, Failure> {
-        Action::again(&ticketed.shown, &self.bound)
+        Action::again(&ticketed.shown, &self.bound, &current_folder()?)
     }
 }

@@ -97,6 +97,9 @@ pub(super) fn whole_proposal(document: &Value, votes: &[Value], more_votes: bool
         return Value::Null;
     };
     shown.append(&mut pick(document, &names));
+    if !document["electorate"].is_null() {
+        shown.insert("author_chose_electors".to_owned(), true.into());
+    }
     if shown.get("description") == shown.get("title") {
         shown.remove("description");
     }

@@ -117,6 +117,8 @@ enum Topic {
     Decision,
     /// The action was carried out.
     Run,
+    /// The approval was withdrawn after it had been given.
+    Withdrawal,
 }
 
 impl Topic {
@@ -126,6 +128,7 @@ impl Topic {
             Self::Question => address.to_owned(),
             Self::Decision => format!("{address} decision"),
             Self::Run => format!("{address} run"),
+            Self::Withdrawal => format!("{address} withdrawal"),
         }
     }
 }
@@ -304,6 +307,7 @@ impl ApprovalNotifier {
         };
         let topic = match ended {
             EndedRequest::Ran(_) => Topic::Run,
+            _ if approval.withdrawn => Topic::Withdrawal,
             EndedRequest::Approved | EndedRequest::Without(_) => Topic::Decision,
         };
         let notice = ended.notice(&approval, &self.cluster);

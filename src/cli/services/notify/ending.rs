@@ -77,7 +77,10 @@ impl EndedRequest {
             ),
             Self::Without(ApprovalEnding::Withdrawn) => (
                 "was withdrawn",
-                "Nobody needs to answer any more.".to_owned(),
+                match approval.withdrawn {
+                    true => "It had been approved, but the action will not happen.".to_owned(),
+                    false => "Nobody needs to answer any more.".to_owned(),
+                },
             ),
             Self::Without(ApprovalEnding::Void) => (
                 "is not valid",

@@ -33,6 +33,7 @@ impl ApprovalEnding {
         let most = approval.approved_by.len() + approval.awaits.len();
         let can_succeed = u64::try_from(most).is_ok_and(|most| most >= approval.need);
         match status {
+            _ if approval.withdrawn => Self::Withdrawn,
             _ if has_all_signed(approval) => Self::Void,
             // A rule can let one refusal end a request.
             "cancelled" if !approval.refused_by.is_empty() => Self::Refused,

@@ -33,6 +33,9 @@ pub(crate) struct ListedRule {
     set_by: String,
     set_at: Timestamp,
     ended_at: Option<Timestamp>,
+    /// Absent in answers of older nodes.
+    #[serde(default)]
+    space_requires_rules: bool,
 }
 
 /// A rule, with the agents that may override it.
@@ -78,22 +81,22 @@ impl KnownRule {
     }
 }
 
-/// Reads what a rule asks of a request.
+/// Reads what a rule asks of a request. The node that answers may lie, but all nodes compare a request with the rule
+/// that it names. So it is enough to check that the request names the rule.
 pub(crate) async fn request_under(
     client: &Client,
     rule: &Name,
     requester: &str,
 ) -> Result<PrescribedRequest, Failure> {
-    let (rule, requester) = (segment(rule.as_str()), segment(requester));
-    let path = format!("/approval-rules/{rule}?requester={requester}");
+    let (name, requester) = (segment(rule.as_str()), segment(requester));
+    let path = format!("/approval-rules/{name}?requester={requester}");
     let known: KnownRule = client.get(&path).await?.read()?;
-    let nothing = || {
-        Failure::say(
-            Exit::Failed,
-            "the node's answer does not name the rule's approvers",
-        )
-    };
-    known.request.ok_or_else(nothing)
+    let request = known.request;
+    let request = request.filter(|it| it.metadata["aegis"]["rule"]["name"] == rule.as_str());
+    request.ok_or_else(|| {
+        let what = format!("the node's answer is not a request under the rule {rule}");
+        Failure::say(Exit::Failed, what).advise("nobody was asked; try another node")
+    })
 }
 
 pub(super) async fn run(
@@ -117,15 +120,30 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
             "no approval rules are set; to set one, see: aegis act set-approval-rule --help",
         );
     }
-    let mut table = TextTable::new(&["RULE", "VERSION", "MUST APPROVE", "VETO", "MAY OVERRIDE"]);
+    let mut table = TextTable::new(&[
+        "RULE",
+        "VERSION",
+        "MUST APPROVE",
+        "VETO",
+        "MAY OVERRIDE",
+        "SPACE REQUIRES RULES",
+    ]);
     for rule in rules {
-        let veto = if rule.veto { "yes" } else { "no" };
+        let [veto, required] =
+            [rule.veto, rule.space_requires_rules].map(|is_set| if is_set { "yes" } else { "no" });
         let overriders = match rule.overriders.as_slice() {
             [] => "nobody".to_owned(),
             groups => listed(groups),
         };
         let needed = format!("{} of {}", rule.need, listed(&rule.groups));
-        table.row(&[&rule.rule, &rule.version, &needed, &veto, &overriders]);
+        table.row(&[
+            &rule.rule,
+            &rule.version,
+            &needed,
+            &veto,
+            &overriders,
+            &required,
+        ]);
     }
     context.console.line(table)
 }
@@ -155,6 +173,9 @@ async fn show(context: &mut Context<'_>, client: &Client, rule: &Name) -> Result
             "\nthe members of {groups} may override it in an emergency: {}",
             listed(&people)
         ));
+    }
+    if rule.space_requires_rules {
+        text.push_str("\nthe space accepts only approvals that follow a rule");
     }
     if let Some(ended) = rule.ended_at {
         text.push_str(&format!("\nended on {}", local(ended)));

@@ -65,6 +65,9 @@ pub(crate) fn shown(approval: &ApprovalDetails) -> String {
             .map(|heading| format!("{heading}, once, until {until}:")),
     };
     text.push_str(&action(&approval.action, &headings));
+    if let Some(rule) = &approval.rule {
+        text.push_str(&format!("under the rule {rule}\n"));
+    }
     for (did, ids) in [
         ("approved", &approval.approved_by),
         ("refused", &approval.refused_by),

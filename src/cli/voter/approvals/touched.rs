@@ -1,4 +1,4 @@
-//! Lists the open approvals that are affected when an agent is removed or one of its keys is revoked.
+//! Lists the open approvals that are affected when an agent is removed, leaves a group, or loses a role or a key.
 
 use aegis_answers::ApprovalDetails;
 use aegis_client::Client;
@@ -16,25 +16,39 @@ pub(crate) async fn confirm_touched(
     client: &Client,
     agent: &AgentId,
 ) -> Result<(), Failure> {
+    confirm_all_touched(context, client, std::slice::from_ref(agent)).await
+}
+
+/// Like [`confirm_touched`], with one question for several agents.
+pub(crate) async fn confirm_all_touched(
+    context: &mut Context<'_>,
+    client: &Client,
+    agents: &[AgentId],
+) -> Result<(), Failure> {
     let open = match read_all(client, "&status=open").await {
         Ok(open) => open,
         // The user may be allowed to remove an agent, but not to read approvals.
         Err(failure) => {
-            let what = format!("cannot list the open approvals of {agent}: {failure}");
+            let what = format!("cannot list the open approvals: {failure}");
             return context.console.note(what);
         }
     };
-    let touched = open.iter().filter_map(|(_, approval)| {
-        let (id, title) = (plain(&approval.approval_id), plain(&approval.title));
-        Some(format!("\n  {id} ({title}): {}", part(approval, agent)?))
+    let touched = agents.iter().filter_map(|agent| {
+        let parts = open.iter().filter_map(|(_, approval)| {
+            let part = part(approval, agent)?;
+            let (id, title) = (plain(&approval.approval_id), plain(&approval.title));
+            Some(format!("  {id} ({title}): {part}\n"))
+        });
+        let parts = Some(parts.collect::<String>()).filter(|parts| !parts.is_empty())?;
+        Some(format!(
+            "{agent} takes part in approvals that are still open:\n{parts}"
+        ))
     });
     let touched: String = touched.collect();
     if touched.is_empty() {
         return Ok(());
     }
-    let doubt = format!(
-        "{agent} takes part in approvals that are still open:{touched}\nThis may change them"
-    );
+    let doubt = format!("{touched}This may change them");
     match context.console.goes_on(&doubt)? {
         true => Ok(()),
         false => Err(Failure::say(

@@ -9,18 +9,20 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 impl Action {
-    /// Prepares an approved command once more. `bound` has the files that `--bind` named.
+    /// Prepares an approved command once more. `bound` has the files that `--bind` named, and `folder` is the current
+    /// folder.
     pub(in crate::services::gate) fn again(
         approved: &CommandDescription,
         bound: &[PathBuf],
+        folder: &Path,
     ) -> Result<Self, Failure> {
         let on_any_machine = approved.machine == ANY_MACHINE;
-        approved.check_place(on_any_machine)?;
+        approved.check_place(on_any_machine, folder)?;
         let words = [std::slice::from_ref(&approved.program), &approved.arguments].concat();
         let secret = &approved.secret_environment;
         let action = Self::prepare(CommandRequest {
             words: &words,
-            folder: Path::new(&approved.folder),
+            folder,
             bound,
             environment: &Environment::again(&approved.environment, secret)?,
             copies_program: approved.private_copy,
@@ -36,7 +38,7 @@ impl Action {
 
 impl CommandDescription {
     /// Fails unless this is the machine, the user and the folder that approvers saw.
-    fn check_place(&self, on_any_machine: bool) -> Result<(), Failure> {
+    fn check_place(&self, on_any_machine: bool, folder: &Path) -> Result<(), Failure> {
         let (machine, user) = (machine()?, user());
         let wrong = if !on_any_machine && self.machine != machine {
             let approved = plain(&self.machine);
@@ -47,11 +49,10 @@ impl CommandDescription {
         } else if self.user != user {
             let approved = plain(&self.user);
             format!("the command was approved for the user {approved}, but you are {user}")
-        } else if !Path::new(&self.folder).is_dir() {
-            format!(
-                "the command runs in {}, but this folder does not exist here",
-                plain(&self.folder)
-            )
+        } else if Path::new(&self.folder) != folder {
+            // A pipeline may have checked out another commit in the approved folder since.
+            let (approved, folder) = (plain(&self.folder), folder.display());
+            format!("the command was approved for the folder {approved}, but you are in {folder}")
         } else {
             return Ok(());
         };

@@ -291,7 +291,7 @@ async fn a_later_run_is_refused_if_anything_has_changed() {
         ("apply.sh", "#!/bin/sh\ncat \"$1\" >>ran\n"),
     ]);
     let again = |shown: &CommandDescription| {
-        let action = Action::again(shown, &["plan".into()]);
+        let action = Action::again(shown, &["plan".into()], project.0.path());
         action.map_err(|failure| failure.to_string())
     };
     let mut approved = later(&project, "./apply.sh plan", false);
@@ -324,9 +324,12 @@ async fn a_later_run_is_refused_if_anything_has_changed() {
         )
     );
     let elsewhere = CommandDescription {
-        folder: "/no/such/folder".to_owned(),
+        folder: "/".to_owned(),
         ..anywhere
     };
     let refusal = again(&elsewhere).unwrap_err();
-    assert!(refusal.contains("does not exist here"), "{refusal}");
+    assert!(
+        refusal.contains("approved for the folder /, but"),
+        "{refusal}"
+    );
 }

@@ -1,0 +1,24 @@
+// Proposes in each category, and asks a lying node about a rule. `rules.py` does the same.
+//
+//     node rules.mjs ENDPOINT FOLDER-OF-AEGIS-DEV ENDPOINT-OF-LIAR
+
+import { readFileSync } from 'node:fs';
+import { Client, Key } from '../../clients/js/index.js';
+
+const [endpoint, folder, liar] = process.argv.slice(2);
+const key = await Key.fromPem(readFileSync(`${folder}/demo-1.pem`, 'utf8'));
+const genesis = readFileSync(`${folder}/genesis.json`, 'utf8');
+const client = new Client(endpoint, 'demo-1', key);
+const weighted = { type: 'decision', title: 'Close', description: '', content: {}, method: 'confidence_weighted' };
+
+/** @type {Record<string, unknown>} */
+const told = {};
+for (const category of ['standard', 'significant', 'critical']) {
+  const proposal = await client.get(`/proposals/${await client.propose({ ...weighted, category })}`);
+  told[category] = [proposal.consensus_threshold ?? null, proposal.max_rounds ?? null];
+}
+const lower = { ...weighted, category: 'critical', consensus_threshold: 0.6 };
+told.lower = await client.propose(lower).catch((error) => error.code);
+const misled = new Client(liar, 'demo-1', key, { genesis });
+told.liar = await misled.askApproval('Deploy', {}, [], 0, 60, { rule: 'deploy' }).catch((error) => error.constructor.name);
+console.log(JSON.stringify(told));
