@@ -683,6 +683,12 @@ pub enum Reason {
         "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules"
     )]
     RuleRequired,
+    #[error(
+        "with these settings the arbiter could approve what voters reject under the policy of the category {}; leave \
+         out `method`, `consensus_threshold` and `max_rounds`",
+        .0.as_str()
+    )]
+    ArbiterInCategory(Category),
 }
 
 /// A property of a space that can have a limit.

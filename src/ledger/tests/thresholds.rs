@@ -225,8 +225,14 @@ fn a_method_is_refused_if_it_drops_a_demand_of_the_policy() {
     type Alter = fn(&mut Policy);
     let weighted =
         json!({"method": "confidence_weighted", "consensus_threshold": 0.9, "max_rounds": 1});
+    let higher =
+        json!({"method": "confidence_weighted", "consensus_threshold": 1, "max_rounds": 1});
     let majority = json!({"method": "super_majority"});
-    let cases: [(Alter, &Value); 6] = [
+    let cases: [(Alter, &Value); 7] = [
+        (
+            |policy| (policy.method, policy.arbiter) = (Method::ConfidenceWeighted, Some(id(1))),
+            &higher,
+        ),
         (|policy| policy.method = Method::Unanimous, &majority),
         (
             |policy| policy.method = Method::ConfidenceWeighted,

@@ -46,6 +46,10 @@ impl Ledger {
         if rules.has_weaker_method_than(policy) {
             return Err(weaker_method(category, rules.method));
         }
+        if rules.leaves_more_to_arbiter_than(policy) {
+            let reason = Reason::ArbiterInCategory(category);
+            return Err(Refusal::violation("arbiter", reason));
+        }
         if rules.threshold < policy.threshold {
             let least = policy.threshold;
             let reason = Reason::ThresholdOfCategory { category, least };
@@ -91,17 +95,22 @@ impl OpeningRules {
         if self.method == policy.method || self.method == Method::Unanimous {
             return false;
         }
-        let ignores_abstentions =
-            policy.counts_abstentions(policy.method) && !policy.counts_abstentions(self.method);
+        // In quadratic voting an abstention spends no credits, so it does not weigh as much as a vote.
+        let weighs_alike = ![self.method, policy.method].contains(&Method::Quadratic);
+        let ignores_abstentions = policy.counts_abstentions(policy.method)
+            && !(policy.counts_abstentions(self.method) && weighs_alike);
         let ignores_power = self.power != policy.power && policy.power != PowerSource::Equal;
-        // With the policy's method, a single round that misses the threshold rejects the proposal.
-        let reaches_arbiter = self.method == Method::ConfidenceWeighted
-            && policy.max_rounds == 1
-            && policy.arbiter.is_some();
-        policy.method == Method::Unanimous
-            || ignores_abstentions
-            || ignores_power
-            || reaches_arbiter
+        policy.method == Method::Unanimous || ignores_abstentions || ignores_power
+    }
+
+    /// Returns true if the arbiter could get a proposal that the policy's own terms would reject. The arbiter decides if
+    /// neither side reaches the threshold, so even a higher threshold can help the author.
+    fn leaves_more_to_arbiter_than(&self, policy: &Policy) -> bool {
+        let can_escalate = self.method == Method::ConfidenceWeighted || self.max_rounds > 1;
+        let drops_majority_round =
+            self.max_rounds <= THRESHOLD_ROUNDS_MAX && policy.max_rounds > THRESHOLD_ROUNDS_MAX;
+        let differs = (self.method, self.threshold) != (policy.method, policy.threshold);
+        policy.arbiter.is_some() && can_escalate && (differs || drops_majority_round)
     }
 
     /// Returns true if the vote has a round that a simple majority decides, and the policy has none.

@@ -1036,6 +1036,11 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
              belongs; leave out `category`",
         ),
         (
+            ArbiterInCategory(Category::Critical),
+            "with these settings the arbiter could approve what voters reject under the policy of the category \
+             critical; leave out `method`, `consensus_threshold` and `max_rounds`",
+        ),
+        (
             RuleRequired,
             "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules",
         ),
