@@ -66,6 +66,8 @@ impl Findings {
         }
         self.differing
             .retain(|id| nodes.iter().any(|node| node.id == *id));
+        self.forger
+            .take_if(|forger| nodes.iter().all(|node| node.id != forger.node));
         self.wrong.retain(|id| self.differing.contains(id));
         let difference = tables_differ(comparison).or(self.difference.take());
         self.difference = difference.filter(|_| !self.differing.is_empty());

@@ -140,6 +140,14 @@ impl Comparisons {
             if is_final {
                 return Ok((verdict, survey.founded));
             }
+            // Another leader has brought this node up to date. The file must not stay, since it may have erased texts.
+            if self
+                .store
+                .read_applied()?
+                .is_some_and(|applied| applied.index >= index)
+            {
+                return Ok((SnapshotVerdict::Refuse, survey.founded));
+            }
             sleep(ASK_INTERVAL).await;
         }
     }
