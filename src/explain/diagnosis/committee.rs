@@ -50,14 +50,6 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
             )
         }),
     };
-    // A node that answers may have got a seat a moment ago.
-    let seats = examined
-        .committee
-        .iter()
-        .flat_map(|committee| &committee.members);
-    let seated: BTreeSet<u64> = seats.filter_map(|seat| seat.node).collect();
-    let mut members = status.members.iter();
-    let may_be_held = members.any(|member| !member.is_silent() && !seated.contains(&member.id));
     let silent = status
         .committee
         .iter()
@@ -67,9 +59,29 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
         let problem = format!("no node that answers has the key of the committee's seat {seat}");
         Finding::new("seat_silent", problem, &remedy)
             .since(holder.and_then(|holder| holder.silent_since))
-            .provisional(may_be_held)
+            .provisional(may_be_held(examined, seat))
     });
     findings.collect()
+}
+
+/// Whether a node that answers may have got a seat a moment ago: it seems to have none, or the node that described the
+/// committee already knows that it has this one.
+fn may_be_held(examined: &Examination<'_>, name: &str) -> bool {
+    let seats = examined
+        .committee
+        .map_or(&[][..], |committee| &committee.members);
+    let mut answering = examined
+        .status
+        .members
+        .iter()
+        .filter(|member| !member.is_silent());
+    answering.any(|member| {
+        let mut others = seats.iter().filter(|seat| seat.name != name);
+        let has_this = seats
+            .iter()
+            .any(|seat| seat.name == name && seat.node == Some(member.id));
+        has_this || !others.any(|seat| seat.node == Some(member.id))
+    })
 }
 
 fn uncertified(examined: &Examination<'_>) -> Option<Finding> {

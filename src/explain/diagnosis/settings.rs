@@ -153,6 +153,7 @@ fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
             ),
             "set `autopilot.zone` on all nodes",
         )
+        .provisional(true)
     })
 }
 

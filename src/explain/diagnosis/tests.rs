@@ -14,6 +14,13 @@ fn problems(change: impl FnOnce(&mut [NodeReading])) -> Vec<String> {
 }
 
 fn findings(change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading])) -> Vec<Finding> {
+    findings_with(None, change)
+}
+
+fn findings_with(
+    committee: Option<&CommitteeOverview>,
+    change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading]),
+) -> Vec<Finding> {
     let members = (1..=4).map(|id| {
         json!({"id": id, "name": format!("node-{id}"), "role": if id < 4 { "voter" } else { "learner" },
             "state": "following", "api_address": "h:1", "lag": 0})
@@ -38,7 +45,7 @@ fn findings(change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading])) -> Vec<
     let examination = Examination {
         status: &status,
         nodes: &nodes,
-        committee: None,
+        committee,
         api_faults: &BTreeMap::new(),
         unused_id: None,
         now: NOW,
@@ -145,4 +152,36 @@ fn the_clocks_of_older_nodes_are_judged_by_their_last_write() {
         "the nodes' clocks are 5 hours ahead of this machine's"
     );
     assert!(written(-5).is_empty());
+}
+
+#[test]
+fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
+    let key = aegis_crypto::Jwk::from(aegis_crypto::SecretKey::from_seed(&[1; 32]).public());
+    for (state, holder, is_provisional) in [
+        ("silent", None, false),
+        ("following", None, true),
+        // The node that described the committee knows more than the one that gave the status.
+        ("following", Some(4), true),
+    ] {
+        let seats = (1..).zip([Some(1), Some(2), Some(3), holder]).map(|(seat, node)| {
+            json!({"seat": seat, "name": format!("node-{seat}"), "public_key": key, "kid": "", "node": node})
+        });
+        let committee = json!({
+            "epoch": 0, "since": 1, "n": 4, "tolerates": 1, "quorum": 3, "members": seats.collect::<Vec<_>>(),
+        });
+        let summary = json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": ["node-4"]});
+        let found = findings_with(
+            Some(&serde_json::from_value(committee).unwrap()),
+            |status, _| {
+                status.committee = serde_json::from_value(summary).unwrap();
+                status.members[3].state = state.to_owned();
+            },
+        );
+        let silent = found.iter().find(|finding| finding.code == "seat_silent");
+        assert_eq!(
+            silent.unwrap().is_provisional,
+            is_provisional,
+            "{state} {holder:?}"
+        );
+    }
 }
