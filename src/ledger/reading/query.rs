@@ -8,6 +8,7 @@
 mod approval_rules;
 mod approvals;
 mod certified;
+mod contributions;
 mod counted;
 mod deciders;
 mod elector;
@@ -61,7 +62,6 @@ use crate::types::salted::without_salt;
 use rows::Rows;
 
 pub use crate::decisions::approval_rules::required::requires_rules;
-pub use crate::secret::awaited::awaits_contribution;
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use approval_rules::{
@@ -73,6 +73,7 @@ pub use certified::{
     founded_since, has_certificate, is_certified, newest_committee, omissions, ruling, statement,
     uncertified, waiting,
 };
+pub use contributions::awaits_contribution;
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, new_keys_of_deciders};
 pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};

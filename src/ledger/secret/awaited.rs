@@ -5,7 +5,6 @@ use aegis_crypto::Signatures;
 use aegis_crypto::secret::PartialDecryption;
 
 use super::tasks::joint_keys;
-use crate::entry::command::Command;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
@@ -15,24 +14,8 @@ use crate::tables::statement;
 use crate::types::ids::ProposalNo;
 use crate::types::joint_key::{JointKeyMessage, JointKeyStep};
 
-/// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
-/// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
-pub fn awaits_contribution(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    command: &Command,
-) -> Result<bool, ArchiveError> {
-    match command {
-        Command::JointKey(message) => awaits_message(archive, genesis, message),
-        Command::Decrypt {
-            proposal,
-            partial_decryption,
-        } => awaits_decryption(archive, *proposal, partial_decryption),
-        _ => Ok(false),
-    }
-}
-
-fn awaits_message(
+/// Returns true if the message is valid, and its joint key waits for it.
+pub(crate) fn awaits_message(
     archive: &dyn Archive,
     genesis: &Genesis,
     message: &JointKeyMessage,
@@ -50,7 +33,8 @@ fn awaits_message(
         && joint_key.clone().take(message.clone(), now).is_ok())
 }
 
-fn awaits_decryption(
+/// Returns true if the partial decryption is valid, and the sealed round waits for it.
+pub(crate) fn awaits_decryption(
     archive: &dyn Archive,
     no: ProposalNo,
     partial: &PartialDecryption,

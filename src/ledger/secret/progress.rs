@@ -4,13 +4,12 @@ use aegis_crypto::committee::SeatNo;
 
 use super::certificate::KeyCertificate;
 use super::tasks::joint_keys;
-use crate::reading::query::{closing, core};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record,
-    RoundRecord, key,
+    ClosingRecord, CoreRecord, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
+    ProposalRecord, Record, RoundRecord, key,
 };
 use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
 use crate::types::kinds::Outcome;
@@ -67,7 +66,8 @@ pub fn secret_progress(
     let mut keys = joint_keys(archive)?.into_iter();
     let Some(joint_key) = keys.find(|it| it.stage == KeyStage::Used(no)) else {
         let queue = KeyQueueRecord::read(archive, &[])?.unwrap_or_default();
-        let incarnation = (!queue.is_suspended).then_some(core(archive)?.incarnation);
+        let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
+        let incarnation = (!queue.is_suspended).then_some(core.incarnation);
         return Ok(Some(SecretProgress {
             stage: SecretStage::Void,
             repeated: repeat_cause(archive, no, record.round, incarnation)?,
@@ -146,7 +146,8 @@ fn repeat_cause(
     };
     let certificate = KeyCertificate::read(archive, &row_key)?;
     let is_restored = certificate.map(|it| it.id.incarnation) != incarnation;
-    let outcome = closing(archive, closed.closing)?.map(|closing| closing.outcome);
+    let closing = ClosingRecord::read(archive, &key::number(closed.closing.0))?;
+    let outcome = closing.map(|closing| closing.outcome);
     Ok(outcome.map(|outcome| match outcome {
         Outcome::Contested => RepeatCause::Omission,
         Outcome::Sealed | Outcome::Cancelled if is_restored => RepeatCause::Restore,

@@ -1,0 +1,23 @@
+//! Which commands of seats the ledger waits for.
+
+use crate::entry::command::Command;
+use crate::secret::awaited::{awaits_decryption, awaits_message};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::genesis::Genesis;
+
+/// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
+/// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
+pub fn awaits_contribution(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    command: &Command,
+) -> Result<bool, ArchiveError> {
+    match command {
+        Command::JointKey(message) => awaits_message(archive, genesis, message),
+        Command::Decrypt {
+            proposal,
+            partial_decryption,
+        } => awaits_decryption(archive, *proposal, partial_decryption),
+        _ => Ok(false),
+    }
+}
