@@ -421,6 +421,11 @@ impl ClusterFolder {
         self.operator().join("registrar.pem")
     }
 
+    /// The first key of the person who votes in a browser in a trial cluster.
+    pub(crate) fn newcomer_key(&self) -> PathBuf {
+        self.operator().join("demo-voter.pem")
+    }
+
     /// The key files of this many administrators.
     pub(crate) fn administrator_keys(&self, count: u64) -> Vec<PathBuf> {
         administrator_keys(&self.operator(), count)

@@ -100,8 +100,8 @@ impl<'r> Registrar<'r> {
 const NEWCOMER: &str = "demo-voter";
 
 impl Registrar<'_> {
-    /// Registers the person who will vote in a browser. Nobody keeps this first key: the browser adds one of its own.
-    pub(crate) async fn register_newcomer(&self) -> Result<AgentId, Failure> {
+    /// Registers the person who will vote in a browser. The first key only signs the key that the browser adds.
+    pub(crate) async fn register_newcomer(&self, key_file: &Path) -> Result<AgentId, Failure> {
         let id: AgentId = NEWCOMER.parse().expect("it is plain ASCII and short");
         let agent = NewAgent {
             id: id.clone(),
@@ -109,8 +109,7 @@ impl Registrar<'_> {
             agent_type: AgentType::Human,
             weight: 1,
         };
-        let key = SecretKey::generate().map_err(Failure::failed)?;
-        self.register(&[(agent, &key)]).await?;
+        self.register(&[(agent, &key_at(key_file)?)]).await?;
         Ok(id)
     }
 }

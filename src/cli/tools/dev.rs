@@ -214,7 +214,7 @@ async fn offer_first_votes(
     let opened = async {
         let client = client(folder, &endpoint)?;
         let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
-        let newcomer = registrar.register_newcomer().await?;
+        let newcomer = registrar.register_newcomer(&folder.newcomer_key()).await?;
         FirstVotes::open(
             client,
             folder,

@@ -66,7 +66,7 @@ impl FirstVotes {
             }
         }
         let port = port.saturating_add(REGISTRAR_PORT_STEP);
-        let registrar = TrialRegistrar::new(client, endpoint, folder, port).await?;
+        let registrar = TrialRegistrar::new(client, endpoint, folder, port, newcomer).await?;
         Ok(Self {
             link: registrar.link(newcomer, "Demo voter").await?,
             registrar,

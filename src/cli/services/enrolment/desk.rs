@@ -62,6 +62,8 @@ pub(super) struct RegistrarState {
     pub(super) key: SecretKey,
     /// Signs commands as the registrar.
     pub(super) orderer: OrderSigner,
+    /// Signs as the newcomer of a trial cluster. With a key from the registrar, her ballot would close no vote early.
+    pub(super) newcomer: Option<OrderSigner>,
     pub(super) token_file: Option<PathBuf>,
     pub(super) space: Option<SpaceId>,
     /// The address at which people find this registrar.
@@ -301,6 +303,14 @@ impl RegistrarState {
             proof: Some(proof),
         };
         let token_file = self.token_file.as_deref();
+        // The newcomer may have revoked her first key. Then only the registrar can add another.
+        if let Some(own) = self.newcomer.as_ref().filter(|own| own.agent() == Some(id))
+            && give_with(token_file, &self.client, own, act.clone().into())
+                .await
+                .is_ok()
+        {
+            return Ok(true);
+        }
         give_with(token_file, &self.client, &self.orderer, act.into()).await?;
         Ok(true)
     }

@@ -102,6 +102,7 @@ impl EnrolmentServeArgs {
             ))?;
         }
         let desk = RegistrarState {
+            newcomer: None,
             cluster_id: aegis_crypto::Digest::of(&genesis.body),
             space: home::current(&client).await?,
             cluster: ClusterFacts {

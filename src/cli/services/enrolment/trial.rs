@@ -36,6 +36,7 @@ impl TrialRegistrar {
         endpoint: &str,
         folder: &ClusterFolder,
         port: u16,
+        newcomer: &AgentId,
     ) -> Result<Self, Failure> {
         let at = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         let listener = match TcpListener::bind(at(port)).await {
@@ -62,6 +63,10 @@ impl TrialRegistrar {
             client,
             key: secret::read_key(&folder.registrar_key()).map_err(Failure::failed)?,
             orderer: OrderSigner::registrar(folder.registrar_key()),
+            newcomer: Some(OrderSigner::of(
+                Some(newcomer.clone()),
+                Some(folder.newcomer_key()),
+            )),
             token_file: Some(folder.admin_token()),
             public_url,
             logins: None,

@@ -261,7 +261,9 @@ impl Demo<'_> {
         let newest = self.check_certificates(console, &genesis, &certified)?;
         replay.covered(&genesis, newest).await?;
         let guests = registrar.register_trial_agents(&keys, TRIAL_AGENTS).await?;
-        let newcomer = registrar.register_newcomer().await?;
+        let newcomer = registrar
+            .register_newcomer(&self.folder.newcomer_key())
+            .await?;
         console.note(format_args!(
             "the demonstration took {:.1} s",
             began.elapsed().as_secs_f32()
