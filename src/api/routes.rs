@@ -176,11 +176,12 @@ pub(crate) fn table() -> Vec<Route> {
         delete("/cluster/distrusted/{id}", handler!(cluster::trust)),
         post("/cluster/level", json, handler!(cluster::raise_level)),
         post("/cluster/level/hold", json, handler!(cluster::hold_level)),
-        post("/cluster/comparisons", order, handler!(cluster::compare)),
-        get(
-            "/cluster/comparisons/{index}",
-            handler!(cluster::comparison),
+        post(
+            "/cluster/comparisons",
+            BodyRule::Nothing,
+            handler!(cluster::compare),
         ),
+        get("/cluster/comparisons/{id}", handler!(cluster::comparison)),
         get("/cluster/autopilot", handler!(cluster::autopilot)),
         get_all("/cluster/snapshot", handler!(backups::snapshot)),
         post(

@@ -194,6 +194,7 @@ pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
     path = "/cluster/comparisons",
     operation_id = "compare_tables",
     tag = "cluster",
+    params(super::parameters::Idempotent),
     responses((status = 202, description = "The nodes are computing their digests", body = ComparisonReceipt)),
     security(("token" = [])),
 )]
@@ -210,18 +211,18 @@ pub(crate) async fn compare(call: &Call) -> HandlerResult {
 /// Ask again while a node is `hashing` or `behind`.
 #[utoipa::path(
     get,
-    path = "/cluster/comparisons/{index}",
+    path = "/cluster/comparisons/{id}",
     operation_id = "read_comparison",
     tag = "cluster",
-    params(("index" = u64, Path, description = "The log entry of the comparison")),
+    params(("id" = u64, Path, description = "The `index` of the comparison")),
     responses((status = 200, description = "What each member reports", body = TablesComparison)),
     security(("token" = [])),
 )]
 pub(crate) async fn comparison(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let index = call.param().parse();
-    let index = index
-        .map_err(|_| Problem::invalid_field("index", "it must be the index of a log entry"))?;
+    let index =
+        index.map_err(|_| Problem::invalid_field("id", "it must be the index of a log entry"))?;
     Ok(Reply::json(&call.backend().comparison(index).await?))
 }
 

@@ -441,6 +441,8 @@ async fn administrator_operations_refuse_other_callers() {
         ("GET", "/audit/export"),
         ("GET", "/cluster/snapshot"),
         ("POST", "/cluster/backups"),
+        ("POST", "/cluster/comparisons"),
+        ("GET", "/cluster/comparisons/1"),
         ("POST", "/cluster/transfer-leader"),
         ("POST", "/cluster/learners"),
         ("POST", "/cluster/members"),
