@@ -8,8 +8,11 @@
 //! The signed ballots and their tally do not change. If they contain enough approvals but too few are valid, the
 //! request is closed as cancelled, an outcome that released verifiers accept without a recount.
 
+use aegis_crypto::Digest;
+
 use crate::decisions::result::RoundResult;
 use crate::documents::ballot::CheckedBallot;
+use crate::documents::document::read_document_text;
 use crate::memory::state::Ledger;
 use crate::memory::state::voting::Voting;
 use crate::refusals::reason::Reason;
@@ -21,6 +24,7 @@ use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
 use crate::types::kinds::{Method, Outcome, Role};
 use crate::types::level::Level;
+use crate::types::lifecycle::Status;
 
 /// The reason why an approval is no longer valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,6 +124,24 @@ impl FrozenTerms {
 }
 
 impl Ledger {
+    /// Cancels an approval that was given and is not used yet. A new closing replaces the one that approved it, so its
+    /// certificate and its bundle say that it was cancelled.
+    pub(crate) fn withdraw_approval(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        mut record: ProposalRecord,
+    ) -> Result<(), ArchiveError> {
+        let (text, _) = read_document_text(tx, record.no)?;
+        let is_erased = Digest::of(text) != record.digest;
+        let predates_committee = self.committee.is_some() && !record.is_certified();
+        // Validators could not check such a closing, and would then certify no later one either.
+        if is_erased || predates_committee {
+            self.move_to(tx, &mut record, Status::Cancelled);
+            return Ok(());
+        }
+        self.close_again(tx, record, Outcome::Cancelled, None)
+    }
+
     /// Returns those answers that are approvals, and whose approvers can still approve.
     fn approvals_among(
         &self,

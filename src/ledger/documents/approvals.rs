@@ -16,17 +16,13 @@ use aegis_crypto::{Digest, JsonLimits, from_slice_strict};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use crate::documents::document::read_document_text;
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ProposalRecord, key};
+use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::ProposalNo;
-use crate::types::kinds::Outcome;
-use crate::types::lifecycle::Status;
 
 /// The `content` of an approval.
 #[derive(Clone, Debug, Deserialize)]
@@ -53,24 +49,6 @@ impl Approval {
 }
 
 impl Ledger {
-    /// Cancels an approval that was given and is not used yet. A new closing replaces the one that approved it, so its
-    /// certificate and its bundle say that it was cancelled.
-    pub(crate) fn withdraw_approval(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        mut record: ProposalRecord,
-    ) -> Result<(), ArchiveError> {
-        let (text, _) = read_document_text(tx, record.no)?;
-        let is_erased = Digest::of(text) != record.digest;
-        let predates_committee = self.committee.is_some() && !record.is_certified();
-        // Validators could not check such a closing, and would then certify no later one either.
-        if is_erased || predates_committee {
-            self.move_to(tx, &mut record, Status::Cancelled);
-            return Ok(());
-        }
-        self.close_again(tx, record, Outcome::Cancelled, None)
-    }
-
     /// Fails if the time limit for using an approval has passed.
     pub(crate) fn check_use_until(
         &self,
