@@ -63,13 +63,28 @@ const now = () => Date.now() / 1000;
 /** @param {number} seconds */
 const sleep = (seconds) => new Promise((done) => { setTimeout(done, seconds * 1000); });
 
+const drawSalt = () => (
+  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+);
+
 /**
  * Puts a random salt before a reason, so that nobody can guess the reason from its digest after it was erased.
  * @param {string} reason
  */
-const salted = (reason) => {
-  const salt = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0'));
-  return `salt:${salt.join('')}\n${reason}`;
+const salted = (reason) => `salt:${drawSalt()}\n${reason}`;
+
+/**
+ * Replaces the salt of a document with that of an earlier proposal. Older clients added none.
+ * @param {Members} earlier
+ * @param {string} document
+ */
+const withSaltOf = (earlier, document) => {
+  const { metadata, ...members } = JSON.parse(document);
+  delete metadata.salt;
+  if (earlier.metadata?.salt !== undefined) {
+    metadata.salt = earlier.metadata.salt;
+  }
+  return canonical(Object.keys(metadata).length || earlier.metadata ? { ...members, metadata } : members);
 };
 
 /**
@@ -501,9 +516,14 @@ export class Client {
 
   /**
    * Returns the text of a document to sign. It names the space of its author if the author's id begins with one.
-   * @param {Members} document
+   *
+   * It has a salt, so that nobody can guess its texts from its digest after they were erased.
+   * @param {Members} unsalted
    */
-  async #written(document) {
+  async #written(unsalted) {
+    const metadata = unsalted.metadata ?? {};
+    const isObject = typeof metadata === 'object' && !Array.isArray(metadata);
+    const document = isObject ? { ...unsalted, metadata: { salt: drawSalt(), ...metadata } } : unsalted;
     const space = await this.#space();
     return canonical(space ? { space: space.id, ...document } : document);
   }
@@ -567,7 +587,7 @@ export class Client {
       if (name && error instanceof Refused && error.code === 'idempotency_mismatch') {
         const own = `/proposals?author=${encodeURIComponent(this.agent)}`;
         for await (const proposal of this.each(own, 'proposals')) {
-          if (proposal.digest === digest) {
+          if (proposal.digest === await sha256(withSaltOf(proposal, document))) {
             return proposal.proposal_id;
           }
         }

@@ -80,6 +80,7 @@ const drinks = {
 loses = 1;
 const proposal = await first.propose(drinks, { name: 'drinks of JavaScript' });
 assert.equal(proposal, await first.propose(drinks, { name: 'drinks of JavaScript' }));
+assert.equal((await first.read(proposal)).document.metadata.salt.length, 32);
 const hasty = new Client(nodes, 'demo-1', keys[0], { timeoutS: 0 });
 const read = await hasty.read(proposal);
 loses = 1;

@@ -104,6 +104,7 @@ proposal = first.propose(drinks, name="drinks of Python")
 assert proposal == first.propose(drinks, name="drinks of Python")
 hasty = Client(nodes, "demo-1", keys["demo-1"], timeout_s=0)
 read = hasty.read(proposal)
+assert len(read.document["metadata"]["salt"]) == 32
 Between.loses = 1
 try:
     raise AssertionError(hasty.vote(read, "milk"))

@@ -361,7 +361,13 @@ class Client:
             pause_s = min(2 * pause_s, 1)
 
     def _written(self, document: Mapping[str, Any]) -> str:
-        """The text of a document to sign. It names the space of its author if the author's id begins with one."""
+        """The text of a document to sign. It names the space of its author if the author's id begins with one.
+
+        It has a salt, so that nobody can guess its texts from its digest after they were erased.
+        """
+        metadata = document.get("metadata") or {}
+        if isinstance(metadata, Mapping):
+            document = {**document, "metadata": {"salt": secrets.token_hex(16), **metadata}}
         space = self._space()
         return canonical({"space": space["id"], **document} if space else document)
 
@@ -399,7 +405,7 @@ class Client:
             if not name or refused.code != "idempotency_mismatch":
                 raise
             for proposal in self.each(f"/proposals?author={quote(self.agent, safe='')}", "proposals"):
-                if proposal["digest"] == digest:
+                if proposal["digest"] == sha256(_with_salt_of(proposal, document)):
                     return proposal["proposal_id"]
             raise
 
@@ -555,3 +561,15 @@ def _problem(status: int, text: str) -> dict[str, Any]:
     except ValueError:
         said = None
     return {"status": status, "detail": text, **(said if isinstance(said, dict) else {})}
+
+
+def _with_salt_of(earlier: Mapping[str, Any], document: str) -> str:
+    """Replaces the salt of a document with that of an earlier proposal. Older clients added none."""
+    members = json.loads(document)
+    metadata = members.pop("metadata")
+    if not isinstance(metadata, dict):
+        return document
+    del metadata["salt"]
+    if "salt" in earlier.get("metadata", {}):
+        metadata["salt"] = earlier["metadata"]["salt"]
+    return canonical({**members, "metadata": metadata} if metadata or "metadata" in earlier else members)

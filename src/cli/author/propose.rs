@@ -14,8 +14,9 @@ use aegis_ledger::{
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
-use serde_json::value::RawValue;
+use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Map, Value, json};
+use uuid::Uuid;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
@@ -93,7 +94,7 @@ impl Author {
         self.send(client, &document).await
     }
 
-    /// Converts a document to canonical form, and adds the author's space.
+    /// Converts a document to canonical form, and adds the author's space and a salt.
     pub(crate) async fn document(&self, client: &Client, text: &str) -> Result<String, Failure> {
         document_of(client, self.agent(), text).await
     }
@@ -289,8 +290,8 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     }
 }
 
-/// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds the
-/// threshold and the number of rounds if the category needs them.
+/// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
+/// and the threshold and the number of rounds if the category needs them.
 pub(crate) async fn document_of(
     client: &Client,
     author: Option<&AgentId>,
@@ -315,7 +316,27 @@ pub(crate) async fn document_of(
         Some(space) => Document::with_space(&document, &space),
         None => document,
     };
-    super::threshold::complete(client, document).await
+    let document = super::threshold::complete(client, document).await?;
+    // A document that leaves no room for a salt is still accepted.
+    let salted = with_salt(&document).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
+    canonical(&salted.unwrap_or(document))
+}
+
+/// Adds a random `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
+/// the digest, which stays. Returns `None` if the document has a salt or is malformed.
+fn with_salt(document: &str) -> Option<String> {
+    type Members = BTreeMap<String, Box<RawValue>>;
+    let mut members: Members = serde_json::from_str(document).ok()?;
+    let metadata = members.get("metadata").map_or("null", |value| value.get());
+    let metadata: Option<Members> = serde_json::from_str(metadata).ok()?;
+    let mut metadata = metadata.unwrap_or_default();
+    if metadata.contains_key("salt") {
+        return None;
+    }
+    let salt = Uuid::new_v4().simple().to_string();
+    metadata.insert("salt".to_owned(), to_raw_value(&salt).ok()?);
+    members.insert("metadata".to_owned(), to_raw_value(&metadata).ok()?);
+    serde_json::to_string(&members).ok()
 }
 
 /// Converts a document to canonical form.
@@ -630,6 +651,17 @@ mod tests {
         );
         let filter = parse_electorate(r#"{"types": ["llm"]}"#).unwrap();
         assert_eq!(filter, json!({"types": ["llm"]}));
+    }
+
+    #[test]
+    fn a_salt_is_random_and_changes_nothing_else() {
+        let document = r#"{"content":{"sum":1.50},"metadata":{"aegis":{"results":"secret"}}}"#;
+        let salted = with_salt(document).unwrap();
+        let (before, _) = salted.split_once(r#","salt":""#).unwrap();
+        assert_eq!(format!("{before}}}}}"), document);
+        assert_ne!(with_salt(document).unwrap(), salted);
+        assert_eq!(with_salt(&salted), None);
+        assert_eq!(with_salt(r#"{"metadata":7}"#), None);
     }
 
     #[test]
