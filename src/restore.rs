@@ -5,7 +5,7 @@
 //! even for a moment. Delegations that were revoked after the snapshot are deleted without a command: only the agent
 //! who gave a delegation can give that command, and has done so already. Numbers that proposals, tokens and ballots may
 //! have got after the snapshot are skipped, so `prop_7` never names two proposals. Texts that were erased after the
-//! snapshot are erased again.
+//! snapshot are erased again, and orders to erase texts that still waited are kept.
 
 mod ended;
 mod erased;
@@ -162,7 +162,7 @@ fn check_folders(configs: &[Config]) -> Result<()> {
 struct Amendment<'a> {
     genesis: &'a Genesis,
     newer: Option<NewerData>,
-    /// Orders to erase texts that may have been carried out after the snapshot.
+    /// Orders to erase texts that may have been given or changed after the snapshot.
     erased: Vec<(ErasureNo, ErasureRecord)>,
     /// The highest level that the restored nodes support.
     known: Level,
@@ -226,10 +226,7 @@ impl Amendment<'_> {
             pending.extend(vec![change]);
             ended.push(what);
         }
-        let orders = self.erase_again(archive, &mut ledger, &mut pending)?;
-        if orders > 0 {
-            ended.push(format!("the texts of {orders} orders to erase texts"));
-        }
+        ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
         let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
         let last = core.skip_numbers(self.restores, greatest);
@@ -244,19 +241,20 @@ impl Amendment<'_> {
         })
     }
 
-    /// Erases texts again that were erased after the snapshot. Returns the number of orders.
-    fn erase_again(
+    /// Erases texts again that were erased after the snapshot, and keeps the orders that have not taken effect. Returns
+    /// lines that describe this.
+    fn restore_erasures(
         &self,
         archive: &dyn Archive,
         ledger: &mut Ledger,
         pending: &mut PendingChanges,
-    ) -> Result<usize> {
+    ) -> Result<Vec<String>> {
         if self.erased.is_empty() {
-            return Ok(0);
+            return Ok(Vec::new());
         }
         ensure!(
             self.known >= Level::Four,
-            "texts were erased after the snapshot, but these nodes support only level {}: remove `cluster.level_max`",
+            "there are orders to erase texts, but these nodes support only level {}: remove `cluster.level_max`",
             self.known
         );
         // These entries come before all others of the new incarnation.
@@ -287,13 +285,36 @@ impl Amendment<'_> {
             base: archive,
             pending,
         };
-        let changes = ledger.repeat_erasures(&overlay, self.erased.clone())?;
-        let orders = changes.len();
+        let changes = ledger.repeat_erasures(&overlay, &self.erased)?;
+        let repeated = changes.len();
         pending.extend(changes);
         while ledger.has_texts_to_erase() {
             apply(ledger, pending, Command::Tick)?;
         }
-        Ok(orders)
+        let overlay = Overlay {
+            base: archive,
+            pending,
+        };
+        let (changes, orders) = ledger.restore_pending_erasures(&overlay, &self.erased)?;
+        pending.extend(changes);
+        let waiting = orders.iter().filter(|order| order.is_open()).count();
+        let withdrawn = orders.len() - waiting;
+        let lines = [
+            (
+                repeated,
+                format!("the texts of {repeated} orders to erase texts"),
+            ),
+            (
+                waiting,
+                format!("the texts of {waiting} waiting orders, once these are due"),
+            ),
+            (
+                withdrawn,
+                format!("{withdrawn} orders to erase texts that were withdrawn"),
+            ),
+        ];
+        let lines = lines.into_iter().filter(|(count, _)| *count > 0);
+        Ok(lines.map(|(_, line)| line).collect())
     }
 
     /// Creates an entry in the administrator's name, signed if the cluster requires it.

@@ -140,6 +140,7 @@ pub use tables::statement::{
     objections_digest,
 };
 pub use tables::terms::{OptionTerms, Terms};
+pub use texts::remains::ErasureRemains;
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks};
 pub use types::codec;

@@ -80,7 +80,7 @@ pub(super) struct ComparedState {
     delegates: BTreeMap<Vec<u8>, AgentId>,
     /// Hashes of the audit entries, in order.
     audit: Vec<Digest>,
-    /// Orders that have erased texts.
+    /// Orders to erase texts.
     erased: Vec<(ErasureNo, ErasureRecord)>,
     core: CoreRecord,
 }
@@ -105,9 +105,7 @@ impl ComparedState {
             Table::Audit => self.audit.push(AuditEntry::decode(value)?.hash),
             Table::Erasures => {
                 let order = ErasureRecord::decode(value)?;
-                if order.texts > 0 {
-                    self.erased.push((ErasureNo(number(key)?), order));
-                }
+                self.erased.push((ErasureNo(number(key)?), order));
             }
             Table::Core => self.core = CoreRecord::decode(value)?,
             _ => {}
@@ -221,7 +219,7 @@ impl NewerData {
         }
     }
 
-    /// Returns the orders that have erased texts, as far as this data shows them.
+    /// Returns the orders to erase texts, as far as this data shows them.
     pub(super) fn erased(&self) -> &[(ErasureNo, ErasureRecord)] {
         match self {
             Self::State(state) => &state.erased,

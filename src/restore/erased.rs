@@ -1,4 +1,4 @@
-//! Reads which texts were erased after a snapshot was made.
+//! Reads the list of orders to erase texts, which tells a restore what happened after its snapshot was made.
 //!
 //! `aegis snapshot save` writes this list beside each snapshot, so an older snapshot in the same folder finds a newer list.
 
@@ -29,7 +29,7 @@ struct ErasureLine {
     texts: u64,
 }
 
-/// Reads the orders that have erased texts. Returns `None` if there is no such file.
+/// Reads the orders. Returns `None` if there is no such file.
 pub(super) fn read_list(path: &Path) -> Result<Option<Vec<(ErasureNo, ErasureRecord)>>> {
     let file = match File::open(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
@@ -46,7 +46,6 @@ pub(super) fn read_list(path: &Path) -> Result<Option<Vec<(ErasureNo, ErasureRec
         })?;
         orders.push(order);
     }
-    orders.retain(|(_, order)| order.texts > 0);
     Ok(Some(orders))
 }
 
@@ -95,8 +94,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("erased.ndjson");
         assert_eq!(read_list(&path).unwrap(), None);
-        let waiting = LINE.replace("\"texts\":14", "\"texts\":0");
-        std::fs::write(&path, format!("{LINE}\n{waiting}\n")).unwrap();
+        std::fs::write(&path, format!("{LINE}\n")).unwrap();
         let orders = read_list(&path).unwrap().unwrap();
         let [(no, order)] = &orders[..] else {
             panic!("{orders:?}");
@@ -110,5 +108,15 @@ mod tests {
         std::fs::write(&path, format!("{LINE}\n{{}}\n")).unwrap();
         let error = read_list(&path).unwrap_err().to_string();
         assert!(error.starts_with("line 2 of "), "{error}");
+    }
+
+    #[test]
+    fn the_waiting_orders_in_a_released_list_are_read() {
+        let path = Path::new("tests/data/released/9009866/erased-0b593bcf.ndjson");
+        let orders = read_list(path).unwrap().unwrap().into_iter();
+        let states = orders.map(|(no, order)| (no.0, order.state, order.suspended.is_some()));
+        let waiting = ErasureState::Waiting;
+        let expected = [(2, waiting.clone(), true), (1, waiting, false)];
+        assert_eq!(states.collect::<Vec<_>>(), expected);
     }
 }

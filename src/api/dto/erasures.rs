@@ -1,8 +1,8 @@
 //! Orders to erase texts and retention rules in the API's answers.
 
 use aegis_ledger::{
-    AgentId, CleanedNodeRecord, ErasureNo, ErasureRecord, ErasureState, ErasureSubject, LedgerTime,
-    Principal, ProposalNo, RetentionRecord, SpaceId,
+    AgentId, Archive, ArchiveError, ErasureNo, ErasureRecord, ErasureState, ErasureSubject,
+    LedgerTime, Principal, ProposalNo, RetentionRecord, SpaceId, query,
 };
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -99,7 +99,18 @@ pub(crate) struct CleanedNodeBody {
     clean_since: Option<Time>,
 }
 
-/// An order to erase texts, with the nodes that have removed the texts from their files.
+/// A proposal whose decision is not final.
+#[derive(Serialize, ToSchema)]
+#[schema(as = UndecidedProposal)]
+pub(crate) struct UndecidedProposalBody {
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    proposal_id: Text<ProposalNo>,
+    /// The proposal's status. One in `draft` or `review` may never be decided, unless somebody cancels it.
+    status: &'static str,
+}
+
+/// An order to erase texts, with the texts that it leaves, and the nodes that have removed the others from their files.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ErasureReceipt)]
 pub(crate) struct ErasureReceiptBody {
@@ -107,16 +118,26 @@ pub(crate) struct ErasureReceiptBody {
     pub(crate) erasure: ErasureBody,
     /// The cluster's nodes. Nobody can prove that a node has kept no copy, so this is what the nodes report.
     pub(crate) nodes: Vec<CleanedNodeBody>,
+    /// The proposals whose decision must be final before the order can end, newest first.
+    waits_for: Vec<UndecidedProposalBody>,
+    /// The proposals that the agent wrote and that are not erased, newest first. Each needs an order of its own.
+    #[schema(value_type = Vec<String>)]
+    kept_proposals: Vec<Text<ProposalNo>>,
+    /// Whether the order has left the agent's reasons for overrides, because it was carried out below level 6.
+    keeps_overrides: bool,
+    /// Whether `waits_for` or `kept_proposals` may be incomplete. Each has at most 100 proposals.
+    truncated: bool,
 }
 
 impl ErasureReceiptBody {
-    /// `members` are the nodes of the cluster, and `cleaned` are the reports of nodes.
-    pub(crate) fn new(
+    /// `members` are the nodes of the cluster.
+    pub(crate) fn read(
+        archive: &dyn Archive,
         no: ErasureNo,
         order: &ErasureRecord,
         members: Vec<(u64, String)>,
-        cleaned: &[(u64, CleanedNodeRecord)],
-    ) -> Self {
+    ) -> Result<Self, ArchiveError> {
+        let (cleaned, remains) = (query::cleaned_nodes(archive)?, order.remains(archive)?);
         let clean_since = |node: u64| -> Option<LedgerTime> {
             let report = cleaned.iter().find(|(cleaned, _)| *cleaned == node)?;
             let is_clean = !order.is_open() && report.1.index >= order.last_index;
@@ -127,10 +148,19 @@ impl ErasureReceiptBody {
             name,
             clean_since: clean_since(node).map(Time),
         });
-        Self {
+        let undecided = remains.undecided.into_iter();
+        let waits_for = undecided.map(|(no, status)| UndecidedProposalBody {
+            proposal_id: Text(no),
+            status: status.as_str(),
+        });
+        Ok(Self {
             nodes: nodes.collect(),
+            waits_for: waits_for.collect(),
+            kept_proposals: remains.proposals.into_iter().map(Text).collect(),
+            keeps_overrides: remains.has_overrides,
+            truncated: remains.is_truncated,
             erasure: ErasureBody::new(no, order),
-        }
+        })
     }
 }
 

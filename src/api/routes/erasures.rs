@@ -46,7 +46,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 
 /// Read an order to erase texts
 ///
-/// The answer also says which nodes have removed the texts from their files.
+/// The answer also says what the order waits for, which texts it leaves, and which nodes have removed the erased texts
+/// from their files.
 #[utoipa::path(
     get,
     path = "/erasures/{id}",
@@ -58,14 +59,14 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish()?;
     let no = call.erasure()?;
-    let view = call.read(consistency).await?;
-    let order = query::erasure(&*view.archive, no)?;
-    let order = order.ok_or_else(|| Problem::unknown_erasure(&no.to_string()).at(view.index))?;
-    let cleaned = query::cleaned_nodes(&*view.archive)?;
     let members = call.backend().status().members.into_iter();
     let members = members.map(|member| (member.id.0, member.name)).collect();
-    let receipt = ErasureReceiptBody::new(no, &order, members, &cleaned);
-    Ok(Reply::json(&receipt).at(view.index))
+    let read = move |archive: &dyn Archive| {
+        let order = query::erasure(archive, no)?;
+        let order = order.ok_or_else(|| Problem::unknown_erasure(&no.to_string()))?;
+        Ok(ErasureReceiptBody::read(archive, no, &order, members)?)
+    };
+    call.answer(consistency, read).await
 }
 
 /// List the rules that erase texts automatically

@@ -4,6 +4,8 @@ use aegis_crypto::Digest;
 use aegis_ledger::*;
 use serde_json::json;
 
+use crate::approval_rules::{act, rule};
+use crate::overrides::{overriding, signed};
 use crate::requests::{at_level, at_newest_level};
 use crate::world::*;
 
@@ -369,4 +371,199 @@ fn all_texts_of_a_proposal_are_erased_also_later_ones() {
         !document.contains("secret") && !document.contains("Ann"),
         "{document}"
     );
+}
+
+/// Creates a cluster in which the agents 1 and 2 may override a rule.
+fn with_overriders(level: Level) -> World {
+    let mut world = at_level(level, World::with_agents(3));
+    for n in [1, 2] {
+        let (agent, group) = (id(n), "managers".parse().unwrap());
+        let join = acts::JoinGroup { agent, group };
+        act(&mut world, Principal::Administrator, join).unwrap();
+    }
+    act(&mut world, Principal::Administrator, rule(&["managers"], 1)).unwrap();
+    world
+}
+
+/// Records an override. Returns the act with its signed statement.
+fn override_rule(world: &mut World, by: u32, reason: &str) -> acts::RecordOverride {
+    world.now += 1_000;
+    let mut claims = overriding(world, by);
+    reason.clone_into(&mut claims.reason);
+    let record = signed(by, &claims);
+    act(world, agent(by), record.clone()).unwrap();
+    record
+}
+
+fn is_stored(world: &World, text: &str) -> bool {
+    let bytes = world.tables.to_bytes();
+    let mut parts = bytes.windows(text.len());
+    parts.any(|part| part == text.as_bytes())
+}
+
+#[test]
+fn the_reason_for_an_override_is_erased_from_all_tables() {
+    let mut world = with_overriders(Level::LATEST);
+    // One log entry checks neither all overrides nor all events.
+    for _ in 0..70 {
+        override_rule(&mut world, 2, "by another agent");
+    }
+    for _ in 0..1_100 {
+        world.propose_with(json!({"open": false})).unwrap();
+    }
+    let own = override_rule(&mut world, 1, "Ann is ill");
+    let erasure = erase(&mut world, agent(1), 1).unwrap();
+    override_rule(&mut world, 1, "after the order");
+    after_days(&mut world, 7);
+    assert_eq!(find(&world, erasure).texts, 1);
+    assert!(
+        !find(&world, erasure)
+            .remains(&world.tables)
+            .unwrap()
+            .has_overrides
+    );
+    // Recording the statement again does not bring the reason back.
+    act(&mut world, agent(2), own.clone()).unwrap();
+    assert!(!is_stored(&world, "Ann is ill") && !is_stored(&world, &own.statement));
+    assert!(is_stored(&world, "by another agent") && is_stored(&world, "after the order"));
+    let mut newest = query::overrides(&world.tables, None, 2).unwrap().items;
+    let (_, erased) = newest.remove(1);
+    assert_eq!((erased.agent, erased.rule.as_str()), (id(1), "deploy"));
+    assert_eq!(
+        (erased.reason.as_str(), erased.document),
+        ("(erased)", None)
+    );
+}
+
+#[test]
+fn below_level_6_an_order_reports_that_it_leaves_overrides() {
+    let mut world = with_overriders(Level::Five);
+    override_rule(&mut world, 1, "Ann is ill");
+    let first = erase(&mut world, agent(1), 1).unwrap();
+    after_days(&mut world, 7);
+    assert!(
+        is_stored(&world, "Ann is ill")
+            && find(&world, first)
+                .remains(&world.tables)
+                .unwrap()
+                .has_overrides
+    );
+    let mut world = at_level(Level::Six, world);
+    erase(&mut world, agent(1), 1).unwrap();
+    after_days(&mut world, 7);
+    assert!(
+        !is_stored(&world, "Ann is ill")
+            && !find(&world, first)
+                .remains(&world.tables)
+                .unwrap()
+                .has_overrides
+    );
+}
+
+fn erase_proposal(world: &mut World, proposal: ProposalNo) -> ErasureNo {
+    let ground = None;
+    let act = acts::EraseProposal { proposal, ground };
+    order(world, Principal::Administrator, act.into()).unwrap()
+}
+
+#[test]
+fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
+    let mut world = at_newest_level(World::with_agents(3));
+    let document = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
+    let draft = world.propose_document(agent(1), document).unwrap();
+    let long = json!({"voting_period_s": 100 * 86_400});
+    let [with_reason, without] = [(); 2].map(|()| world.propose_with(long.clone()).unwrap());
+    vote(&mut world, 1, with_reason, "mine");
+    world.cast(1, without, Choice::For).unwrap();
+    vote(&mut world, 2, without, "yours");
+    let of_agent = erase(&mut world, agent(1), 1).unwrap();
+    let of_draft = erase_proposal(&mut world, draft);
+    after_days(&mut world, 10);
+    let left = find(&world, of_agent).remains(&world.tables).unwrap();
+    assert_eq!(left.undecided, [(with_reason, Status::Voting)]);
+    assert_eq!(left.proposals, [draft]);
+    assert_eq!(
+        find(&world, of_draft)
+            .remains(&world.tables)
+            .unwrap()
+            .undecided,
+        [(draft, Status::Draft)]
+    );
+
+    let (proposal, step) = (draft, Step::Cancel);
+    world.admin(Command::Step { proposal, step }).unwrap();
+    after_days(&mut world, 1);
+    assert!(!find(&world, of_draft).is_open());
+    assert_eq!(
+        find(&world, of_agent)
+            .remains(&world.tables)
+            .unwrap()
+            .proposals,
+        []
+    );
+}
+
+fn all_orders(world: &World) -> Vec<(ErasureNo, ErasureRecord)> {
+    let page = query::erasures(&world.tables, None, None, 100);
+    page.unwrap().items
+}
+
+/// Brings the orders in a snapshot up to date, as a restore does. Returns the number of orders that changed.
+fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]) -> usize {
+    let repeated = snapshot.ledger.repeat_erasures(&snapshot.tables, later);
+    let repeated = repeated.unwrap();
+    let count = repeated.len();
+    snapshot.tables.write(repeated);
+    settle(snapshot);
+    let ledger = &mut snapshot.ledger;
+    let pending = ledger.restore_pending_erasures(&snapshot.tables, later);
+    let (changes, orders) = pending.unwrap();
+    snapshot.tables.write(changes);
+    snapshot.restart();
+    count + orders.len()
+}
+
+#[test]
+fn a_restore_keeps_orders_that_wait_or_were_suspended_or_withdrawn() {
+    let mut world = at_newest_level(World::with_agents(5));
+    let (_, votes) = decided(&mut world, &["1", "2", "3", "4", "5"]);
+    after_days(&mut world, 30);
+    let [withdrawn, suspended, done] = [1, 2, 3].map(|n| erase(&mut world, agent(n), n).unwrap());
+    let mut snapshot = world.again();
+    let outdated = all_orders(&world);
+    let withdraw = acts::WithdrawErasure { erasure: withdrawn };
+    act(&mut world, agent(1), withdraw).unwrap();
+    let until = LedgerTime(world.now + 100 * DAY_MS);
+    let erasure = suspended;
+    let suspend = acts::SuspendErasure { erasure, until };
+    act(&mut world, Principal::Administrator, suspend).unwrap();
+    after_days(&mut world, 7);
+    assert!(!find(&world, done).is_open());
+    let waiting = erase(&mut world, agent(4), 4).unwrap();
+
+    let later = [outdated, all_orders(&world)].concat();
+    assert_eq!(restore_orders(&mut snapshot, &later), 4);
+    assert_eq!(restore_orders(&mut snapshot, &later), 0);
+    assert_eq!(find(&snapshot, waiting), find(&world, waiting));
+    let left = |world: &World| -> String {
+        let reasons = votes.iter().filter_map(|vote| reason(world, *vote));
+        reasons.collect()
+    };
+    assert_eq!(left(&snapshot), "1245");
+    after_days(&mut snapshot, 14);
+    assert_eq!(left(&snapshot), "125");
+    after_days(&mut snapshot, 100);
+    assert_eq!(left(&snapshot), "15");
+}
+
+#[test]
+fn a_snapshot_of_a_lower_level_does_not_bring_the_reason_for_an_override_back() {
+    let mut world = with_overriders(Level::Five);
+    override_rule(&mut world, 1, "Ann is ill");
+    let mut snapshot = world.again();
+    let mut world = at_level(Level::Six, world);
+    erase(&mut world, agent(1), 1).unwrap();
+    after_days(&mut world, 7);
+    restore_orders(&mut snapshot, &all_orders(&world));
+    assert!(!is_stored(&snapshot, "Ann is ill"));
 }

@@ -344,7 +344,10 @@ fn a_restored_ledger_erases_the_reason_of_a_deleted_guest_again() {
         last_index: LogIndex(1),
     };
     let orders = vec![(ErasureNo(1), order)];
-    let changes = world.ledger.repeat_erasures(&world.tables, orders).unwrap();
+    let changes = world
+        .ledger
+        .repeat_erasures(&world.tables, &orders)
+        .unwrap();
     world.tables.write(changes);
     for _ in 0..20 {
         world.tick_at(world.now);

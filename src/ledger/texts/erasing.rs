@@ -13,12 +13,13 @@ use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{
     ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
 };
-use crate::tables::archive::{ArchiveError, Change, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
 use crate::tables::record::{
     Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord,
     Record as _, RoundRecord, key,
 };
 use crate::tables::transaction::{Transaction, outcome_of};
+use crate::texts::overrides::{erase_override, erase_override_event, has_override_to_erase};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, AgentNo, ErasureNo, LedgerTime, ProposalNo, VoteId};
 use crate::types::lifecycle::Status;
@@ -26,6 +27,8 @@ use crate::types::principal::Principal;
 
 /// How many rows a log entry checks for texts to erase.
 const ROWS_PER_ENTRY: usize = 64;
+/// How many events a log entry checks. They are small, and there is one for each ballot.
+const EVENTS_PER_ENTRY: usize = 1_024;
 /// How long an order waits for decisions that are not final yet, in seconds.
 const UNDECIDED_DELAY_S: u64 = 86_400;
 /// What is shown in place of an erased text.
@@ -34,6 +37,12 @@ pub(crate) const ERASED: &str = "(erased)";
 const ANSWER_PARTS_HALF: u32 = 512;
 
 impl Ledger {
+    /// Returns the time at which the next order to erase texts is due. It is in the past while an order is carried out.
+    #[must_use]
+    pub fn next_erasure_at(&self) -> Option<LedgerTime> {
+        self.erasures.next_order_at()
+    }
+
     /// Erases some texts of the first order that is due.
     pub(crate) fn erase_due(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let Some((no, mut order)) = self.erasures.due(tx.time) else {
@@ -87,11 +96,22 @@ impl Ledger {
         progress: &mut ErasureProgress,
     ) -> Result<bool, ArchiveError> {
         let (table, prefix) = rows_of(&order.subject, progress.stage);
+        let limit = match progress.stage {
+            ErasureStage::OverrideEvents => EVENTS_PER_ENTRY,
+            _ => ROWS_PER_ENTRY,
+        };
         let rows = match table {
-            Some(table) => rows_after(tx, table, &prefix, &progress.after, ROWS_PER_ENTRY)?,
+            Some(table) => rows_after(tx.archive, table, &prefix, &progress.after, limit)?,
             None => Vec::new(),
         };
-        let is_last = rows.len() < ROWS_PER_ENTRY;
+        if progress.stage == ErasureStage::SearchOfOverrides
+            && has_override_to_erase(tx, order, &rows)?
+        {
+            progress.stage = ErasureStage::OverrideEvents;
+            progress.after = Vec::new();
+            return Ok(false);
+        }
+        let is_last = rows.len() < limit;
         for row_key in rows {
             if !self.erase_row(tx, order, progress, &row_key)? {
                 progress.undecided = progress.undecided.saturating_add(1);
@@ -102,11 +122,19 @@ impl Ledger {
             return Ok(false);
         }
         progress.after = Vec::new();
+        // A snapshot may have a lower level than the cluster that has carried out the order.
+        let erases_overrides = self.core.level.erases_overrides() || progress.is_repeated;
         progress.stage = match progress.stage {
             ErasureStage::Reasons => ErasureStage::Appeals,
             ErasureStage::Appeals => ErasureStage::Reports,
             ErasureStage::Reports => ErasureStage::Document,
-            ErasureStage::Document => return Ok(true),
+            ErasureStage::Document if erases_overrides && order.covers_overrides() => {
+                ErasureStage::SearchOfOverrides
+            }
+            ErasureStage::OverrideEvents => ErasureStage::Overrides,
+            ErasureStage::Document | ErasureStage::SearchOfOverrides | ErasureStage::Overrides => {
+                return Ok(true);
+            }
         };
         Ok(false)
     }
@@ -149,7 +177,7 @@ impl Ledger {
             }
             ErasureStage::Appeals => {
                 let no = proposal_of(row_key);
-                match without_appeals(tx, no, agent, order.at)? {
+                match without_appeals(tx.read(&key::proposal(no))?, agent, order.at) {
                     None => 0,
                     Some((appeal, texts)) => {
                         is_complete = progress.is_repeated || self.is_decided(tx, no)?;
@@ -169,6 +197,15 @@ impl Ledger {
                     false => 0,
                 }
             }
+            ErasureStage::SearchOfOverrides => 0,
+            ErasureStage::OverrideEvents => {
+                // The reason is counted with the override's record.
+                if erase_override_event(tx, order, row_key)? {
+                    order.last_index = tx.index;
+                }
+                0
+            }
+            ErasureStage::Overrides => erase_override(tx, order, row_key)?,
         };
         order.texts = order.texts.saturating_add(erased);
         Ok(is_complete)
@@ -177,20 +214,10 @@ impl Ledger {
     /// Returns true if a proposal cannot be voted on again.
     fn is_decided(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         let record = self.proposal_record(tx, no)?;
-        Ok(record.is_some_and(|record| {
-            let can_return = matches!(
-                record.status,
-                Status::Draft
-                    | Status::Review
-                    | Status::Voting
-                    | Status::Halted
-                    | Status::Escalated
-                    | Status::Approved
-                    | Status::Appealed
-                    | Status::Executed
-            );
-            !can_return && !self.awaits_certificate(&record)
-        }))
+        let is_decided = |record: ProposalRecord| {
+            !can_be_voted_on_again(record.status) && !self.awaits_certificate(&record)
+        };
+        Ok(record.is_some_and(is_decided))
     }
 
     fn erase_reason(
@@ -269,7 +296,7 @@ impl Ledger {
         let text = String::from_utf8(stored).map_err(|error| ArchiveError {
             reason: format!("the document of {no}: {error}"),
         })?;
-        if is_document_erased(tx, &record)? {
+        if is_document_erased(tx.archive, &record)? {
             return Ok(0);
         }
         self.erase_rulings(tx, &record)?;
@@ -284,17 +311,30 @@ impl Ledger {
     }
 }
 
+/// Returns true if voting on a proposal with this status can still begin, continue or be repeated.
+pub(crate) const fn can_be_voted_on_again(status: Status) -> bool {
+    matches!(
+        status,
+        Status::Draft
+            | Status::Review
+            | Status::Voting
+            | Status::Halted
+            | Status::Escalated
+            | Status::Approved
+            | Status::Appealed
+            | Status::Executed
+    )
+}
+
 /// Returns true if the text of a proposal was erased. Its digest then no longer matches.
 pub(crate) fn is_document_erased(
-    tx: &Transaction<'_>,
+    archive: &dyn Archive,
     record: &ProposalRecord,
 ) -> Result<bool, ArchiveError> {
     if record.title != ERASED {
         return Ok(false);
     }
-    let stored = tx
-        .archive
-        .get(Table::Documents, &key::proposal(record.no))?;
+    let stored = archive.get(Table::Documents, &key::proposal(record.no))?;
     Ok(stored.is_none_or(|stored| Digest::of(stored) != record.digest))
 }
 
@@ -317,12 +357,16 @@ fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec
         (ErasureStage::Reports, _) => (Some(Table::Effectiveness), prefix),
         (ErasureStage::Document, ErasureSubject::Proposal(_)) => (Some(Table::Documents), prefix),
         (ErasureStage::Document, ErasureSubject::Agent(..)) => (None, prefix),
+        (ErasureStage::SearchOfOverrides | ErasureStage::Overrides, _) => {
+            (Some(Table::Overrides), prefix)
+        }
+        (ErasureStage::OverrideEvents, _) => (Some(Table::Events), prefix),
     }
 }
 
 /// Returns the keys of up to `limit` rows with a prefix, after the key `after`.
 pub(crate) fn rows_after(
-    tx: &Transaction<'_>,
+    archive: &dyn Archive,
     table: Table,
     prefix: &[u8],
     after: &[u8],
@@ -342,13 +386,12 @@ pub(crate) fn rows_after(
         }
     };
     let order = ScanOrder::Ascending;
-    tx.archive
-        .scan(table, &from, end.as_deref(), order, &mut visit)?;
+    archive.scan(table, &from, end.as_deref(), order, &mut visit)?;
     Ok(rows)
 }
 
 /// Returns the ballot that a key names with its last 16 bytes.
-fn vote_of(row_key: &[u8]) -> VoteId {
+pub(crate) fn vote_of(row_key: &[u8]) -> VoteId {
     let (rest, number) = row_key.split_last_chunk().unwrap_or((&[], &[0; 8]));
     let proposal = rest.last_chunk().unwrap_or(&[0; 8]);
     VoteId {
@@ -371,15 +414,12 @@ fn is_by(author: &Principal, agent: Option<&AgentId>) -> bool {
 
 /// Returns a proposal's appeals without their texts, or without those that one agent wrote up to a time, and the number of
 /// erased texts. Returns `None` if there is nothing to erase.
-fn without_appeals(
-    tx: &Transaction<'_>,
-    no: ProposalNo,
+pub(crate) fn without_appeals(
+    appeal: Option<AppealRecord>,
     agent: Option<&AgentId>,
     at: LedgerTime,
-) -> Result<Option<(AppealRecord, u64)>, ArchiveError> {
-    let Some(mut appeal) = tx.read::<AppealRecord>(&key::proposal(no))? else {
-        return Ok(None);
-    };
+) -> Option<(AppealRecord, u64)> {
+    let mut appeal = appeal?;
     let mut texts = 0_u64;
     let mut erase = |text: &mut String| {
         if text != ERASED {
@@ -401,7 +441,7 @@ fn without_appeals(
         appeal.findings.iter_mut().for_each(&mut erase);
         appeal.minutes.iter_mut().for_each(&mut erase);
     }
-    Ok((texts > 0).then_some((appeal, texts)))
+    (texts > 0).then_some((appeal, texts))
 }
 
 fn erase_report(

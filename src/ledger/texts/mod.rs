@@ -3,5 +3,7 @@
 pub(crate) mod erasing;
 pub(crate) mod moving;
 pub(crate) mod orders;
+pub(crate) mod overrides;
+pub(crate) mod remains;
 mod repeating;
 pub(crate) mod retention;

@@ -93,7 +93,13 @@ fn delete_old_rows(
     tx: &mut Transaction<'_>,
     after: &[u8],
 ) -> Result<Option<Vec<u8>>, ArchiveError> {
-    let old = rows_after(tx, Table::Justifications, &[], after, ROWS_PER_ENTRY)?;
+    let old = rows_after(
+        tx.archive,
+        Table::Justifications,
+        &[],
+        after,
+        ROWS_PER_ENTRY,
+    )?;
     let last = old.last().cloned();
     for row_key in old {
         tx.delete(Table::Justifications, row_key);

@@ -28,8 +28,8 @@ const SUSPENSION_MAX_S: u64 = 366 * 86_400;
 input! {
     /// Erase the texts of an agent
     ///
-    /// These are the reasons that it gave for its votes, and its appeals and reports. They are erased after seven days.
-    /// The votes stay.
+    /// These are the reasons that it gave for its votes and overrides, and its appeals and reports. They are erased after
+    /// seven days. Its votes stay, and so do the proposals that it wrote: each of them needs an order of its own.
     EraseTexts {
         /// The agent.
         agent: AgentId,
@@ -80,8 +80,8 @@ input! {
     /// Erase the texts of a proposal
     ///
     /// These are its title and description, the reasons of all voters, and appeals and reports. They are erased after seven
-    /// days, but not before the decision is final. The result and its certificate stay, but without the proposal's text
-    /// nobody can count the ballots again.
+    /// days, but not before the decision is final. The ids of its options, the result and its certificate stay, but
+    /// without the proposal's text nobody can count the ballots again.
     EraseProposal {
         /// The proposal.
         #[serde(with = "crate::tables::statement::text")]
@@ -249,7 +249,7 @@ impl Ledger {
         if self.agents.get(agent).is_some() {
             return Ok(true);
         }
-        let votes = rows_after(tx, Table::VotesByVoter, &key::voter(agent), &[], 1)?;
+        let votes = rows_after(tx.archive, Table::VotesByVoter, &key::voter(agent), &[], 1)?;
         Ok(!votes.is_empty())
     }
 

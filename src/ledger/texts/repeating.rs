@@ -1,38 +1,72 @@
-//! Erases texts again that were erased after a snapshot was made.
+//! Brings the orders to erase texts in a snapshot up to date with what happened after the snapshot was made.
 //!
-//! A restored cluster would otherwise show them again. Texts about a decision that was final when they were erased, but
-//! is still open in the snapshot, are erased as well.
+//! A restored cluster would otherwise show erased texts again, forget orders, and carry out orders that were withdrawn.
+//! Texts about a decision that was final when they were erased, but is still open in the snapshot, are erased as well.
+
+use std::cmp::Reverse;
 
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{
     ErasureProgress, ErasureRecord, ErasureState, ErasureSubject,
 };
 use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::record::{Record, key};
+use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
-use crate::types::ids::{ErasureNo, LogIndex};
+use crate::types::ids::{ErasureNo, LedgerTime, LogIndex};
+
+impl ErasureRecord {
+    /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
+    const fn has_taken_effect(&self) -> bool {
+        match self.state {
+            ErasureState::Done(_) => true,
+            ErasureState::Withdrawn(_) => false,
+            ErasureState::Waiting | ErasureState::Running(_) => {
+                self.texts > 0 && self.suspended.is_none()
+            }
+        }
+    }
+
+    fn suspended_until(&self) -> Option<LedgerTime> {
+        self.suspended.as_ref().map(|(until, _)| *until)
+    }
+}
+
+/// Sorts orders by number. Of several states of one order, only the most advanced one stays.
+fn latest(orders: &[(ErasureNo, ErasureRecord)]) -> Vec<(ErasureNo, ErasureRecord)> {
+    let mut orders = orders.to_vec();
+    orders.sort_by_key(|(no, order)| {
+        let progress = (!order.is_open(), order.suspended_until(), order.texts);
+        (*no, order.subject.clone(), Reverse(progress))
+    });
+    orders.dedup_by(|second, first| second.0 == first.0 && second.1.subject == first.1.subject);
+    orders
+}
+
+/// Returns the snapshot's state of an order. Its number may belong to another order in the snapshot.
+fn known(
+    tx: &Transaction<'_>,
+    no: ErasureNo,
+    order: &ErasureRecord,
+) -> Result<Option<ErasureRecord>, ArchiveError> {
+    let known = tx.read::<ErasureRecord>(&key::number(no.0))?;
+    Ok(known.filter(|known| known.subject == order.subject))
+}
 
 impl Ledger {
-    /// Adds orders that were carried out after the snapshot `archive` was made. The next ticks carry them out again,
-    /// until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4.
+    /// Adds those `orders` that were carried out after the snapshot `archive` was made. The next ticks carry them out
+    /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4.
     ///
     /// # Errors
     /// Fails if the archive cannot be read.
     pub fn repeat_erasures(
         &mut self,
         archive: &dyn Archive,
-        mut orders: Vec<(ErasureNo, ErasureRecord)>,
+        orders: &[(ErasureNo, ErasureRecord)],
     ) -> Result<Vec<Change>, ArchiveError> {
         let mut tx = Transaction::new(archive, LogIndex(0), self.core.time);
-        orders.sort_by_key(|(no, _)| *no);
-        orders.dedup_by(|second, first| second.0 == first.0 && second.1.subject == first.1.subject);
-        for (no, order) in orders {
-            let known = ErasureRecord::read(archive, &key::number(no.0))?;
-            let known = known.filter(|known| known.subject == order.subject);
-            let is_done = matches!(&known, Some(known) if !known.is_open());
-            let is_stopped = order.suspended.is_some() && order.is_open()
-                || matches!(order.state, ErasureState::Withdrawn(_));
-            if is_done || is_stopped || !self.has_subject(&tx, &order.subject)? {
+        for (no, order) in latest(orders) {
+            let has_ended = known(&tx, no, &order)?.is_some_and(|known| !known.is_open());
+            if has_ended || !order.has_taken_effect() || !self.has_subject(&tx, &order.subject)? {
                 continue;
             }
             let order = ErasureRecord {
@@ -46,12 +80,71 @@ impl Ledger {
                 last_index: LogIndex(0),
                 ..order
             };
-            match known.is_some() || self.erasures.is_free(no) {
-                true => self.erasures.keep(&mut tx, no, order),
-                false => drop(self.erasures.add(&mut tx, order)),
-            }
+            self.store_restored(&mut tx, no, order)?;
         }
         Ok(tx.finish().1)
+    }
+
+    /// Adds or updates those `orders` that were given, suspended or withdrawn after the snapshot `archive` was made, and
+    /// have not taken effect. Call it after the repeated orders were carried out. Returns the changes, and the orders as
+    /// they are stored now.
+    ///
+    /// # Errors
+    /// Fails if the archive cannot be read.
+    pub fn restore_pending_erasures(
+        &mut self,
+        archive: &dyn Archive,
+        orders: &[(ErasureNo, ErasureRecord)],
+    ) -> Result<(Vec<Change>, Vec<ErasureRecord>), ArchiveError> {
+        let mut tx = Transaction::new(archive, LogIndex(0), self.core.time);
+        let mut restored = Vec::new();
+        for (no, later) in latest(orders) {
+            if later.has_taken_effect() || !self.has_subject(&tx, &later.subject)? {
+                continue;
+            }
+            let order = match known(&tx, no, &later)? {
+                Some(known) if !known.is_open() => continue,
+                Some(known) if !later.is_open() => ErasureRecord {
+                    state: later.state,
+                    ..known
+                },
+                // The snapshot may be the newer source. The longer suspension counts, since an erasure cannot be undone.
+                Some(known) if later.suspended_until() > known.suspended_until() => ErasureRecord {
+                    suspended: later.suspended,
+                    ..known
+                },
+                Some(_) => continue,
+                None if later.is_open() && self.erasures.open_for(&later.subject).is_some() => {
+                    continue;
+                }
+                None => ErasureRecord {
+                    state: match later.state {
+                        ErasureState::Running(_) => ErasureState::Waiting,
+                        state => state,
+                    },
+                    texts: 0,
+                    last_index: LogIndex(0),
+                    ..later
+                },
+            };
+            self.store_restored(&mut tx, no, order.clone())?;
+            restored.push(order);
+        }
+        Ok((tx.finish().1, restored))
+    }
+
+    /// Stores an order under its number, or under a new one if another order has that number.
+    fn store_restored(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        no: ErasureNo,
+        order: ErasureRecord,
+    ) -> Result<(), ArchiveError> {
+        match tx.read::<ErasureRecord>(&key::number(no.0))? {
+            Some(other) if other.subject != order.subject => drop(self.erasures.add(tx, order)),
+            _ => self.erasures.keep(tx, no, order),
+        }
+        Ok(())
     }
 
     /// Returns false if an order is about an agent or a proposal that does not exist, because it is newer than the

@@ -25,7 +25,7 @@ impl ErasureReceipt {
         let (id, due) = (plain(&self.erasure_id), local(self.due_at));
         format!(
             "{id}: the texts are erased on {due}, but not before the decisions about them are final. \
-             `aegis act erasures {id}` shows which nodes have done it"
+             `aegis act erasures {id}` shows what stays, and which nodes have done it"
         )
     }
 }
@@ -42,9 +42,35 @@ struct ErasureAnswer {
     status: String,
     ended_at: Option<Timestamp>,
     texts: u64,
-    /// Only present if one order is read.
+    /// This and the following fields are only present if one order is read.
     #[serde(default)]
     nodes: Vec<CleanedNode>,
+    #[serde(default)]
+    waits_for: Vec<UndecidedProposal>,
+    #[serde(default)]
+    kept_proposals: Vec<String>,
+    #[serde(default)]
+    keeps_overrides: bool,
+    #[serde(default)]
+    truncated: bool,
+}
+
+#[derive(Deserialize)]
+struct UndecidedProposal {
+    proposal_id: String,
+    status: String,
+}
+
+impl UndecidedProposal {
+    fn describe(&self) -> String {
+        let (id, status) = (plain(&self.proposal_id), plain(&self.status));
+        match self.status.as_str() {
+            "draft" | "review" => format!(
+                "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposals cancel {id}"
+            ),
+            _ => format!("waits    until the decision on {id} is final (now: {status})"),
+        }
+    }
 }
 
 #[derive(Deserialize)]
@@ -66,6 +92,35 @@ impl ErasureAnswer {
             (None, Some(until)) => format!("suspended until {}", local(until)),
             (None, None) => format!("{}, due {}", plain(&self.status), local(self.due_at)),
         }
+    }
+
+    /// Says what the order waits for, which texts it leaves, and how to erase those.
+    fn remains(&self) -> Vec<String> {
+        let undecided = self.waits_for.iter();
+        let mut lines: Vec<_> = undecided.map(UndecidedProposal::describe).collect();
+        let Some(agent) = self.agent_id.as_deref().map(plain) else {
+            lines.push(
+                "stays    the ids of the proposal's options, in results and events too".into(),
+            );
+            return lines;
+        };
+        lines.extend(self.kept_proposals.iter().map(|id| {
+            let id = plain(id);
+            format!(
+                "stays    {id}, which {agent} wrote; to erase it: aegis act erase-proposal {id}"
+            )
+        }));
+        if self.keeps_overrides {
+            lines.push(format!(
+                "stays    the reasons for overrides; to erase them, from level 6 on: aegis act erase-texts {agent}"
+            ));
+        }
+        if self.truncated {
+            lines.push(format!(
+                "There may be more proposals; `aegis agent export {agent}` lists all."
+            ));
+        }
+        lines
     }
 }
 
@@ -112,6 +167,11 @@ fn describe(order: &ErasureAnswer) -> String {
         plain(&order.ordered_by),
         plain(&order.ground)
     );
+    if order.status != "withdrawn" {
+        for line in order.remains() {
+            text.push_str(&format!("\n{line}"));
+        }
+    }
     if order.ended_at.is_some() && order.texts > 0 {
         for node in &order.nodes {
             let state = match node.clean_since {
@@ -144,5 +204,18 @@ mod tests {
             "{text}"
         );
         assert!(text.contains("node-2: still has the texts"), "{text}");
+    }
+
+    #[test]
+    fn a_receipt_says_what_to_order_next() {
+        let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"kept_proposals":["prop_4"],"keeps_overrides":true,"truncated":true}"#;
+        let text = describe(&serde_json::from_str(answer).unwrap());
+        for next in [
+            "aegis act erase-proposal prop_4",
+            "aegis act erase-texts dee",
+            "aegis agent export dee",
+        ] {
+            assert!(text.contains(next), "{text}");
+        }
     }
 }

@@ -32,7 +32,7 @@ pub struct ErasureRecord {
 /// Whose texts an order erases.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ErasureSubject {
-    /// The reasons, appeals and reports of an agent, on one proposal or on all.
+    /// The reasons, appeals and reports of an agent on one proposal, or on all and with its overrides.
     Agent(AgentId, Option<ProposalNo>),
     /// All texts of a proposal, including its document.
     Proposal(ProposalNo),
@@ -79,6 +79,10 @@ pub enum ErasureStage {
     Appeals,
     Reports,
     Document,
+    /// Looks for an override of the agent. Without one, the next two stages are left out, since there are many events.
+    SearchOfOverrides,
+    OverrideEvents,
+    Overrides,
 }
 
 impl ErasureRecord {
@@ -213,11 +217,6 @@ impl Erasures {
         }
     }
 
-    /// Returns true if no order has had this number.
-    pub(crate) fn is_free(&self, no: ErasureNo) -> bool {
-        no > self.last
-    }
-
     /// Stores a new order, and returns its number.
     pub(crate) fn add(&mut self, tx: &mut Transaction<'_>, order: ErasureRecord) -> ErasureNo {
         self.last = ErasureNo(self.last.0.saturating_add(1));
@@ -240,13 +239,15 @@ impl Erasures {
         Some((*no, order.clone()))
     }
 
+    /// The time at which the next order is due.
+    pub(crate) fn next_order_at(&self) -> Option<LedgerTime> {
+        self.by_time.first().map(|(at, _)| *at)
+    }
+
     /// The time at which the next order is due, or the next rule applies.
     pub(crate) fn next_at(&self) -> Option<LedgerTime> {
-        let order = self.by_time.first().map(|(at, _)| *at);
-        order
-            .into_iter()
-            .chain(self.rules.values().map(|rule| rule.next_at))
-            .min()
+        let rules = self.rules.values().map(|rule| rule.next_at);
+        rules.chain(self.next_order_at()).min()
     }
 
     /// Returns a rule that applies now.
