@@ -43,6 +43,8 @@ pub struct LedgerProgress {
     pub due: watch::Receiver<Option<LedgerTime>>,
     /// The last log entry that erased texts, or 0.
     pub erased: watch::Receiver<LogIndex>,
+    /// The time at which the next order to erase texts is due. It changes after `erased`.
+    pub next_erasure: watch::Receiver<Option<LedgerTime>>,
 }
 
 /// The state that a node's validators share with its ledger.
@@ -125,6 +127,7 @@ pub struct LedgerMachine {
     events: watch::Sender<u64>,
     due: watch::Sender<Option<LedgerTime>>,
     erased: watch::Sender<LogIndex>,
+    next_erasure: watch::Sender<Option<LedgerTime>>,
     metrics: LedgerMetrics,
     traces: Option<BatchSpans>,
 }
@@ -142,6 +145,7 @@ impl LedgerMachine {
         let (events, events_receiver) = watch::channel(0);
         let (due, due_receiver) = watch::channel(None);
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
+        let (next_erasure, next_erasure_receiver) = watch::channel(None);
         let machine = Self {
             genesis,
             known,
@@ -156,6 +160,7 @@ impl LedgerMachine {
             events,
             due,
             erased,
+            next_erasure,
             metrics,
             traces: traces.map(BatchSpans::new),
         };
@@ -165,6 +170,7 @@ impl LedgerMachine {
                 events: events_receiver,
                 due: due_receiver,
                 erased: erased_receiver,
+                next_erasure: next_erasure_receiver,
             },
         )
     }
@@ -210,6 +216,7 @@ impl Machine for LedgerMachine {
         self.metrics.average_reputation(ledger.average_reputation());
         self.due.send_replace(ledger.next_due());
         self.erased.send_replace(ledger.last_erasure());
+        self.next_erasure.send_replace(ledger.next_erasure_at());
         self.events.send_replace(core.events);
         self.ledger = Some(ledger);
         if let Some(validators) = &self.validators {
@@ -324,6 +331,9 @@ impl Machine for LedgerMachine {
             let erased = ledger.last_erasure();
             self.erased
                 .send_if_modified(|known| std::mem::replace(known, erased) != erased);
+            let next = ledger.next_erasure_at();
+            self.next_erasure
+                .send_if_modified(|known| std::mem::replace(known, next) != next);
             let now = Instant::now();
             if self.has_new_reputations && self.average_due <= now {
                 self.metrics.average_reputation(ledger.average_reputation());

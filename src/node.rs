@@ -334,6 +334,7 @@ impl Node {
             clock: Arc::clone(&clock),
             interval: Duration::from_secs(config.storage.cleaning_interval_s.into()),
             erased: progress.erased.clone(),
+            next_erasure: progress.next_erasure.clone(),
         };
         let reviewer = Reviewer {
             comparisons: Arc::clone(&comparisons),

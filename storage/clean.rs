@@ -8,24 +8,33 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::io;
 use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use rocksdb::{BottommostLevelCompaction, CompactOptions, FlushOptions};
+use rocksdb::{BottommostLevelCompaction, BoundColumnFamily, CompactOptions, FlushOptions};
 
 use crate::database::{Database, Layout, fixed};
 use crate::generation::Generation;
-use crate::schema::{DEFAULT, Family, LOG};
-use crate::snapshot::SnapshotDir;
+use crate::schema::{COMMITTEE, DEFAULT, Family, LOG, META};
+use crate::space::SpaceMonitor;
 
 /// The sequence number of the oldest open RocksDB snapshot, or 0 if none is open.
 const OLDEST_VIEW: &str = "rocksdb.oldest-snapshot-sequence";
+/// The size of what a column family has not flushed yet.
+const UNFLUSHED_BYTES: &str = "rocksdb.cur-size-all-mem-tables";
 /// The column families of the tables that contain texts.
-const CLEANED: [Family; 2] = [Family::Ledger, Family::Ballots];
+const WITH_TEXTS: [Family; 3] = [Family::Ledger, Family::Ballots, Family::Events];
+/// How much RocksDB rewrites before it deletes the old files: 25 files of the largest size.
+const COMPACTION_BYTES_MAX: u64 = 800 << 20;
 
-/// How long to wait until RocksDB has deleted old files, and how often to look.
+/// How long to wait until older reads have ended.
+const READ_DEADLINE: Duration = Duration::from_secs(1);
+/// How long to wait until RocksDB has deleted old files.
 const DELETION_DEADLINE: Duration = Duration::from_secs(10);
-const DELETION_CHECK: Duration = Duration::from_millis(20);
+/// The pause between two checks while waiting. RocksDB signals neither of these events.
+const CHECK_PAUSE: Duration = Duration::from_millis(20);
 
 /// Why deleted data may still be in the files. The caller should try again later.
 #[derive(Debug, thiserror::Error)]
@@ -34,6 +43,8 @@ pub enum CleanError {
     ReadInProgress,
     #[error("a snapshot is being received")]
     ReceivingSnapshot,
+    #[error("rewriting the files needs {needed} bytes of free space, but there are only {free}")]
+    NoSpace { needed: u64, free: u64 },
     #[error("{name} is still in use")]
     FileInUse { name: String },
     #[error("cannot access the files")]
@@ -48,87 +59,196 @@ impl From<rocksdb::Error> for CleanError {
     }
 }
 
-/// Removes everything that was deleted from the log and the tables up to now, and all snapshot files from before the
-/// index `upto`.
-pub(crate) fn clean(
-    generation: &Generation,
-    layout: &Layout,
-    snapshots: &SnapshotDir,
-    upto: u64,
-) -> Result<(), CleanError> {
-    let database = generation.database();
-    let deleted_at = database.db.latest_sequence_number();
-    snapshots.remove_before(upto)?;
-    let before = names(&layout.db())?;
-
-    // The log is only replaced if a column family has something to flush. This deletion has no effect.
-    let unused = fixed(&database.db, DEFAULT);
-    database.db.delete_cf(&unused, [])?;
-    let mut families = vec![
-        unused,
-        database.meta(),
-        database.log(),
-        database.committee(),
-    ];
-    let columns = generation.columns();
-    families.extend(Family::ALL.map(|family| columns.get(family).clone()));
-    let families: Vec<_> = families.iter().collect();
-    // The write-ahead log of flushed tables is deleted.
-    database
-        .db
-        .flush_cfs_opt(&families, &FlushOptions::default())?;
-
-    // While an old view is open, a compaction keeps what the view shows.
-    let oldest_view = database.db.property_int_value(OLDEST_VIEW)?;
-    if oldest_view.is_some_and(|oldest| oldest != 0 && oldest <= deleted_at) {
-        return Err(CleanError::ReadInProgress);
-    }
-    let mut options = CompactOptions::default();
-    options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
-    options.set_exclusive_manual_compaction(false);
-    let all = None::<&[u8]>;
-    database
-        .db
-        .compact_range_cf_opt(&database.log(), all, all, &options);
-    for family in CLEANED {
-        database
-            .db
-            .compact_range_cf_opt(columns.get(family), all, all, &options);
-    }
-    check_removed(database, &layout.db(), &before, generation.number())
+/// The data from which a cleaning removes what was deleted.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum CleanedData {
+    /// The log, and the tables that contain texts.
+    Texts,
+    /// The records of the committee seat.
+    Committee,
 }
 
-/// Waits until the old files are deleted.
-fn check_removed(
-    database: &Database,
-    dir: &Path,
-    before: &BTreeSet<String>,
-    generation: u64,
-) -> Result<(), CleanError> {
-    // RocksDB deletes old files in the background.
-    let deadline = Instant::now() + DELETION_DEADLINE;
-    loop {
-        match old_file(database, dir, before, generation)? {
-            None => return Ok(()),
-            Some(name) if Instant::now() > deadline => return Err(CleanError::FileInUse { name }),
-            Some(_) => thread::sleep(DELETION_CHECK),
+/// A column family and its name.
+type NamedColumn<'db> = (String, Arc<BoundColumnFamily<'db>>);
+
+fn named(generation: &Generation, family: Family) -> NamedColumn<'_> {
+    let name = family.column(generation.number());
+    (name, generation.columns().get(family).clone())
+}
+
+fn all_columns(generation: &Generation) -> Vec<Arc<BoundColumnFamily<'_>>> {
+    let db = &generation.database().db;
+    let others = [DEFAULT, META, LOG, COMMITTEE].map(|name| fixed(db, name));
+    let tables = Family::ALL.map(|family| generation.columns().get(family).clone());
+    others.into_iter().chain(tables).collect()
+}
+
+impl CleanedData {
+    fn columns(self, generation: &Generation) -> Vec<NamedColumn<'_>> {
+        let database = generation.database();
+        match self {
+            Self::Committee => vec![(COMMITTEE.to_owned(), database.committee())],
+            Self::Texts => {
+                let tables = WITH_TEXTS.map(|family| named(generation, family));
+                let log = (LOG.to_owned(), database.log());
+                std::iter::once(log).chain(tables).collect()
+            }
         }
     }
 }
 
-/// Returns one of the old files that still exists, unless it has only data that are never deleted.
+/// Cleans the files of one data folder.
+#[derive(Debug, Default)]
+pub(crate) struct Cleaner {
+    /// For each kind of [`CleanedData`], the free bytes for which its cleaning waits, or 0.
+    awaited_bytes: [AtomicU64; 2],
+}
+
+impl Cleaner {
+    /// Removes everything from the database's files that was deleted from `data` or overwritten up to now.
+    pub(crate) fn clean(
+        &self,
+        data: CleanedData,
+        generation: &Generation,
+        layout: &Layout,
+        space: &SpaceMonitor,
+    ) -> Result<(), CleanError> {
+        let columns = data.columns(generation);
+        self.require_space(data, rewritten_bytes(generation, &columns)?, space)?;
+        rewrite(generation, &columns, &layout.db())
+    }
+
+    /// Checks that there is space for a snapshot of the tables, and for a cleaning of texts.
+    pub(crate) fn check_space_for_snapshot(
+        &self,
+        generation: &Generation,
+        space: &SpaceMonitor,
+    ) -> Result<(), CleanError> {
+        let data = CleanedData::Texts;
+        let rewritten = rewritten_bytes(generation, &data.columns(generation))?;
+        let tables = Family::ALL.map(|family| named(generation, family));
+        let snapshot = stored_bytes(generation.database(), &tables)?;
+        self.require_space(data, snapshot.max(rewritten), space)
+    }
+
+    /// Fails unless the free space stays above the floor if this much is written. RocksDB does not check that, and all
+    /// nodes clean their files at the same time.
+    fn require_space(
+        &self,
+        data: CleanedData,
+        bytes: u64,
+        space: &SpaceMonitor,
+    ) -> Result<(), CleanError> {
+        let needed = space.floor_bytes().saturating_add(bytes);
+        let free = space.space()?.free_bytes;
+        let awaited = &self.awaited_bytes[data as usize];
+        if free < needed {
+            awaited.store(needed, Ordering::Relaxed);
+            return Err(CleanError::NoSpace { needed, free });
+        }
+        awaited.store(0, Ordering::Relaxed);
+        Ok(())
+    }
+
+    /// Returns the free bytes that are needed, if the last attempt of a cleaning has failed for lack of them.
+    pub(crate) fn awaited_bytes(&self) -> Option<u64> {
+        let awaited = self.awaited_bytes.iter();
+        let awaited = awaited.map(|bytes| bytes.load(Ordering::Relaxed));
+        awaited.max().filter(|bytes| *bytes > 0)
+    }
+}
+
+/// Replaces the write-ahead log and all files of these column families.
+fn rewrite(
+    generation: &Generation,
+    columns: &[NamedColumn<'_>],
+    dir: &Path,
+) -> Result<(), CleanError> {
+    let database = generation.database();
+    let deleted_at = database.db.latest_sequence_number();
+    // The write-ahead log is only replaced if a column family has something to flush. This deletion has no effect.
+    database.db.delete_cf(&fixed(&database.db, DEFAULT), [])?;
+    // While an old view is open, a flush and a compaction keep what the view shows.
+    wait_until_gone(READ_DEADLINE, || {
+        let oldest_view = database.db.property_int_value(OLDEST_VIEW)?;
+        let is_open = oldest_view.is_some_and(|oldest| oldest != 0 && oldest <= deleted_at);
+        Ok(is_open.then_some(CleanError::ReadInProgress))
+    })?;
+    let before = names(dir)?;
+    // The write-ahead log of flushed column families is deleted.
+    let all = all_columns(generation);
+    let all: Vec<_> = all.iter().collect();
+    database.db.flush_cfs_opt(&all, &FlushOptions::default())?;
+    let mut options = CompactOptions::default();
+    options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
+    options.set_exclusive_manual_compaction(false);
+    let unbounded = None::<&[u8]>;
+    for (_, column) in columns {
+        database
+            .db
+            .compact_range_cf_opt(column, unbounded, unbounded, &options);
+    }
+    // RocksDB deletes old files in the background.
+    wait_until_gone(DELETION_DEADLINE, || {
+        let left = old_file(database, dir, &before, columns)?;
+        Ok(left.map(|name| CleanError::FileInUse { name }))
+    })
+}
+
+/// Returns how much [`rewrite`] may write before it deletes old files.
+fn rewritten_bytes(
+    generation: &Generation,
+    columns: &[NamedColumn<'_>],
+) -> Result<u64, CleanError> {
+    let database = generation.database();
+    let mut unflushed = 0;
+    for column in all_columns(generation) {
+        let bytes = database
+            .db
+            .property_int_value_cf(&column, UNFLUSHED_BYTES)?;
+        unflushed += bytes.unwrap_or(0);
+    }
+    let compacted = stored_bytes(database, columns)? + unflushed;
+    Ok(unflushed + compacted.min(COMPACTION_BYTES_MAX))
+}
+
+/// Returns the size of the files of these column families.
+fn stored_bytes(database: &Database, columns: &[NamedColumn<'_>]) -> Result<u64, CleanError> {
+    let files = database.db.live_files()?.into_iter();
+    let files = files.filter(|file| is_among(columns, &file.column_family_name));
+    Ok(files.map(|file| file.size as u64).sum())
+}
+
+fn is_among(columns: &[NamedColumn<'_>], name: &str) -> bool {
+    columns.iter().any(|(column, _)| column == name)
+}
+
+/// Waits until `obstacle` returns none. Fails with the obstacle that is left after `deadline`.
+fn wait_until_gone(
+    deadline: Duration,
+    obstacle: impl Fn() -> Result<Option<CleanError>, CleanError>,
+) -> Result<(), CleanError> {
+    let began = Instant::now();
+    while let Some(error) = obstacle()? {
+        if began.elapsed() > deadline {
+            return Err(error);
+        }
+        thread::sleep(CHECK_PAUSE);
+    }
+    Ok(())
+}
+
+/// Returns one of the old files that still exists, unless it belongs to a column family that was not rewritten.
 fn old_file(
     database: &Database,
     dir: &Path,
     before: &BTreeSet<String>,
-    generation: u64,
+    rewritten: &[NamedColumn<'_>],
 ) -> Result<Option<String>, CleanError> {
-    let mut cleaned: Vec<String> = CLEANED.map(|family| family.column(generation)).into();
-    cleaned.push(LOG.to_owned());
     let live = database.db.live_files()?;
     let kept: BTreeSet<&str> = live
         .iter()
-        .filter(|file| !cleaned.contains(&file.column_family_name))
+        .filter(|file| !is_among(rewritten, &file.column_family_name))
         .map(|file| file.name.trim_start_matches('/'))
         .collect();
     let after = names(dir)?;

@@ -3,12 +3,13 @@
 use std::io;
 use std::ops::Range;
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 
 use aegis_ledger::{ArchiveError, Change};
 use bytes::Bytes;
 
-use crate::clean::{CleanError, clean};
+use crate::clean::{CleanError, CleanedData, Cleaner};
 use crate::committee::{
     self, CommitteeReadError, CommitteeRow, CommitteeWrite, CommitteeWriteError,
 };
@@ -49,6 +50,8 @@ struct Inner {
     observer: Arc<dyn StoreObserver>,
     space: Arc<SpaceMonitor>,
     snapshots: SnapshotDir,
+    cleaner: Cleaner,
+    must_clean_committee: AtomicBool,
 }
 
 impl Store {
@@ -105,6 +108,8 @@ impl Store {
                 observer: Arc::clone(&options.observer),
                 space,
                 snapshots: snapshots.map_err(io)?,
+                cleaner: Cleaner::default(),
+                must_clean_committee: AtomicBool::new(false),
             }),
         })
     }
@@ -337,10 +342,42 @@ impl Store {
     /// Removes everything from the files that was deleted from the log and the tables before this call, and all
     /// snapshots from before the index `upto`. Blocks while the files are rewritten. After an error, try again later.
     pub fn clean(&self, upto: u64) -> Result<(), CleanError> {
-        let Inner {
-            layout, snapshots, ..
-        } = &*self.inner;
-        clean(&self.inner.generation(), layout, snapshots, upto)
+        self.inner.snapshots.remove_before(upto)?;
+        self.inner.clean(CleanedData::Texts)
+    }
+
+    /// Notes that secret committee records were deleted, so the next [`Store::clean_committee`] has something to do.
+    pub fn request_committee_cleaning(&self) {
+        self.inner
+            .must_clean_committee
+            .store(true, Ordering::SeqCst);
+    }
+
+    /// If that was requested, removes every committee record from the files that was deleted or overwritten before this
+    /// call. Blocks while the files are rewritten. After an error the request stays, so try again later.
+    pub fn clean_committee(&self) -> Result<(), CleanError> {
+        if !self
+            .inner
+            .must_clean_committee
+            .swap(false, Ordering::SeqCst)
+        {
+            return Ok(());
+        }
+        let cleaned = self.inner.clean(CleanedData::Committee);
+        cleaned.inspect_err(|_| self.request_committee_cleaning())
+    }
+
+    /// Checks that there is space for a snapshot and for [`Store::clean`]. The log can be purged only after a snapshot, so
+    /// call this before both.
+    pub fn check_space_for_cleaning(&self) -> Result<(), CleanError> {
+        let Inner { cleaner, space, .. } = &*self.inner;
+        cleaner.check_space_for_snapshot(&self.inner.generation(), space)
+    }
+
+    /// Returns the free bytes that a cleaning needs, if its last attempt has failed for lack of space.
+    #[must_use]
+    pub fn space_awaited_by_cleaning(&self) -> Option<u64> {
+        self.inner.cleaner.awaited_bytes()
     }
 
     /// Asks the file system for its free space.
@@ -369,6 +406,11 @@ impl Inner {
                 .read()
                 .expect("nothing panics while it holds the current generation"),
         )
+    }
+
+    fn clean(&self, data: CleanedData) -> Result<(), CleanError> {
+        self.cleaner
+            .clean(data, &self.generation(), &self.layout, &self.space)
     }
 
     fn applying(&self) -> MutexGuard<'_, ()> {

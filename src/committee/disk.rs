@@ -150,8 +150,7 @@ impl SafetyDisk {
         Ok(record.map(|record| StoredKeySecret::decode(&record)))
     }
 
-    /// Saves what the seat needs for a joint key. The database also has copies of the secret in memory and, after it is
-    /// deleted, for some time on disk.
+    /// Saves what the seat needs for a joint key. The database also has copies of the secret in memory.
     pub(crate) fn save_key_secret(
         &self,
         key: &JointKeyId,
@@ -177,11 +176,13 @@ impl SafetyDisk {
         Ok(useless)
     }
 
+    /// Deletes secrets, and asks the node to remove them from its files.
     pub(crate) fn delete(&self, keys: Vec<Bytes>) -> Result<(), DiskError> {
-        match keys.is_empty() {
-            true => Ok(()),
-            false => self.write_all(keys.into_iter().map(|key| (key, None)).collect()),
+        if !keys.is_empty() {
+            self.write_all(keys.into_iter().map(|key| (key, None)).collect())?;
+            self.store.request_committee_cleaning();
         }
+        Ok(())
     }
 
     /// Saves a piece of evidence, unless it is already stored or the limit is reached. Returns true if the evidence was

@@ -4,11 +4,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use serde_json::Value;
+use aegis_crypto::Digest;
+use serde_json::{Value, json};
 
+use crate::approvals::script;
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, eventually};
+use crate::cluster::{BIN, Cluster, eventually};
+use crate::disk::SmallDisk;
 use crate::four::Four;
+use crate::rights;
 
 const CANARY: &str = "canary-5f0e27c9d1";
 const RESTORED: &str = "Revoked or removed again, because this had happened after the snapshot:\n  the texts of 2 orders";
@@ -134,4 +138,157 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     .await;
     let votes = four.ok(&["-o", "json", "results", proposal]);
     assert!(!votes.contains(CANARY), "{votes}");
+}
+
+fn receipt(four: &Four, erasure: &str) -> Option<Value> {
+    four.ask(&["-o", "json", "act", "erasures", erasure])
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_apart() {
+    const WEEK_S: u64 = 7 * 86_400;
+    let clock = WrongClock::new();
+    let four = Four::start_with(clock.rule()).await;
+    script(&four, "#!/bin/sh\n");
+    four.ok(&["space", "group", "ops", "a", "b"]);
+    four.ok(&[
+        "act",
+        "set-approval-rule",
+        "deploy",
+        "ops",
+        "1",
+        "--overriders",
+        "ops",
+    ]);
+    let (key, title) = (four.path("a.pem"), format!("Expel {CANARY}"));
+    let overridden = Command::new(BIN)
+        .args(["gate", "--rule", "deploy", "--override", CANARY])
+        .args(["--agent", "a", "--key", &key, "--genesis", "c/genesis.json"])
+        .args(["--", "./deploy.sh"])
+        .current_dir(four.path("."))
+        .env("AEGIS_ENDPOINT", four.endpoints().join(","))
+        .output()
+        .unwrap();
+    assert!(overridden.status.success(), "{overridden:?}");
+    let propose = ["-o", "json", "propose", "--title", &title];
+    let draft = four.ask(&[&propose[..], &["--agent", "a", "--key", &key]].concat());
+    let digest: Digest = draft.unwrap()["digest"].as_str().unwrap().parse().unwrap();
+
+    four.ok(&["act", "erase-texts", "a"]);
+    clock.set("+1800");
+    four.ok(&["act", "erase-proposal", "prop_1"]);
+    let told = |erasure| four.ok(&["act", "erasures", erasure]);
+    assert!(told("erasure_1").contains("aegis act erase-proposal prop_1"));
+    assert!(told("erasure_2").contains("cancel the draft: aegis proposals cancel prop_1"));
+    four.ok(&["proposals", "cancel", "prop_1"]);
+    for (erasure, ahead_s) in [("erasure_1", WEEK_S + 600), ("erasure_2", WEEK_S + 2_400)] {
+        clock.set(&format!("+{ahead_s}"));
+        // The leader notices the new time with the next entry.
+        four.ok(&["propose", "--title", "Later"]);
+        eventually("the order is carried out", async || {
+            (receipt(&four, erasure)?["status"] == "done").then_some(())
+        })
+        .await;
+    }
+    eventually("all nodes report that their files are clean", async || {
+        let receipt = receipt(&four, "erasure_2")?;
+        let mut nodes = receipt["nodes"].as_array()?.iter();
+        nodes
+            .all(|node| node["clean_since"].is_string())
+            .then_some(())
+    })
+    .await;
+    for id in 1..=4 {
+        assert_eq!(files_with(&four.node(id), CANARY), "");
+    }
+    assert!(four.ok(&["approvals", "overrides"]).contains("(erased)"));
+    assert!(!told("erasure_1").contains("erase-proposal"));
+
+    // Even the right title does not turn what is left into the document that has the public digest.
+    let url = format!(
+        "{}/api/v1/consensus/proposals/prop_1/document",
+        four.endpoints()[0]
+    );
+    let left = crate::cluster::client(crate::cluster::PATIENCE)
+        .get(url)
+        .send()
+        .await;
+    let left = left
+        .unwrap()
+        .error_for_status()
+        .unwrap()
+        .text()
+        .await
+        .unwrap();
+    let guessed = left.replace("(erased)", &title);
+    for guess in [guessed.replace(r#""metadata":{},"#, ""), guessed] {
+        assert_ne!(Digest::of(guess), digest);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restore_keeps_an_order_that_was_given_after_the_snapshot() {
+    let mut four = Four::start().await;
+    let (old, new) = (four.path("old.snapshot"), four.path("new.snapshot"));
+    four.ok(&["snapshot", "save", &old]);
+    four.ok(&["act", "erase-texts", "a"]);
+    let ordered = receipt(&four, "erasure_1").unwrap();
+    four.ok(&["snapshot", "save", &new]);
+
+    let keys = four.lose_everything(&[1, 2, 3, 4], 1);
+    let output = four.restore(&old, &keys);
+    assert!(output.contains("1 waiting orders"), "{output}");
+    four.start_all().await;
+    let kept = eventually("the order can be read", async || {
+        receipt(&four, "erasure_1").filter(|kept| kept["status"] == "waiting")
+    });
+    assert_eq!(kept.await["due_at"], ordered["due_at"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
+    let clock = WrongClock::new();
+    let mut cluster = Cluster::init(1);
+    let disk = SmallDisk::under(&cluster.node_dir(1).join("store"), 128);
+    cluster.start_with(1, |node| {
+        clock.rule()(node);
+        node.env("AEGIS__STORAGE__FREE_FLOOR_MIB", "8");
+    });
+    cluster.ready().await;
+    // Random texts do not compress, so rewriting them needs more than the 4 MiB that are left above the floor.
+    let mut drawn = vec![0; 25_000];
+    for _ in 0..80 {
+        getrandom::fill(&mut drawn).unwrap();
+        let document = json!({"title": "T", "description": "", "type": "decision", "content": {"text": hex::encode(&drawn)}});
+        let (status, body) = cluster.post(1, "/proposals", &document).await;
+        assert!(status.is_success(), "{body}");
+    }
+    cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
+    cluster.cli_ok(&["act", "erase-proposal", "prop_1"]);
+    let filler = disk.fill_but(12);
+    clock.set("+8d");
+    // The leader notices the new time with the next entry.
+    cluster.register(1, 1).await;
+    let alarms_are = async |expected: Value| {
+        eventually(&format!("the alarms are {expected}"), async || {
+            let status = cluster.status(1).await?;
+            let alarms = status["alarms"].as_array()?.iter();
+            let codes: Value = alarms.map(|alarm| alarm["code"].clone()).collect();
+            (codes == expected).then_some(())
+        })
+        .await;
+    };
+    alarms_are(json!(["no_space_for_cleaning"])).await;
+    cluster.register(1, 2).await;
+
+    drop(filler);
+    alarms_are(json!([])).await;
+    eventually("the node has cleaned its files", async || {
+        let (_, receipt) = cluster.get(1, "/erasures/erasure_1").await;
+        receipt["nodes"][0]["clean_since"].is_string().then_some(())
+    })
+    .await;
 }

@@ -61,3 +61,72 @@ fn a_deleted_text_is_in_no_file_after_the_cleaning() {
     drop(store);
     assert_eq!(read_all(&folder.open()), records(12..20));
 }
+
+#[test]
+fn an_overwritten_event_is_in_no_file_after_the_cleaning() {
+    let folder = DataFolder::new();
+    let store = folder.open();
+    let canary = "the canary 9f27c1";
+    append(&store, records(0..2));
+    let event = [put(Table::Events, b"key", canary.as_bytes())];
+    store.commit_state(&event, &applied(0)).unwrap();
+    store.clean(0).unwrap();
+    assert!(!files_with(&folder.path(), canary).is_empty());
+
+    let erased = [put(Table::Events, b"key", b"(erased)")];
+    store.commit_state(&erased, &applied(1)).unwrap();
+    store.clean(1).unwrap();
+    assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
+}
+
+#[test]
+fn a_deleted_committee_record_is_in_no_file_after_the_cleaning() {
+    let folder = DataFolder::new();
+    let store = folder.open();
+    let secrets = [
+        "in a table file 9f27",
+        "in the log 51c0",
+        "overwritten 77e3",
+    ];
+    write_committee(&store, vec![keep("a", secrets[0]), keep("kept", "1")]);
+    drop(store);
+    let store = folder.open();
+    write_committee(&store, vec![keep("b", secrets[1]), keep("c", secrets[2])]);
+    let reader = store.view();
+    write_committee(&store, vec![forget("a"), forget("b"), keep("c", "2")]);
+    store.request_committee_cleaning();
+    let busy = store.clean_committee().unwrap_err();
+    assert!(matches!(busy, CleanError::ReadInProgress), "{busy}");
+    drop(reader);
+    for secret in secrets {
+        assert!(!files_with(&folder.path(), secret).is_empty(), "{secret}");
+    }
+
+    store.clean_committee().unwrap();
+    for secret in secrets {
+        assert_eq!(files_with(&folder.path(), secret), Vec::<String>::new());
+    }
+    drop(store);
+    let kept = [("c", "2"), ("kept", "1")].map(|(key, value)| (key.into(), value.into()));
+    assert_eq!(committee(&folder.open()), kept);
+}
+
+#[test]
+fn a_cleaning_that_would_go_below_the_floor_rewrites_nothing() {
+    let mut folder = DataFolder::new();
+    let store = folder.open();
+    append(&store, vec![record(0, &"x".repeat(1 << 20))]);
+    drop(store);
+    let floor = u64::MAX / 2;
+    folder.options.free_floor_bytes = floor;
+    let store = folder.open();
+    let files = folder.db_files("sst");
+    assert_eq!(store.space_awaited_by_cleaning(), None);
+
+    let Err(CleanError::NoSpace { needed, .. }) = store.clean(0) else {
+        panic!("the cleaning ignored the floor");
+    };
+    assert!(needed > floor + (1 << 20), "{needed}");
+    assert_eq!(store.space_awaited_by_cleaning(), Some(needed));
+    assert_eq!(folder.db_files("sst"), files);
+}

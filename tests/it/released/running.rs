@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
+use std::io::ErrorKind;
+use std::path::Path;
 use std::process::Command;
 
 use aegis_ledger::Level;
@@ -22,6 +24,10 @@ use crate::cluster::{BIN, Cluster, eventually};
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
 /// The secret vote of the third release in which only `eve` has not voted yet.
 const OPEN_SECRET_VOTE: &str = "prop_27";
+/// The secret of node 1 for the secret vote of the third release that has ended. That release has deleted its record.
+const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5a42bad2bc7542";
+/// The secret of node 1 for [`OPEN_SECRET_VOTE`].
+const OPEN_SHARE: &str = "b2b5dacebe3b5817b2d6876fc4a58cb3262ee4ad42254e7255861526c0953c10";
 
 /// The cluster of a release.
 struct ReleasedCluster {
@@ -293,4 +299,38 @@ async fn orders_to_erase_texts_that_a_release_has_taken_are_carried_out() {
     let erased = votes.filter(|vote| vote["justification"].is_null());
     let erased: Value = erased.map(|vote| vote["voter"].clone()).collect();
     assert_eq!(erased, json!(["dan"]));
+}
+
+/// Returns true if a file or a folder contains these bytes. A running node may delete files meanwhile.
+fn contains(path: &Path, bytes: &[u8]) -> bool {
+    if path.is_dir() {
+        let mut entries = fs::read_dir(path).unwrap();
+        return entries.any(|entry| contains(&entry.unwrap().path(), bytes));
+    }
+    match fs::read(path) {
+        Ok(content) => content.windows(bytes.len()).any(|part| part == bytes),
+        // Its content may have moved to a newer file.
+        Err(error) if error.kind() == ErrorKind::NotFound => true,
+        Err(error) => panic!("{}: {error}", path.display()),
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
+    let mut released = ReleasedCluster::unpack(Release::of(THIRD), &[], 4);
+    let database = released.cluster.node_dir(1).join("store/db");
+    let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());
+    let is_wiped = async |share: &str| {
+        eventually("the share is in no file", async || {
+            (!is_stored(share)).then_some(())
+        })
+        .await;
+    };
+    assert!(is_stored(DELETED_SHARE));
+    move_to_free_addresses(&released.cluster);
+    released.start_nodes().await;
+    is_wiped(DELETED_SHARE).await;
+    assert!(is_stored(OPEN_SHARE));
+    released.finish_secret_vote();
+    is_wiped(OPEN_SHARE).await;
 }
