@@ -301,6 +301,15 @@ impl NodeBackend {
             );
             alarms.push(Alarm::new("no_space_for_snapshot", problem));
         }
+        if let Some(bytes) = self.store.space_awaited_by_cleaning() {
+            let problem = format!(
+                "erased texts or deleted key shares are still in this node's files; removing them needs {} MiB of \
+                 free space",
+                bytes.div_ceil(1 << 20)
+            );
+            let remedy = "free some space or enlarge the disk; the node then cleans its files";
+            alarms.push(Alarm::new("no_space_for_cleaning", problem).with_remedy(remedy));
+        }
         if let Some(stall) = self.raft.disk_stall() {
             let problem = format!(
                 "the disk has not finished a write for {} s",
