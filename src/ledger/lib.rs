@@ -101,6 +101,7 @@ pub use people::guests::GuestKeyRecord;
 pub use people::keys::KEYS_MAX;
 pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
 pub use reading::query;
+pub use reading::remains::ErasureRemains;
 pub use reading::visible::{ReadAccess, Visible};
 pub use recount::{
     BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted,
@@ -140,7 +141,6 @@ pub use tables::statement::{
     objections_digest,
 };
 pub use tables::terms::{OptionTerms, Terms};
-pub use texts::remains::ErasureRemains;
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks};
 pub use types::codec;

@@ -183,9 +183,9 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     four.ok(&["proposals", "cancel", "prop_1"]);
     for (erasure, ahead_s) in [("erasure_1", WEEK_S + 600), ("erasure_2", WEEK_S + 2_400)] {
         clock.set(&format!("+{ahead_s}"));
-        // The leader notices the new time with the next entry.
-        four.ok(&["propose", "--title", "Later"]);
         eventually("the order is carried out", async || {
+            // The leader's timer does not notice that the clock was set, but each entry carries out a part of the order.
+            four.ok(&["propose", "--title", "Later"]);
             (receipt(&four, erasure)?["status"] == "done").then_some(())
         })
         .await;
@@ -270,8 +270,13 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
     cluster.cli_ok(&["act", "erase-proposal", "prop_1"]);
     let filler = disk.fill_but(12);
     clock.set("+8d");
-    // The leader notices the new time with the next entry.
-    cluster.register(1, 1).await;
+    eventually("the order is carried out", async || {
+        // The leader's timer does not notice that the clock was set, but each entry carries out a part of the order.
+        cluster.register(1, 1).await;
+        let (_, receipt) = cluster.get(1, "/erasures/erasure_1").await;
+        (receipt["status"] == "done").then_some(())
+    })
+    .await;
     let alarms_are = async |expected: Value| {
         eventually(&format!("the alarms are {expected}"), async || {
             let status = cluster.status(1).await?;

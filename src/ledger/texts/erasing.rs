@@ -11,7 +11,7 @@ use crate::decisions::after::{EffectivenessRecord, RulingRecord};
 use crate::documents::document::Document;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{
-    ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
+    ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
 };
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
 use crate::tables::record::{
@@ -31,8 +31,6 @@ const ROWS_PER_ENTRY: usize = 64;
 const EVENTS_PER_ENTRY: usize = 1_024;
 /// How long an order waits for decisions that are not final yet, in seconds.
 const UNDECIDED_DELAY_S: u64 = 86_400;
-/// What is shown in place of an erased text.
-pub(crate) const ERASED: &str = "(erased)";
 /// A list of answers has fewer parts than twice this number.
 const ANSWER_PARTS_HALF: u32 = 512;
 

@@ -4,6 +4,5 @@ pub(crate) mod erasing;
 pub(crate) mod moving;
 pub(crate) mod orders;
 pub(crate) mod overrides;
-pub(crate) mod remains;
 mod repeating;
 pub(crate) mod retention;

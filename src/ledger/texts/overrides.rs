@@ -4,10 +4,9 @@
 //! stays.
 
 use crate::decisions::overrides::OverrideRecord;
-use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};
+use crate::memory::state::erasures::{ERASED, ErasureRecord, ErasureSubject};
 use crate::tables::archive::ArchiveError;
 use crate::tables::transaction::Transaction;
-use crate::texts::erasing::ERASED;
 use crate::types::event::{Event, EventKind};
 use crate::types::ids::{AgentId, LedgerTime};
 

@@ -11,6 +11,9 @@ use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, Propo
 use crate::types::kinds::{Category, ErasureGround};
 use crate::types::principal::Principal;
 
+/// What is shown in place of an erased text.
+pub(crate) const ERASED: &str = "(erased)";
+
 /// An order to erase texts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ErasureRecord {

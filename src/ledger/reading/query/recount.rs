@@ -9,6 +9,7 @@ use super::{
 };
 use crate::authority::attested::BoundKey;
 use crate::documents::document::read_document;
+use crate::memory::state::erasures::ERASED;
 use crate::people::guests::GuestKeyRecord;
 use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerms, Recounted};
 use crate::secret::certificate::KeyCertificate;
@@ -17,7 +18,6 @@ use crate::tables::genesis::Genesis;
 use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
 use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
 use crate::tables::{epochs, statement};
-use crate::texts::erasing::ERASED;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;
 
