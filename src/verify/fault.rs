@@ -2,14 +2,15 @@
 
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::ProofError;
-use aegis_ledger::{BallotFault, GenesisError, RecountError, Refusal, UnprovenKey};
+use aegis_ledger::{
+    BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
+};
 
 use crate::bundle::BundleError;
 use crate::checkpoint::CheckpointFault;
 use crate::decision_file::FormError;
 use crate::epochs::EpochError;
 use crate::findings::FindingFault;
-use crate::rule::RuleFault;
 
 /// The reason why a check failed.
 #[derive(Debug, thiserror::Error)]
@@ -96,4 +97,18 @@ pub(crate) fn same<T: PartialEq + ToString>(
         found: found.to_string(),
         certified: certified.to_string(),
     })
+}
+
+/// The reason why a bundle does not prove an approval under the demanded rule.
+#[derive(Debug, thiserror::Error)]
+pub enum RuleFault {
+    #[error("the proposal is not a request that follows a rule")]
+    NoRule,
+    #[error("the request follows the rule {found}, not {demanded}")]
+    OtherRule {
+        found: NamedRule,
+        demanded: NamedRule,
+    },
+    #[error("the request is {}, not approved", .0.as_str())]
+    NotApproved(Outcome),
 }

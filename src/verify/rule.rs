@@ -3,6 +3,7 @@
 use aegis_ledger::{Name, NamedRule, Outcome, SpaceId};
 
 use crate::checks::{Checks, VerifyError};
+use crate::fault::RuleFault;
 use crate::recount::ProvenBundle;
 
 /// The rule that an approval must follow.
@@ -13,20 +14,6 @@ pub struct DemandedRule {
     pub name: Name,
     /// The rule's version, or `None` if any version is accepted.
     pub version: Option<u32>,
-}
-
-/// The reason why a bundle does not prove an approval under the demanded rule.
-#[derive(Debug, thiserror::Error)]
-pub enum RuleFault {
-    #[error("the proposal is not a request that follows a rule")]
-    NoRule,
-    #[error("the request follows the rule {found}, not {demanded}")]
-    OtherRule {
-        found: NamedRule,
-        demanded: NamedRule,
-    },
-    #[error("the request is {}, not approved", .0.as_str())]
-    NotApproved(Outcome),
 }
 
 impl DemandedRule {
