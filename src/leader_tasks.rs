@@ -15,6 +15,8 @@ use crate::machine::LedgerProgress;
 /// How long the leader waits, after an automatic step is due, before it writes a tick to the log. Any other write in
 /// the meantime makes the tick unnecessary.
 const TICK_DELAY: Duration = Duration::from_millis(20);
+/// The longest wait before the leader reads its clock again. A timer does not notice that the clock has jumped forward.
+const CLOCK_CHECK: Duration = Duration::from_secs(2);
 /// The pause before an automatic command that failed is repeated.
 const TICK_RETRY: Duration = Duration::from_millis(500);
 
@@ -51,7 +53,7 @@ impl LeaderTasks {
         tokio::select! {
             changed = progress.due.changed() => if changed.is_err() { std::future::pending().await },
             () = self.raft.leads(false) => {}
-            () = tokio::time::sleep(wait) => self.submit(Command::Tick).await,
+            () = tokio::time::sleep(wait.min(CLOCK_CHECK)) => if wait <= CLOCK_CHECK { self.submit(Command::Tick).await },
         }
     }
 
