@@ -41,7 +41,7 @@ pub(crate) struct InitArgs {
     ///
     /// Run `aegis keygen seat-key.pem` on each node, so that no machine ever has the private keys of several seats.
     #[arg(long = "seat-public-key", value_name = "JWK", value_parser = parse_jwk, requires = "committee",
-          conflicts_with = "rebuild")]
+          conflicts_with = "rebuild", hide_short_help = true)]
     seat_public_keys: Vec<Jwk>,
     /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft; by
     /// default 1 with 3 voting nodes, else 0
