@@ -152,7 +152,7 @@ async fn results_show_how_a_vote_was_decided() {
             "secret": false,
             "participation": 0.333333333, "threshold": 0.501, "abstain_in_threshold": false,
             "method": "simple_majority",
-            "electorate_size": 3, "author_chose_electors": false, "certified": false,
+            "electorate_size": 3, "author_chose_electors": true, "certified": false,
         })
     );
     world.cast(2, proposal, "for").await;

@@ -45,9 +45,20 @@ impl Cluster {
 
     /// Writes until the running nodes have deleted the entries that the others lack, and have applied the same entries.
     async fn outrun(&self) {
-        for _ in 0..30 {
+        let lacked = self.status(1).await.unwrap()["last_index"]
+            .as_f64()
+            .unwrap()
+            + 1.0;
+        eventually("the logs are purged", async || {
             self.propose(1, "Filler").await;
-        }
+            for id in self.running() {
+                self.metric(id, "aegis_purged_index")
+                    .await
+                    .filter(|purged| *purged >= lacked)?;
+            }
+            Some(())
+        })
+        .await;
         self.settled().await;
     }
 
