@@ -2,7 +2,7 @@
 
 import { Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
-import { canonical, readUnverified, sha256, votingDigest } from './signing.js';
+import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
 import { agreed, approvers, isCounted, verify, walk } from './verifying.js';
 
 const BASE = '/api/v1/consensus';
@@ -63,9 +63,7 @@ const now = () => Date.now() / 1000;
 /** @param {number} seconds */
 const sleep = (seconds) => new Promise((done) => { setTimeout(done, seconds * 1000); });
 
-const drawSalt = () => (
-  Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('')
-);
+const drawSalt = () => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
 /**
  * Puts a random salt before a reason, so that nobody can guess the reason from its digest after it was erased.

@@ -130,7 +130,7 @@ fn join(more: &[&str]) -> Module {
     }
 }
 
-/// Removes imports, comments and indentation from a module.
+/// Removes imports, comments, types, indentation and needless line breaks from a module.
 fn without_imports(source: &str) -> String {
     let mut text = String::with_capacity(source.len());
     let mut is_comment = false;
@@ -141,12 +141,24 @@ fn without_imports(source: &str) -> String {
         let is_left_out =
             is_comment || line.is_empty() || line.starts_with("//") || line.starts_with("import ");
         if !is_left_out {
-            text.push_str(line.strip_prefix("export ").unwrap_or(line));
-            text.push('\n');
+            push_without_types(&mut text, line.strip_prefix("export ").unwrap_or(line));
+            if !line.ends_with([';', ',', '{']) || line.contains("//") {
+                text.push('\n');
+            }
         }
         is_comment &= !line.ends_with("*/");
     }
     text
+}
+
+fn push_without_types(text: &mut String, mut line: &str) {
+    while let Some((before, comment)) = line.split_once("/** @type ")
+        && let Some((_, after)) = comment.split_once("*/ ")
+    {
+        text.push_str(before);
+        line = after;
+    }
+    text.push_str(line);
 }
 
 #[cfg(test)]
@@ -159,7 +171,7 @@ mod tests {
                       export function f(b) {\n  return a(b);\n}\n/** @type {number} */\nconst c =\n  /** @type {any} */ (1);\n";
         assert_eq!(
             without_imports(source),
-            "function f(b) {\nreturn a(b);\n}\nconst c =\n/** @type {any} */ (1);\n"
+            "function f(b) {return a(b);}\nconst c =\n(1);"
         );
     }
 
