@@ -107,6 +107,7 @@ fn ballots_of_the_present_key_replace_those_of_former_keys() {
     assert_eq!(world.view(no).tally.heads, [1, 0, 0]);
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();
+    world.end_round(no);
     assert_eq!(world.recount_and_certify(no).tally().heads, [3, 0, 0]);
 }
 
