@@ -14,7 +14,7 @@ async fn with_voters() -> Cluster {
     let cluster = Cluster::start(1).await;
     eventually("the cluster has the newest level", async || {
         let status = cluster.status(1).await?;
-        (status["level"]["number"] == 5).then_some(())
+        (status["level"]["number"] == aegis_ledger::Level::OFFERED.number()).then_some(())
     })
     .await;
     cluster.register(1, 3).await;
