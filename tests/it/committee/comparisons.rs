@@ -300,15 +300,20 @@ async fn a_seat_with_unconfirmed_tables_is_silent_while_raft_goes_on() {
     let mut cluster = Cluster::with_short_logs(|_| {}).await;
     cluster.kill(3);
     cluster.outrun().await;
+    // From here on the voters keep their logs, so that the witness can return without a snapshot.
+    cluster.stop(1).await;
+    cluster.start_node(1);
+    cluster.lead(1).await;
+    cluster.settled().await;
     cluster.kill(2);
     cluster.kill(WITNESS);
-    cluster.start_with(3, short_log);
+    cluster.start_node(3);
     assert!(!cluster.installs(3).await);
     cluster.node_ready(3).await;
     let proposal = decide(&cluster, 3, "Budget").await;
 
     cluster.kill(3);
-    cluster.start_with(3, short_log);
+    cluster.start_node(3);
     cluster.node_ready(3).await;
     cluster.raises(3, "tables_unconfirmed").await;
     assert!(cluster.get(3, "/committee").await.1["seat"].is_null());
