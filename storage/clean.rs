@@ -29,9 +29,9 @@ const WITH_TEXTS: [Family; 3] = [Family::Ledger, Family::Ballots, Family::Events
 /// How much RocksDB rewrites before it deletes the old files: 25 files of the largest size.
 const COMPACTION_BYTES_MAX: u64 = 800 << 20;
 
-/// How long to wait until older reads have ended.
+/// The time to wait for older reads to end.
 const READ_DEADLINE: Duration = Duration::from_secs(1);
-/// How long to wait until RocksDB has deleted old files.
+/// The time to wait for RocksDB to delete old files.
 const DELETION_DEADLINE: Duration = Duration::from_secs(10);
 /// The pause between two checks while waiting. RocksDB signals neither of these events.
 const CHECK_PAUSE: Duration = Duration::from_millis(20);

@@ -37,7 +37,7 @@ pub struct ComparedNode {
     pub statement: Option<String>,
 }
 
-/// How far a node is with a comparison.
+/// The progress of one node in a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ComparisonState {

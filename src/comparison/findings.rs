@@ -1,4 +1,4 @@
-//! What comparisons have found: the alarms for operators, and the leaders about which the seat complains.
+//! Turns the results of comparisons into alarms for operators and complaints about leaders.
 
 use std::collections::BTreeSet;
 

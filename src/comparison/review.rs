@@ -36,7 +36,7 @@ pub(crate) struct Reviewer {
     pub(crate) interval: Duration,
 }
 
-/// What follows a review.
+/// The action that the node takes after a review.
 enum NextStep {
     /// Nothing, until this node has a new digest or new tables.
     Rest,

@@ -45,7 +45,7 @@ pub(super) struct Report {
     proofs: Vec<CommitteeProof>,
 }
 
-/// What a node knows about its tables at the index in question.
+/// The state of a node's digest for the requested log index.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum TablesState {

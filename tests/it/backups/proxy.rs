@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
 
-/// What happens to a request for a snapshot.
+/// The proxy's treatment of a request for a snapshot.
 pub enum Disturbance {
     None,
     /// The proxy sends this answer itself.

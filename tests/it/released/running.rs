@@ -34,7 +34,7 @@ struct ReleasedCluster {
     cluster: Cluster,
     release: Release,
     clock: WrongClock,
-    /// How far the cluster's clock is ahead of this machine's.
+    /// The offset by which the cluster's clock is ahead of this machine's.
     ahead: SignedDuration,
 }
 

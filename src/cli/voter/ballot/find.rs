@@ -118,7 +118,7 @@ fn in_bundle(
 struct Nodes {
     /// The name and the endpoint of each node.
     endpoints: Vec<(String, String)>,
-    /// How many different nodes of those that the voter has named have answered.
+    /// The number of distinct nodes that answered at the voter's endpoints.
     named: usize,
     /// The number of nodes, including named ones that have not answered.
     count: usize,

@@ -11,7 +11,7 @@ use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, Propo
 use crate::types::kinds::{Category, ErasureGround};
 use crate::types::principal::Principal;
 
-/// What is shown in place of an erased text.
+/// The placeholder for an erased text.
 pub(crate) const ERASED: &str = "(erased)";
 
 /// An order to erase texts.
