@@ -368,7 +368,8 @@ fn a_secret_vote_takes_only_valid_encrypted_ballots() {
     let copied = world.cast_encrypted(2, no, own.clone(), 1);
     let elsewhere = world.cast_encrypted(1, other, own.clone(), 1);
     let mut bytes = own.as_bytes().to_vec();
-    bytes.swap(0, 64);
+    let (first, second) = bytes.split_at_mut(64);
+    first[..32].swap_with_slice(&mut second[..32]);
     let altered = world.cast_encrypted(1, no, EncryptedBallot::from_bytes(bytes), 1);
     // The ciphertexts of two ballots, with the proof of one of them.
     let mut bytes = own.as_bytes().to_vec();
