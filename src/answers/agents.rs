@@ -1,36 +1,11 @@
-//! Agents and their tokens.
+//! Agents.
 
-use jiff::Timestamp;
-use serde::Deserialize;
+use crate::path::{ApiPath, Raw};
 
-#[derive(Clone, Debug, Deserialize)]
-pub struct Agent {
-    pub agent_id: String,
-    pub name: String,
-    pub r#type: String,
-    pub weight: u32,
-    pub attested: bool,
-    pub status: String,
-    /// Absent in answers of older nodes, as is `groups`.
-    #[serde(default)]
-    pub role: Option<String>,
-    #[serde(default)]
-    pub groups: Vec<String>,
-    #[serde(default)]
-    pub registered_at: Option<Timestamp>,
-}
-
-/// A registered agent.
-#[derive(Clone, Debug, Deserialize)]
-pub struct RegisteredAgent {
-    pub agent_id: String,
-    pub kid: String,
-    pub attested: bool,
-}
-
-/// An issued token.
-#[derive(Clone, Debug, Deserialize)]
-pub struct TokenReceipt {
-    pub token_id: String,
-    pub token: String,
-}
+pub const REGISTER: ApiPath<Raw> = ApiPath::new("/agents");
+pub const LIST: ApiPath<Raw> = ApiPath::new("/agents");
+pub const REGISTER_BATCH: ApiPath<Raw> = ApiPath::new("/agents/batch");
+pub const READ: ApiPath<Raw> = ApiPath::new("/agents/{id}");
+pub const REMOVE: ApiPath<Raw> = ApiPath::new("/agents/{id}");
+pub const REPLACE_KEY: ApiPath<Raw> = ApiPath::new("/agents/{id}/keys");
+pub const REPORT: ApiPath<Raw> = ApiPath::new("/agents/{id}/reports");

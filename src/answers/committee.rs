@@ -1,93 +1,10 @@
-//! The committee that certifies decisions.
+//! Committee.
 
-use aegis_crypto::{Digest, Jwk};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use crate::path::{ApiPath, Raw};
 
-/// A summary of the committee's state.
-#[derive(Clone, Debug, Deserialize)]
-pub struct CommitteeSummary {
-    pub epoch: u64,
-    pub view: Option<u64>,
-    pub primary: Option<u8>,
-    pub certified: u64,
-    pub uncertified: u64,
-    /// Absent in answers of older nodes.
-    #[serde(default)]
-    pub silent_seats: Vec<String>,
-    /// Absent in answers of older nodes.
-    #[serde(default)]
-    pub seats: Option<u8>,
-}
-
-/// A committee, and the state of the answering node's seat.
-#[derive(Clone, Debug, Deserialize)]
-pub struct CommitteeOverview {
-    pub epoch: u64,
-    pub since: u64,
-    pub n: u8,
-    pub tolerates: u8,
-    pub quorum: u8,
-    pub warning: Option<String>,
-    pub members: Vec<SeatStatus>,
-    pub seat: Option<u8>,
-    pub view: Option<u64>,
-    pub primary: Option<u8>,
-    pub changing_view: Option<bool>,
-    pub watermarks: Option<Watermarks>,
-    pub certified_through: Option<u64>,
-    pub stable_checkpoint: Option<u64>,
-    /// Absent if the cluster has no joint keys, and in answers of older nodes.
-    #[serde(default)]
-    pub joint_keys: Option<JointKeyCounts>,
-}
-
-/// The numbers of joint keys for secret votes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct JointKeyCounts {
-    /// The keys that the next secret votes can use.
-    pub ready: usize,
-    /// The keys of secret votes that have no result yet.
-    pub in_use: usize,
-    /// The keys in use of which a seat of the present committee has no share yet.
-    pub lacking_shares: usize,
-}
-
-/// A seat of the committee.
-#[derive(Clone, Debug, Deserialize)]
-pub struct SeatStatus {
-    pub seat: u8,
-    pub name: String,
-    pub public_key: Jwk,
-    pub kid: String,
-    pub committed: Option<u64>,
-    /// The node that signs for the seat. Absent in answers of older nodes.
-    #[serde(default)]
-    pub node: Option<u64>,
-}
-
-/// Validators agree at the same time on closings with an ordinal above `low` and up to `high`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Watermarks {
-    pub low: u64,
-    pub high: u64,
-}
-
-/// A node's evidence of validators that contradicted themselves.
-#[derive(Clone, Debug, Deserialize)]
-pub struct CommitteeEvidence {
-    pub evidence: Vec<SeatContradiction>,
-    pub next_cursor: Option<String>,
-}
-
-/// Two contradictory messages of one seat. An honest seat signs at most one of them.
-#[derive(Clone, Debug, Deserialize)]
-pub struct SeatContradiction {
-    pub id: Digest,
-    pub seat: u8,
-    pub epoch: u64,
-    pub kind: String,
-    pub view: Option<u64>,
-    pub sequence: u64,
-    pub encoded: String,
-}
+pub const READ: ApiPath<Raw> = ApiPath::new("/committee");
+pub const EVIDENCE: ApiPath<Raw> = ApiPath::new("/committee/evidence");
+pub const DRAFT: ApiPath<Raw> = ApiPath::new("/committee/founding");
+pub const FOUND: ApiPath<Raw> = ApiPath::new("/committee/founding");
+pub const CHECKPOINT: ApiPath<Raw> = ApiPath::new("/checkpoint");
+pub const HEAD: ApiPath<Raw> = ApiPath::new("/tlog/checkpoint");

@@ -1,52 +1,68 @@
-//! The types of the API's requests and answers, for all programs that read or write its JSON. They do not depend on
-//! HTTP.
+//! The paths and answers of the API, in a module for each resource. Nodes write these types; pages, the command line
+//! and other clients read them. They do not depend on HTTP.
 //!
-//! Answers have the members that clients use. Clients ignore other members, so newer nodes can add some.
+//! A reader can be older or newer than the node. So readers ignore unknown fields, a field that a released node lacks
+//! has a default, and a word from a list that can grow is [`Extensible`].
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod agents;
-mod audit;
-mod autopilot;
+pub mod agents;
+pub mod analysis;
+pub mod approval_rules;
+pub mod approvals;
+pub mod audit;
 mod batch;
 pub mod bundle;
-mod cluster;
-mod committee;
+pub mod cluster;
+pub mod committee;
 mod comparison;
+pub mod erasures;
+pub mod events;
+pub mod governance;
+pub mod node;
+mod old;
+mod path;
 mod problem;
-mod proposals;
+pub mod proposals;
 mod readings;
 mod remedy;
 mod requests;
+pub mod results;
 pub mod schema;
-mod search;
+pub mod search;
 mod secret;
+pub mod spaces;
 mod text;
+pub mod tokens;
+mod values;
+pub mod votes;
 
-pub use agents::{Agent, RegisteredAgent, TokenReceipt};
-pub use audit::{AuditVerdictBody, ConsistencyProof, InclusionProof};
-pub use autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
 pub use batch::{BatchResult, BatchResults, ItemRefused};
-pub use cluster::{
+pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
+pub use old::agents::{Agent, RegisteredAgent, TokenReceipt};
+pub use old::audit::{AuditVerdictBody, ConsistencyProof, InclusionProof};
+pub use old::autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
+pub use old::cluster::{
     Absence, Alarm, AnnouncedDeciders, ClusterNode, ClusterStatus, Deciders, Hindrance, KeptBack,
     LevelStatus, LevelUnknown, NewKeyOfDecider, NodeNumber,
 };
-pub use committee::{
+pub use old::committee::{
     CommitteeEvidence, CommitteeOverview, CommitteeSummary, JointKeyCounts, SeatContradiction,
     SeatStatus, Watermarks,
 };
-pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
-pub use problem::ProblemDocument;
-pub use proposals::{
+pub use old::proposals::{
     AcceptedVote, ApprovalDetails, Breakdown, Count, CountRules, DocumentOption, GivenKeyCounts,
     OfferedOption, OmittedVoter, OpenVote, OpenVotes, OptionsResult, Proposal, ProposalDetails,
     ProposalReceipt, Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts,
     VoteReceipt, VoteShares,
 };
+pub use old::search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
+pub use path::{ApiPath, BASE, Page, Raw, Target};
+pub use problem::ProblemDocument;
 pub use readings::{ClusterReadings, NodeReading};
 pub use remedy::{RemedyCommand, quoted};
 pub use requests::{BallotForm, RegistrationBody, VoteBody};
-pub use search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 pub use secret::{
     BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
 };
 pub use text::plain;
+pub use values::{Decimal, Extensible, Text, Time};

@@ -4,19 +4,36 @@
 //! rustls crypto provider before you create a [`Client`].
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod agents;
+mod analysis;
+mod answer;
+mod approval_rules;
+mod approvals;
+mod audit;
 mod ballot;
 mod certificate;
 mod cluster;
+mod committee;
+mod erasures;
 mod error;
 pub mod follow;
+mod governance;
+mod node;
 mod nodes;
 mod numbering;
 mod orders;
 pub mod others;
 mod pause;
+mod proposals;
+mod results;
+mod search;
 mod secret;
+mod spaces;
 mod statements;
+mod tokens;
+mod votes;
 
+pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
 pub use certificate::certificate;
 pub use error::ClientError;

@@ -24,8 +24,7 @@ use zeroize::Zeroizing;
 use crate::error::ClientError;
 use crate::others::{is_loopback, read_within, reason_of, retry_after};
 
-/// The path prefix of the API.
-pub const BASE: &str = "/api/v1/consensus";
+pub use aegis_answers::BASE;
 /// The timeout for opening a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// Idle connections are closed after this time. Nodes keep theirs longer, so no request meets a closed connection.

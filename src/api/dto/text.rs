@@ -1,33 +1,11 @@
-//! How ids, times and exact numbers look in JSON.
+//! Parses the times in requests.
 
-use std::fmt::Display;
-
-use aegis_ledger::{LedgerTime, Ppb};
+pub(crate) use aegis_answers::{Decimal, Text, Time};
+use aegis_ledger::LedgerTime;
 use jiff::Timestamp;
 use jiff::fmt::temporal::Pieces;
-use serde::ser::Error as _;
-use serde::{Serialize, Serializer};
-use serde_json::value::RawValue;
 
 use crate::problem::Problem;
-
-/// Serializes a value as a string, as [`Display`] writes it.
-pub(crate) struct Text<T>(pub(crate) T);
-
-impl<T: Display> Serialize for Text<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(&self.0)
-    }
-}
-
-/// A time as RFC 3339 in UTC.
-pub(crate) struct Time(pub(crate) LedgerTime);
-
-impl Serialize for Time {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&self.0.rfc3339())
-    }
-}
 
 /// Parses an RFC 3339 time. If it has no time zone, the error says so.
 pub(crate) fn parse_time(field: &str, text: &str) -> Result<LedgerTime, Problem> {
@@ -62,26 +40,9 @@ fn is_after_last(text: &str) -> bool {
     text.parse::<Timestamp>().is_err() && Pieces::parse(text).is_ok_and(of_last_year)
 }
 
-/// A decimal as a JSON number with all its digits.
-pub(crate) struct Decimal(pub(crate) Ppb);
-
-impl Serialize for Decimal {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        RawValue::from_string(self.0.to_string())
-            .map_err(S::Error::custom)?
-            .serialize(serializer)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn decimals_are_numbers_in_json() {
-        let json = serde_json::to_string(&[Decimal(Ppb(490_196_078)), Decimal(Ppb::ONE)]).unwrap();
-        assert_eq!(json, "[0.490196078,1]");
-    }
 
     #[test]
     fn an_end_may_be_in_the_year_9999() {

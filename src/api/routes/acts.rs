@@ -8,6 +8,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_ledger::{
     ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered, Role,
@@ -43,7 +44,7 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
         };
         Route {
             method,
-            ..post(path, body, CARRY_OUT)
+            ..post(ApiPath::<Raw>::new(path), body, CARRY_OUT)
         }
     })
 }

@@ -28,7 +28,7 @@ use crate::service::batch;
 /// A repeated request with the same `Idempotency-Key` gets the first answer again.
 #[utoipa::path(
     post,
-    path = "/agents",
+    path = aegis_answers::agents::REGISTER.template(),
     operation_id = "register_agent",
     tag = "agents",
     params(super::parameters::Idempotent),
@@ -73,7 +73,7 @@ fn single_receipt(receipt: Receipt, index: LogIndex) -> Result<AgentReceipt, Pro
 /// Each agent is registered or refused on its own. The results are in the order of the request.
 #[utoipa::path(
     post,
-    path = "/agents/batch",
+    path = aegis_answers::agents::REGISTER_BATCH.template(),
     operation_id = "register_agents",
     tag = "agents",
     params(super::parameters::Idempotent),
@@ -129,7 +129,7 @@ fn parse_batch(
 /// Sorted by id. The list includes removed agents.
 #[utoipa::path(
     get,
-    path = "/agents",
+    path = aegis_answers::agents::LIST.template(),
     operation_id = "list_agents",
     tag = "agents",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -156,7 +156,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Read an agent
 #[utoipa::path(
     get,
-    path = "/agents/{id}",
+    path = aegis_answers::agents::READ.template(),
     operation_id = "read_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::ConsistencyParameter),
@@ -178,7 +178,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// command; otherwise the administrator's token is enough.
 #[utoipa::path(
     delete,
-    path = "/agents/{id}",
+    path = aegis_answers::agents::REMOVE.template(),
     operation_id = "remove_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),
@@ -198,7 +198,7 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
 /// attestation of its new key, and other agents need a signed command.
 #[utoipa::path(
     post,
-    path = "/agents/{id}/keys",
+    path = aegis_answers::agents::REPLACE_KEY.template(),
     operation_id = "replace_key",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),
@@ -242,7 +242,7 @@ pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
 /// committee, this needs a signed command.
 #[utoipa::path(
     post,
-    path = "/agents/{id}/reports",
+    path = aegis_answers::agents::REPORT.template(),
     operation_id = "report_on_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),

@@ -145,7 +145,7 @@ fn list_page<B: Serialize>(
 /// How many of the possible ballots were cast, in total, by proposal and by agent.
 #[utoipa::path(
     get,
-    path = "/analysis/participation",
+    path = aegis_answers::analysis::PARTICIPATION.template(),
     operation_id = "analyse_participation",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, super::parameters::Paged),
@@ -177,7 +177,7 @@ pub(crate) async fn participation(call: &Call) -> HandlerResult {
 /// same. It is 0 if there are no such proposals, and 1 for an agent with itself.
 #[utoipa::path(
     get,
-    path = "/analysis/agreement",
+    path = aegis_answers::analysis::AGREEMENT.template(),
     operation_id = "analyse_agreement",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery, super::parameters::Paged),
@@ -208,7 +208,7 @@ pub(crate) async fn agreement(call: &Call) -> HandlerResult {
 /// `threshold` of them. If a random sample has too many blocs to list, the sample is halved until they can be listed.
 #[utoipa::path(
     get,
-    path = "/analysis/blocs",
+    path = aegis_answers::analysis::BLOCS.template(),
     operation_id = "analyse_blocs",
     tag = "analysis",
     params(
@@ -249,7 +249,7 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
 /// Voters who agree with each other are in the same group. The method is average linkage.
 #[utoipa::path(
     get,
-    path = "/analysis/clusters",
+    path = aegis_answers::analysis::CLUSTERS.template(),
     operation_id = "analyse_clusters",
     tag = "analysis",
     params(
@@ -279,7 +279,7 @@ pub(crate) async fn clusters(call: &Call) -> HandlerResult {
 /// How late ballots are cast, and how long voting takes.
 #[utoipa::path(
     get,
-    path = "/analysis/timeliness",
+    path = aegis_answers::analysis::TIMELINESS.template(),
     operation_id = "analyse_timeliness",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, super::parameters::Paged),
@@ -311,7 +311,7 @@ pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
 /// How many decisions divided the voters: the smaller side had at least a fifth of the votes for and against.
 #[utoipa::path(
     get,
-    path = "/analysis/conflicts",
+    path = aegis_answers::analysis::CONFLICTS.template(),
     operation_id = "analyse_conflicts",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter),
@@ -333,7 +333,7 @@ pub(crate) async fn conflicts(call: &Call) -> HandlerResult {
 /// them.
 #[utoipa::path(
     get,
-    path = "/analysis/deadlocks",
+    path = aegis_answers::analysis::DEADLOCKS.template(),
     operation_id = "analyse_deadlocks",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery),
@@ -355,7 +355,7 @@ pub(crate) async fn deadlocks(call: &Call) -> HandlerResult {
 /// Totals of the cluster, reputations, and the quality of the automatic detection.
 #[utoipa::path(
     get,
-    path = "/analysis/health",
+    path = aegis_answers::analysis::HEALTH.template(),
     operation_id = "analyse_health",
     tag = "analysis",
     params(super::parameters::ConsistencyParameter),
@@ -372,7 +372,7 @@ pub(crate) async fn health(call: &Call) -> HandlerResult {
 /// Summarise all analyses
 #[utoipa::path(
     get,
-    path = "/analysis/summary",
+    path = aegis_answers::analysis::SUMMARY.template(),
     operation_id = "analyse_summary",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery),

@@ -18,7 +18,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// The rules in force, sorted by space and name.
 #[utoipa::path(
     get,
-    path = "/approval-rules",
+    path = aegis_answers::approval_rules::LIST.template(),
     operation_id = "list_approval_rules",
     tag = "approvals",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -48,7 +48,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// says which agents a request must ask.
 #[utoipa::path(
     get,
-    path = "/approval-rules/{name}",
+    path = aegis_answers::approval_rules::READ.template(),
     operation_id = "read_approval_rule",
     tag = "approvals",
     params(
@@ -114,7 +114,7 @@ fn check_requester(archive: &dyn Archive, requester: &AgentId) -> Result<(), Pro
 /// The newest signature comes first.
 #[utoipa::path(
     get,
-    path = "/approval-overrides",
+    path = aegis_answers::approval_rules::OVERRIDES.template(),
     operation_id = "list_approval_overrides",
     tag = "approvals",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),

@@ -30,7 +30,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// May be called by an agent or an administrator.
 #[utoipa::path(
     post,
-    path = "/approvals",
+    path = aegis_answers::approvals::ASK.template(),
     operation_id = "ask_for_approval",
     tag = "approvals",
     params(super::parameters::Idempotent),
@@ -46,7 +46,7 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
 /// Newest first. Only pending approvals are listed unless `status` is given.
 #[utoipa::path(
     get,
-    path = "/approvals",
+    path = aegis_answers::approvals::LIST.template(),
     operation_id = "list_approvals",
     tag = "approvals",
     params(
@@ -117,7 +117,7 @@ fn statuses(filter: &str) -> Option<Vec<Status>> {
 /// over. Clients that accept `text/html`, like browsers, are redirected to the approval's web page.
 #[utoipa::path(
     get,
-    path = "/approvals/{id}",
+    path = aegis_answers::approvals::READ.template(),
     operation_id = "read_approval",
     tag = "approvals",
     params(
@@ -185,7 +185,7 @@ async fn read_approval(
 /// May be called by the requester, an administrator or a manager of the space.
 #[utoipa::path(
     post,
-    path = "/approvals/{id}/use",
+    path = aegis_answers::approvals::USE_ONCE.template(),
     operation_id = "use_approval",
     tag = "approvals",
     params(("id" = String, Path, description = "The approval's id"), super::parameters::Idempotent),

@@ -28,7 +28,7 @@ const VERIFICATION_RETRY: std::time::Duration = std::time::Duration::from_secs(2
 /// In order, starting at `from` or after `cursor`.
 #[utoipa::path(
     get,
-    path = "/audit",
+    path = aegis_answers::audit::LIST.template(),
     operation_id = "list_audit_entries",
     tag = "audit",
     params(
@@ -76,7 +76,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Checks all entries from the first. Only one verification can run at a time.
 #[utoipa::path(
     get,
-    path = "/audit/verify",
+    path = aegis_answers::audit::VERIFY.template(),
     operation_id = "verify_audit",
     tag = "audit",
     params(super::parameters::ConsistencyParameter),
@@ -106,7 +106,7 @@ pub(crate) async fn verify(call: &Call) -> HandlerResult {
 /// All entries, with one JSON object per line. Only for administrators.
 #[utoipa::path(
     get,
-    path = "/audit/export",
+    path = aegis_answers::audit::EXPORT.template(),
     operation_id = "export_audit",
     tag = "audit",
     params(super::parameters::ConsistencyParameter),
@@ -174,7 +174,7 @@ fn export_stream(call: &Call, view: LedgerView) -> BoxStream<'static, io::Result
 /// checkpoint, set `size` to the number of entries that the checkpoint covers.
 #[utoipa::path(
     get,
-    path = "/audit/proof",
+    path = aegis_answers::audit::PROOF.template(),
     operation_id = "prove_inclusion",
     tag = "audit",
     params(
@@ -242,7 +242,7 @@ fn missing_in_tree(what: &str, number: u64) -> ArchiveError {
 /// The proof shows that the first `from` entries are still unchanged in the log with `to` entries.
 #[utoipa::path(
     get,
-    path = "/audit/consistency",
+    path = aegis_answers::audit::CONSISTENCY.template(),
     operation_id = "prove_consistency",
     tag = "audit",
     params(

@@ -23,7 +23,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// answers if it has no leader, and counts a complete download as a backup only if it was up to date.
 #[utoipa::path(
     get,
-    path = "/cluster/snapshot",
+    path = aegis_answers::cluster::SNAPSHOT.template(),
     operation_id = "read_snapshot",
     tag = "cluster",
     params((
@@ -71,7 +71,7 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
 /// that was taken with `consistency=linearizable` is checked and stored.
 #[utoipa::path(
     post,
-    path = "/cluster/backups",
+    path = aegis_answers::cluster::REPORT_BACKUP.template(),
     operation_id = "report_backup",
     tag = "cluster",
     responses((status = 204, description = "The backup is recorded")),

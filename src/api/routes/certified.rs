@@ -43,7 +43,7 @@ struct OfRound {
 /// With `wait`, the node answers once there is a certificate or the time is over.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/certificate",
+    path = aegis_answers::results::CERTIFICATE.template(),
     operation_id = "read_certificate",
     tag = "results",
     params(
@@ -181,7 +181,7 @@ fn not_certified_yet(no: ProposalNo, ordinal: Ordinal) -> Problem {
 /// JSON.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/bundle",
+    path = aegis_answers::results::BUNDLE.template(),
     operation_id = "read_bundle",
     tag = "results",
     params(

@@ -25,7 +25,7 @@ const TRANSFER_MAX: Duration = Duration::from_secs(25);
 /// Answers once the target leads.
 #[utoipa::path(
     post,
-    path = "/cluster/transfer-leader",
+    path = aegis_answers::cluster::TRANSFER_LEADER.template(),
     operation_id = "transfer_leader",
     tag = "cluster",
     request_body = TransferRequest,
@@ -52,7 +52,7 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
 /// at one of its addresses.
 #[utoipa::path(
     post,
-    path = "/cluster/learners",
+    path = aegis_answers::cluster::ADD_LEARNER.template(),
     operation_id = "add_learner",
     tag = "cluster",
     request_body = NewLearner,
@@ -74,7 +74,7 @@ pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
 /// Refused with `quorum_risk` if the next failure would then stop the cluster, unless `force=true`.
 #[utoipa::path(
     post,
-    path = "/cluster/members",
+    path = aegis_answers::cluster::PROMOTE.template(),
     operation_id = "promote_member",
     tag = "cluster",
     params(super::parameters::ForceParameter),
@@ -97,7 +97,7 @@ pub(crate) async fn promote(call: &Call) -> HandlerResult {
 /// `cluster.members` in the nodes' configurations first, so that they find each other.
 #[utoipa::path(
     post,
-    path = "/cluster/members/{id}/address",
+    path = aegis_answers::cluster::RELOCATE.template(),
     operation_id = "relocate_member",
     tag = "cluster",
     params(("id" = u64, Path, description = "The node's number")),
@@ -117,7 +117,7 @@ pub(crate) async fn relocate(call: &Call) -> HandlerResult {
 /// quorum, unless `force=true`.
 #[utoipa::path(
     delete,
-    path = "/cluster/members/{id}",
+    path = aegis_answers::cluster::REMOVE.template(),
     operation_id = "remove_member",
     tag = "cluster",
     params(("id" = u64, Path, description = "The node's number"), super::parameters::ForceParameter),
@@ -136,7 +136,7 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
 /// `distrusted_node`. Call this on each node that has the alarm.
 #[utoipa::path(
     delete,
-    path = "/cluster/distrusted/{id}",
+    path = aegis_answers::cluster::TRUST.template(),
     operation_id = "trust_node",
     tag = "cluster",
     params(("id" = u64, Path, description = "The node's number")),
@@ -154,7 +154,7 @@ pub(crate) async fn trust(call: &Call) -> HandlerResult {
 /// members prevent this. A member in `without` that does not support the new level stops until it is upgraded.
 #[utoipa::path(
     post,
-    path = "/cluster/level",
+    path = aegis_answers::cluster::RAISE_LEVEL.template(),
     operation_id = "raise_level",
     tag = "cluster",
     request_body = RaiseLevelRequest,
@@ -173,7 +173,7 @@ pub(crate) async fn raise_level(call: &Call) -> HandlerResult {
 /// the older version.
 #[utoipa::path(
     post,
-    path = "/cluster/level/hold",
+    path = aegis_answers::cluster::HOLD_LEVEL.template(),
     operation_id = "hold_level",
     tag = "cluster",
     request_body = HoldLevelRequest,
@@ -191,7 +191,7 @@ pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
 /// Every node computes the digest of its tables after the same log entry. Needs level 6.
 #[utoipa::path(
     post,
-    path = "/cluster/comparisons",
+    path = aegis_answers::cluster::COMPARE.template(),
     operation_id = "compare_tables",
     tag = "cluster",
     params(super::parameters::Idempotent),
@@ -211,7 +211,7 @@ pub(crate) async fn compare(call: &Call) -> HandlerResult {
 /// Ask again while a node is `hashing` or `behind`.
 #[utoipa::path(
     get,
-    path = "/cluster/comparisons/{id}",
+    path = aegis_answers::cluster::COMPARISON.template(),
     operation_id = "read_comparison",
     tag = "cluster",
     params(("id" = u64, Path, description = "The `index` of the comparison")),
@@ -232,7 +232,7 @@ pub(crate) async fn comparison(call: &Call) -> HandlerResult {
 /// what it would do.
 #[utoipa::path(
     get,
-    path = "/cluster/autopilot",
+    path = aegis_answers::cluster::AUTOPILOT.template(),
     operation_id = "read_autopilot",
     tag = "cluster",
     responses((status = 200, description = "The autopilot, as the leader sees it", body = AutopilotStatus)),

@@ -23,7 +23,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// shows the progress of its validator.
 #[utoipa::path(
     get,
-    path = "/committee",
+    path = aegis_answers::committee::READ.template(),
     operation_id = "read_committee",
     tag = "committee",
     params(
@@ -113,7 +113,7 @@ fn joint_key_counts(
 /// one. Their signed statements must contain these values.
 #[utoipa::path(
     get,
-    path = "/committee/founding",
+    path = aegis_answers::committee::DRAFT.template(),
     operation_id = "draft_founding",
     tag = "committee",
     params(super::parameters::ConsistencyParameter),
@@ -140,7 +140,7 @@ pub(crate) async fn draft(call: &Call) -> HandlerResult {
 /// names. Verifiers must accept the founding explicitly before they trust certificates of the new committee.
 #[utoipa::path(
     post,
-    path = "/committee/founding",
+    path = aegis_answers::committee::FOUND.template(),
     operation_id = "found_committee",
     tag = "committee",
     params(super::parameters::Idempotent),
@@ -171,7 +171,7 @@ pub(crate) async fn found(call: &Call) -> HandlerResult {
 /// contains both signed messages, so that anyone can check it.
 #[utoipa::path(
     get,
-    path = "/committee/evidence",
+    path = aegis_answers::committee::EVIDENCE.template(),
     operation_id = "list_committee_evidence",
     tag = "committee",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -239,7 +239,7 @@ fn page_of(
 /// It is a signed note (C2SP `tlog-checkpoint`), byte for byte.
 #[utoipa::path(
     get,
-    path = "/checkpoint",
+    path = aegis_answers::committee::CHECKPOINT.template(),
     operation_id = "read_checkpoint",
     tag = "committee",
     params(super::parameters::ConsistencyParameter),
@@ -262,7 +262,7 @@ pub(crate) async fn checkpoint(call: &Call) -> HandlerResult {
 /// has signed it twice: as the log, and as a cosigner. `aegis committee keys` prints the keys.
 #[utoipa::path(
     get,
-    path = "/tlog/checkpoint",
+    path = aegis_answers::committee::HEAD.template(),
     operation_id = "read_tlog_checkpoint",
     tag = "committee",
     params(super::parameters::ConsistencyParameter),

@@ -280,7 +280,7 @@ pub fn openapi() -> utoipa::openapi::OpenApi {
 /// Read the OpenAPI document
 #[utoipa::path(
     get,
-    path = "/openapi.json",
+    path = aegis_answers::node::OPENAPI.template(),
     operation_id = "read_openapi",
     tag = "health",
     responses((status = 200, description = "The OpenAPI 3.1 document", body = std::collections::BTreeMap<String, serde_json::Value>)),
@@ -298,7 +298,7 @@ pub(crate) async fn served(_: &Call) -> HandlerResult {
 /// Read the documentation
 #[utoipa::path(
     get,
-    path = "/docs",
+    path = aegis_answers::node::DOCS.template(),
     operation_id = "read_docs",
     tag = "health",
     responses((status = 308, description = "Redirects to `/docs/`")),
@@ -314,7 +314,7 @@ pub(crate) async fn pages(_: &Call) -> HandlerResult {
 /// Read the first page of the documentation
 #[utoipa::path(
     get,
-    path = "/docs/",
+    path = aegis_answers::node::DOCS_INDEX.template(),
     operation_id = "read_docs_index",
     tag = "health",
     responses((status = 200, description = "The page", body = String, content_type = "text/html")),
@@ -326,7 +326,7 @@ pub(crate) async fn first_page(_: &Call) -> HandlerResult {
 /// Read a file of the documentation
 #[utoipa::path(
     get,
-    path = "/docs/{file}",
+    path = aegis_answers::node::DOCS_FILE.template(),
     operation_id = "read_docs_file",
     tag = "health",
     params(("file" = String, Path, description = "The name of the file")),

@@ -16,7 +16,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// The newest order comes first.
 #[utoipa::path(
     get,
-    path = "/erasures",
+    path = aegis_answers::erasures::LIST.template(),
     operation_id = "list_erasures",
     tag = "governance",
     params(
@@ -50,7 +50,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// from their files.
 #[utoipa::path(
     get,
-    path = "/erasures/{id}",
+    path = aegis_answers::erasures::READ.template(),
     operation_id = "read_erasure",
     tag = "governance",
     params(("id" = String, Path, description = "The order's id", example = "erasure_12"), super::parameters::ConsistencyParameter),
@@ -72,7 +72,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// List the rules that erase texts automatically
 #[utoipa::path(
     get,
-    path = "/retention-rules",
+    path = aegis_answers::erasures::RULES.template(),
     operation_id = "list_retention_rules",
     tag = "governance",
     params(super::parameters::ConsistencyParameter),

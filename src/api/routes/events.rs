@@ -20,7 +20,7 @@ const LAST_EVENT_ID: HeaderName = HeaderName::from_static("last-event-id");
 /// event and gets none twice, even from another node. The WebSocket at `/consensus` sends the same JSON objects.
 #[utoipa::path(
     get,
-    path = "/events",
+    path = aegis_answers::events::FOLLOW.template(),
     operation_id = "follow_events",
     tag = "events",
     params(

@@ -23,7 +23,7 @@ use crate::service::clock;
 /// The policies in force, with all their rules. When voting on a proposal opens, its policy is fixed for this vote.
 #[utoipa::path(
     get,
-    path = "/policies",
+    path = aegis_answers::governance::POLICIES.template(),
     operation_id = "list_policies",
     tag = "governance",
     params(super::parameters::ConsistencyParameter),
@@ -44,7 +44,7 @@ pub(crate) async fn policies(call: &Call) -> HandlerResult {
 /// Read a policy
 #[utoipa::path(
     get,
-    path = "/policies/{name}",
+    path = aegis_answers::governance::POLICY.template(),
     operation_id = "read_policy",
     tag = "governance",
     params(("name" = String, Path, description = "The policy's name"), super::parameters::ConsistencyParameter),
@@ -71,7 +71,7 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
 /// The parameters that decisions have set, sorted by name.
 #[utoipa::path(
     get,
-    path = "/parameters",
+    path = aegis_answers::governance::PARAMETERS.template(),
     operation_id = "list_parameters",
     tag = "governance",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -90,7 +90,7 @@ pub(crate) async fn parameters(call: &Call) -> HandlerResult {
 /// The modules that decisions have enabled or disabled, sorted by name.
 #[utoipa::path(
     get,
-    path = "/modules",
+    path = aegis_answers::governance::MODULES.template(),
     operation_id = "list_modules",
     tag = "governance",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -126,7 +126,7 @@ where
 /// The delegations in force now. The electorate of a proposal shows those that applied when its voting opened.
 #[utoipa::path(
     get,
-    path = "/delegations",
+    path = aegis_answers::governance::DELEGATIONS.template(),
     operation_id = "list_delegations",
     tag = "governance",
     params(
@@ -162,7 +162,7 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
 /// Sorted by agent.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/evidence",
+    path = aegis_answers::governance::EVIDENCE.template(),
     operation_id = "list_evidence",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -197,7 +197,7 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
 /// The agents that may vote on the proposal, with their voting power, which was fixed when voting opened. Sorted by id.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/electorate",
+    path = aegis_answers::governance::ELECTORATE.template(),
     operation_id = "list_electors",
     tag = "governance",
     params(
@@ -271,7 +271,7 @@ fn electors(list_page: ListPage, index: LogIndex) -> Reply {
 /// Read the appeal against a decision
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/appeals",
+    path = aegis_answers::governance::APPEAL.template(),
     operation_id = "read_appeal",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
@@ -289,7 +289,7 @@ pub(crate) async fn appeal(call: &Call) -> HandlerResult {
 /// Read the report on a decision's effect
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/effectiveness",
+    path = aegis_answers::governance::EFFECTIVENESS.template(),
     operation_id = "read_effectiveness",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),

@@ -23,7 +23,7 @@ const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
 /// `proposals` is up to date with the cluster.
 #[utoipa::path(
     get,
-    path = "/status",
+    path = aegis_answers::node::STATUS.template(),
     operation_id = "read_status",
     tag = "cluster",
     params(super::parameters::ConsistencyParameter),
@@ -77,7 +77,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
 /// page on the cluster find problems. Members that do not answer are left out. The answer can be a second old.
 #[utoipa::path(
     get,
-    path = "/status/nodes",
+    path = aegis_answers::node::READINGS.template(),
     operation_id = "read_node_health",
     tag = "cluster",
     responses((status = 200, description = "What the nodes report", body = ClusterReadings)),
@@ -94,7 +94,7 @@ pub(crate) async fn readings(call: &Call) -> HandlerResult {
 /// The exact bytes of the document. Their SHA-256 is the cluster's id.
 #[utoipa::path(
     get,
-    path = "/genesis",
+    path = aegis_answers::node::GENESIS.template(),
     operation_id = "read_genesis",
     tag = "cluster",
     responses(
@@ -113,7 +113,7 @@ pub(crate) async fn genesis(call: &Call) -> HandlerResult {
 /// Check whether the process works
 #[utoipa::path(
     get,
-    path = "/livez",
+    path = aegis_answers::node::LIVEZ.template(),
     operation_id = "is_alive",
     tag = "health",
     responses(
@@ -131,7 +131,7 @@ pub(crate) async fn livez(call: &Call) -> HandlerResult {
 /// The node is ready if it knows a leader, can do a linearizable read, and has applied the newest log entries.
 #[utoipa::path(
     get,
-    path = "/readyz",
+    path = aegis_answers::node::READYZ.template(),
     operation_id = "is_ready",
     tag = "health",
     responses(
@@ -147,7 +147,7 @@ pub(crate) async fn readyz(call: &Call) -> HandlerResult {
 /// Check everything that `/livez` and `/readyz` check
 #[utoipa::path(
     get,
-    path = "/health",
+    path = aegis_answers::node::HEALTH.template(),
     operation_id = "read_health",
     tag = "health",
     responses(
@@ -178,7 +178,7 @@ fn health_reply(call: &Call, parts: Vec<HealthPart>) -> Reply {
 /// Read metrics in Prometheus' text format
 #[utoipa::path(
     get,
-    path = "/metrics",
+    path = aegis_answers::node::METRICS.template(),
     operation_id = "read_metrics",
     tag = "health",
     responses((status = 200, description = "The metrics", body = String, content_type = "text/plain")),

@@ -31,7 +31,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// signature, gets the first answer again.
 #[utoipa::path(
     post,
-    path = "/proposals",
+    path = aegis_answers::proposals::SUBMIT.template(),
     operation_id = "submit_proposal",
     tag = "proposals",
     params(super::parameters::Idempotent),
@@ -50,7 +50,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
 /// May be called by an agent or an administrator.
 #[utoipa::path(
     post,
-    path = "/propose",
+    path = aegis_answers::proposals::PROPOSE.template(),
     operation_id = "propose",
     tag = "proposals",
     params(super::parameters::Idempotent),
@@ -70,7 +70,7 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
 /// Newest first.
 #[utoipa::path(
     get,
-    path = "/proposals",
+    path = aegis_answers::proposals::LIST.template(),
     operation_id = "list_proposals",
     tag = "proposals",
     params(
@@ -144,7 +144,7 @@ pub(super) fn proposal_json(
 /// Read a proposal
 #[utoipa::path(
     get,
-    path = "/proposals/{id}",
+    path = aegis_answers::proposals::READ.template(),
     operation_id = "read_proposal",
     tag = "proposals",
     params(("id" = String, Path, description = "The proposal's id", example = "prop_12345"), super::parameters::ConsistencyParameter),
@@ -175,7 +175,7 @@ async fn secret_round(call: &Call, no: ProposalNo) -> Result<Option<SecretRound>
 /// The exact bytes of the document. Their SHA-256 is the proposal's `digest`.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/document",
+    path = aegis_answers::proposals::DOCUMENT.template(),
     operation_id = "read_document",
     tag = "proposals",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
@@ -195,7 +195,7 @@ pub(crate) async fn document(call: &Call) -> HandlerResult {
 /// signs them all.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/ballot",
+    path = aegis_answers::proposals::BALLOT.template(),
     operation_id = "read_ballot",
     tag = "votes",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
@@ -214,7 +214,7 @@ pub(crate) async fn ballot(call: &Call) -> HandlerResult {
 /// node answers from its own state if voting is open there.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/voting",
+    path = aegis_answers::proposals::VOTING.template(),
     operation_id = "read_voting",
     tag = "votes",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
@@ -253,7 +253,7 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
 /// project.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/secret-ballot",
+    path = aegis_answers::proposals::SECRET_BALLOT.template(),
     operation_id = "read_secret_ballot",
     tag = "votes",
     params(
@@ -344,7 +344,7 @@ fn last_round(
 /// sign it.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/terms",
+    path = aegis_answers::proposals::TERMS.template(),
     operation_id = "read_terms",
     tag = "votes",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),

@@ -16,7 +16,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// The interim result while voting is open, and the final result afterwards. Fractions are truncated to 9 decimals.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/results",
+    path = aegis_answers::results::OF_PROPOSAL.template(),
     operation_id = "read_results",
     tag = "results",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
@@ -47,7 +47,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
 /// Each end of voting is a decision. Newest first.
 #[utoipa::path(
     get,
-    path = "/decisions",
+    path = aegis_answers::results::DECISIONS.template(),
     operation_id = "list_decisions",
     tag = "results",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),

@@ -14,7 +14,7 @@ use crate::server::reply::HandlerResult;
 /// round lists these ballots, and another round replaces it.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/rounds",
+    path = aegis_answers::results::ROUNDS.template(),
     operation_id = "list_rounds",
     tag = "results",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),

@@ -25,7 +25,7 @@ const AGENTS_SEARCHED_MAX: usize = 100_000;
 /// matches the beginning of a longer word; words in quotes are a phrase.
 #[utoipa::path(
     get,
-    path = "/search",
+    path = aegis_answers::search::SEARCH.template(),
     operation_id = "search",
     tag = "proposals",
     params(

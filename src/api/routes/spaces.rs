@@ -16,7 +16,7 @@ use crate::service::clock;
 /// Only spaces that you may read.
 #[utoipa::path(
     get,
-    path = "/spaces",
+    path = aegis_answers::spaces::LIST.template(),
     operation_id = "list_spaces",
     tag = "spaces",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -48,7 +48,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Read a space
 #[utoipa::path(
     get,
-    path = "/spaces/{id}",
+    path = aegis_answers::spaces::READ.template(),
     operation_id = "read_space",
     tag = "spaces",
     params(("id" = String, Path, description = "The name of the space (not its `id`)"), super::parameters::ConsistencyParameter),

@@ -1,6 +1,7 @@
 //! The steps of a proposal's life cycle. The author or an administrator takes them, with a token or a signed command. A
 //! cluster with a committee only accepts signed commands.
 
+use aegis_answers::{ApiPath, Raw};
 use aegis_ledger::{Ordered, STEPS};
 use http::Method;
 use serde_json::json;
@@ -20,7 +21,11 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
         let (method, path) = method_and_path(step);
         Route {
             method,
-            ..post(path, BodyRule::OptionalJson(BODY_BYTES_MAX), TAKE)
+            ..post(
+                ApiPath::<Raw>::new(path),
+                BodyRule::OptionalJson(BODY_BYTES_MAX),
+                TAKE,
+            )
         }
     })
 }

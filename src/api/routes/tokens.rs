@@ -18,7 +18,7 @@ use crate::service::clock;
 /// another token.
 #[utoipa::path(
     post,
-    path = "/tokens",
+    path = aegis_answers::tokens::ISSUE.template(),
     operation_id = "issue_token",
     tag = "agents",
     request_body = TokenRequest,
@@ -47,7 +47,7 @@ pub(crate) async fn issue(call: &Call) -> HandlerResult {
 /// Includes expired and revoked tokens. The secrets are never shown. Only for administrators.
 #[utoipa::path(
     get,
-    path = "/tokens",
+    path = aegis_answers::tokens::LIST.template(),
     operation_id = "list_tokens",
     tag = "agents",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -77,7 +77,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Revokes the token. It is no error if the token was revoked before.
 #[utoipa::path(
     delete,
-    path = "/tokens/{id}",
+    path = aegis_answers::tokens::REVOKE.template(),
     operation_id = "revoke_token",
     tag = "agents",
     params(("id" = String, Path, description = "The token's public id", example = "tok_3")),

@@ -53,7 +53,7 @@ const VOTES_MAX: usize = 1_000;
 /// ```
 #[utoipa::path(
     post,
-    path = "/votes",
+    path = aegis_answers::votes::CAST.template(),
     operation_id = "cast_vote",
     tag = "votes",
     request_body = VoteRequest,
@@ -104,7 +104,7 @@ fn check<'r>(
 /// Each vote is accepted or refused on its own, as in a separate request. The results are in the order of the request.
 #[utoipa::path(
     post,
-    path = "/votes/batch",
+    path = aegis_answers::votes::CAST_BATCH.template(),
     operation_id = "cast_votes",
     tag = "votes",
     request_body = VoteBatch,
@@ -140,7 +140,7 @@ fn parse_batch(
 /// Read a vote
 #[utoipa::path(
     get,
-    path = "/votes/{id}",
+    path = aegis_answers::votes::READ.template(),
     operation_id = "read_vote",
     tag = "votes",
     params(("id" = String, Path, description = "The vote's id", example = "vote_17_203"), super::parameters::ConsistencyParameter),
@@ -160,7 +160,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// The proof leads from the vote to the root that the certificate of the result contains. Anyone can verify it.
 #[utoipa::path(
     get,
-    path = "/votes/{id}/proof",
+    path = aegis_answers::votes::PROVE.template(),
     operation_id = "prove_vote",
     tag = "votes",
     params(("id" = String, Path, description = "The vote's id", example = "vote_17_203"), super::parameters::ConsistencyParameter),
@@ -191,7 +191,7 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
 /// The votes are in the order in which they were recorded.
 #[utoipa::path(
     get,
-    path = "/proposals/{id}/votes",
+    path = aegis_answers::votes::OF_PROPOSAL.template(),
     operation_id = "list_votes",
     tag = "votes",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -218,7 +218,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
 /// Sorted by proposal.
 #[utoipa::path(
     get,
-    path = "/agents/{id}/votes",
+    path = aegis_answers::votes::OF_AGENT.template(),
     operation_id = "list_votes_of_agent",
     tag = "votes",
     params(
@@ -251,7 +251,7 @@ pub(crate) async fn of_agent(call: &Call) -> HandlerResult {
 /// not voted yet.
 #[utoipa::path(
     get,
-    path = "/agents/{id}/open-votes",
+    path = aegis_answers::votes::OPEN_OF_AGENT.template(),
     operation_id = "list_open_votes_of_agent",
     tag = "votes",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),

@@ -9,16 +9,31 @@ use super::query::{Cursor, encode};
 /// A page ends with the item that brings it to this size, in bytes.
 const PAGE_BYTES_MAX: usize = 1024 * 1024;
 
-/// A page of a list, as JSON.
-pub(crate) struct ListPage {
-    pub(crate) items: Vec<Box<RawValue>>,
+/// A page of a list.
+pub(crate) struct ListPage<B = Box<RawValue>> {
+    pub(crate) items: Vec<B>,
     pub(crate) next_cursor: Option<String>,
 }
 
 impl ListPage {
+    pub(crate) fn render<T, C: Cursor, B: Serialize>(
+        found: impl IntoIterator<Item = T>,
+        next: Option<C>,
+        render: impl FnMut(T) -> Result<(C, B), ArchiveError>,
+    ) -> Result<Self, ArchiveError> {
+        let page = ListPage::fill(found, next, render)?;
+        let json = |item| to_raw_value(item).expect("answers have only text keys");
+        Ok(Self {
+            items: page.items.iter().map(json).collect(),
+            next_cursor: page.next_cursor,
+        })
+    }
+}
+
+impl<B: Serialize> ListPage<B> {
     /// Renders the items of a page. `next` is the position at which the next page begins if all items fit. `render`
     /// returns an item's position in the list and its body.
-    pub(crate) fn render<T, C: Cursor, B: Serialize>(
+    pub(crate) fn fill<T, C: Cursor>(
         found: impl IntoIterator<Item = T>,
         mut next: Option<C>,
         mut render: impl FnMut(T) -> Result<(C, B), ArchiveError>,
@@ -30,10 +45,10 @@ impl ListPage {
                 break;
             }
             let (position, body) = render(item)?;
-            let json = to_raw_value(&body).expect("answers have only text keys");
-            bytes += json.get().len();
+            let json = serde_json::to_vec(&body).expect("answers have only text keys");
+            bytes += json.len();
             last = Some(position);
-            items.push(json);
+            items.push(body);
         }
         Ok(Self {
             items,
@@ -50,7 +65,7 @@ mod tests {
 
     fn render(lens: &[usize], next: Option<u64>) -> (usize, Option<String>) {
         let items = (1..).zip(lens);
-        let part = ListPage::render(items, next.map(ProposalNo), |(no, len)| {
+        let part = ListPage::fill(items, next.map(ProposalNo), |(no, len)| {
             Ok((ProposalNo(no), "x".repeat(*len)))
         });
         let part = part.unwrap();

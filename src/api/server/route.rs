@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use aegis_answers::{ApiPath, BASE};
 use aegis_ledger::{OPERATIONS, OperationSpec, TokenRole};
 use futures::future::BoxFuture;
 use http::Method;
@@ -13,7 +14,7 @@ use super::reply::HandlerResult;
 use crate::metrics::{HTTP_DURATION, HTTP_REQUESTS};
 
 /// The base path of the API, and its permanent alias.
-pub(crate) const BASES: [&str; 2] = ["/api/v1/consensus", "/api/consensus"];
+pub(crate) const BASES: [&str; 2] = [BASE, "/api/consensus"];
 
 /// The function that answers a request.
 pub(crate) type Handler = for<'a> fn(&'a Call) -> BoxFuture<'a, HandlerResult>;
@@ -57,10 +58,10 @@ pub(crate) enum PathBase {
     Root,
 }
 
-pub(crate) fn get(path: &'static str, handler: Handler) -> Route {
+pub(crate) fn get<A>(path: ApiPath<A>, handler: Handler) -> Route {
     Route {
         method: Method::GET,
-        path,
+        path: path.template(),
         under: PathBase::Base,
         body: BodyRule::Nothing,
         time_limit: RouteTimeout::Request,
@@ -70,7 +71,7 @@ pub(crate) fn get(path: &'static str, handler: Handler) -> Route {
 }
 
 /// A GET request that may read the whole state.
-pub(crate) fn get_all(path: &'static str, handler: Handler) -> Route {
+pub(crate) fn get_all<A>(path: ApiPath<A>, handler: Handler) -> Route {
     Route {
         time_limit: RouteTimeout::WholeState,
         ..get(path, handler)
@@ -78,21 +79,21 @@ pub(crate) fn get_all(path: &'static str, handler: Handler) -> Route {
 }
 
 /// A GET request outside the API's base paths.
-pub(crate) fn root(path: &'static str, handler: Handler) -> Route {
+pub(crate) fn root<A>(path: ApiPath<A>, handler: Handler) -> Route {
     Route {
         under: PathBase::Root,
         ..get(path, handler)
     }
 }
 
-pub(crate) fn delete(path: &'static str, handler: Handler) -> Route {
+pub(crate) fn delete<A>(path: ApiPath<A>, handler: Handler) -> Route {
     Route {
         method: Method::DELETE,
         ..get(path, handler)
     }
 }
 
-pub(crate) fn post(path: &'static str, body: BodyRule, handler: Handler) -> Route {
+pub(crate) fn post<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
     Route {
         method: Method::POST,
         body,

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::NodeNumber;
+use crate::old::cluster::NodeNumber;
 
 /// The state of the autopilot, which replaces dead voting nodes by standbys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
