@@ -2,7 +2,7 @@
 //!
 //! There is no index. A search reads the texts themselves, newest proposal first, through the caller's view of the tables.
 //! So it finds a text as soon as it is stored, never finds an erased one, and shows nothing of spaces that the caller may
-//! not read (src/docs/adr/0029-search-without-an-index.md).
+//! not read (docs/adr/0029-search-without-an-index.md).
 
 mod passage;
 mod pattern;
