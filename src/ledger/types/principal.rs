@@ -1,6 +1,7 @@
 //! Principals, and the groups of people who may give a command.
 
 use std::fmt;
+use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
@@ -44,6 +45,14 @@ impl Principal {
             REGISTRAR => Self::Registrar,
             id => Self::Agent(id.parse()?),
         })
+    }
+}
+
+impl FromStr for Principal {
+    type Err = IdError;
+
+    fn from_str(name: &str) -> Result<Self, IdError> {
+        Self::named(name)
     }
 }
 
