@@ -153,8 +153,8 @@ impl From<Jwk> for PublicKey {
     }
 }
 
-/// The key in a statement. It was not checked like a [`PublicKey`]. That check takes as long as verifying a signature,
-/// and is not needed to compare this key with a checked one.
+/// The key in a statement or an answer. It was not checked like a [`PublicKey`]. That check takes as long as verifying a
+/// signature, and is not needed to compare this key with a checked one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct UncheckedJwk([u8; PUBLIC_KEY_LEN]);
 
@@ -162,6 +162,20 @@ impl UncheckedJwk {
     /// Returns the key id: the RFC 7638 thumbprint.
     pub fn kid(&self) -> Kid {
         Kid::of(&self.0)
+    }
+
+    /// Checks the key, so that it can verify signatures.
+    ///
+    /// # Errors
+    /// Fails if the bytes are not a valid public key.
+    pub fn check(&self) -> Result<Jwk, PublicKeyError> {
+        PublicKey::from_bytes(&self.0).map(Jwk)
+    }
+}
+
+impl From<Jwk> for UncheckedJwk {
+    fn from(jwk: Jwk) -> Self {
+        Self(jwk.0.to_bytes())
     }
 }
 
@@ -254,8 +268,8 @@ impl TryFrom<JwkMembers> for Jwk {
     type Error = JwkError;
 
     fn try_from(members: JwkMembers) -> Result<Self, JwkError> {
-        let UncheckedJwk(x) = members.try_into()?;
-        PublicKey::from_bytes(&x).map(Self).map_err(JwkError::Key)
+        let key = UncheckedJwk::try_from(members)?;
+        key.check().map_err(JwkError::Key)
     }
 }
 
@@ -315,7 +329,13 @@ impl Serialize for Jwk {
         if !serializer.is_human_readable() {
             return self.0.serialize(serializer);
         }
-        let x = encode(&self.0.to_bytes());
+        UncheckedJwk::from(*self).serialize(serializer)
+    }
+}
+
+impl Serialize for UncheckedJwk {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let x = encode(&self.0);
         let mut jwk = serializer.serialize_struct("Jwk", 3)?;
         jwk.serialize_field("crv", "Ed25519")?;
         jwk.serialize_field("kty", "OKP")?;

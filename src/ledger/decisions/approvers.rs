@@ -9,6 +9,7 @@
 //! request is closed as cancelled, an outcome that released verifiers accept without a recount.
 
 use aegis_crypto::Digest;
+use serde::{Deserialize, Serialize};
 
 use crate::decisions::result::RoundResult;
 use crate::documents::ballot::CheckedBallot;
@@ -27,7 +28,8 @@ use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 
 /// The reason why an approval is no longer valid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Lapse {
     /// The approver was removed.
     Removed,

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use super::{agent, ballots, certificate, core, document, proposal, reason};
 use crate::decisions::approvers::{Lapse, RuleGroups};
 use crate::documents::approvals::Approval;
@@ -19,7 +21,8 @@ use crate::types::lifecycle::Status;
 /// The number of ballots that are read at once.
 const ITEMS_PER_READ: usize = 1_000;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum ApprovalStatus {
     /// Approvers can still answer, or the committee has not certified the result yet.
     Pending,
