@@ -2,31 +2,40 @@
 //! work.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 
 use crate::cluster::aegis;
 use crate::monitoring::{project, read};
 
-const DOCUMENTS: &[&str] = &[
-    "README.md",
-    "CONTRIBUTING.md",
-    "SECURITY.md",
-    "CHANGELOG.md",
-    "docs/access.md",
-    "docs/approvals.md",
-    "docs/browser.md",
-    "docs/certificates.md",
-    "docs/clients.md",
-    "docs/counting.md",
-    "docs/elections.md",
-    "docs/governance.md",
-    "docs/monitoring.md",
-    "docs/notify.md",
-    "docs/operations.md",
-    "docs/secret-ballots.md",
-    "docs/secret-format.md",
-    "docs/terms.md",
-    "docs/texts.md",
-];
+/// Returns the paths of the project's own documents, and of all pages in `docs`.
+fn documents() -> Vec<String> {
+    let mut documents = [
+        "README.md",
+        "CONTRIBUTING.md",
+        "SECURITY.md",
+        "CHANGELOG.md",
+        "benches/RESULTS.md",
+    ]
+    .map(str::to_owned)
+    .to_vec();
+    let mut folders = vec!["docs".to_owned()];
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(project(&folder)).unwrap() {
+            let entry = entry.unwrap();
+            let (path, file) = (
+                format!("{folder}/{}", entry.file_name().display()),
+                entry.path(),
+            );
+            if file.is_dir() {
+                folders.push(path);
+            } else if file.extension().is_some_and(|extension| extension == "md") {
+                documents.push(path);
+            }
+        }
+    }
+    assert!(documents.len() > 50, "only {documents:?} were found");
+    documents
+}
 
 /// The output of `--help` for each subcommand, by its words.
 #[derive(Default)]
@@ -93,7 +102,7 @@ fn the_documented_life_cycle_matches_the_ledger() {
 fn commands_in_documents_are_real() {
     let mut helps = HelpTexts::default();
     let mut checked = 0_u32;
-    for document in DOCUMENTS {
+    for document in &documents() {
         for command in commands(&read(document)) {
             let mut path: Vec<&str> = Vec::new();
             // The words after `--` belong to another program.
@@ -157,7 +166,7 @@ fn links(text: &str) -> Vec<&str> {
 
 #[test]
 fn links_in_documents_have_existing_targets() {
-    for document in DOCUMENTS {
+    for document in &documents() {
         let text = read(document);
         for link in links(&text)
             .into_iter()
@@ -165,7 +174,7 @@ fn links_in_documents_have_existing_targets() {
         {
             let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target = if path.is_empty() {
-                (*document).to_owned()
+                document.clone()
             } else {
                 let folder = document.rsplit_once('/').map_or("", |(folder, _)| folder);
                 format!("{folder}/{path}")
@@ -177,7 +186,7 @@ fn links_in_documents_have_existing_targets() {
                 "{document}: the target of the link {link} does not exist"
             );
             if !anchor.is_empty() {
-                let known = anchors(&target.replace("docs/../", ""));
+                let known = anchors(&target);
                 assert!(
                     known.contains(anchor),
                     "{document}: {link} has no such heading"

@@ -6,6 +6,16 @@ use crate::cluster::BIN;
 use crate::monitoring::project;
 use crate::rights;
 
+/// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
+const PAGES: [&str; 6] = [
+    "operations.md",
+    "operations/setup.md",
+    "operations/changes.md",
+    "operations/backups.md",
+    "operations/problems.md",
+    "access.md",
+];
+
 /// `guide.sh` runs the commands unchanged. It has namespaces of its own, in which each machine is a network address and
 /// a folder.
 #[test]
@@ -15,7 +25,7 @@ fn every_command_of_the_manual_works() {
     }
     let output = Command::new(project("tests/it/own-root.sh"))
         .args([BIN, "bash", "tests/it/guide.sh", "/program"])
-        .args(["/project/docs/operations.md", "/project/docs/access.md"])
+        .args(PAGES.map(|page| format!("/project/docs/{page}")))
         .output()
         .unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# guide.sh <folder of the binary> <page>...: runs every command of docs/operations.md and docs/access.md, from top to
-# bottom.
+# guide.sh <folder of the binary> <page>...: runs every command on these pages of the manual, from top to bottom.
 #
 # The script runs in namespaces of its own, which have the addresses and folders of the manual. A machine is an address
 # and a folder, which is mounted at /var/lib/aegis for the processes of that machine. Commands that need some
