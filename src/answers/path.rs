@@ -6,6 +6,9 @@ use std::marker::PhantomData;
 /// The beginning of all paths, except those of health checks, metrics and the API document.
 pub const BASE: &str = "/api/v1/consensus";
 
+/// The most items in a page of a list.
+const PAGE_ITEMS_MAX: usize = 1_000;
+
 /// Marks an answer that is not parsed: it is not JSON, its exact bytes matter, or it is read as a stream.
 #[derive(Clone, Copy, Debug)]
 pub enum Raw {}
@@ -96,9 +99,23 @@ impl<A> Target<A> {
         }
     }
 
+    /// Lets the node answer from its own data, without asking the leader.
+    #[must_use]
+    pub fn stale(self) -> Self {
+        self.with("consistency", "stale")
+    }
+
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.text
+    }
+}
+
+impl<P: Page> Target<P> {
+    /// Asks for as many items in a page as nodes allow.
+    #[must_use]
+    pub fn largest_pages(self) -> Self {
+        self.with("limit", PAGE_ITEMS_MAX)
     }
 }
 

@@ -4,9 +4,12 @@ use std::ops::Deref;
 
 use aegis_answers::{Page, Target};
 use serde::de::DeserializeOwned;
+use serde_json::value::RawValue;
 
 use crate::error::ClientError;
 use crate::nodes::{Client, NodeAnswer};
+
+type ItemsAndCursor<T> = (Vec<T>, Option<String>);
 
 /// A parsed answer. It dereferences to its value.
 #[derive(Clone, Debug)]
@@ -37,7 +40,12 @@ impl Client {
         &self,
         target: &Target<A>,
     ) -> Result<Answer<A>, ClientError> {
-        Answer::parse(self.get(target.as_str()).await?)
+        Answer::parse(self.fetch(target).await?)
+    }
+
+    /// Sends a `GET` request, and does not parse the answer.
+    pub async fn fetch<A>(&self, target: &Target<A>) -> Result<NodeAnswer, ClientError> {
+        self.get(target.as_str()).await
     }
 
     /// Reads all pages of a list.
@@ -45,9 +53,31 @@ impl Client {
         &self,
         list: &Target<P>,
     ) -> Result<Vec<P::Item>, ClientError> {
+        self.each_page(list, |answer| Ok(answer.read::<P>()?.into_parts()))
+            .await
+    }
+
+    /// Reads all pages of a list. Returns the items as the node has sent them.
+    pub async fn fetch_all<P: Page>(
+        &self,
+        list: &Target<P>,
+    ) -> Result<Vec<Box<RawValue>>, ClientError> {
+        self.each_page(list, |answer| {
+            let page = answer.part(P::ITEMS)?;
+            Ok((page.items, page.next_cursor))
+        })
+        .await
+    }
+
+    /// Collects the items that `split` finds in each page, and follows the cursor that it returns.
+    async fn each_page<P, T>(
+        &self,
+        list: &Target<P>,
+        split: fn(NodeAnswer) -> Result<ItemsAndCursor<T>, ClientError>,
+    ) -> Result<Vec<T>, ClientError> {
         let (mut items, mut next) = (Vec::new(), list.clone());
         loop {
-            let (page, cursor) = self.read(&next).await?.value.into_parts();
+            let (page, cursor) = split(self.fetch(&next).await?)?;
             items.extend(page);
             match cursor {
                 Some(cursor) => next = list.clone().with("cursor", cursor),
