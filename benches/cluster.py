@@ -11,6 +11,9 @@ from collections.abc import Callable, Iterable
 from typing import Any
 from urllib.request import urlopen
 
+# The CPU time that an idle node can use in one second, for its heartbeats.
+IDLE_CPU_S = 0.05
+
 
 def wait_for(what: str, probe: Callable[[], bool], seconds: float = 60) -> None:
     """Repeats a probe until it succeeds, and exits with an error if it takes longer."""
@@ -73,7 +76,7 @@ class Cluster:
     def rest(self) -> None:
         """Waits until the nodes are idle. A committee still counts after the last request was answered."""
         before, now = 0.0, self.computed()
-        while now - before > 0.06:
+        while now - before > IDLE_CPU_S * len(self.processes):
             time.sleep(1)
             before, now = now, self.computed()
 

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """Measures how much a comparison of the nodes' tables delays votes, on four local nodes with a committee.
 
-    benches/comparison.py [--ballots 1000000] [--seconds 15]
+    benches/comparison.py [--ballots 1000000] [--seconds 15] [--rounds 3]
 
-Run `make build` first. The output is a Markdown table: the latency of votes before, during and after a comparison.
+Run `make build` first. The output is a Markdown table: the latency of votes before and during a comparison.
 """
 
 import argparse
 import pathlib
 import statistics
+import sys
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -25,19 +26,29 @@ def compare(cluster: Cluster) -> float:
     return time.monotonic() - began
 
 
-def delays(cluster: Cluster, seconds: int) -> list[list[str]]:
+def percentiles(bodies: list[bytes]) -> list[float]:
+    cuts = statistics.quantiles(cast(bodies, 1 / VOTES_PER_SECOND), n=100)
+    return [cuts[49] / 1e3, cuts[98] / 1e3]
+
+
+def measure_round(cluster: Cluster, seconds: int) -> list[float]:
     count = VOTES_PER_SECOND * seconds
-    bodies = prepare(cluster, 3 * count, False)
-    rows = []
-    for turn, name in enumerate(["before", "during", "after"]):
-        with ThreadPoolExecutor() as pool:
-            comparing = pool.submit(compare, cluster) if name == "during" else None
-            latencies = cast(bodies[turn * count:(turn + 1) * count], 1 / VOTES_PER_SECOND)
-            took = f"{comparing.result():.0f}" if comparing else ""
-        cuts = statistics.quantiles(latencies, n=100)
-        rows.append([name, *(f"{cuts[cut] / 1e3:.2f}" for cut in (49, 98)), took])
-        cluster.rest()
-    return rows
+    bodies = prepare(cluster, 2 * count, False)
+    before = percentiles(bodies[:count])
+    with ThreadPoolExecutor() as pool:
+        comparing = pool.submit(compare, cluster)
+        during = percentiles(bodies[count:])
+        if comparing.done():
+            sys.exit(f"the comparison took only {comparing.result():.0f} s; use fewer --seconds")
+        return [*before, *during, during[0] / before[0], comparing.result()]
+
+
+def measure(cluster: Cluster, seconds: int, rounds: int) -> None:
+    rows = [measure_round(cluster, seconds) for _ in range(rounds)]
+    medians = [statistics.median(column) for column in zip(*rows)]
+    named = zip([*map(str, range(1, rounds + 1)), "median"], [*rows, medians])
+    table(["round", "before, p50 ms", "p99 ms", "during, p50 ms", "p99 ms", "ratio of p50", "comparison, s"],
+          [[name, *(f"{figure:.2f}" for figure in row)] for name, row in named])
 
 
 def main() -> None:
@@ -45,6 +56,7 @@ def main() -> None:
     parser.add_argument("--binary", default=default_binary())
     parser.add_argument("--ballots", type=int, default=1_000_000)
     parser.add_argument("--seconds", type=int, default=15)
+    parser.add_argument("--rounds", type=int, default=3)
     args = parser.parse_args()
     print(state_of_things() + "\n")
     with tempfile.TemporaryDirectory(prefix="aegis-comparison-") as folder:
@@ -52,7 +64,7 @@ def main() -> None:
         try:
             cluster.bench("--ballots", args.ballots, "--batch", 256, "--connections", 4, "--duration", 3600)
             cluster.rest()
-            table(["comparison", "vote, p50 ms", "p99 ms", "comparison, s"], delays(cluster, args.seconds))
+            measure(cluster, args.seconds, args.rounds)
         finally:
             cluster.stop()
 

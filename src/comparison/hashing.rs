@@ -21,9 +21,9 @@ use super::record::TablesDigest;
 const WAITING_MAX: usize = 8;
 /// After each piece of the tables, hashing pauses this many times as long as the piece took. All nodes hash at the same
 /// time, so without pauses every vote would wait for them.
-const PAUSE_FACTOR: u32 = 15;
+const PAUSE_FACTOR: u32 = 31;
 /// The longest pause. On a busy machine, most of a piece's time is spent waiting for a processor.
-const PAUSE_MAX: Duration = Duration::from_millis(20);
+const PAUSE_MAX: Duration = Duration::from_millis(40);
 
 /// The views that have no digest yet, by their index.
 #[derive(Default)]
