@@ -14,6 +14,9 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
+SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make
+# These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
+UNCHECKED_SCRIPTS := .ci/run scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
 # The ports of the four demo nodes, for clients, other nodes and events.
 PORTS := 8003 8004 8006 8013 8014 8016 8023 8024 8026 8033 8034 8036
 
@@ -51,15 +54,20 @@ build: deps ## Build the binary
 fmt: ## Format the code
 	cargo fmt --all
 
+.PHONY: types
+types: test-deps ## Write clients/js/types from the JavaScript client
+	tests/clients/node_modules/.bin/tsc --project clients/js
+
 .PHONY: lint
-lint: deps test-deps ## Check formatting, run clippy, check Python and JavaScript, and update clients/js/types
+lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
 	cargo fmt --all --check
 	cargo clippy --workspace --all-targets -- -D warnings
 	flake8 --max-line-length 115 $(PYTHON)
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
-	tests/clients/node_modules/.bin/tsc --project clients/js
+	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit
 	tests/clients/node_modules/.bin/tsc --project src/web
+	shellcheck $(filter-out $(UNCHECKED_SCRIPTS),$(SCRIPTS))
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors

@@ -62,7 +62,7 @@ fn programs_in_typescript_find_the_types() {
         .arg(&made));
     assert!(
         files(&made) == files(&package.join("types")),
-        "clients/js/types are the types of another version; `make lint` writes them anew"
+        "clients/js/types are the types of another version; `make types` writes them anew"
     );
 
     // `npm install ./clients/js` does the same.
