@@ -70,7 +70,7 @@ use aegis_ledger::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::secret::BundleDecryption;
+use crate::proposals::BundleDecryption;
 
 /// The version of the bundle format that this code writes and reads.
 pub const VERSION: u32 = 1;

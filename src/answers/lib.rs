@@ -29,7 +29,6 @@ mod requests;
 pub mod results;
 pub mod schema;
 pub mod search;
-mod secret;
 pub mod spaces;
 mod text;
 pub mod tokens;
@@ -58,11 +57,12 @@ pub use old::proposals::{
 pub use old::search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 pub use path::{ApiPath, BASE, Page, Raw, Target};
 pub use problem::ProblemDocument;
+pub use proposals::{
+    BallotForm, BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
+};
 pub use readings::{ClusterReadings, NodeReading};
 pub use remedy::{RemedyCommand, quoted};
-pub use requests::{BallotForm, RegistrationBody, VoteBody};
-pub use secret::{
-    BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
-};
+pub use requests::RegistrationBody;
 pub use text::plain;
 pub use values::{Decimal, Extensible, Text, Time};
+pub use votes::Vote as VoteBody;

@@ -1,13 +1,504 @@
-//! Proposals.
+//! Proposals, and what voters read before they sign a ballot.
 
-use crate::path::{ApiPath, Raw};
+mod secret;
 
-pub const SUBMIT: ApiPath<Raw> = ApiPath::new("/proposals");
-pub const PROPOSE: ApiPath<Raw> = ApiPath::new("/propose");
-pub const LIST: ApiPath<Raw> = ApiPath::new("/proposals");
-pub const READ: ApiPath<Raw> = ApiPath::new("/proposals/{id}");
+use std::collections::BTreeMap;
+use std::ops::Deref;
+
+use aegis_crypto::Digest;
+use aegis_crypto::secret::JointKey;
+use aegis_ledger::query::ProposalView;
+use aegis_ledger::{
+    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, Series, SpaceId,
+    Status, Terms,
+};
+use serde::{Deserialize, Deserializer, Serialize, de};
+use serde_json::Value;
+use serde_json::value::RawValue;
+use utoipa::ToSchema;
+
+pub use self::secret::{
+    BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
+};
+use crate::path::{ApiPath, Raw, Target};
+use crate::results::VoteCounts;
+use crate::values::{Extensible, Text, Time};
+use crate::{page, schema};
+
+pub const SUBMIT: ApiPath<ProposalSubmitted> = ApiPath::new("/proposals");
+pub const PROPOSE: ApiPath<ProposalSubmitted> = ApiPath::new("/propose");
+pub const LIST: ApiPath<ProposalList> = ApiPath::new("/proposals");
+pub const READ: ApiPath<Proposal> = ApiPath::new("/proposals/{id}");
 pub const DOCUMENT: ApiPath<Raw> = ApiPath::new("/proposals/{id}/document");
-pub const BALLOT: ApiPath<Raw> = ApiPath::new("/proposals/{id}/ballot");
-pub const TERMS: ApiPath<Raw> = ApiPath::new("/proposals/{id}/terms");
-pub const VOTING: ApiPath<Raw> = ApiPath::new("/proposals/{id}/voting");
-pub const SECRET_BALLOT: ApiPath<Raw> = ApiPath::new("/proposals/{id}/secret-ballot");
+pub const BALLOT: ApiPath<BallotForm> = ApiPath::new("/proposals/{id}/ballot");
+pub const TERMS: ApiPath<Terms> = ApiPath::new("/proposals/{id}/terms");
+pub const VOTING: ApiPath<Voting> = ApiPath::new("/proposals/{id}/voting");
+pub const SECRET_BALLOT: ApiPath<SecretVoting> = ApiPath::new("/proposals/{id}/secret-ballot");
+
+/// A filter for the list of proposals. The node checks the words, since it may know more of them than this version.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ProposalQuery<'q> {
+    /// A status, or `active` for all proposals that are not decided.
+    pub status: Option<&'q str>,
+    pub r#type: Option<&'q str>,
+    /// The id of an agent, or `administrator`.
+    pub author: Option<&'q str>,
+}
+
+impl ProposalQuery<'_> {
+    /// Selects the proposals with one status.
+    #[must_use]
+    pub fn of_status(status: Status) -> Self {
+        Self {
+            status: Some(status.as_str()),
+            ..Self::default()
+        }
+    }
+
+    /// Selects the proposals of one type.
+    #[must_use]
+    pub fn of_type(kind: ProposalType) -> Self {
+        Self {
+            r#type: Some(kind.as_str()),
+            ..Self::default()
+        }
+    }
+
+    /// The first page, with `limit` proposals at most.
+    #[must_use]
+    pub fn target(&self, limit: usize) -> Target<ProposalList> {
+        LIST.target()
+            .with("limit", limit)
+            .with_some("status", self.status)
+            .with_some("type", self.r#type)
+            .with_some("author", self.author)
+    }
+}
+
+/// A proposal.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct Proposal {
+    #[serde(flatten)]
+    pub core: ProposalCore,
+    #[serde(flatten)]
+    #[schema(inline)]
+    pub state: ProposalState,
+}
+
+/// Reads the text once for each part, since `flatten` cannot keep the author's JSON as it was written.
+impl<'de> Deserialize<'de> for Proposal {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let json = Box::<RawValue>::deserialize(deserializer)?;
+        Ok(Self {
+            core: serde_json::from_str(json.get()).map_err(de::Error::custom)?,
+            state: serde_json::from_str(json.get()).map_err(de::Error::custom)?,
+        })
+    }
+}
+
+impl Deref for Proposal {
+    type Target = ProposalCore;
+
+    fn deref(&self) -> &ProposalCore {
+        &self.core
+    }
+}
+
+impl Proposal {
+    /// Returns true if ballots can be cast now. A secret vote has the status `voting` until it is decrypted.
+    #[must_use]
+    pub fn takes_ballots(&self) -> bool {
+        let round = self.state.secret_round.as_ref();
+        self.status == Status::Voting
+            && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
+    }
+}
+
+/// The proposal's document, and the fields that its submission added.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalCore {
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The proposal's status.
+    #[schema(value_type = String)]
+    pub status: Extensible<Status>,
+    /// The id of the proposal's author, or `administrator`.
+    #[schema(value_type = String)]
+    pub author: Text<Principal>,
+    /// When the proposal was submitted.
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
+    /// SHA-256 of the exact bytes of the proposal's document.
+    #[schema(value_type = String)]
+    pub digest: Digest,
+    pub title: String,
+    pub description: String,
+    #[schema(value_type = schema::ProposalType)]
+    pub r#type: Extensible<ProposalType>,
+    /// The subject of the proposal, for programs.
+    #[schema(value_type = BTreeMap<String, serde_json::Value>)]
+    pub content: Box<RawValue>,
+    #[schema(value_type = schema::Category)]
+    pub category: Extensible<Category>,
+    /// The method in force: one that authors may choose, or `k_of_n` for an approval.
+    #[schema(value_type = String)]
+    pub method: Extensible<Method>,
+    /// The options, for voting methods with options.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<schema::ProposalOption>>)]
+    pub options: Option<Vec<DocumentOption>>,
+    /// The maximum total cost of the winning options, for the method `budget`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub budget: Option<u64>,
+    /// The share that a side must reach, for the method `confidence_weighted`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<schema::RatioSchema>)]
+    pub consensus_threshold: Option<Box<RawValue>>,
+    /// How long voting lasts from its opening, in seconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voting_period_s: Option<u64>,
+    /// The action to take on the target.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub action: Option<String>,
+    /// The agent or thing to which the action applies.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub target: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub justification: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<serde_json::Value>>)]
+    pub evidence: Option<Vec<Box<RawValue>>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BTreeMap<String, serde_json::Value>>)]
+    pub impact: Option<Box<RawValue>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BTreeMap<String, serde_json::Value>>)]
+    pub metadata: Option<Box<RawValue>>,
+    /// The electorate in the document: a list of agent ids, or a filter over the agents.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<schema::ElectorateSchema>)]
+    pub electorate: Option<Box<RawValue>>,
+    /// The share of the agents that must vote, if it is higher than in the policy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<schema::RatioSchema>)]
+    pub quorum: Option<Box<RawValue>>,
+    /// The id of the space that decides. Absent for the space `default`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub space: Option<SpaceId>,
+    /// The maximum number of rounds, if it is lower than in the policy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_rounds: Option<u32>,
+}
+
+impl ProposalCore {
+    /// The options as the author has listed them. Empty if the vote is between for and against.
+    #[must_use]
+    pub fn options(&self) -> &[DocumentOption] {
+        self.options.as_deref().unwrap_or_default()
+    }
+
+    /// The names of the options, by id. Only some proposals, like imported elections, have names beside the ids.
+    #[must_use]
+    pub fn option_names(&self) -> BTreeMap<&str, String> {
+        #[derive(Deserialize)]
+        struct Election {
+            alternatives: Vec<Value>,
+        }
+        let election = serde_json::from_str::<Election>(self.content.get()).ok();
+        let names = election.map(|election| election.alternatives);
+        let names = names.filter(|names| names.len() == self.options().len());
+        let names = names.iter().flatten().filter_map(Value::as_str);
+        let ids = self.options().iter().map(DocumentOption::id);
+        ids.zip(names.map(str::to_owned)).collect()
+    }
+
+    /// Returns true if the author has named or filtered the electors. Approvers do not count as electors here.
+    #[must_use]
+    pub fn has_chosen_electors(&self) -> bool {
+        self.electorate.is_some() && self.r#type != ProposalType::Approval
+    }
+}
+
+/// An option as its author wrote it. The fields are sorted, as in the document.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum DocumentOption {
+    Named(OptionId),
+    Costly { cost: u64, id: OptionId },
+}
+
+impl DocumentOption {
+    #[must_use]
+    pub fn id(&self) -> &str {
+        let (Self::Named(id) | Self::Costly { id, .. }) = self;
+        id.as_str()
+    }
+}
+
+// The progress and the outcome of a proposal's voting. A doc comment would become part of the schema `Proposal`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalState {
+    /// The policy in force.
+    pub policy: PolicyName,
+    /// The number of the current round, from 1.
+    pub round: u32,
+    /// The number of agents that may vote, or null before voting has opened.
+    pub electorate_size: Option<u64>,
+    /// When voting ends, or null if this is not known yet.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub voting_deadline: Option<Time>,
+    /// When voting opened, or null if it has not.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub voting_opened_at: Option<Time>,
+    /// When voting will open by itself, or null if the author has not set a time.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub opens_at: Option<Time>,
+    /// Why voting could not open at the time that the author had set. Otherwise null.
+    pub unopened: Option<String>,
+    /// The proposal's position in a series of recurring votes, or null if it belongs to no series.
+    pub series: Option<SeriesPosition>,
+    /// When voting ended. Null until it has ended, and while a further round is open.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub closed_at: Option<Time>,
+    /// When somebody confirmed that the decision was carried out. Otherwise null.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub executed_at: Option<Time>,
+    /// The ballots so far, or the final count.
+    pub votes: VoteCounts,
+    /// Whether the choices are hidden until voting ends. While they are, only the `total` of `votes` is set and the
+    /// other numbers are 0.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub hidden: bool,
+    /// Whether the ballots are encrypted.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub secret: bool,
+    /// Says that the proofs of secret votes are not yet reviewed. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notice: Option<String>,
+    /// What a secret vote waits for. Present only if a single proposal is read, from its opening until its result.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret_round: Option<SecretRound>,
+    /// How voting ended: `approved`, `rejected`, `no_quorum`, `no_consensus`, `escalated`, `halted`, `expired` or
+    /// `cancelled`. Null until it has ended, and while a further round is open.
+    #[schema(value_type = Option<String>)]
+    pub outcome: Option<Extensible<Outcome>>,
+    /// The winning option, for voting methods with options. Null if there is none.
+    #[schema(value_type = Option<String>)]
+    pub winner: Option<OptionId>,
+    /// Whether there is a certificate for the outcome.
+    pub certified: bool,
+}
+
+impl From<&ProposalView> for ProposalState {
+    fn from(view: &ProposalView) -> Self {
+        let record = &view.record;
+        let frozen = record.frozen.as_ref();
+        let deadline = frozen
+            .map(|frozen| frozen.deadline)
+            .or(record.asked_deadline);
+        Self {
+            policy: PolicyName {
+                name: view.policy.name.clone().into(),
+                version: view.policy.version,
+            },
+            round: record.round,
+            electorate_size: frozen.map(|frozen| frozen.electorate_size),
+            voting_deadline: deadline.map(Time),
+            voting_opened_at: frozen.map(|frozen| Time(frozen.opened_at)),
+            opens_at: record.opens_at().map(Time),
+            unopened: view.schedule.unopened.as_ref().map(ToString::to_string),
+            series: view.schedule.series.as_ref().map(SeriesPosition::from),
+            closed_at: record.closed.as_ref().map(|closed| Time(closed.at)),
+            executed_at: record.executed_at.map(Time),
+            votes: VoteCounts::from(&view.tally),
+            hidden: view.is_hidden,
+            secret: view.is_secret,
+            notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
+            secret_round: None,
+            outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
+            winner: view.winner().cloned(),
+            certified: record.is_certified(),
+        }
+    }
+}
+
+/// The name and version of a policy.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PolicyName {
+    /// The policy's name.
+    pub name: String,
+    /// The policy's version.
+    pub version: u32,
+}
+
+/// The position of a proposal in a series of recurring votes.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Series)]
+pub struct SeriesPosition {
+    /// The id of the first proposal.
+    #[schema(value_type = String)]
+    pub first: Text<ProposalNo>,
+    /// The position in the series, from 1. Votes that did not happen are counted too.
+    pub place: u32,
+    /// The id of the next proposal, or null if there is none. To end the series, cancel the next proposal before its
+    /// voting opens.
+    #[schema(value_type = Option<String>)]
+    pub next: Option<Text<ProposalNo>>,
+    /// Why the series ended early. Otherwise null.
+    pub ended: Option<String>,
+}
+
+impl From<&Series> for SeriesPosition {
+    fn from(series: &Series) -> Self {
+        Self {
+            first: Text(series.first),
+            place: series.place,
+            next: series.next.map(Text),
+            ended: series.ended.as_ref().map(ToString::to_string),
+        }
+    }
+}
+
+/// A page of the list of proposals.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalList {
+    /// The proposals, newest first.
+    pub proposals: Vec<Proposal>,
+    /// The `cursor` of the next page, or null if there is none. A page with a cursor can be empty: a search pauses
+    /// after 200,000 proposals without a match.
+    pub next_cursor: Option<String>,
+}
+
+page!(ProposalList, proposals: Proposal);
+
+/// A submitted proposal.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalSubmitted {
+    /// The proposal's id.
+    #[schema(value_type = String, example = "prop_12345")]
+    pub proposal_id: Text<ProposalNo>,
+    /// `draft`, or `voting` if voting opened at once.
+    #[schema(value_type = String)]
+    pub status: Extensible<Status>,
+    /// When the proposal was submitted.
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
+    /// SHA-256 of the exact bytes of the proposal's document.
+    #[schema(value_type = String)]
+    pub digest: Digest,
+}
+
+/// The result of a step that changed a proposal's status.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalStepped {
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The proposal's new status.
+    #[schema(value_type = String)]
+    pub status: Extensible<Status>,
+}
+
+/// The claims of a ballot that are the same for all voters. Each voter adds their own claims, and signs them all.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = Ballot)]
+pub struct BallotForm {
+    /// The cluster's id.
+    #[schema(value_type = String)]
+    pub aud: Digest,
+    /// The proposal's id.
+    pub proposal: String,
+    /// The voting digest, which binds the proposal, its rules, its electorate and its deadline.
+    #[schema(value_type = String)]
+    pub digest: Digest,
+    /// The number of the round.
+    pub round: u32,
+}
+
+/// Everything that a voter needs. The ballot's `digest` follows from the document and the terms.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Voting {
+    /// The exact text of the document.
+    pub document: String,
+    /// The rules of the vote, to which a voter agrees by signing a ballot.
+    #[schema(value_type = schema::TermsSchema)]
+    pub terms: Terms,
+    /// The claims of a ballot that are the same for all voters.
+    pub ballot: BallotForm,
+    /// Whether to put a salt before a reason: `salt:`, 32 random hexadecimal digits and a line feed. Sign and send both
+    /// together. Then nobody can guess the reason from its digest after it was erased.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub salts_reasons: bool,
+}
+
+/// Everything that a voter needs in a secret vote. The ballot's `digest` follows from the document and the terms.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct SecretVoting {
+    /// The exact text of the document.
+    pub document: String,
+    /// The rules of the vote, to which a voter agrees by signing a ballot.
+    #[schema(value_type = schema::TermsSchema)]
+    pub terms: Terms,
+    /// The claims of a ballot that are the same for all voters.
+    pub ballot: BallotForm,
+    /// The joint key to which the ballot is encrypted, in 64 hexadecimal digits. It is the `joint_key` of the terms.
+    #[schema(value_type = String)]
+    pub joint_key: JointKey,
+    /// How many options a voter can choose: `exactly_one` or `any`.
+    #[schema(value_type = ChoiceRule)]
+    pub rule: Extensible<ChoiceRule>,
+    /// The options, in the order of their ciphertexts. Voters must not rely on this list: it follows from the terms.
+    pub options: Vec<String>,
+    /// The committee's signatures under the joint key.
+    pub key_certificate: KeyCertificateBody,
+    /// Says that the proofs of secret votes are not yet reviewed.
+    pub notice: String,
+}
+
+/// How many options a voter can choose in a secret vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ChoiceRule {
+    /// Exactly one. Abstaining is an option too.
+    ExactlyOne,
+    /// Any number, also none.
+    Any,
+}
+
+impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
+    fn from(rule: aegis_crypto::secret::ChoiceRule) -> Self {
+        match rule {
+            aegis_crypto::secret::ChoiceRule::ExactlyOne => Self::ExactlyOne,
+            aegis_crypto::secret::ChoiceRule::Any => Self::Any,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_proposal_keeps_the_numbers_of_its_author_and_the_words_of_a_newer_node() {
+        let json = format!(
+            r#"{{"proposal_id":"prop_7","status":"paused","author":"administrator",
+            "created_at":"2027-01-01T00:00:00.000Z","digest":"{}","title":"Park","description":"","type":"decision",
+            "content":{{"huge":1e999,"sum":1.50}},"category":"standard","method":"lottery",
+            "options":[{{"cost":60,"id":"bench"}},"tree"],"quorum":0.50,"policy":{{"name":"standard","version":1}},
+            "round":1,"electorate_size":3,"voting_deadline":null,"voting_opened_at":null,"opens_at":null,
+            "unopened":null,"series":null,"closed_at":null,"executed_at":null,
+            "votes":{{"for":1,"against":0,"abstain":0,"total":1}},"hidden":false,"secret":false,"outcome":null,
+            "winner":null,"certified":false}}"#,
+            Digest::ZERO
+        );
+        let proposal: Proposal = serde_json::from_str(&json).unwrap();
+        assert_eq!(proposal.status.known(), None);
+        let written = serde_json::to_string(&proposal).unwrap();
+        assert_eq!(written, json.split_whitespace().collect::<String>());
+    }
+}

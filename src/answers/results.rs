@@ -1,9 +1,385 @@
-//! Results.
+//! The results of votes: counts, rounds and decisions.
 
+use aegis_ledger::query::ProposalView;
+use aegis_ledger::{
+    AgentId, ClosingRecord, Document, FrozenTerms, Method, OmittedBallot, OptionId, Ordinal,
+    Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use utoipa::ToSchema;
+
+use crate::page;
 use crate::path::{ApiPath, Raw};
+use crate::proposals::SECRET_VOTE;
+use crate::values::{Decimal, Extensible, Text, Time};
 
-pub const OF_PROPOSAL: ApiPath<Raw> = ApiPath::new("/proposals/{id}/results");
-pub const ROUNDS: ApiPath<Raw> = ApiPath::new("/proposals/{id}/rounds");
+pub const OF_PROPOSAL: ApiPath<ProposalResults> = ApiPath::new("/proposals/{id}/results");
+pub const ROUNDS: ApiPath<RoundList> = ApiPath::new("/proposals/{id}/rounds");
 pub const CERTIFICATE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/certificate");
 pub const BUNDLE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/bundle");
-pub const DECISIONS: ApiPath<Raw> = ApiPath::new("/decisions");
+pub const DECISIONS: ApiPath<DecisionList> = ApiPath::new("/decisions");
+
+/// The interim or final result of a proposal.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ProposalResults {
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    pub results: ResultFigures,
+    /// Whether the choices are hidden until voting ends. While they are, only the turnout is shown and the other
+    /// figures are 0.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub hidden: bool,
+    /// Whether the ballots are encrypted.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub secret: bool,
+    /// Says that the proofs of secret votes are not yet reviewed. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notice: Option<String>,
+    /// The share of the agents in the electorate that have voted, from 0 to 1. Voting power does not matter.
+    #[schema(value_type = f64)]
+    pub participation: Decimal,
+    /// The share of the votes that `for` must reach.
+    #[schema(value_type = f64)]
+    pub threshold: Decimal,
+    /// Whether abstentions count in the total of which `for` must reach a share. If not, only votes for and against
+    /// count.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub abstain_in_threshold: bool,
+    /// The voting method.
+    #[schema(value_type = String)]
+    pub method: Extensible<Method>,
+    /// The number of agents who may vote.
+    pub electorate_size: u64,
+    /// Whether the author has named or filtered the agents who may vote.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub author_chose_electors: bool,
+    /// Whether there is a certificate for the result.
+    pub certified: bool,
+    /// The winning option, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub winner: Option<OptionId>,
+    /// For methods with options, the full result of the method, with numbers as strings. A certificate names its
+    /// SHA-256.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<BTreeMap<String, serde_json::Value>>)]
+    pub full_result: Option<Box<RawValue>>,
+    /// The ballots with keys that somebody else added for their voters during the vote. Absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub given_keys: Option<GivenKeyCounts>,
+}
+
+impl ProposalResults {
+    /// Creates the answer from a proposal and the terms that were fixed when its voting opened.
+    #[must_use]
+    pub fn new(
+        view: &ProposalView,
+        frozen: &FrozenTerms,
+        document: &Document,
+        full_result: Option<Box<RawValue>>,
+    ) -> Self {
+        let cast = view
+            .tally
+            .power
+            .iter()
+            .fold(0, |sum: u128, power| sum.saturating_add(*power));
+        let [r#for, against, abstain] = view
+            .tally
+            .power
+            .map(|power| Decimal(Ppb::fraction(power, cast)));
+        let given_keys = view.record.given_keys.filter(|given| given.ballots > 0);
+        Self {
+            proposal_id: Text(view.record.no),
+            results: ResultFigures {
+                total_votes: view.tally.heads_cast(),
+                quorum_required: frozen.quorum_required,
+                breakdown: Breakdown::from(&view.tally),
+                weighted_results: Shares {
+                    r#for,
+                    against,
+                    abstain,
+                },
+                status: view.record.status.into(),
+                excluded: view.tally.excluded.iter().sum(),
+                delegated: view.tally.delegated,
+                flagged: view.tally.flagged,
+                needs_recalibration: view.tally.needs_recalibration(),
+            },
+            hidden: view.is_hidden,
+            secret: view.is_secret,
+            notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
+            participation: Decimal(view.participation()),
+            threshold: Decimal(threshold(frozen)),
+            abstain_in_threshold: frozen.counts_abstentions(),
+            method: frozen.method.into(),
+            electorate_size: frozen.electorate_size,
+            author_chose_electors: document.has_chosen_electors(),
+            certified: view.record.is_certified(),
+            winner: view.winner().cloned(),
+            full_result,
+            given_keys: given_keys.map(|given| GivenKeyCounts {
+                ballots: given.ballots,
+                replacing: given.replacing,
+            }),
+        }
+    }
+
+    /// Parses `full_result`. Returns `None` if the vote has no options.
+    pub fn options_result(&self) -> serde_json::Result<Option<OptionsResult>> {
+        let json = self.full_result.as_ref();
+        json.map(|json| serde_json::from_str(json.get()))
+            .transpose()
+    }
+}
+
+/// The share that `for` must reach. For the method `unanimous` it is 1, and the policy's threshold does not matter.
+fn threshold(frozen: &FrozenTerms) -> Ppb {
+    match frozen.method {
+        Method::Unanimous => Ppb::ONE,
+        _ => frozen.threshold.ppb(),
+    }
+}
+
+/// The figures of a result.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ResultFigures {
+    /// The number of ballots, including excluded ones.
+    pub total_votes: u64,
+    /// The number of ballots needed for a quorum.
+    pub quorum_required: u64,
+    /// The number of ballots for each answer, not weighted by power.
+    pub breakdown: Breakdown,
+    /// The share of each answer in all power that was cast.
+    pub weighted_results: Shares,
+    /// The proposal's status.
+    #[schema(value_type = String)]
+    pub status: Extensible<Status>,
+    /// The number of ballots that were excluded as suspicious. They count for the quorum, but not for the result.
+    pub excluded: u64,
+    /// The number of voters who are counted through a delegate.
+    pub delegated: u64,
+    /// The number of voters against whom there is evidence.
+    pub flagged: u64,
+    /// Whether more than 30 % of at least 5 voters are flagged. Somebody should then review the checks themselves.
+    pub needs_recalibration: bool,
+}
+
+/// The share of each answer in the voting power that was cast, from 0 to 1.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Shares {
+    #[schema(value_type = f64)]
+    pub r#for: Decimal,
+    #[schema(value_type = f64)]
+    pub against: Decimal,
+    #[schema(value_type = f64)]
+    pub abstain: Decimal,
+}
+
+/// The number of ballots, not weighted by power.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct VoteCounts {
+    #[serde(flatten)]
+    pub heads: Breakdown,
+    /// The number of all ballots, including excluded ones.
+    pub total: u64,
+}
+
+impl From<&Tally> for VoteCounts {
+    fn from(tally: &Tally) -> Self {
+        Self {
+            heads: Breakdown::from(tally),
+            total: tally.heads_cast(),
+        }
+    }
+}
+
+/// The number of ballots for each answer, not weighted by power.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Breakdown {
+    pub r#for: u64,
+    pub against: u64,
+    pub abstain: u64,
+}
+
+impl From<&Tally> for Breakdown {
+    fn from(tally: &Tally) -> Self {
+        let [r#for, against, abstain] = tally.heads;
+        Self {
+            r#for,
+            against,
+            abstain,
+        }
+    }
+}
+
+/// The ballots that are signed with a key that somebody else added for their voter during the vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct GivenKeyCounts {
+    /// The number of these ballots in the last round.
+    pub ballots: u64,
+    /// How many of them have replaced an earlier ballot.
+    pub replacing: u64,
+}
+
+/// The full result of a vote on options.
+#[derive(Clone, Debug, Deserialize)]
+pub struct OptionsResult {
+    pub count: serde_json::Value,
+    pub rules: CountRules,
+}
+
+/// The rules of a vote on options.
+#[derive(Clone, Debug, Deserialize)]
+pub struct CountRules {
+    pub options: Vec<OfferedOption>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+pub struct OfferedOption {
+    pub id: String,
+}
+
+/// A finished round of voting.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Round {
+    /// The number of the round, from 1.
+    pub round: u32,
+    /// How the round ended. After `contested`, another round repeats the vote.
+    #[schema(value_type = String)]
+    pub outcome: Extensible<Outcome>,
+    /// The ordinal of the round's closing. All closings in the cluster are numbered from 1.
+    pub closing: u64,
+    /// When voting opened.
+    #[schema(value_type = String, format = DateTime)]
+    pub voting_opened_at: Time,
+    /// The deadline of the round.
+    #[schema(value_type = String, format = DateTime)]
+    pub voting_deadline: Time,
+    /// When the round was closed.
+    #[schema(value_type = String, format = DateTime)]
+    pub closed_at: Time,
+    /// The number of ballots.
+    pub votes: VoteCounts,
+    /// Whether there is a certificate for the outcome.
+    pub certified: bool,
+    /// The ballots that were left out of the count, so that the round was contested. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub omitted: Vec<Omission>,
+}
+
+impl Round {
+    #[must_use]
+    pub fn new(
+        round: &RoundRecord,
+        closing: &ClosingRecord,
+        certified: bool,
+        omitted: Vec<Omission>,
+    ) -> Self {
+        Self {
+            round: closing.round,
+            outcome: closing.outcome.into(),
+            closing: round.closing.0,
+            voting_opened_at: Time(round.opened_at),
+            voting_deadline: Time(round.deadline),
+            closed_at: Time(closing.at),
+            votes: VoteCounts::from(&closing.tally),
+            certified,
+            omitted,
+        }
+    }
+}
+
+/// A ballot that is missing from a closing.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = OmittedBallot)]
+pub struct Omission {
+    /// The number of the seat that objected.
+    pub seat: u8,
+    /// The id of the agent that cast the ballot.
+    #[schema(value_type = String)]
+    pub voter: AgentId,
+    /// The voter's signed statement: a compact JWS of type `aegis-vote+jws`.
+    pub signature: String,
+}
+
+impl Omission {
+    #[must_use]
+    pub fn new(ballot: OmittedBallot, voter: AgentId) -> Self {
+        Self {
+            seat: ballot.seat.0,
+            voter,
+            signature: ballot.jws,
+        }
+    }
+}
+
+/// A page of the rounds of a proposal.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RoundList {
+    /// The rounds, oldest first.
+    pub rounds: Vec<Round>,
+    /// The `cursor` of the next page, or null if there is none.
+    pub next_cursor: Option<String>,
+}
+
+page!(RoundList, rounds: Round);
+
+/// A decision: the result of one round of voting on a proposal.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Decision {
+    /// The number of the decision in the whole cluster, from 1.
+    pub ordinal: u64,
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The proposal's title.
+    pub title: String,
+    /// The outcome of the proposal.
+    #[schema(value_type = String)]
+    pub outcome: Extensible<Outcome>,
+    /// The round that decided.
+    pub round: u32,
+    /// When the proposal was closed.
+    #[schema(value_type = String, format = DateTime)]
+    pub closed_at: Time,
+    /// The log index of the entry that closed the proposal.
+    pub index: u64,
+    /// The final count.
+    pub votes: VoteCounts,
+    /// Whether there is a certificate for the decision.
+    pub certified: bool,
+}
+
+impl Decision {
+    #[must_use]
+    pub fn new(ordinal: Ordinal, closing: &ClosingRecord, title: String, certified: bool) -> Self {
+        Self {
+            ordinal: ordinal.0,
+            proposal_id: Text(closing.proposal),
+            title,
+            outcome: closing.outcome.into(),
+            round: closing.round,
+            closed_at: Time(closing.at),
+            index: closing.index.0,
+            votes: VoteCounts::from(&closing.tally),
+            certified,
+        }
+    }
+}
+
+/// A page of the list of decisions.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DecisionList {
+    /// The decisions, newest first.
+    pub decisions: Vec<Decision>,
+    /// The `cursor` of the next page, or null if there is none.
+    pub next_cursor: Option<String>,
+}
+
+page!(DecisionList, decisions: Decision);

@@ -284,16 +284,6 @@ pub struct PartialDecryptionSchema {
     proof: BTreeMap<String, String>,
 }
 
-/// How many options a voter can choose in a secret vote.
-#[derive(ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum ChoiceRule {
-    /// Exactly one. Abstaining is an option too.
-    ExactlyOne,
-    /// Any number, also none.
-    Any,
-}
-
 /// A request to appoint a committee.
 #[derive(ToSchema)]
 #[serde(deny_unknown_fields)]

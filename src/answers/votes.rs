@@ -1,11 +1,298 @@
-//! Votes.
+//! Ballots: how they are cast, and how they are recorded.
 
-use crate::path::{ApiPath, Raw};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 
-pub const CAST: ApiPath<Raw> = ApiPath::new("/votes");
-pub const CAST_BATCH: ApiPath<Raw> = ApiPath::new("/votes/batch");
-pub const READ: ApiPath<Raw> = ApiPath::new("/votes/{id}");
-pub const PROVE: ApiPath<Raw> = ApiPath::new("/votes/{id}/proof");
-pub const OF_PROPOSAL: ApiPath<Raw> = ApiPath::new("/proposals/{id}/votes");
-pub const OF_AGENT: ApiPath<Raw> = ApiPath::new("/agents/{id}/votes");
-pub const OPEN_OF_AGENT: ApiPath<Raw> = ApiPath::new("/agents/{id}/open-votes");
+use aegis_crypto::secret::EncryptedBallot;
+use aegis_crypto::{Digest, NumberText};
+use aegis_ledger::query::CountedBallot;
+use aegis_ledger::{AgentId, BallotAnswer, BallotRecord, CastReceipt, ProposalNo, Rank, VoteId};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::batch::ItemRefused;
+use crate::path::ApiPath;
+use crate::proposals::Proposal;
+use crate::values::{Decimal, Extensible, Text, Time};
+use crate::{page, schema};
+
+pub const CAST: ApiPath<VoteRecorded> = ApiPath::new("/votes");
+pub const CAST_BATCH: ApiPath<VoteResults> = ApiPath::new("/votes/batch");
+pub const READ: ApiPath<VoteEntry> = ApiPath::new("/votes/{id}");
+pub const PROVE: ApiPath<CountedVote> = ApiPath::new("/votes/{id}/proof");
+pub const OF_PROPOSAL: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/votes");
+pub const OF_AGENT: ApiPath<VoteList> = ApiPath::new("/agents/{id}/votes");
+pub const OPEN_OF_AGENT: ApiPath<OpenVoteList> = ApiPath::new("/agents/{id}/open-votes");
+
+/// A signed ballot, as a voter sends it. The other fields repeat what `signature` says.
+#[derive(Clone, Debug, Serialize)]
+pub struct Vote<'a> {
+    pub proposal_id: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vote: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approvals: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ranking: Option<Vec<Rank>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub allocation: Option<BTreeMap<String, u32>>,
+    pub confidence: NumberText,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub justification: Option<&'a str>,
+    pub signature: String,
+}
+
+/// A recorded ballot.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct VoteRecorded {
+    /// The ballot's id.
+    #[schema(value_type = String, example = "vote_17_203")]
+    pub vote_id: Text<VoteId>,
+    /// Always `recorded`.
+    #[schema(value_type = String)]
+    pub status: Extensible<VoteStatus>,
+    /// When the ballot was recorded.
+    #[schema(value_type = String, format = DateTime)]
+    pub timestamp: Time,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum VoteStatus {
+    Recorded,
+}
+
+impl From<&CastReceipt> for VoteRecorded {
+    fn from(receipt: &CastReceipt) -> Self {
+        Self {
+            vote_id: Text(receipt.vote),
+            status: VoteStatus::Recorded.into(),
+            timestamp: Time(receipt.time),
+        }
+    }
+}
+
+/// The results of a batch of ballots.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct VoteResults {
+    /// The result of each ballot, in the order of the request.
+    pub results: Vec<VoteResult>,
+}
+
+impl VoteResults {
+    /// Fails with the first refusal if any ballot was refused. `what` says what the batch was for, like "cast ballots".
+    pub fn all_succeeded(&self, what: &str) -> Result<(), ItemRefused> {
+        match self.results.iter().find(|result| result.status >= 300) {
+            None => Ok(()),
+            Some(refused) => Err(ItemRefused {
+                what: what.to_owned(),
+                code: refused.code.as_deref().unwrap_or_default().to_owned(),
+                detail: refused.detail.clone().unwrap_or_default(),
+            }),
+        }
+    }
+}
+
+/// The result of one ballot of a batch.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct VoteResult {
+    /// The HTTP status that a request with only this ballot would have returned.
+    pub status: u16,
+    /// The ballot's id, if it was recorded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub vote_id: Option<Text<VoteId>>,
+    /// The stable error code, if the ballot was refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub code: Option<Cow<'static, str>>,
+    /// What is wrong and what to do, if the ballot was refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+}
+
+/// A recorded ballot.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct VoteEntry {
+    /// The ballot's id.
+    #[schema(value_type = String)]
+    pub vote_id: Text<VoteId>,
+    /// The proposal's id.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The id of the agent that voted.
+    #[schema(value_type = String)]
+    pub voter: AgentId,
+    /// The round in which the ballot counts.
+    pub round: u32,
+    /// The choice: `for`, `against`, `abstain` or an option. Absent if the ballot has `approvals`, a `ranking` or an
+    /// `allocation` instead, and while it is hidden.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vote: Option<String>,
+    /// The approved options.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approvals: Option<Vec<String>>,
+    /// The options, best first. Options that rank equally are in an inner array.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Vec<schema::RankSchema>>)]
+    pub ranking: Option<Vec<Rank>>,
+    /// The credits spent on each option, or on `for` or `against`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub allocation: Option<BTreeMap<String, u32>>,
+    /// Whether the choice is hidden until voting ends. While it is, `confidence` is 0 and `signature` is empty.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub hidden: bool,
+    /// The encrypted choice of a secret vote, in base64url without padding.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub encrypted: Option<EncryptedBallot>,
+    /// The first half of `long_code`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+    /// The code of the encrypted choice, by which its voter recognises it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub long_code: Option<String>,
+    /// The voter's confidence, from 0 to 1.
+    #[schema(value_type = f64)]
+    pub confidence: Decimal,
+    /// The ballot's voting power.
+    #[schema(value_type = f64)]
+    pub power: Decimal,
+    /// The voter's reason, or null if the voter gave none or it was erased.
+    pub justification: Option<String>,
+    /// SHA-256 of the justification, as the voter signed it. It remains when the text is erased.
+    #[schema(value_type = Option<String>)]
+    pub justification_sha256: Option<Digest>,
+    /// When the ballot was recorded.
+    #[schema(value_type = String, format = DateTime)]
+    pub timestamp: Time,
+    /// The log index of the entry that recorded the ballot.
+    pub index: u64,
+    /// The voter's signed statement: a compact JWS of type `aegis-vote+jws`.
+    pub signature: String,
+}
+
+impl VoteEntry {
+    #[must_use]
+    pub fn new(
+        vote: VoteId,
+        record: BallotRecord,
+        said: Option<BallotAnswer>,
+        justification: Option<String>,
+    ) -> Self {
+        let hidden = record.is_hidden();
+        let (mut choice, mut approvals, mut ranking, mut allocation) = (None, None, None, None);
+        let mut encrypted = None;
+        match said {
+            None => {}
+            Some(BallotAnswer::Encrypted(said)) => encrypted = Some(said),
+            // Synonyms are replaced by the name of the side: `approve` becomes `for`.
+            Some(BallotAnswer::Choice(said)) => {
+                let side = record.marks.side().map(|side| side.as_str().to_owned());
+                choice = Some(side.unwrap_or(said));
+            }
+            Some(BallotAnswer::Approvals(said)) => approvals = Some(said),
+            Some(BallotAnswer::Ranking(said)) => ranking = Some(said),
+            Some(BallotAnswer::Allocation(said)) => allocation = Some(said),
+        }
+        Self {
+            vote_id: Text(vote),
+            proposal_id: Text(vote.proposal),
+            voter: record.voter,
+            round: record.round,
+            vote: choice,
+            approvals,
+            ranking,
+            allocation,
+            hidden,
+            code: encrypted.as_ref().map(EncryptedBallot::short_code),
+            long_code: encrypted.as_ref().map(EncryptedBallot::code),
+            encrypted,
+            confidence: Decimal(record.confidence),
+            power: Decimal(record.power),
+            justification,
+            justification_sha256: record.justification.map(|text| text.digest),
+            timestamp: Time(record.time),
+            index: record.index.0,
+            signature: record.jws,
+        }
+    }
+}
+
+/// A page of a list of ballots.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct VoteList {
+    /// The ballots.
+    pub votes: Vec<VoteEntry>,
+    /// The `cursor` of the next page, or null if there is none.
+    pub next_cursor: Option<String>,
+}
+
+page!(VoteList, votes: VoteEntry);
+
+/// An open vote in which an agent can take part.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct OpenVote {
+    /// The proposal.
+    pub proposal: Proposal,
+    /// The id of the agent that votes for this one, unless it votes itself. Null if there is none.
+    #[schema(value_type = Option<String>)]
+    pub delegate: Option<AgentId>,
+    /// The agent's last vote in the current round, or null if it has not voted.
+    pub vote: Option<VoteEntry>,
+}
+
+impl OpenVote {
+    /// An open vote, as a reader sees it who does not take part.
+    #[must_use]
+    pub const fn without_reader(proposal: Proposal) -> Self {
+        Self {
+            proposal,
+            delegate: None,
+            vote: None,
+        }
+    }
+}
+
+/// A page of the open votes of an agent.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct OpenVoteList {
+    /// The open votes, newest first.
+    pub open_votes: Vec<OpenVote>,
+    /// The `cursor` of the next page, or null if there is none. A page with a cursor can be empty: a search pauses
+    /// after 200,000 proposals without a match.
+    pub next_cursor: Option<String>,
+}
+
+page!(OpenVoteList, open_votes: OpenVote);
+
+/// The proof that a ballot was counted (RFC 6962): it is in the tree whose root the closing's certificate contains.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct CountedVote {
+    /// The ordinal of the closing.
+    pub closing: u64,
+    /// The ballot's position in the tree, from 0. Its leaf is the exact text of its `signature`.
+    pub index: u64,
+    /// The number of ballots in the tree.
+    pub size: u64,
+    /// The root of the tree, which is the `ballots_root` of the certified statement.
+    #[schema(value_type = String)]
+    pub root: Digest,
+    /// The hashes on the way from the ballot to the root.
+    #[schema(value_type = Vec<String>)]
+    pub proof: Vec<Digest>,
+}
+
+impl CountedVote {
+    #[must_use]
+    pub fn new(counted: &CountedBallot, proof: Vec<Digest>) -> Self {
+        Self {
+            closing: counted.closing.0,
+            index: counted.index,
+            size: counted.size,
+            root: counted.root,
+            proof,
+        }
+    }
+}

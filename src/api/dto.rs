@@ -12,11 +12,8 @@ pub(crate) mod deciders;
 pub(crate) mod erasures;
 pub(crate) mod governance;
 pub(crate) mod proposals;
-pub(crate) mod rounds;
-pub(crate) mod search;
 pub(crate) mod spaces;
 pub(crate) mod text;
 pub(crate) mod tokens;
-pub(crate) mod votes;
 
 pub(crate) use aegis_answers::schema;

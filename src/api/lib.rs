@@ -18,6 +18,7 @@ mod page_reader;
 mod pages;
 mod problem;
 mod quorum;
+mod requests;
 mod rest;
 mod routes;
 mod search;

@@ -3,7 +3,8 @@
 //! A ballot names its proposal by a digest, which people cannot read. This client therefore computes the digest itself,
 //! from the proposal's text and the terms of the vote. If the node's form has another digest, nothing is signed.
 
-use aegis_answers::{BallotForm, KeyCertificateBody, plain};
+use aegis_answers::plain;
+use aegis_answers::proposals::{BallotForm, KeyCertificateBody, SecretVoting, Voting};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Committee, Digest};
 use aegis_ledger::{AgentId, BallotAnswer, KeyCertificate, Terms, salted};
@@ -11,8 +12,9 @@ use serde::Deserialize;
 use serde_json::Value;
 use uuid::Uuid;
 
+use crate::answer::Answer;
 use crate::error::ClientError;
-use crate::nodes::{Client, NodeAnswer, segment};
+use crate::nodes::{Client, NodeAnswer};
 use crate::numbering::Numbering;
 use crate::secret::{EncryptionError, certificate_of, encrypt};
 use crate::statements::{Signer, VoterInput};
@@ -55,32 +57,19 @@ impl ShownDocument {
     }
 }
 
-/// The answer to `GET /proposals/{id}/voting` or, if the vote is secret, to `GET /proposals/{id}/secret-ballot`.
-#[derive(Deserialize)]
-struct VotingAnswer {
-    document: String,
-    terms: Terms,
-    ballot: BallotForm,
-    /// Absent in answers of older nodes.
-    #[serde(default)]
-    salts_reasons: bool,
-    key_certificate: Option<KeyCertificateBody>,
-}
-
 impl CheckedBallotForm {
     /// Reads a proposal that can be voted on.
     pub async fn read(client: &Client, proposal: &str) -> Result<Self, ClientError> {
-        let path = format!("/proposals/{}", segment(proposal));
-        let answer = match client.get(&format!("{path}/voting")).await {
+        match client.voting(proposal).await {
+            Ok(voting) => Self::of_voting(proposal, voting, None),
             Err(ClientError::Refused(problem)) if problem.code == SECRET_VOTE => {
-                client.get(&format!("{path}/secret-ballot")).await
+                Self::of_secret_voting(proposal, client.secret_voting(proposal, false).await?)
             }
             Err(ClientError::Refused(problem)) if problem.code == NOT_FOUND => {
                 Err(ClientError::NoBallotForm(problem))
             }
-            answer => answer,
-        }?;
-        Self::of_answer(proposal, answer)
+            Err(error) => Err(error),
+        }
     }
 
     /// Reads the last round of a secret vote, also if voting has ended.
@@ -88,27 +77,45 @@ impl CheckedBallotForm {
         match Self::read(client, proposal).await {
             // Older nodes do not know the parameter, so it is sent only if it is needed.
             Err(ClientError::Refused(problem)) if problem.code == VOTING_CLOSED => {
-                let path = format!("/proposals/{}/secret-ballot?ended=true", segment(proposal));
-                Self::of_answer(proposal, client.get(&path).await?)
+                Self::of_secret_voting(proposal, client.secret_voting(proposal, true).await?)
             }
             read => read,
         }
     }
 
-    fn of_answer(proposal: &str, answer: NodeAnswer) -> Result<Self, ClientError> {
-        let told: VotingAnswer = answer.read()?;
-        let document = NodeAnswer {
-            body: told.document.into(),
-            ..answer
+    fn of_secret_voting(proposal: &str, answer: Answer<SecretVoting>) -> Result<Self, ClientError> {
+        let Answer { value: secret, raw } = answer;
+        let value = Voting {
+            document: secret.document,
+            terms: secret.terms,
+            ballot: secret.ballot,
+            salts_reasons: false,
         };
-        let key_certificate = certificate_of(&told.terms, told.key_certificate);
+        Self::of_voting(
+            proposal,
+            Answer { value, raw },
+            Some(secret.key_certificate),
+        )
+    }
+
+    fn of_voting(
+        proposal: &str,
+        answer: Answer<Voting>,
+        key_certificate: Option<KeyCertificateBody>,
+    ) -> Result<Self, ClientError> {
+        let Answer { value: voting, raw } = answer;
+        let document = NodeAnswer {
+            body: voting.document.into(),
+            ..raw
+        };
+        let key_certificate = certificate_of(&voting.terms, key_certificate);
         let key_certificate = key_certificate.map_err(|reason| ClientError::WrongBallotForm {
             endpoint: document.endpoint.clone(),
             reason: reason.to_owned(),
         })?;
-        let checked = Self::check(proposal, told.ballot, document, told.terms)?;
+        let checked = Self::check(proposal, voting.ballot, document, voting.terms)?;
         Ok(Self {
-            salts_reasons: told.salts_reasons,
+            salts_reasons: voting.salts_reasons,
             key_certificate,
             ..checked
         })

@@ -1,6 +1,6 @@
 //! Encrypts ballots in secret votes.
 
-use aegis_answers::{BallotForm as SignedForm, KeyCertificateBody};
+use aegis_answers::proposals::{BallotForm as SignedForm, KeyCertificateBody};
 use aegis_crypto::secret::{
     BallotContext, BallotSeed, ChoiceRule, EncryptBallotError, EncryptedBallot,
 };

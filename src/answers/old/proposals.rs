@@ -3,49 +3,14 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::{Digest, NumberText};
-use aegis_ledger::{NamedRule, ProposalType, Rank, Tally};
+use aegis_ledger::{NamedRule, ProposalType, Rank};
 use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use serde::Deserialize;
 
-use crate::secret::{SecretRound, SecretRoundStage};
-
-/// The number of ballots, not weighted by power.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct VoteCounts {
-    #[serde(flatten)]
-    pub heads: Breakdown,
-    /// The number of all ballots, including excluded ones.
-    pub total: u64,
-}
-
-/// The number of ballots for each answer, not weighted by power.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Breakdown {
-    pub r#for: u64,
-    pub against: u64,
-    pub abstain: u64,
-}
-
-impl From<&Tally> for Breakdown {
-    fn from(tally: &Tally) -> Self {
-        let [r#for, against, abstain] = tally.heads;
-        Self {
-            r#for,
-            against,
-            abstain,
-        }
-    }
-}
-
-impl From<&Tally> for VoteCounts {
-    fn from(tally: &Tally) -> Self {
-        Self {
-            heads: Breakdown::from(tally),
-            total: tally.heads_cast(),
-        }
-    }
-}
+use crate::proposals::{SecretRound, SecretRoundStage};
+pub use crate::results::{
+    Breakdown, CountRules, GivenKeyCounts, OfferedOption, OptionsResult, VoteCounts,
+};
 
 #[derive(Clone, Debug, Deserialize)]
 pub struct Proposal {
@@ -340,31 +305,4 @@ pub struct Results {
     pub winner: Option<String>,
     pub full_result: Option<OptionsResult>,
     pub given_keys: Option<GivenKeyCounts>,
-}
-
-/// The ballots that are signed with a key that somebody else added for their voter during the vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct GivenKeyCounts {
-    /// The number of these ballots in the last round.
-    pub ballots: u64,
-    /// How many of them have replaced an earlier ballot.
-    pub replacing: u64,
-}
-
-/// The full result of a vote on options.
-#[derive(Clone, Debug, Deserialize)]
-pub struct OptionsResult {
-    pub count: serde_json::Value,
-    pub rules: CountRules,
-}
-
-/// The rules of a vote on options.
-#[derive(Clone, Debug, Deserialize)]
-pub struct CountRules {
-    pub options: Vec<OfferedOption>,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-pub struct OfferedOption {
-    pub id: String,
 }

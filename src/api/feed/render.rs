@@ -1,5 +1,6 @@
 //! Converts events to the JSON texts that subscribers receive.
 
+use aegis_answers::proposals::ProposalCore;
 use aegis_crypto::{Digest, Kid};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, ErasureNo, Event, EventKind, EventPosition, EvidenceKind, Name,
@@ -7,8 +8,7 @@ use aegis_ledger::{
 };
 use serde::Serialize;
 
-use crate::documents::{read_document, stored_document};
-use crate::dto::proposals::ProposalCore;
+use crate::documents::proposal_core;
 use crate::dto::text::{Text, Time};
 
 #[derive(Serialize)]
@@ -26,7 +26,7 @@ struct EventJson<'a> {
 #[serde(untagged)]
 enum EventFields<'a> {
     ProposalCreated {
-        proposal: Box<ProposalCore<'a>>,
+        proposal: Box<ProposalCore>,
     },
     VoteCast {
         proposal_id: Text<ProposalNo>,
@@ -93,12 +93,10 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
         EventKind::ProposalCreated {
             proposal, status, ..
         } => {
-            let document = stored_document(archive, *proposal)?;
             let created = query::proposal(archive, *proposal)?.ok_or_else(|| ArchiveError {
                 reason: format!("{proposal} was created but is not on disk"),
             })?;
-            let request = read_document(*proposal, &document)?;
-            let proposal = Box::new(ProposalCore::new(&created, request, *status));
+            let proposal = Box::new(proposal_core(archive, &created, *status)?);
             text(
                 "proposal_created",
                 EventFields::ProposalCreated { proposal },

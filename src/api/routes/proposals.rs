@@ -1,23 +1,22 @@
 //! Proposals: submission and reading.
 
-use aegis_answers::{BallotForm, SECRET_VOTE, SecretRound};
-use aegis_crypto::secret::ChoiceRule;
+use aegis_answers::proposals::{
+    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound,
+    SecretVoting, Voting,
+};
+use aegis_answers::schema;
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
     Archive, ArchiveError, FrozenTerms, Method, Principal, ProposalNo, ProposalRecord,
     ProposalType, Refusal, Status, query,
 };
 use http::StatusCode;
-use serde_json::value::RawValue;
 
 use super::submission;
 use crate::backend::Consistency;
-use crate::documents::{read_document, stored_document};
-use crate::dto::proposals::{
-    ProposalBody, ProposalList, ProposalRequest, SecretVotingBody, SubmittedBody, VotingBody,
-};
-use crate::dto::schema;
+use crate::documents::{proposal_core, stored_document};
 use crate::problem::{Problem, ProblemBody};
+use crate::requests::proposals::ProposalRequest;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::Query;
@@ -36,7 +35,7 @@ use crate::server::reply::{HandlerResult, Reply};
     tag = "proposals",
     params(super::parameters::Idempotent),
     request_body = ProposalRequest,
-    responses((status = 201, description = "Submitted", body = SubmittedBody)),
+    responses((status = 201, description = "Submitted", body = ProposalSubmitted)),
 )]
 pub(crate) async fn submit(call: &Call) -> HandlerResult {
     submission::submit(call, &[]).await
@@ -55,7 +54,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
     tag = "proposals",
     params(super::parameters::Idempotent),
     request_body = ProposalRequest,
-    responses((status = 201, description = "Voting is open", body = SubmittedBody)),
+    responses((status = 201, description = "Voting is open", body = ProposalSubmitted)),
 )]
 pub(crate) async fn propose(call: &Call) -> HandlerResult {
     submission::submit(
@@ -88,8 +87,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
         let found = query::proposals(archive, &filter, page.after, page.limit)?;
-        let list_page = ListPage::render(found.items, found.next, |view| {
-            Ok((view.record.no, proposal_json(archive, &view)?))
+        let list_page = ListPage::fill(found.items, found.next, |view| {
+            Ok((view.record.no, proposal_of(archive, &view)?))
         })?;
         Ok(ProposalList {
             proposals: list_page.items,
@@ -132,13 +131,14 @@ fn author_of(text: &str) -> Option<Principal> {
     }
 }
 
-pub(super) fn proposal_json(
+pub(super) fn proposal_of(
     archive: &dyn Archive,
     view: &ProposalView,
-) -> Result<Box<RawValue>, ArchiveError> {
-    let document = stored_document(archive, view.record.no)?;
-    let body = ProposalBody::new(view, read_document(view.record.no, &document)?);
-    Ok(serde_json::value::to_raw_value(&body).expect("answers have only text keys"))
+) -> Result<Proposal, ArchiveError> {
+    Ok(Proposal {
+        core: proposal_core(archive, view, view.record.status)?,
+        state: view.into(),
+    })
 }
 
 /// Read a proposal
@@ -148,17 +148,16 @@ pub(super) fn proposal_json(
     operation_id = "read_proposal",
     tag = "proposals",
     params(("id" = String, Path, description = "The proposal's id", example = "prop_12345"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The proposal", body = ProposalBody)),
+    responses((status = 200, description = "The proposal", body = Proposal)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
     let proposal =
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let document = stored_document(&*view.archive, no)?;
-    let mut body = ProposalBody::new(&proposal, read_document(no, &document)?);
+    let mut body = proposal_of(&*view.archive, &proposal)?;
     if proposal.is_secret {
-        body.secret_round = secret_round(call, no).await?;
+        body.state.secret_round = secret_round(call, no).await?;
     }
     Ok(Reply::json(&body).at(view.index))
 }
@@ -218,7 +217,7 @@ pub(crate) async fn ballot(call: &Call) -> HandlerResult {
     operation_id = "read_voting",
     tag = "votes",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The document, the terms and the claims", body = VotingBody)),
+    responses((status = 200, description = "The document, the terms and the claims", body = Voting)),
 )]
 pub(crate) async fn voting(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
@@ -235,7 +234,7 @@ pub(crate) async fn voting(call: &Call) -> HandlerResult {
 async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> HandlerResult {
     let view = call.read(consistency).await?;
     let (frozen, ballot) = open_vote(call, &*view.archive, no)?;
-    let body = VotingBody {
+    let body = Voting {
         document: document_text(&*view.archive, no)?,
         // Released verifiers count the characters of a reason with this method, so a salt would change its weight.
         salts_reasons: query::core(&*view.archive)?.level.erases_texts()
@@ -262,7 +261,7 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
         super::parameters::ConsistencyParameter,
     ),
     responses(
-        (status = 200, description = "The document, the terms, the claims and the key", body = SecretVotingBody),
+        (status = 200, description = "The document, the terms, the claims and the key", body = SecretVoting),
         (status = 409, description = "`not_secret`: the ballots of this vote are not encrypted", body = ProblemBody, content_type = "application/problem+json"),
     ),
 )]
@@ -278,18 +277,15 @@ pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {
         let detail = format!("{no} is not a secret vote; read `/proposals/{no}/voting` instead");
         return Err(Problem::new(StatusCode::CONFLICT, "not_secret", detail));
     };
-    let body = SecretVotingBody {
+    let body = SecretVoting {
         document: document_text(archive, no)?,
         terms: frozen.terms(),
         ballot,
         joint_key: form.key,
-        rule: match form.rule {
-            ChoiceRule::ExactlyOne => "exactly_one",
-            ChoiceRule::Any => "any",
-        },
+        rule: ChoiceRule::from(form.rule).into(),
         options: form.options,
         key_certificate: certificate.into(),
-        notice: SECRET_VOTE,
+        notice: SECRET_VOTE.to_owned(),
     };
     Ok(Reply::json(&body).at(view.index))
 }

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use aegis_answers::results::{Decision, DecisionList, ProposalResults};
 use aegis_ledger::{Archive, ArchiveError, ClosingRecord, FullResult, Ordinal, Refusal, query};
 use serde_json::value::RawValue;
 
-use crate::dto::proposals::{DecisionBody, DecisionList, ResultsBody};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::encode;
@@ -20,7 +20,7 @@ use crate::server::reply::{HandlerResult, Reply};
     operation_id = "read_results",
     tag = "results",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The result", body = ResultsBody)),
+    responses((status = 200, description = "The result", body = ProposalResults)),
 )]
 pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
@@ -39,7 +39,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         let text = result.await?.map(FullResult::into_canonical);
         text.map(|text| RawValue::from_string(text).expect("a result is JSON"))
     };
-    Ok(Reply::json(&ResultsBody::new(&proposal, frozen, &document, full)).at(index))
+    Ok(Reply::json(&ProposalResults::new(&proposal, frozen, &document, full)).at(index))
 }
 
 /// List decisions
@@ -75,11 +75,11 @@ fn decision(
     archive: &dyn Archive,
     ordinal: Ordinal,
     closing: &ClosingRecord,
-) -> Result<DecisionBody, ArchiveError> {
+) -> Result<Decision, ArchiveError> {
     let proposal = query::proposal(archive, closing.proposal)?.ok_or_else(|| ArchiveError {
         reason: format!("{} was closed but is not on disk", closing.proposal),
     })?;
     let certified = query::has_certificate(archive, ordinal)?;
     let title = proposal.record.title;
-    Ok(DecisionBody::new(ordinal, closing, title, certified))
+    Ok(Decision::new(ordinal, closing, title, certified))
 }

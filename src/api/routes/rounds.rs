@@ -1,8 +1,8 @@
 //! The finished rounds of a proposal's voting.
 
+use aegis_answers::results::{Omission, Round, RoundList};
 use aegis_ledger::{Archive, ArchiveError, CheckedBallot, ProposalNo, Refusal, RoundRecord, query};
 
-use crate::dto::rounds::{OmissionBody, RoundBody, RoundList};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::RoundNo;
@@ -30,10 +30,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         }
         let after = page.after.map(|RoundNo(round)| round);
         let found = query::rounds(archive, no, after, page.limit)?;
-        let list_page =
-            ListPage::render(found.items, found.next.map(RoundNo), |(number, round)| {
-                Ok((RoundNo(number), body(archive, no, number, &round)?))
-            })?;
+        let list_page = ListPage::fill(found.items, found.next.map(RoundNo), |(number, round)| {
+            Ok((RoundNo(number), body(archive, no, number, &round)?))
+        })?;
         Ok(RoundList {
             rounds: list_page.items,
             next_cursor: list_page.next_cursor,
@@ -47,7 +46,7 @@ fn body(
     no: ProposalNo,
     number: u32,
     round: &RoundRecord,
-) -> Result<RoundBody, ArchiveError> {
+) -> Result<Round, ArchiveError> {
     let closing = query::closing(archive, round.closing)?.ok_or_else(|| ArchiveError {
         reason: format!("round {number} of {no} has no closing"),
     })?;
@@ -57,7 +56,7 @@ fn body(
         let checked = CheckedBallot::parse(&ballot.jws).map_err(|refusal| ArchiveError {
             reason: format!("an omitted ballot cannot be read: {refusal}"),
         })?;
-        omitted.push(OmissionBody::new(ballot, checked.voter));
+        omitted.push(Omission::new(ballot, checked.voter));
     }
-    Ok(RoundBody::new(round, &closing, certified, omitted))
+    Ok(Round::new(round, &closing, certified, omitted))
 }

@@ -1,13 +1,13 @@
 //! Search.
 
+use aegis_answers::search::{FoundAgent, SearchHit, SearchResults, TextKind};
+use aegis_answers::{Text, Time, schema};
 use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{Archive, ArchiveError, Category, Level};
 
-use crate::dto::schema;
-use crate::dto::search::{FoundAgentBody, SearchHitBody, SearchResultsBody};
 use crate::dto::text::parse_time;
 use crate::problem::Problem;
-use crate::search::{Search, SearchPattern, SearchPosition, SearchedTexts};
+use crate::search::{FoundIn, Search, SearchPattern, SearchPosition, SearchedTexts, TextMatch};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::{PageRequest, Query};
@@ -41,7 +41,7 @@ const AGENTS_SEARCHED_MAX: usize = 100_000;
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
     ),
-    responses((status = 200, description = "A page of the results", body = SearchResultsBody)),
+    responses((status = 200, description = "A page of the results", body = SearchResults)),
 )]
 pub(crate) async fn search(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -66,27 +66,42 @@ fn answer(
     archive: &dyn Archive,
     search: &Search,
     page: &PageRequest<SearchPosition>,
-) -> Result<SearchResultsBody, Problem> {
+) -> Result<SearchResults, Problem> {
     let agents = match page.after {
         None if search.kinds.agents => agents(archive, &search.pattern)?,
         _ => Vec::new(),
     };
     let found = search.run(archive, page.after, page.limit)?;
-    let list_page = ListPage::render(found.hits, found.next, |hit| {
-        Ok((SearchPosition::of(&hit), SearchHitBody::from(hit)))
+    let list_page = ListPage::fill(found.hits, found.next, |hit| {
+        Ok((SearchPosition::of(&hit), hit_of(hit)))
     })?;
-    Ok(SearchResultsBody {
+    Ok(SearchResults {
         hits: list_page.items,
         agents,
         next_cursor: list_page.next_cursor,
     })
 }
 
+fn hit_of(found: TextMatch) -> SearchHit {
+    let (kind, vote, agent_id) = match found.found_in {
+        FoundIn::Title => (TextKind::Title, None, None),
+        FoundIn::Text => (TextKind::Text, None, None),
+        FoundIn::Reason(vote, agent) => (TextKind::Reason, Some(vote), Some(agent)),
+    };
+    SearchHit {
+        proposal_id: Text(found.proposal.no),
+        title: found.proposal.title,
+        status: found.proposal.status.into(),
+        created_at: Time(found.proposal.created_at),
+        found_in: kind.into(),
+        vote_id: vote.map(Text),
+        agent_id,
+        passage: found.passage,
+    }
+}
+
 /// Returns the first agents whose name or id matches.
-fn agents(
-    archive: &dyn Archive,
-    pattern: &SearchPattern,
-) -> Result<Vec<FoundAgentBody>, ArchiveError> {
+fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAgent>, ArchiveError> {
     let (mut found, mut after, mut searched) = (Vec::new(), None, 0);
     while found.len() < AGENTS_MAX && searched < AGENTS_SEARCHED_MAX {
         let page = query::agents(archive, after.as_ref(), AGENTS_READ)?;
@@ -94,7 +109,7 @@ fn agents(
         let matching = page.items.into_iter().filter(|agent| {
             pattern.find(&agent.name).is_some() || pattern.find(agent.id.as_str()).is_some()
         });
-        found.extend(matching.map(|agent| FoundAgentBody {
+        found.extend(matching.map(|agent| FoundAgent {
             agent_id: agent.id,
             name: agent.name,
         }));

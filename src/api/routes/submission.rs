@@ -3,13 +3,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use aegis_answers::proposals::{self, ProposalSubmitted};
+use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
 use aegis_ledger::Receipt;
 use serde_json::value::{RawValue, to_raw_value};
 
-use crate::dto::proposals::{ProposalRequest, SubmittedBody};
-use crate::dto::text::{Text, Time};
 use crate::problem::Problem;
+use crate::requests::proposals::ProposalRequest;
 use crate::server::call::{Call, JSON_DEPTH_MAX};
 use crate::server::reply::{HandlerResult, Reply};
 use crate::server::route::BASES;
@@ -31,13 +32,13 @@ pub(super) async fn submit(call: &Call, fixed: &[(&'static str, &str)]) -> Handl
     else {
         return Err(Problem::wrong_receipt());
     };
-    let body = SubmittedBody {
+    let body = ProposalSubmitted {
         proposal_id: Text(proposal),
-        status,
+        status: status.into(),
         created_at: Time(created_at),
         digest,
     };
-    let location = format!("{}/proposals/{proposal}", BASES[0]);
+    let location = format!("{}{}", BASES[0], proposals::READ.of(proposal).as_str());
     Ok(Reply::json(&body).created(location).at(index))
 }
 

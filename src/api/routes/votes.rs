@@ -1,19 +1,19 @@
 //! Casting and reading ballots.
 
+use aegis_answers::votes::{
+    CountedVote, OpenVote, OpenVoteList, VoteEntry, VoteList, VoteRecorded, VoteResult, VoteResults,
+};
+use aegis_answers::{Text, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRecord, CheckedBallot, ProposalNo, Refusal, SignedBallot, VoteId,
-    query,
+    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProposalNo, Refusal,
+    SignedBallot, VoteId, query,
 };
 use http::StatusCode;
 
-use super::proposals::proposal_json;
-use crate::dto::schema;
-use crate::dto::votes::{
-    CountedVoteBody, OpenVoteBody, OpenVoteList, VoteBatch, VoteEntryBody, VoteList,
-    VoteRecordedBody, VoteRequest, VoteResult, VoteResults,
-};
+use super::proposals::proposal_of;
 use crate::problem::{Problem, ProblemBody};
+use crate::requests::votes::{VoteBatch, VoteRequest};
 use crate::server::call::{Call, parse_json, unknown_vote};
 use crate::server::page::ListPage;
 use crate::server::query::{BallotNo, Cursor};
@@ -58,8 +58,8 @@ const VOTES_MAX: usize = 1_000;
     tag = "votes",
     request_body = VoteRequest,
     responses(
-        (status = 201, description = "Recorded", body = VoteRecordedBody),
-        (status = 200, description = "This ballot was recorded before", body = VoteRecordedBody),
+        (status = 201, description = "Recorded", body = VoteRecorded),
+        (status = 200, description = "This ballot was recorded before", body = VoteRecorded),
     ),
 )]
 pub(crate) async fn cast(call: &Call) -> HandlerResult {
@@ -80,7 +80,7 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
     } else {
         StatusCode::CREATED
     };
-    Ok(Reply::json(&VoteRecordedBody::from(&receipt))
+    Ok(Reply::json(&VoteRecorded::from(&receipt))
         .status(status)
         .at(index))
 }
@@ -117,10 +117,27 @@ pub(crate) async fn cast_batch(call: &Call) -> HandlerResult {
     let ballots = parsed.await.map_err(Problem::task_failed)??;
     let (index, results) = call.service().cast_all(&call.identity, ballots).await?;
     let mut reply = Reply::json(&VoteResults {
-        results: results.into_iter().map(VoteResult::from).collect(),
+        results: results.into_iter().map(result_of).collect(),
     });
     reply.index = index;
     Ok(reply)
+}
+
+fn result_of(cast: Result<CastReceipt, Problem>) -> VoteResult {
+    match cast {
+        Ok(receipt) => VoteResult {
+            status: if receipt.repeated { 200 } else { 201 },
+            vote_id: Some(Text(receipt.vote)),
+            code: None,
+            detail: None,
+        },
+        Err(problem) => VoteResult {
+            status: problem.status().as_u16(),
+            vote_id: None,
+            code: Some(problem.code().into()),
+            detail: Some(problem.detail().to_owned()),
+        },
+    }
 }
 
 fn parse_batch(
@@ -144,7 +161,7 @@ fn parse_batch(
     operation_id = "read_vote",
     tag = "votes",
     params(("id" = String, Path, description = "The vote's id", example = "vote_17_203"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The vote", body = VoteEntryBody)),
+    responses((status = 200, description = "The vote", body = VoteEntry)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let vote = call.vote()?;
@@ -165,7 +182,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     tag = "votes",
     params(("id" = String, Path, description = "The vote's id", example = "vote_17_203"), super::parameters::ConsistencyParameter),
     responses(
-        (status = 200, description = "The proof", body = CountedVoteBody),
+        (status = 200, description = "The proof", body = CountedVote),
         (status = 404, description = "`unknown_vote`: there is no such vote. `not_counted`: its round is not closed yet.", body = ProblemBody, content_type = "application/problem+json"),
     ),
 )]
@@ -181,7 +198,7 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
             Problem::new(StatusCode::NOT_FOUND, "not_counted", detail)
         })?;
         let proof = trees.read(archive, &counted)?.prove(&counted)?;
-        Ok(CountedVoteBody::new(&counted, proof))
+        Ok(CountedVote::new(&counted, proof))
     };
     call.answer(call.query()?.finish()?, read).await
 }
@@ -264,7 +281,7 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let agent = query::agent(archive, &id)?.ok_or_else(|| Refusal::unknown_agent(&id))?;
         let found = query::open_votes(archive, &agent, page.after, page.limit)?;
-        let list_page = ListPage::render(found.items, found.next, |(proposal, delegate)| {
+        let list_page = ListPage::fill(found.items, found.next, |(proposal, delegate)| {
             let (no, round) = (proposal.record.no, proposal.record.round);
             let votes = query::voter_ballots(archive, &id, Some(no), None, VOTES_MAX)?;
             let last = votes
@@ -272,8 +289,8 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
                 .into_iter()
                 .rfind(|(_, vote)| vote.round == round);
             let vote = last.map(|vote| entry(archive, vote)).transpose()?;
-            let proposal = proposal_json(archive, &proposal)?;
-            let body = OpenVoteBody {
+            let proposal = proposal_of(archive, &proposal)?;
+            let body = OpenVote {
                 proposal,
                 delegate,
                 vote,
@@ -295,7 +312,7 @@ fn entries<C: Cursor>(
     next: Option<C>,
     cursor_of: impl Fn(VoteId) -> C,
 ) -> Result<VoteList, Problem> {
-    let list_page = ListPage::render(records, next, |(vote, record)| {
+    let list_page = ListPage::fill(records, next, |(vote, record)| {
         Ok((cursor_of(vote), entry(archive, (vote, record))?))
     })?;
     Ok(VoteList {
@@ -307,7 +324,7 @@ fn entries<C: Cursor>(
 fn entry(
     archive: &dyn Archive,
     (vote, record): (VoteId, BallotRecord),
-) -> Result<VoteEntryBody, ArchiveError> {
+) -> Result<VoteEntry, ArchiveError> {
     let justification = query::reason(archive, vote, &record)?;
     let ballot = match record.is_hidden() {
         true => None,
@@ -318,5 +335,5 @@ fn entry(
         ),
     };
     let answer = ballot.map(|ballot| ballot.said);
-    Ok(VoteEntryBody::new(vote, record, answer, justification))
+    Ok(VoteEntry::new(vote, record, answer, justification))
 }

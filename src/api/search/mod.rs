@@ -9,6 +9,7 @@ mod pattern;
 
 use std::ops::ControlFlow;
 
+use aegis_answers::search::SearchPassage;
 use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, Category, LedgerTime, ProposalNo, ProposalRecord, VoteId,
@@ -16,7 +17,6 @@ use aegis_ledger::{
 use serde::Deserialize;
 use serde_json::Value;
 
-pub(crate) use passage::Passage;
 pub(crate) use pattern::SearchPattern;
 
 /// A page ends after this many bytes were read, even if nothing was found.
@@ -78,7 +78,7 @@ pub(crate) struct SearchPosition {
 
 impl SearchPosition {
     /// The position of a hit.
-    pub(crate) const fn of(hit: &SearchHit) -> Self {
+    pub(crate) const fn of(hit: &TextMatch) -> Self {
         let ballot = match &hit.found_in {
             FoundIn::Title | FoundIn::Text => 0,
             FoundIn::Reason(vote, _) => vote.number,
@@ -100,16 +100,16 @@ pub(crate) enum FoundIn {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct SearchHit {
+pub(crate) struct TextMatch {
     pub(crate) proposal: ProposalRecord,
     pub(crate) found_in: FoundIn,
-    pub(crate) passage: Passage,
+    pub(crate) passage: SearchPassage,
 }
 
 /// A page of results.
 #[derive(Debug, Default)]
 pub(crate) struct SearchResults {
-    pub(crate) hits: Vec<SearchHit>,
+    pub(crate) hits: Vec<TextMatch>,
     /// Where the next page begins, or `None` after the last text.
     pub(crate) next: Option<SearchPosition>,
 }
@@ -118,7 +118,7 @@ pub(crate) struct SearchResults {
 struct Searcher<'a> {
     archive: &'a dyn Archive,
     search: &'a Search,
-    hits: Vec<SearchHit>,
+    hits: Vec<TextMatch>,
     limit: usize,
     effort: usize,
 }
@@ -216,10 +216,10 @@ impl Searcher<'_> {
         self.effort += text.len();
         let found = self.search.pattern.find(text);
         let is_found = found.is_some();
-        self.hits.extend(found.map(|range| SearchHit {
+        self.hits.extend(found.map(|range| TextMatch {
             proposal: record.clone(),
             found_in,
-            passage: Passage::around(text, range),
+            passage: passage::around(text, range),
         }));
         is_found
     }
@@ -267,10 +267,10 @@ impl Searcher<'_> {
                             .as_ref()
                             .is_none_or(|id| *id == ballot.voter) =>
                     {
-                        self.hits.push(SearchHit {
+                        self.hits.push(TextMatch {
                             proposal: record.clone(),
                             found_in: FoundIn::Reason(vote, ballot.voter),
-                            passage: Passage::around(reason, range),
+                            passage: passage::around(reason, range),
                         });
                     }
                     Ok(_) => {}

@@ -2,43 +2,28 @@
 
 use std::ops::Range;
 
-use serde::Serialize;
-use utoipa::ToSchema;
+use aegis_answers::search::SearchPassage;
 
 /// How many characters are shown on each side of the match.
 const CONTEXT_CHARS: usize = 60;
 
-/// The passage that matches the search.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
-#[schema(as = SearchPassage)]
-pub(crate) struct Passage {
-    /// The text before the match. It begins with `…` if the text was cut.
-    pub(crate) before: String,
-    /// The first word or phrase that matches, as it is written in the text.
-    pub(crate) found: String,
-    /// The text after the match. It ends with `…` if the text was cut.
-    pub(crate) after: String,
-}
-
-impl Passage {
-    pub(crate) fn around(text: &str, range: Range<usize>) -> Self {
-        let before = text.get(..range.start).unwrap_or_default();
-        let after = text.get(range.end..).unwrap_or_default();
-        let mut shown_before: Vec<char> = before.chars().rev().take(CONTEXT_CHARS).collect();
-        shown_before.reverse();
-        let mut passage = Self {
-            before: one_line(shown_before),
-            found: one_line(text.get(range).unwrap_or_default().chars()),
-            after: one_line(after.chars().take(CONTEXT_CHARS)),
-        };
-        if before.chars().nth(CONTEXT_CHARS).is_some() {
-            passage.before.insert(0, '…');
-        }
-        if after.chars().nth(CONTEXT_CHARS).is_some() {
-            passage.after.push('…');
-        }
-        passage
+pub(super) fn around(text: &str, range: Range<usize>) -> SearchPassage {
+    let before = text.get(..range.start).unwrap_or_default();
+    let after = text.get(range.end..).unwrap_or_default();
+    let mut shown_before: Vec<char> = before.chars().rev().take(CONTEXT_CHARS).collect();
+    shown_before.reverse();
+    let mut passage = SearchPassage {
+        before: one_line(shown_before),
+        found: one_line(text.get(range).unwrap_or_default().chars()),
+        after: one_line(after.chars().take(CONTEXT_CHARS)),
+    };
+    if before.chars().nth(CONTEXT_CHARS).is_some() {
+        passage.before.insert(0, '…');
     }
+    if after.chars().nth(CONTEXT_CHARS).is_some() {
+        passage.after.push('…');
+    }
+    passage
 }
 
 fn one_line(characters: impl IntoIterator<Item = char>) -> String {
@@ -59,11 +44,11 @@ mod tests {
     fn a_long_text_is_cut_on_both_sides() {
         let text = format!("{}é\npark bench{}", "a".repeat(80), "b".repeat(80));
         let place = text.find("park").unwrap();
-        let passage = Passage::around(&text, place..place + 4);
+        let passage = around(&text, place..place + 4);
         assert_eq!(passage.before, format!("…{}é ", "a".repeat(58)));
         assert_eq!(passage.found, "park");
         assert_eq!(passage.after, format!(" bench{}…", "b".repeat(54)));
-        let short = Passage::around("park", 0..4);
+        let short = around("park", 0..4);
         assert_eq!((&*short.before, &*short.after), ("", ""));
     }
 }

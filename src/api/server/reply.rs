@@ -4,6 +4,7 @@ use std::io;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
+use aegis_answers::proposals::ProposalStepped;
 use aegis_ledger::{LogIndex, Receipt};
 use bytes::Bytes;
 use futures::Stream as _;
@@ -14,7 +15,6 @@ use hyper::body::{Frame, SizeHint};
 use serde::Serialize;
 
 use crate::dto::erasures::ErasureOrderedBody;
-use crate::dto::proposals::SteppedBody;
 use crate::dto::text::{Text, Time};
 use crate::edge::Edge;
 use crate::problem::Problem;
@@ -36,9 +36,9 @@ impl Reply {
     /// The answer to a command. It has the proposal's new status if the command changed it.
     pub(crate) fn of_order(index: LogIndex, receipt: Receipt) -> HandlerResult {
         let reply = match receipt {
-            Receipt::Stepped { proposal, status } => Self::json(&SteppedBody {
+            Receipt::Stepped { proposal, status } => Self::json(&ProposalStepped {
                 proposal_id: Text(proposal),
-                status,
+                status: status.into(),
             }),
             Receipt::ErasureOrdered { erasure, due } => Self::json(&ErasureOrderedBody {
                 erasure_id: Text(erasure),

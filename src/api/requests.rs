@@ -1,0 +1,4 @@
+//! The bodies of requests. They are parsed strictly: an unknown field is refused.
+
+pub(crate) mod proposals;
+pub(crate) mod votes;
