@@ -6,14 +6,14 @@ use crate::connection::context::{Context, Global};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::block_on;
 use crate::{
-    auditor::analysis, auditor::audit, auditor::checkpoint, auditor::verify, author::policy,
-    author::proposals, author::propose, connection::keygen, operator::agent, operator::autopilot,
-    operator::cluster, operator::committee, operator::config_check, operator::doctor,
-    operator::init, operator::restore, operator::serve, operator::snapshot, operator::space,
-    operator::status, operator::token, services::analyser, services::enrolment, services::gate,
-    services::mcp, services::notify, services::ui, tools::bench, tools::completions, tools::count,
-    tools::demo, tools::dev, tools::import, voter::acts, voter::approvals, voter::ballot,
-    voter::results, voter::search, voter::vote,
+    analyser, auditor::analysis, auditor::audit, auditor::checkpoint, auditor::verify,
+    author::policy, author::proposals, author::propose, gate, mcp, operator::agent,
+    operator::autopilot, operator::cluster, operator::committee, operator::config_check,
+    operator::doctor, operator::enrolment, operator::init, operator::notify, operator::restore,
+    operator::serve, operator::snapshot, operator::space, operator::status, operator::token,
+    tools::bench, tools::completions, tools::count, tools::demo, tools::dev, tools::import,
+    tools::keygen, ui, voter::acts, voter::approvals, voter::ballot, voter::results, voter::search,
+    voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose

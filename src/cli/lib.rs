@@ -7,20 +7,25 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod analyser;
 mod args;
 mod auditor;
 mod author;
 mod connection;
+mod gate;
 mod help;
+mod mcp;
 mod operator;
-mod services;
 mod terminal;
 mod tools;
+mod ui;
 mod voter;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
 
+pub use aegis_files::secret;
+pub use aegis_registrar::{HttpService, ServeHttp};
 use clap::FromArgMatches as _;
 use clap::parser::ValueSource;
 
@@ -32,9 +37,8 @@ use terminal::console::Console;
 pub use terminal::failure::{Exit, Failure};
 pub use terminal::local::{
     AfterSnapshot, Credential, FormerMember, Local, ReadyCallback, RestoreResult, SeenBy,
-    SnapshotSummary, StartOutlook,
+    SnapshotSummary, StartOutlook, ToolRequest,
 };
-pub use terminal::secret;
 use terminal::thumbprint;
 
 /// Runs the command that this process was started with. Install a rustls crypto provider before the call.

@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use crate::{connection::policy_file, tools::election};
+use crate::voter::policy_file;
 
 /// A time limit that a linear parser keeps even while other tests run, and that a quadratic one exceeds.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -71,7 +71,7 @@ fn the_time_to_read_a_file_grows_linearly_with_its_length() {
             let text = format!("{beginning}{}", repeated.repeat(BYTES / repeated.len()));
             std::fs::write(&policy, &text).unwrap();
             let begun = Instant::now();
-            drop(election::parse(text.into_bytes(), None));
+            drop(aegis_elections::parse(text.into_bytes(), None));
             assert!(policy_file::read(&policy).is_err());
             let took = begun.elapsed();
             assert!(took < PATIENCE, "{beginning:?} {repeated:?}: {took:?}");

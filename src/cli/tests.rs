@@ -84,6 +84,14 @@ impl Local for MockLocal {
         Ok(evidence.first().copied().map(SeatNo))
     }
 
+    fn http_server(&self) -> ServeHttp {
+        |service| service.stop
+    }
+
+    fn tool_requests(&self) -> ToolRequest {
+        |name, _| Err(format!("there is no tool {name}"))
+    }
+
     fn restore(
         &self,
         _: &Path,

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use aegis_answers::ProblemDocument;
+use aegis_crypto::JsonError;
 use aegis_ledger::GenesisError;
 
 use crate::secret::EncryptionError;
@@ -46,6 +47,14 @@ pub enum ClientError {
     /// The ballot form does not belong to the proposal. The node is faulty or dishonest.
     #[error("{endpoint}: {reason}; nothing was signed")]
     WrongBallotForm { endpoint: String, reason: String },
+    #[error("the document")]
+    Document(#[source] JsonError),
+    #[error("the document is not a JSON object")]
+    NotAnObject,
+    #[error("an approver is named twice")]
+    RepeatedApprover,
+    #[error("{need} approvals are required, but only {named} approvers are named")]
+    TooFewApprovers { need: u32, named: usize },
     #[error(transparent)]
     Encryption(#[from] EncryptionError),
 }

@@ -188,25 +188,9 @@ impl NewAgent {
 /// The validity of a signed command, in seconds. The command can be sent again during this time.
 const ORDER_VALID_S: i64 = 3_600;
 
-/// Signs a command for a cluster without a committee.
-pub fn named_order(cluster_id: Digest, by: &Principal, key: &SecretKey, order: &Ordered) -> String {
-    sign_order(cluster_id, by, key, order, None)
-}
-
-/// Signs a command with a `seq`, which must be higher than the last one by this key.
-pub(crate) fn order(
-    cluster_id: Digest,
-    by: &Principal,
-    key: &SecretKey,
-    order: &Ordered,
-    seq: u64,
-) -> String {
-    sign_order(cluster_id, by, key, order, Some(seq))
-}
-
 /// Signs a command with a unique `jti`. Two machines may sign the same command at the same time, and only one of them
-/// may be told that its command took effect.
-fn sign_order(
+/// may be told that its command took effect. A committee needs a `seq` that is higher than the last one by this key.
+pub(crate) fn sign_order(
     cluster_id: Digest,
     by: &Principal,
     key: &SecretKey,
@@ -228,7 +212,7 @@ fn sign_order(
 
 /// Puts the signature into a proposal's document, which makes it the body of
 /// `POST /proposals`.
-pub fn signed_document(document: &str, signature: &str) -> Box<RawValue> {
+pub(crate) fn signed_document(document: &str, signature: &str) -> Box<RawValue> {
     let inner = document.strip_suffix('}').expect("a document is an object");
     let comma = if inner.ends_with('{') { "" } else { "," };
     RawValue::from_string(format!(r#"{inner}{comma}"signature":"{signature}"}}"#))
@@ -328,7 +312,7 @@ mod tests {
         let by = Principal::Agent(id.clone());
         let cluster = Digest::of("cluster");
         let ordered = Ordered::RemoveAgent { agent: id };
-        let [first, second] = [(); 2].map(|()| order(cluster, &by, &key, &ordered, 7));
+        let [first, second] = [(); 2].map(|()| sign_order(cluster, &by, &key, &ordered, Some(7)));
         assert_ne!(
             first, second,
             "two machines have signed identical statements"

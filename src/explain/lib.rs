@@ -4,6 +4,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+pub mod approval;
 mod bottleneck;
 mod cluster;
 mod comparison;
@@ -17,6 +18,7 @@ mod sentence;
 #[cfg(test)]
 mod tests;
 mod texts;
+pub mod time;
 
 pub use aegis_answers::SECRET_VOTE;
 pub use bottleneck::bottleneck;

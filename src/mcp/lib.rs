@@ -3,6 +3,8 @@
 //! The protocol's library generates much code for each server. So this crate compiles one server that works with any
 //! set of tools.
 
+mod common;
+
 use std::error::Error;
 use std::sync::Arc;
 
@@ -25,8 +27,9 @@ use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
 
+pub use common::{INSTRUCTIONS, READ_TOOLS, UNTRUSTED, answered, failed};
 pub use rmcp::handler::server::common::schema_for_input;
-pub use rmcp::model::{CallToolResult, ContentBlock, Tool, ToolAnnotations};
+pub use rmcp::model::{CallToolResult, Tool, ToolAnnotations};
 pub use rmcp::schemars;
 
 /// A set of tools that a server offers.

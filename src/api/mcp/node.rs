@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use aegis_mcp::{CallToolResult, HttpTools, Tool, Tools};
+use aegis_mcp::{CallToolResult, HttpTools, INSTRUCTIONS, Tool, Tools, answered, failed};
 use axum::body::{Body, Bytes};
 use axum::extract::Request;
 use axum::response::Response;
@@ -14,7 +14,7 @@ use http_body_util::{BodyExt as _, Full};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
 
-use super::{INSTRUCTIONS, OperationTool, answered, failed};
+use super::OperationTool;
 use crate::internal_routes::{InternalRoutes, parse};
 
 /// The handler of `/mcp`.

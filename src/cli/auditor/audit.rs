@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use aegis_answers::{AuditVerdictBody, ConsistencyProof, InclusionProof};
 use aegis_client::Client;
 use aegis_crypto::{Digest, merkle};
+use aegis_files::secret;
 use aegis_ledger::{AuditEntry, ChainError, ChainVerifier, LedgerTime, LogIndex};
 use clap::Subcommand;
 use jiff::Timestamp;
@@ -17,7 +18,6 @@ use crate::connection::context::Context;
 use crate::connection::download::Download;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 
 /// The number of entries in a page.
 const PAGE: u64 = 1_000;

@@ -7,6 +7,8 @@ use std::time::Duration;
 use aegis_answers::{Proposal, Rounds};
 use aegis_client::{Client, ClientError, FetchedPage, NodeAnswer, certificate, segment};
 use aegis_explain::SECRET_VOTE;
+use aegis_explain::time::{left, local};
+use aegis_files::secret;
 use aegis_ledger::{AgentId, Step};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
@@ -19,8 +21,7 @@ use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
 use crate::terminal::shell::quoted;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::{left, local};
-use crate::{auditor::verify, connection::download, terminal::secret, voter::show};
+use crate::{auditor::verify, connection::download, voter::show};
 
 const BAR_CHARS: usize = 10;
 /// The number of proposals in a page.

@@ -5,9 +5,11 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::ProposalReceipt;
-use aegis_client::{Client, NodeAnswer, Signer, signed_document};
+use aegis_client::{Client, DOCUMENT_DEPTH_MAX, NodeAnswer, Signer};
 use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
+use aegis_explain::time::{parse_moment, parse_seconds};
+use aegis_files::secret;
 use aegis_ledger::{
     AgentId, Category, Document, Method, Name, OptionId, ProposalType, Ratio, Refusal,
 };
@@ -24,12 +26,8 @@ use crate::connection::settings::SettingFlags;
 use crate::connection::{home, steps};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 use crate::terminal::text_file;
-use crate::terminal::time::{parse_moment, parse_seconds};
 
-/// The deepest nesting of a document that the ledger accepts.
-const DEPTH_MAX: u8 = 16;
 /// The longest document that the API accepts, in bytes.
 const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
 /// The longest file, in bytes. A file can be longer than its document: it may be in UTF-16, and white space does not
@@ -107,11 +105,13 @@ impl Author {
     ) -> Result<NodeAnswer, Failure> {
         if let (Some(id), Some(path)) = (&self.agent, &self.key) {
             let key = secret::read_key(path).map_err(Failure::failed)?;
-            return submit_signed(client, document, Signer { id, key: &key }).await;
+            return Ok(client
+                .submit_signed(document, Signer { id, key: &key })
+                .await?);
         }
         let body =
             RawValue::from_string(document.to_owned()).map_err(Failure::context("the document"))?;
-        Ok(client.post_once("/proposals", &body).await?)
+        Ok(client.submit(&body).await?)
     }
 }
 
@@ -341,7 +341,7 @@ fn with_salt(document: &str) -> Option<String> {
 
 /// Converts a document to canonical form.
 pub(crate) fn canonical(text: &str) -> Result<String, Failure> {
-    let canonical = canonicalize(text, DEPTH_MAX);
+    let canonical = canonicalize(text, DOCUMENT_DEPTH_MAX);
     canonical.map_err(|error| text_file::json_fault("the document", text, &error))
 }
 
@@ -360,24 +360,6 @@ fn printed(document: &str) -> Result<String, Failure> {
     let members: Result<BTreeMap<String, &RawValue>, _> = serde_json::from_str(document);
     let text = members.and_then(|members| serde_json::to_string_pretty(&members));
     text.map_err(Failure::context("the document"))
-}
-
-/// Signs and submits a canonical document.
-pub(crate) async fn submit_signed(
-    client: &Client,
-    document: &str,
-    signer: Signer<'_>,
-) -> Result<NodeAnswer, Failure> {
-    if !document.starts_with('{') {
-        return Err(Failure::say(
-            Exit::Failed,
-            "the document is not a JSON object",
-        ));
-    }
-    let signature = signer.proposal(client.cluster_id().await?, document);
-    Ok(client
-        .post_same("/proposals", &signed_document(document, &signature))
-        .await?)
 }
 
 impl Flags {

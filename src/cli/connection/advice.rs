@@ -36,7 +36,9 @@ impl Failure {
             return Self::new(Exit::Failed, error).advise(advice);
         }
         let (exit, advice) = match &error {
-            ClientError::Endpoint { .. } => (Exit::Usage, None),
+            ClientError::Endpoint { .. }
+            | ClientError::RepeatedApprover
+            | ClientError::TooFewApprovers { .. } => (Exit::Usage, None),
             ClientError::Unreachable { tried } => (Exit::Unreachable, Some(how_to_reach(tried))),
             ClientError::Unserved { problem, .. } => (
                 Exit::Unreachable,
@@ -191,6 +193,11 @@ mod tests {
         let problem = Box::new(ProblemDocument::default());
         for (error, exit) in [
             (ClientError::OnlyReads, Exit::Usage),
+            (ClientError::RepeatedApprover, Exit::Usage),
+            (
+                ClientError::TooFewApprovers { need: 2, named: 1 },
+                Exit::Usage,
+            ),
             (
                 ClientError::Unreachable { tried: Vec::new() },
                 Exit::Unreachable,

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use aegis_client::others::is_loopback;
 use aegis_client::{Client, NodeAnswer};
+use aegis_files::secret;
 use aegis_ledger::Name;
 use clap::{Args as ClapArgs, ValueEnum};
 use reqwest::Url;
@@ -16,7 +17,6 @@ use crate::connection::folder::AUTHORITY;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::Local;
-use crate::terminal::secret;
 
 pub(crate) const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:8003";
 

@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use aegis_answers::Deciders;
+use aegis_explain::time::local;
 
 use crate::terminal::console::plain;
-use crate::terminal::time::local;
 
 fn listed(names: &[String]) -> String {
     let names: Vec<_> = names.iter().map(|name| plain(name)).collect();

@@ -9,10 +9,10 @@ use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 
 use aegis_client::AnswerStream;
+use aegis_files::secret::{self, SecretError};
 use tempfile::NamedTempFile;
 
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret::{self, SecretError};
 
 /// The prefix of the names of hidden files.
 const PARTIAL: &str = ".aegis-partial-";

@@ -28,13 +28,13 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::{Config, MemberConfig, NodeConfig};
 use aegis_crypto::{Digest, Jwk, SecretKey};
+use aegis_files::secret;
 use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, Level, initial_policies_digest};
 use zeroize::Zeroizing;
 
 use crate::connection::register::{RecordedNode, Register};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{Credential, Local, RestoreResult};
-use crate::terminal::secret;
 
 /// The difference between the ports of two nodes on one machine.
 const PORT_STEP: u16 = 10;

@@ -2,15 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_client::{Client, NodeAnswer, OrderRequest, named_order};
-use aegis_ledger::{AgentId, AuthorizedGroup, Command, Ordered, Principal};
+use aegis_client::{Client, CommandSigner, NodeAnswer, SigningRules};
+use aegis_crypto::SecretKey;
+use aegis_files::secret;
+use aegis_ledger::{Act, AgentId, AuthorizedGroup, Command, Ordered, Principal};
 use clap::Args;
 
-use crate::connection::context::Context;
 use crate::connection::folder::ADMINISTRATOR_KEY;
 use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 
 /// The environment variable with the file of the registrar's key.
 pub(crate) const REGISTRAR_KEY: &str = "AEGIS_REGISTRAR_KEY";
@@ -49,20 +49,25 @@ pub(crate) struct OrderSigner {
     administrator_key: Option<PathBuf>,
 }
 
+/// The key that signs one command, unless the token is enough.
+pub(crate) struct CommandKey {
+    rules: SigningRules,
+    signer: Option<(Principal, SecretKey)>,
+}
+
+impl CommandKey {
+    pub(crate) fn signer(&self) -> Option<CommandSigner<'_>> {
+        let (by, key) = self.signer.as_ref()?;
+        Some(self.rules.signer(by.clone(), key))
+    }
+}
+
 impl OrderSigner {
     /// Signs as this agent, or as an administrator if no agent is given.
     pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Self {
         Self {
             agent,
             key,
-            ..Self::default()
-        }
-    }
-
-    /// Signs as the registrar.
-    pub(crate) fn registrar(key: PathBuf) -> Self {
-        Self {
-            registrar_key: Some(key),
             ..Self::default()
         }
     }
@@ -77,57 +82,63 @@ impl OrderSigner {
         self.registrar_key.as_deref()
     }
 
-    /// Sends a command, and signs it if necessary.
-    pub(crate) async fn give(
-        &self,
-        context: &Context<'_>,
-        client: &Client,
-        request: OrderRequest<'_>,
-    ) -> Result<NodeAnswer, Failure> {
-        let token_file = context.global.token_file.as_deref();
-        self.give_with(token_file, client, request).await
-    }
-
-    /// Sends a command like [`give`](Self::give). An administrator's key may be in the same folder as `token_file`.
-    pub(crate) async fn give_with(
+    /// Carries out an act, and signs it if necessary.
+    pub(crate) async fn act(
         &self,
         token_file: Option<&Path>,
         client: &Client,
-        request: OrderRequest<'_>,
+        act: Act,
     ) -> Result<NodeAnswer, Failure> {
+        let command = Ordered::Act(act.clone());
+        let key = self.key_for(token_file, client, &command).await?;
+        Ok(client.act(act, key.signer().as_ref()).await?)
+    }
+
+    /// Reads the key that signs a command, if it needs one. An administrator's key may be in the same folder as
+    /// `token_file`.
+    pub(crate) async fn key_for(
+        &self,
+        token_file: Option<&Path>,
+        client: &Client,
+        command: &Ordered,
+    ) -> Result<CommandKey, Failure> {
         let agent = home::agent_if_any(client, self.agent.as_ref()).await?;
-        let genesis = client.genesis().await?;
-        if !client.has_committee(&genesis).await? {
-            // Without a committee, agents can sign only steps and acts. For everything else the token is enough.
-            let is_signable = matches!(request.order, Ordered::Step { .. } | Ordered::Act(_));
-            let is_typed = std::env::var_os("AEGIS_AGENT").is_none();
-            if let Some(id) = self.agent.as_ref().filter(|_| is_typed && !is_signable) {
-                let text = format!(
-                    "the cluster has no committee, so {} needs a token, not a signature of {id}",
-                    request.order.kind()
-                );
-                let advice =
-                    "leave out --agent and --key, and pass the file with a token in --token-file";
-                return Err(Failure::say(Exit::Usage, text).advise(advice));
+        let rules = client.signing_rules().await?;
+        let signer = match rules.has_committee {
+            true => {
+                let signer = self.signer(agent.as_ref(), token_file);
+                let signer = signer.or_else(|| registrar_in_environment(command));
+                Some(signer.ok_or_else(|| unsigned(command))?)
             }
-            let statement = match (&agent, &self.key, &request.order) {
-                (Some(id), Some(file), Ordered::Step { .. } | Ordered::Act(_)) => {
-                    let key = secret::read_key(file).map_err(Failure::failed)?;
-                    let by = Principal::Agent(id.clone());
-                    let cluster_id = genesis.cluster_id();
-                    Some(named_order(cluster_id, &by, &key, &request.order))
-                }
-                _ => None,
-            };
-            return Ok(request.send(client, statement).await?);
+            false => self.signer_without_committee(rules, agent, command)?,
+        };
+        let signer = signer.map(|(by, file)| secret::read_key(&file).map(|key| (by, key)));
+        let signer = signer.transpose().map_err(Failure::failed)?;
+        Ok(CommandKey { rules, signer })
+    }
+
+    /// Returns the agent and the file with its key, if the cluster takes its signature for the command.
+    fn signer_without_committee(
+        &self,
+        rules: SigningRules,
+        agent: Option<AgentId>,
+        command: &Ordered,
+    ) -> Result<Option<(Principal, PathBuf)>, Failure> {
+        let (Some(typed), Some(by)) = (&self.agent, agent.map(Principal::Agent)) else {
+            return Ok(None);
+        };
+        if rules.takes_signature(&by, command) {
+            return Ok(self.key.clone().map(|file| (by, file)));
         }
-        let signer = self.signer(agent.as_ref(), token_file);
-        let signer = signer.or_else(|| registrar_in_environment(&request.order));
-        let (by, file) = signer.ok_or_else(|| unsigned(&request.order))?;
-        let key = secret::read_key(&file).map_err(Failure::failed)?;
-        Ok(request
-            .sign(client, genesis.cluster_id(), &by, &key)
-            .await?)
+        if std::env::var_os("AEGIS_AGENT").is_some() {
+            return Ok(None);
+        }
+        let text = format!(
+            "the cluster has no committee, so {} needs a token, not a signature of {typed}",
+            command.kind()
+        );
+        let advice = "leave out --agent and --key, and pass the file with a token in --token-file";
+        Err(Failure::say(Exit::Usage, text).advise(advice))
     }
 
     /// Returns who signs a command, and the file with the key. Keys of an administrator or of the registrar come first:

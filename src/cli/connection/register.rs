@@ -8,10 +8,10 @@ use std::io;
 use std::path::Path;
 
 use aegis_crypto::Jwk;
+use aegis_files::secret;
 use serde::{Deserialize, Serialize};
 
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 const FILE: &str = "cluster.json";
 

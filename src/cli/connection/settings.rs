@@ -2,13 +2,13 @@
 
 use aegis_answers::ClusterStatus;
 use aegis_client::Client;
+use aegis_explain::time::{local, parse_moment};
 use aegis_ledger::Interval;
 use clap::Args;
 use jiff::{Span, Timestamp};
 use serde_json::{Map, Value, json};
 
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::time::{local, parse_moment};
 
 /// The first cluster level that supports these settings.
 const LEVEL: u32 = 3;

@@ -1,12 +1,10 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
 use aegis_answers::{ProposalDetails, SteppedReceipt};
-use aegis_client::{Client, NodeAnswer, OrderRequest, segment};
+use aegis_client::{Client, NodeAnswer, segment};
 use aegis_explain::missing_shares;
 use aegis_ledger::{Ordered, ProposalNo, Step};
 use clap::Args;
-use reqwest::Method;
-use serde_json::Map;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
@@ -30,13 +28,12 @@ pub(crate) async fn take(
     proposal: ProposalNo,
     step: Step,
 ) -> Result<NodeAnswer, Failure> {
-    let request = OrderRequest {
-        method: Method::POST,
-        path: &format!("/proposals/{proposal}/{}", step.kind()),
-        body: Map::new(),
-        order: Ordered::Step { proposal, step },
-    };
-    by.give(context, client, request).await
+    let (token_file, command) = (
+        context.global.token_file.as_deref(),
+        Ordered::Step { proposal, step },
+    );
+    let key = by.key_for(token_file, client, &command).await?;
+    Ok(client.step(proposal, step, key.signer().as_ref()).await?)
 }
 
 impl StepArgs {

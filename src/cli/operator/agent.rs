@@ -6,13 +6,14 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::{Agent, RegisteredAgent};
-use aegis_client::{Client, NewAgent, OrderRequest, segment};
+use aegis_client::{Client, NewAgent, segment};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
+use aegis_explain::time::parse_moment;
+use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
-use aegis_ledger::{AgentId, LedgerTime, Ordered, Ppb, Report, WEIGHT_MAX};
+use aegis_ledger::{AgentId, Ordered, Ppb, Report, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
-use reqwest::Method;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -22,10 +23,8 @@ use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::operator::token;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 use crate::terminal::table::TextTable;
 use crate::terminal::thumbprint;
-use crate::terminal::time::parse_moment;
 use crate::voter::acts::give;
 use crate::voter::approvals::confirm_touched;
 
@@ -259,16 +258,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         AgentCommand::Report(args) => {
             let id = &home::agent(&client, &args.id).await?;
             let report = args.report()?;
-            let request = OrderRequest {
-                method: Method::POST,
-                path: &path(id, "/reports"),
-                body: report_body(&report),
-                order: Ordered::Report {
-                    agent: id.clone(),
-                    report,
-                },
+            let (agent, token_file) = (id.clone(), context.global.token_file.as_deref());
+            let command = Ordered::Report {
+                agent,
+                report: report.clone(),
             };
-            let answer = args.by.give(context, &client, request).await?;
+            let key = args.by.key_for(token_file, &client, &command).await?;
+            let answer = client.report(id, report, key.signer().as_ref()).await?;
             done(
                 context,
                 &answer,
@@ -316,13 +312,10 @@ async fn remove(
     by: &OrderSigner,
     id: &AgentId,
 ) -> Result<aegis_client::NodeAnswer, Failure> {
-    let request = OrderRequest {
-        method: Method::DELETE,
-        path: &path(id, ""),
-        body: Map::new(),
-        order: Ordered::RemoveAgent { agent: id.clone() },
-    };
-    by.give(context, client, request).await
+    let token_file = context.global.token_file.as_deref();
+    let command = Ordered::RemoveAgent { agent: id.clone() };
+    let key = by.key_for(token_file, client, &command).await?;
+    Ok(client.remove_agent(id, key.signer().as_ref()).await?)
 }
 
 /// Returns the guests of an agent that are not removed.
@@ -490,27 +483,6 @@ impl ReportArgs {
     }
 }
 
-/// Builds the request body of a report.
-fn report_body(report: &Report) -> Map<String, Value> {
-    let number = |ppb| -> Value {
-        serde_json::from_str(&Ppb(ppb).to_string()).expect("a decimal is a JSON number")
-    };
-    Map::from_iter([
-        (
-            "measured_at".to_owned(),
-            LedgerTime(report.measured_at).rfc3339().into(),
-        ),
-        ("phi".to_owned(), number(report.phi_ppb)),
-        ("coherence".to_owned(), number(report.coherence_ppb)),
-        ("stability".to_owned(), number(report.stability_ppb)),
-        ("divergence".to_owned(), number(report.divergence_ppb)),
-        (
-            "consciousness_level".to_owned(),
-            number(report.consciousness_level_ppb),
-        ),
-    ])
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -530,14 +502,15 @@ mod tests {
 
     #[test]
     fn a_report_contains_all_measurements() {
-        let body = report_body(&report("0.25").report().unwrap());
-        assert_eq!(
-            Value::Object(body),
-            json!({
-                "phi": 0.25, "coherence": 1, "stability": 0, "divergence": 0.5,
-                "consciousness_level": 0.75, "measured_at": "2027-12-31T23:59:59.000Z",
-            })
-        );
+        let expected = Report {
+            measured_at: 1_830_297_599_000,
+            phi_ppb: 250_000_000,
+            coherence_ppb: 1_000_000_000,
+            stability_ppb: 0,
+            divergence_ppb: 500_000_000,
+            consciousness_level_ppb: 750_000_000,
+        };
+        assert_eq!(report("0.25").report().unwrap(), expected);
         for wrong in ["1.5", "x", "-0.1"] {
             assert_eq!(
                 report(wrong).report().unwrap_err().exit(),

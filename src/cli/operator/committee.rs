@@ -1,5 +1,6 @@
 //! `aegis committee`: shows the committee that certifies decisions, and proposes changes to it.
 
+mod founding;
 mod keys;
 
 use std::fmt::{Display, Write as _};
@@ -12,6 +13,7 @@ use aegis_answers::{
 use aegis_client::{Client, segment};
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
+use aegis_files::secret;
 use aegis_ledger::SeatName;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -22,13 +24,12 @@ use crate::auditor::verify::TrustRoots;
 use crate::author::propose::Author;
 use crate::connection::committee::committee_of;
 use crate::connection::context::Context;
-use crate::connection::founding::{self, FoundArgs};
-use crate::connection::keygen::parse_jwk;
 use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
+use crate::terminal::jwk::parse_jwk;
 use crate::terminal::table::TextTable;
+use founding::FoundArgs;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum CommitteeCommand {

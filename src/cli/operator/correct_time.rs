@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use aegis_answers::{ClusterStatus, VoteCounts};
 use aegis_client::{Client, FetchedPage, segment};
+use aegis_explain::time::local;
 use aegis_ledger::acts::CorrectTime;
 use aegis_ledger::{Act, LedgerTime};
 use clap::Args;
@@ -16,7 +17,6 @@ use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 use crate::voter::acts;
 
 /// Ledger time needs no correction if it is ahead of this machine's clock by no more than this.

@@ -7,13 +7,13 @@ mod survey;
 
 use std::path::{Path, PathBuf};
 
+use aegis_files::secret;
 use clap::Args;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use crate::connection::context::Context;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 #[derive(Debug, Args)]
 pub(crate) struct DoctorArgs {

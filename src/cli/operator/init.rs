@@ -12,8 +12,8 @@ use crate::connection::context::Context;
 use crate::connection::folder::{
     ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, SeatKey, StoreFolder,
 };
-use crate::connection::keygen::parse_jwk;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::jwk::parse_jwk;
 
 /// A cluster with this many voting nodes gets a witness by default. Its committee then has four seats, which tolerate
 /// one dishonest member.

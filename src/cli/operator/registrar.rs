@@ -7,12 +7,12 @@ use aegis_answers::{BatchResults, RegistrationBody};
 use aegis_client::{Client, NewAgent};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
+use aegis_files::secret;
 use aegis_ledger::{AgentId, BATCH_MAX};
 use serde_json::json;
 
 use crate::operator::agent;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 /// The number of agents that `aegis dev` and `aegis demo` leave to the user.
 pub(crate) const TRIAL_AGENTS: u8 = 3;

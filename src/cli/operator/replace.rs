@@ -41,7 +41,7 @@ pub(crate) struct ReplaceArgs {
     #[arg(long, value_name = "ADDRESS", requires = "peer_address")]
     api_address: Option<String>,
     /// The new public key for the old node's committee seat, if the operator's folder does not have it
-    #[arg(long, value_name = "JWK", value_parser = crate::connection::keygen::parse_jwk)]
+    #[arg(long, value_name = "JWK", value_parser = crate::terminal::jwk::parse_jwk)]
     seat_key: Option<Jwk>,
     /// Do not ask for confirmation
     #[arg(short, long)]
@@ -191,7 +191,7 @@ fn recorded_node(
         .global
         .token_file
         .as_deref()
-        .map(crate::terminal::secret::parent);
+        .map(aegis_files::secret::parent);
     let register = operator.map(Register::read).transpose()?.flatten();
     let known = register.and_then(|mut register| register.nodes.remove(&args.new));
     let seat_key = args

@@ -7,6 +7,7 @@
 use std::path::PathBuf;
 
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
+use aegis_files::secret;
 use aegis_ledger::{Genesis, SeatRecord};
 use clap::Args;
 use serde::Serialize;
@@ -18,7 +19,6 @@ use crate::operator::init::{Size, plan, show_start};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{AfterSnapshot, RestoreResult, SnapshotSummary};
-use crate::terminal::secret;
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {

@@ -9,6 +9,7 @@ use aegis_answers::{
     ClusterNode, ClusterStatus, CommitteeSummary, KeptBack, LevelStatus, RemedyCommand,
 };
 use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_explain::time::local;
 use aegis_explain::{cluster_health, lost_quorum_remedy};
 use clap::Args;
 
@@ -18,7 +19,6 @@ use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 
 /// The time limit for the additional request to the leader.
 const LEADER_PATIENCE: Duration = Duration::from_secs(2);

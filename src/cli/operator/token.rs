@@ -4,6 +4,8 @@ use std::path::{Path, PathBuf};
 
 use aegis_answers::TokenReceipt;
 use aegis_client::Client;
+use aegis_explain::time::{local, parse_moment, parse_seconds};
+use aegis_files::secret;
 use aegis_ledger::{AgentId, TokenNo, TokenRole};
 use clap::{Args, Subcommand, ValueEnum};
 use jiff::Timestamp;
@@ -14,9 +16,7 @@ use crate::connection::context::{Context, show_all};
 use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::{local, parse_moment, parse_seconds};
 
 /// The number of tokens in a page.
 const PAGE: usize = 1_000;

@@ -1,20 +1,26 @@
 //! The interface to the node's own code.
 //!
-//! Commands are clients of a cluster. Running a node, issuing certificates and reading snapshots are implemented in other
-//! crates, on which this one does not depend. The program passes them in as a [`Local`].
+//! Commands are clients of a cluster. Running a node, serving HTTP, issuing certificates and reading snapshots are
+//! implemented in other crates, on which this one does not depend. The program passes them in as a [`Local`].
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Committee, Digest, SeatNo, SecretKey};
 use aegis_ledger::SeatRecord;
+use aegis_registrar::ServeHttp;
 use serde::Serialize;
+use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
 use crate::terminal::failure::Failure;
 
 /// Called once, when a node answers `/readyz` with 200. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
+
+/// Converts a call of one of [`aegis_mcp::READ_TOOLS`] to the path and query of a request. The error says which argument
+/// is wrong.
+pub type ToolRequest = fn(&str, &Map<String, Value>) -> Result<String, String>;
 
 /// The state of a node whose checks found no reason why it could not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,6 +109,31 @@ pub trait Local: Sync {
     /// # Errors
     /// If the bytes are not evidence.
     fn convict(&self, committee: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure>;
+
+    /// The HTTP server of a node, on which the registrar runs too.
+    fn http_server(&self) -> ServeHttp {
+        |service| {
+            let limits = aegis_api::HttpLimits {
+                connections_max: service.connections_max,
+                header_timeout: service.request_timeout,
+                body_timeout: service.request_timeout,
+                ..aegis_api::HttpLimits::default()
+            };
+            let (routes, listener) = (service.routes, service.listener);
+            Box::pin(aegis_api::serve_standalone(
+                "registrar",
+                routes,
+                limits,
+                listener,
+                service.stop,
+            ))
+        }
+    }
+
+    /// How a node converts the calls of its tools for language models. `aegis mcp` accepts them too.
+    fn tool_requests(&self) -> ToolRequest {
+        aegis_api::mcp::tool_request
+    }
 }
 
 /// The peers that check a certificate.

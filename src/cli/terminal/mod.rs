@@ -2,12 +2,11 @@
 
 pub(crate) mod console;
 pub(crate) mod failure;
+pub(crate) mod jwk;
 pub(crate) mod local;
 pub(crate) mod runtime;
-pub mod secret;
 pub(crate) mod shell;
 pub(crate) mod stop;
 pub(crate) mod table;
 pub(crate) mod text_file;
 pub(crate) mod thumbprint;
-pub(crate) mod time;

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use aegis_elections::{Election, RankedBallots};
 use aegis_explain::OptionCount;
 use aegis_ledger::count::{self, OptionNo, RunoffRound, Weight};
 use clap::{Args, ValueEnum};
@@ -11,7 +12,6 @@ use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use crate::tools::election::{self, Election, RankedBallots};
 use crate::voter::sheet;
 
 /// The power of a ballot, in parts per billion.
@@ -67,7 +67,8 @@ impl CountMethod {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Failure> {
-    let election = election::read(&args.file, args.encoding.as_deref())?;
+    let election =
+        aegis_elections::read(&args.file, args.encoding.as_deref()).map_err(Failure::failed)?;
     for remark in &election.remarks.file {
         context.console.note(plain(remark))?;
     }

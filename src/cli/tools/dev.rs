@@ -6,7 +6,9 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use aegis_client::Client;
+use aegis_files::secret;
 use aegis_ledger::acts::AllowSecretVotes;
+use aegis_registrar::ServeHttp;
 use clap::Args;
 use rustix::process::{Signal, getpid, kill_process};
 use serde_json::json;
@@ -18,10 +20,8 @@ use crate::connection::orders::OrderSigner;
 use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
-use crate::terminal::secret;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next::{self, CertifiedDecision, TrialCluster};
-use crate::voter::acts::give_with;
 
 /// The time limit for the first requests to the node.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -97,7 +97,8 @@ fn serve(
                         node,
                         guests,
                         linked,
-                        stop.cancelled(),
+                        local.http_server(),
+                        stop.clone().cancelled_owned(),
                     ))
                 });
             }),
@@ -198,7 +199,9 @@ async fn set_up(
         .register_trial_agents(folder.dir(), agents)
         .await?;
     let (token, allow) = (folder.admin_token(), AllowSecretVotes {});
-    give_with(Some(&token), &client, &OrderSigner::default(), allow.into()).await?;
+    OrderSigner::default()
+        .act(Some(&token), &client, allow.into())
+        .await?;
     Ok(guests)
 }
 
@@ -208,7 +211,8 @@ async fn offer_first_votes(
     node: &NodePlan,
     guests: Vec<TrialAgent>,
     linked: Linked,
-    stop: impl Future<Output = ()>,
+    serve_http: ServeHttp,
+    stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
     let opened = async {
@@ -233,7 +237,7 @@ async fn offer_first_votes(
         .send(link)
         .expect("the other end waits until there is a link");
     if let Some(registrar) = registrar {
-        registrar.serve(stop).await;
+        registrar.serve(serve_http, stop).await;
     }
     Ok(())
 }

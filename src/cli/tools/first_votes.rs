@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use aegis_answers::{Proposal, ProposalReceipt};
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::NumberText;
+use aegis_files::secret;
 use aegis_ledger::{AgentId, BallotAnswer, Rank};
 use serde_json::{Value, json};
 
 use crate::connection::folder::ClusterFolder;
 use crate::operator::registrar::TrialAgent;
-use crate::services::enrolment::TrialRegistrar;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
+use crate::tools::trial_registrar::TrialRegistrar;
 
 /// The voting period, in seconds.
 const OPEN_S: u32 = 7 * 86_400;
@@ -47,7 +47,7 @@ impl FirstVotes {
             document["electorate"] = json!(electorate);
             document["voting_period_s"] = json!(OPEN_S);
             document["open"] = json!(true);
-            let receipt = client.post_once("/proposals", &document).await?;
+            let receipt = client.submit(&document).await?;
             let receipt: ProposalReceipt = receipt.read()?;
             let ballot = CheckedBallotForm::read(&client, &receipt.proposal_id).await?;
             for (guest, answer) in guests.iter().zip(answers) {

@@ -4,17 +4,14 @@
 //! before it can remove them. Their keys are never stored.
 
 use aegis_answers::{ClusterStatus, ProposalReceipt};
-use aegis_client::{Client, NewAgent, OrderRequest, Signer};
+use aegis_client::{Client, CommandSigner, NewAgent, Signer, SigningRules};
+use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
-use aegis_crypto::{SecretKey, canonicalize};
-use aegis_ledger::{AgentId, BATCH_MAX, Genesis, Level, Ordered, Principal, ProposalNo, Step};
+use aegis_ledger::{AgentId, BATCH_MAX, Genesis, Level, Principal, ProposalNo, Step};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
-use reqwest::Method;
-use serde_json::{Map, Value};
+use serde_json::Value;
 use uuid::Uuid;
 
-use crate::author::propose::submit_signed;
-use crate::operator::agent;
 use crate::operator::registrar::Registrar;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -26,7 +23,6 @@ pub(crate) const STILL_REGISTERED: &str = "interrupted: some of the temporary vo
      on nothing else; `aegis agent remove ID --guests` removes them.";
 /// How many requests are sent at the same time.
 const IN_FLIGHT: usize = 64;
-const DOCUMENT_DEPTH_MAX: u8 = 16;
 
 /// An agent whose key exists only while the command runs.
 pub(crate) struct TemporaryAgent {
@@ -131,9 +127,8 @@ impl<'c> TemporaryAgents<'c> {
 
     /// Submits a proposal in the host's name.
     pub(crate) async fn propose(&self, document: &Value) -> Result<ProposalNo, Failure> {
-        let document = canonicalize(&document.to_string(), DOCUMENT_DEPTH_MAX)
-            .map_err(Failure::context("cannot write the proposal"))?;
-        let submitted = submit_signed(self.client, &document, self.host()?.signer()).await?;
+        let (document, host) = (document.to_string(), self.host()?.signer());
+        let submitted = self.client.submit_signed(&document, host).await?;
         let receipt: ProposalReceipt = submitted.read()?;
         let proposal = receipt.proposal_id.parse::<ProposalNo>();
         proposal.map_err(Failure::context("the node's receipt"))
@@ -141,27 +136,19 @@ impl<'c> TemporaryAgents<'c> {
 
     /// Takes a step of a proposal's lifecycle, such as cancelling it, in the host's name.
     pub(crate) async fn step(&self, proposal: ProposalNo, step: Step) -> Result<(), Failure> {
-        let request = OrderRequest {
-            method: Method::POST,
-            path: &format!("/proposals/{proposal}/{}", step.kind()),
-            body: Map::new(),
-            order: Ordered::Step { proposal, step },
-        };
-        self.give(self.host()?, request).await
+        let signer = self.signer(self.host()?);
+        self.client.step(proposal, step, signer.as_ref()).await?;
+        Ok(())
     }
 
-    async fn give(&self, agent: &TemporaryAgent, request: OrderRequest<'_>) -> Result<(), Failure> {
-        let by = Principal::Agent(agent.id.clone());
-        let cluster_id = self.genesis.cluster_id();
-        match self.signs {
-            true => {
-                request
-                    .sign(self.client, cluster_id, &by, &agent.key)
-                    .await?
-            }
-            false => request.send(self.client, None).await?,
+    /// An agent signs its commands only if the cluster has a committee. Otherwise the token is enough.
+    fn signer<'a>(&self, agent: &'a TemporaryAgent) -> Option<CommandSigner<'a>> {
+        let rules = SigningRules {
+            cluster_id: self.genesis.cluster_id(),
+            has_committee: self.signs,
         };
-        Ok(())
+        let by = Principal::Agent(agent.id.clone());
+        self.signs.then(|| rules.signer(by, &agent.key))
     }
 
     /// Cancels a proposal. Returns false if it has ended before.
@@ -176,18 +163,11 @@ impl<'c> TemporaryAgents<'c> {
     /// Removes all of the agents. Each one signs its own removal, so that none has to wait for another.
     pub(crate) async fn remove(&self, console: &mut Console) -> Result<(), Failure> {
         let removals = self.all.iter().map(|agent| async move {
-            let removal = OrderRequest {
-                method: Method::DELETE,
-                path: &agent::path(&agent.id, ""),
-                body: Map::new(),
-                order: Ordered::RemoveAgent {
-                    agent: agent.id.clone(),
-                },
-            };
-            match self.give(agent, removal).await {
-                // The agent was not registered yet.
-                Err(failure) if failure.refusal() == Some("unknown_agent") => Ok(()),
-                removed => removed,
+            let signer = self.signer(agent);
+            match self.client.remove_agent(&agent.id, signer.as_ref()).await {
+                // An unknown agent was not registered yet.
+                Err(error) if error.refusal() != Some("unknown_agent") => Err(Failure::from(error)),
+                _ => Ok(()),
             }
         });
         let mut progress = console.progress("voters removed", count(&self.all));

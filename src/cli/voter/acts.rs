@@ -5,14 +5,13 @@ mod revote;
 mod typed;
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use aegis_answers::SteppedReceipt;
-use aegis_client::{Client, NodeAnswer, OrderRequest, segment};
-use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime, Ordered};
+use aegis_client::{Client, NodeAnswer, segment};
+use aegis_explain::time::local;
+use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
-use reqwest::Method;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
@@ -22,7 +21,6 @@ use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 use erasures::ErasureReceipt;
 use typed::TypedAct;
 
@@ -111,37 +109,8 @@ pub(crate) async fn give(
     by: &OrderSigner,
     act: Act,
 ) -> Result<NodeAnswer, Failure> {
-    give_with(context.global.token_file.as_deref(), client, by, act).await
-}
-
-/// Submits an act in the name of `by`. If `by` has no key, an administrator's key next to `token_file` is used.
-pub(crate) async fn give_with(
-    token_file: Option<&Path>,
-    client: &Client,
-    by: &OrderSigner,
-    act: Act,
-) -> Result<NodeAnswer, Failure> {
-    let (method, path, body) = request(&act);
-    let request = OrderRequest {
-        method,
-        path: &path,
-        body,
-        order: Ordered::Act(act),
-    };
-    by.give_with(token_file, client, request).await
-}
-
-/// Builds the HTTP request for an act. The body is the act's document without the field that is part of the path.
-fn request(act: &Act) -> (Method, String, Map<String, Value>) {
-    let declared = act.declared();
-    let mut body = parts(act).into_values().next().unwrap_or_default();
-    let subject = declared
-        .subject()
-        .and_then(|subject| body.remove(subject.name));
-    let subject = subject.as_ref().and_then(Value::as_str).unwrap_or_default();
-    let (method, path) = declared.route();
-    let method = method.parse().expect("acts are declared with methods");
-    (method, path.replace("{id}", &segment(subject)), body)
+    by.act(context.global.token_file.as_deref(), client, act)
+        .await
 }
 
 /// A delegation that is in force.
@@ -293,9 +262,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
 
 #[cfg(test)]
 mod tests {
-    use aegis_ledger::ProposalNo;
-    use aegis_ledger::acts::Appeal;
-
     use super::*;
 
     #[test]
@@ -325,24 +291,6 @@ mod tests {
         assert!(
             message.contains("any more (before: category:critical: ben)"),
             "{message}"
-        );
-    }
-
-    #[test]
-    fn the_request_body_omits_the_field_that_is_in_the_path() {
-        let act = Act::Appeal(Appeal {
-            proposal: ProposalNo(7),
-            grounds: "unheard".to_owned(),
-        });
-        let (method, path, body) = request(&act);
-        assert_eq!(
-            (method, path.as_str()),
-            (Method::POST, "/proposals/prop_7/appeals")
-        );
-        assert_eq!(Value::from(body), serde_json::json!({"grounds": "unheard"}));
-        assert_eq!(
-            act.document(),
-            r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#
         );
     }
 }

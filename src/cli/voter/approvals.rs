@@ -1,15 +1,16 @@
 //! `aegis approvals`: lists, shows and answers requests for approval.
 
-mod ending;
 mod overrides;
 mod rules;
-mod text;
 mod touched;
 
 use std::collections::BTreeMap;
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::{ApprovalDetails, Proposal};
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput, segment};
+use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
+use aegis_explain::time::{left, local};
+use aegis_files::secret;
 use aegis_ledger::{AgentId, Choice, NamedRule};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
@@ -21,13 +22,9 @@ use crate::connection::context::{Context, show_items};
 use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::{left, local};
-pub(crate) use ending::ApprovalEnding;
 pub(crate) use overrides::{KeptOverride, remove as remove_override};
 pub(crate) use rules::{KnownRule, request_under};
-pub(crate) use text::{awaited, listed, shown, with_reasons};
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
 
@@ -150,9 +147,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
             text.push_str(&match approval.status.as_str() {
                 "pending" if has_enough(&approval) => "the answers are being counted".to_owned(),
                 "pending" => awaited(&approval),
-                "refused" => ApprovalEnding::read(&client, &approval)
-                    .await?
-                    .describe(&approval),
+                "refused" => read_ending(&client, &approval).await?.describe(&approval),
                 _ => format!("approvers could answer until {}", local(approval.until)),
             });
             context.console.line(text)
@@ -293,13 +288,14 @@ pub(crate) async fn read(
     }
 }
 
-/// Returns true if enough approvers have approved. Then only the committee's certificate is missing.
-pub(crate) fn has_enough(approval: &ApprovalDetails) -> bool {
-    let valid = approval
-        .approved_by
-        .len()
-        .saturating_sub(approval.lapsed.len());
-    u64::try_from(valid).is_ok_and(|valid| valid >= approval.need)
+/// Finds out why an approval was not given.
+pub(crate) async fn read_ending(
+    client: &Client,
+    approval: &ApprovalDetails,
+) -> Result<ApprovalEnding, Failure> {
+    let path = format!("/proposals/{}", segment(&approval.approval_id));
+    let proposal: Proposal = client.get(&path).await?.read()?;
+    Ok(ApprovalEnding::of(approval, &proposal.status))
 }
 
 /// Signs an answer to the approval that was shown.
@@ -323,9 +319,7 @@ async fn answer(
     };
     context.console.note(shown(&approval).trim_end())?;
     if approval.status == "refused" {
-        let ending = ApprovalEnding::read(client, &approval)
-            .await?
-            .describe(&approval);
+        let ending = read_ending(client, &approval).await?.describe(&approval);
         let message = format!("{ending}; nothing was signed");
         return Err(Failure::say(Exit::Failed, message));
     }

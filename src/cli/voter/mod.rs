@@ -4,6 +4,7 @@ pub(crate) mod acts;
 pub(crate) mod approvals;
 pub(crate) mod ballot;
 pub(crate) mod encryption;
+pub(crate) mod policy_file;
 pub(crate) mod results;
 pub(crate) mod search;
 pub(crate) mod sheet;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::{Count, OptionsResult, ProposalDetails, Results};
 use aegis_client::{Client, segment};
+use aegis_explain::time::{left, local};
 use aegis_explain::{
     OptionCount, SECRET_VOTE, closed_round, given_keys, percent, quorum, repeated_round, sentence,
     support, tie, why_left_out, withheld,
@@ -17,7 +18,6 @@ use crate::connection::electors::Electors;
 use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::{left, local};
 use crate::voter::sheet;
 
 const BAR_CHARS: usize = 40;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 use aegis_client::{Client, segment};
+use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 use clap::Args;
 use jiff::Timestamp;
@@ -13,7 +14,6 @@ use crate::connection::context::Context;
 use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::time::local;
 
 #[derive(Debug, Args)]
 #[command(after_help = "\

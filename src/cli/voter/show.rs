@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use aegis_answers::{DocumentOption, ProposalDetails};
 use aegis_client::{Client, ClientError, segment};
+use aegis_explain::time::{left, local};
 use aegis_explain::{
     SECRET_VOTE, closed_round, hidden, missing_shares, repeated_round, series_text,
 };
@@ -16,7 +17,6 @@ use crate::connection::context::Context;
 use crate::connection::electors::Electors;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::time::{left, local};
 
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";

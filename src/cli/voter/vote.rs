@@ -6,6 +6,7 @@ use aegis_answers::VoteReceipt;
 use aegis_client::{CheckedBallotForm, Signer, VoterInput};
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
+use aegis_files::secret;
 use aegis_ledger::{
     AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, Ppb, Rank,
 };
@@ -15,7 +16,6 @@ use crate::connection::context::Context;
 use crate::connection::home;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 use crate::terminal::shell::quoted;
 use crate::voter::encryption::{self, CommitteeArgs, Encrypter};
 

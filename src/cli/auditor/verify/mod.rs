@@ -23,8 +23,8 @@ use aegis_verify::{
 };
 use clap::Args;
 
+use crate::auditor::founding_file;
 use crate::connection::context::Context;
-use crate::connection::founding;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use checks::PrintedChecks;
@@ -114,7 +114,7 @@ impl TrustRoots {
     }
 
     fn foundings(&self, genesis: &Genesis) -> Result<Vec<Founding>, Failure> {
-        founding::read_all(&self.accept_founding, genesis)
+        founding_file::read_all(&self.accept_founding, genesis)
     }
 
     /// The committees since the genesis document, if `--genesis` names one.
@@ -202,7 +202,7 @@ pub(crate) fn trusted_documents(
     foundings: &[PathBuf],
 ) -> Result<(Genesis, Vec<Founding>), Failure> {
     let genesis = trusted(genesis)?;
-    let foundings = founding::read_all(foundings, &genesis)?;
+    let foundings = founding_file::read_all(foundings, &genesis)?;
     Ok((genesis, foundings))
 }
 
@@ -216,7 +216,7 @@ pub(crate) fn cluster_of(genesis: &Path) -> Result<Digest, Failure> {
 pub(crate) fn liars_max(genesis: &Path, foundings: &[PathBuf]) -> Result<Option<usize>, Failure> {
     let trusted = trusted(genesis)?;
     let first = trusted.committee().map(|committee| committee.seats());
-    let founded = founding::read_all(foundings, &trusted)?.into_iter();
+    let founded = founding_file::read_all(foundings, &trusted)?.into_iter();
     let founded = founded.filter_map(|founding| SeatCount::new(founding.committee.seats.len()));
     let all = first.into_iter().chain(founded);
     Ok(all.map(|seats| seats.faults_max().into()).max())

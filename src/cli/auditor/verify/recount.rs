@@ -12,7 +12,7 @@ use serde::Serialize;
 use super::checks::PrintedChecks;
 use super::failures::VerifiedFiles;
 use super::text::to_text;
-use crate::connection::founding;
+use crate::auditor::founding_file;
 use crate::terminal::failure::Failure;
 
 /// The certified result as JSON.
@@ -98,7 +98,7 @@ fn recount(
         let genesis = bundle.genesis(checks, pin)?;
         Ok((bundle, genesis))
     })?;
-    let foundings = founding::read_all(foundings, &genesis)?;
+    let foundings = founding_file::read_all(foundings, &genesis)?;
     files.check(printed, |checks| {
         bundle.recount(checks, &genesis, foundings)
     })

@@ -2,11 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
+use aegis_files::secret;
+
 use super::{AUTHORITY, ClusterFolder, NodeFolderInput, address, in_new_folder};
 use crate::connection::register::RecordedNode;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{Local, SeenBy};
-use crate::terminal::secret;
 
 /// The files of a node's TLS certificates and their keys.
 const FILES: [(SeenBy, &str, &str); 2] = [

@@ -3,13 +3,13 @@
 use aegis_answers::{ClusterStatus, CommitteeOverview, quoted};
 use aegis_client::Client;
 use aegis_explain::lost_quorum_remedy;
+use aegis_files::secret;
 
 use crate::connection::context::Context;
 use crate::connection::register::Register;
 use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 /// Returns a paragraph for each silent seat.
 pub(super) async fn advice(

@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use aegis_explain::Diagnosis;
+use aegis_explain::time::local;
 use serde_json::{Value, json};
 
 use super::remedies::OperatorShell;
@@ -10,7 +11,6 @@ use super::survey::Survey;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::time::local;
 
 /// Nodes ask each other about their seats and roles every five seconds, and wait a second for the answers.
 const NEWS_SPREAD_WITHIN: Duration = Duration::from_secs(7);

@@ -4,12 +4,12 @@ use std::env;
 use std::path::Path;
 
 use aegis_answers::{ClusterStatus, RemedyCommand, quoted};
+use aegis_files::secret;
 
 use crate::connection::context::{DEFAULT_ENDPOINT, Global};
 use crate::connection::folder::ClusterFolder;
 use crate::connection::register::Register;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 /// What a pasted command needs to know about this cluster.
 pub(crate) struct OperatorShell {

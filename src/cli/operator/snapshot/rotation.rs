@@ -9,10 +9,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_crypto::Digest;
+use aegis_files::secret;
 use serde::{Deserialize, Serialize};
 
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 
 /// The file name of a snapshot is this prefix, the time, and `SUFFIX`. So the names sort by time.
 const PREFIX: &str = "aegis-";

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
+use aegis_files::secret;
 use clap::Args;
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -16,7 +17,6 @@ use crate::connection::context::Context;
 use crate::connection::download::Download;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
-use crate::terminal::secret;
 use crate::terminal::stop::unless_stopped;
 use crate::voter::acts::erasures::ALL_ERASURES;
 

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use aegis_answers::{Absence, ClusterNode, ClusterStatus};
 use aegis_client::{Client, ClientError, FetchedPage};
+use aegis_explain::time::local;
 use futures::future::join_all;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
 use crate::terminal::console::plain;
-use crate::terminal::time::local;
 
 /// The time after which an absence is no longer shown.
 const SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);

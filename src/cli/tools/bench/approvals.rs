@@ -4,7 +4,7 @@
 //! verified against the genesis document. The measured time includes all of this, also the signing.
 
 use aegis_answers::ProposalReceipt;
-use aegis_client::{CheckedBallotForm, Client, VoterInput, signed_document};
+use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, VoterInput};
 use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, Choice, Outcome};
 use aegis_verify::Epochs;
@@ -21,7 +21,6 @@ use super::opened::{OpenedProposals, PERIOD_S};
 use super::report::{Latencies, ms, show};
 use super::us;
 use crate::connection::context::Context;
-use crate::services::gate::GateRequest;
 use crate::terminal::failure::{Exit, Failure};
 use crate::tools::temporary::{TemporaryAgent, TemporaryAgents};
 
@@ -148,19 +147,21 @@ impl ApprovalMeasurement<'_> {
 
     async fn ask(&self, approvers: &[&TemporaryAgent]) -> Result<AskedApproval, Failure> {
         let approvers: Vec<&AgentId> = approvers.iter().map(|voter| &voter.id).collect();
-        let asking = GateRequest {
+        let asking = ApprovalRequest {
             requester: self.asks.id.as_str(),
             title: "Measure",
             reason: "A measurement.",
             action: &json!({"measure": true}),
             need: u32::try_from(approvers.len()).map_err(Failure::failed)?,
             approvers: &approvers,
-            within: PERIOD_S,
+            within_s: PERIOD_S,
+            run_sha256: Digest::of(uuid::Uuid::new_v4()),
         };
-        let document = crate::author::propose::canonical(&asking.document()?)?;
-        let signature = self.asks.signer().proposal(self.cluster, &document);
-        let body = signed_document(&document, &signature);
-        let receipt: ProposalReceipt = self.client.post_same("/approvals", &body).await?.read()?;
+        let document = crate::author::propose::canonical(&asking.document()?.to_string())?;
+        let asked = self
+            .client
+            .request_approval(self.cluster, &asking, self.asks.signer());
+        let receipt: ProposalReceipt = asked.await?.read()?;
         Ok(AskedApproval {
             id: receipt.proposal_id,
             document: Digest::of(&document),

@@ -36,7 +36,7 @@ impl OpenedProposals {
         if is_secret {
             document["secret"] = true.into();
         }
-        let receipt: ProposalReceipt = client.post_once("/proposals", &document).await?.read()?;
+        let receipt: ProposalReceipt = client.submit(&document).await?.read()?;
         self.add(&receipt.proposal_id)?;
         Ok(receipt.proposal_id)
     }

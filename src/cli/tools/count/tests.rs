@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use super::*;
 
 fn read(text: &str) -> Election {
-    election::parse(text.into(), None).unwrap()
+    aegis_elections::parse(text.into(), None).unwrap()
 }
 
 fn counted(election: &Election, method: CountMethod) -> Value {

@@ -7,12 +7,12 @@ use std::path::Path;
 use aegis_client::{NewAgent, Signer};
 use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
+use aegis_files::secret;
 use aegis_ledger::AgentId;
 use zeroize::Zeroizing;
 
 use super::roll_calls::{HouseMember, RollCalls};
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 
 /// A member of the House as an agent.
 #[derive(Debug)]

@@ -27,7 +27,9 @@ use std::time::Duration;
 use aegis_answers::AuditVerdictBody;
 use aegis_client::Client;
 use aegis_crypto::Digest;
+use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
+use aegis_registrar::ServeHttp;
 use clap::Args;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
@@ -37,7 +39,6 @@ use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::secret;
 use crate::terminal::stop::StopSignals;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next::{self, CertifiedDecision, TrialCluster};
@@ -107,6 +108,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DemoArgs) -> Result<()
         folder: &folder,
         places: &places,
         calls: &calls,
+        serve_http: context.local.http_server(),
     };
     let done = tokio::select! {
         biased;
@@ -223,6 +225,7 @@ struct Demo<'d> {
     folder: &'d ClusterFolder,
     places: &'d [DemoAddresses],
     calls: &'d RollCalls,
+    serve_http: ServeHttp,
 }
 
 impl Demo<'_> {
@@ -412,7 +415,11 @@ impl Demo<'_> {
         let (newcomer, guests) = (&played.newcomer, &played.guests);
         let opened =
             FirstVotes::open(client, self.folder, &place.endpoint, port, newcomer, guests).await?;
-        tokio::spawn(opened.registrar.serve(std::future::pending()));
+        tokio::spawn(
+            opened
+                .registrar
+                .serve(self.serve_http, std::future::pending()),
+        );
         Ok(opened.link)
     }
 

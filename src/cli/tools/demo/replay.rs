@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use aegis_answers::{AcceptedVote, Proposal, ProposalReceipt, Results};
-use aegis_client::{CheckedBallotForm, Client, VoterInput, certificate, signed_document};
-use aegis_crypto::{Digest, canonicalize};
+use aegis_client::{CheckedBallotForm, Client, VoterInput, certificate};
+use aegis_crypto::Digest;
 use aegis_ledger::{Choice, Genesis, Ordinal};
 use aegis_verify::{Epochs, verify_checkpoint};
 use bytes::Bytes;
@@ -28,8 +28,6 @@ const CERTIFY_TIMEOUT: Duration = Duration::from_secs(60);
 const CHECKPOINT_POLL: Duration = Duration::from_millis(50);
 /// The error code of a node that has no checkpoint yet.
 const NO_CHECKPOINT: &str = "no_checkpoint";
-/// The deepest nesting of a document.
-const DEPTH_MAX: u8 = 8;
 
 /// The members, their votes and the nodes that take them.
 pub(crate) struct Replay<'r> {
@@ -81,9 +79,8 @@ impl Replay<'_> {
             });
         }
         let document = self.document(column);
-        let signature = author.signer().proposal(self.cluster_id, &document);
-        let body = signed_document(&document, &signature);
-        let receipt: ProposalReceipt = client.post_same("/proposals", &body).await?.read()?;
+        let submitted = client.submit_signed_for(self.cluster_id, &document, author.signer());
+        let receipt: ProposalReceipt = submitted.await?.read()?;
         Ok(Bill {
             column,
             proposal_id: receipt.proposal_id,
@@ -102,7 +99,7 @@ impl Replay<'_> {
             "electorate": electorate,
             "open": true,
         });
-        canonicalize(&document.to_string(), DEPTH_MAX).expect("it was just written as JSON")
+        document.to_string()
     }
 
     /// The agents that have voted on a bill in an earlier run.

@@ -4,6 +4,7 @@ use aegis_answers::BatchResults;
 use aegis_client::{Client, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
+use aegis_elections::{Election, RankedBallots};
 use aegis_ledger::count::OptionNo;
 use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, ProposalNo, Rank, Step};
 use serde_json::{Value, json};
@@ -13,7 +14,6 @@ use crate::connection::context::Context;
 use crate::operator::registrar::Registrar;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::Failure;
-use crate::tools::election::{Election, RankedBallots};
 use crate::tools::temporary::TemporaryAgents;
 
 pub(super) struct Booth<'b> {

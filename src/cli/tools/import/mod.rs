@@ -10,7 +10,9 @@ use std::path::PathBuf;
 
 use aegis_answers::Results;
 use aegis_client::Client;
+use aegis_elections::Election;
 use aegis_explain::OptionCount;
+use aegis_explain::time::parse_seconds;
 use aegis_ledger::ELECTORATE_MAX;
 use clap::{Args, Subcommand, ValueEnum};
 
@@ -19,9 +21,7 @@ use crate::connection::orders::REGISTRAR_KEY;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::terminal::time::parse_seconds;
 use crate::tools::count::remarks;
-use crate::tools::election::{self, Election};
 use crate::tools::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
 use crate::voter::sheet;
 use booth::Booth;
@@ -73,7 +73,8 @@ impl RankedMethod {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> Result<(), Failure> {
     let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
-    let election = election::read(&args.file, args.encoding.as_deref())?;
+    let election =
+        aegis_elections::read(&args.file, args.encoding.as_deref()).map_err(Failure::failed)?;
     for remark in &election.remarks.file {
         context.console.note(plain(remark))?;
     }

@@ -1,6 +1,7 @@
 //! `aegis act erasures`: lists the orders to erase texts, and shows which nodes have removed the texts from their files.
 
 use aegis_client::{Client, segment};
+use aegis_explain::time::local;
 use aegis_ledger::ErasureNo;
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -9,7 +10,6 @@ use crate::connection::context::{Context, show_all};
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 
 pub(crate) const ALL_ERASURES: &str = "/erasures?limit=1000";
 

@@ -6,6 +6,7 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use aegis_crypto::{JsonLimits, from_slice_strict};
+use aegis_explain::time::parse_moment;
 use aegis_ledger::{
     Act, AgentId, Argument, DelegationScope, ErasureGround, ErasureNo, Form, Name, OperationSpec,
     Ppb, ProposalNo, Role,
@@ -15,11 +16,10 @@ use clap::{Arg, ArgAction, ArgMatches, Command, FromArgMatches, Subcommand};
 use serde_json::json;
 
 use super::{now, parse_category};
-use crate::connection::keygen::parse_jwk;
-use crate::connection::policy_file;
 use crate::terminal::failure::Failure;
+use crate::terminal::jwk::parse_jwk;
 use crate::terminal::thumbprint;
-use crate::terminal::time::parse_moment;
+use crate::voter::policy_file;
 
 /// Acts whose subcommand is not named after the act. Released versions already have these names.
 const WORDS: [(&str, &str); 7] = [

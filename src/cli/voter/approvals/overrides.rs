@@ -4,6 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_client::Client;
+use aegis_explain::time::local;
+use aegis_files::secret;
 use aegis_ledger::acts::RecordOverride;
 use clap::Args;
 use jiff::Timestamp;
@@ -12,9 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::connection::context::{Context, show_all};
 use crate::connection::orders::OrderSigner;
 use crate::terminal::failure::Failure;
-use crate::terminal::secret;
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 use crate::voter::acts::give;
 
 const OVERRIDES: &str = "/approval-overrides?limit=1000";

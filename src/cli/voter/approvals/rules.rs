@@ -1,18 +1,18 @@
 //! Rules for approvals. The owners of a space set them to say in advance who approves what.
 
 use aegis_client::{Client, segment};
+use aegis_explain::approval::listed;
+use aegis_explain::time::local;
 use aegis_ledger::Name;
 use clap::Args;
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::listed;
 use crate::connection::context::{Context, show_all};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
-use crate::terminal::time::local;
 
 const RULES: &str = "/approval-rules?limit=1000";
 

@@ -1,0 +1,371 @@
+//! `aegis gate`: runs a command after named people or agents have approved exactly this command.
+//!
+//! The approval is valid for one run, since it names a random number that only this process knows. Before the command
+//! starts, the receipt is verified on this machine against the genesis document, and the approval is marked as used. A
+//! crash therefore never leads to a second run. If anything is in doubt, the command does not run. With `--detach`, the
+//! number is written to a ticket file, with which the requester can run the command later.
+
+mod action;
+mod asked;
+mod copies;
+mod environment;
+mod fixed;
+mod input;
+mod later;
+mod nodes;
+mod overriding;
+mod pending;
+mod program;
+mod receipt;
+mod run_number;
+mod script;
+mod ticket;
+
+use std::env;
+use std::path::PathBuf;
+
+use aegis_answers::ProposalReceipt;
+use aegis_client::{ApprovalRequest, Client};
+use aegis_crypto::Digest;
+use aegis_explain::approval::listed;
+use aegis_explain::time::parse_seconds;
+use aegis_ledger::{AgentId, IdError, Name, ProposalNo};
+use clap::Args;
+use jiff::Timestamp;
+use serde_json::json;
+
+use crate::author::propose::Author;
+use crate::connection::context::Context;
+use crate::connection::home;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+use action::{Action, CommandRequest, CommandStart};
+use asked::RequiredApprovals;
+use environment::Environment;
+use nodes::different_nodes;
+use pending::PendingApproval;
+pub(crate) use pending::use_up;
+pub(crate) use receipt::TrustArgs;
+use run_number::draw_run;
+use ticket::Ticket;
+
+const EXIT_CODES: &str = "\
+Exit codes: the command's own if it ran; otherwise
+  120  an approver refused
+  121  too few approvers answered in time, or the request was withdrawn
+  122  in doubt: the cluster or its committee did not answer, the receipt is not valid, or a file has changed
+  123  with --no-wait: the approvers have not decided yet
+  1-5  an error before the approvers were asked; aegis --help explains these codes";
+
+/// The options that apply only to a new request.
+const OF_REQUESTS: [&str; 13] = [
+    "groups",
+    "rule",
+    "detach",
+    "need",
+    "of",
+    "within",
+    "title",
+    "reason",
+    "bind",
+    "variables",
+    "secret_variables",
+    "copy",
+    "command",
+];
+/// A day, in seconds.
+const DAY_S: u64 = 86_400;
+
+#[derive(Debug, Args)]
+#[command(after_long_help = EXIT_CODES)]
+pub(crate) struct GateArgs {
+    /// How many of the approvers must approve
+    #[arg(long, value_name = "N", required_unless_present_any = ["resume", "rule"], value_parser = clap::value_parser!(u32).range(1..))]
+    need: Option<u32>,
+    /// The agents to ask for approval, like alice,bob,carol
+    #[arg(long, value_name = "ID", value_delimiter = ',', value_parser = parse_id,
+          required_unless_present_any = ["resume", "rule", "groups"])]
+    of: Vec<AgentId>,
+    /// Also ask all current members of this group, except you
+    #[arg(long = "group", value_name = "NAME")]
+    groups: Vec<Name>,
+    /// Ask the people whom this approval rule names; `aegis approvals rules` lists the rules
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["need", "of", "groups"])]
+    rule: Option<Name>,
+    /// In an emergency, run the command at once, without the approvals that --rule asks for. Everybody in the space is
+    /// told, with this reason
+    #[arg(
+        long = "override",
+        value_name = "REASON",
+        requires = "rule",
+        conflicts_with = "detach",
+        hide_short_help = true
+    )]
+    override_reason: Option<String>,
+    /// With --override: the version of the rule, which is needed only if the cluster cannot be reached
+    #[arg(
+        long,
+        value_name = "N",
+        requires = "override_reason",
+        default_value_t = 1,
+        hide_short_help = true
+    )]
+    rule_version: u32,
+    /// How long the approvers have to answer
+    #[arg(long, value_name = "TIME", default_value = "30m", value_parser = parse_seconds)]
+    within: u64,
+    /// The request's title, in one line; by default the command itself
+    #[arg(long, value_name = "TEXT", hide_short_help = true)]
+    title: Option<String>,
+    /// Why the command should run
+    #[arg(long, value_name = "TEXT", default_value = "")]
+    reason: String,
+    /// A file that the command reads. Approvers see its SHA-256. If an argument of the command names the file, the
+    /// command gets a private copy; otherwise the command runs only if the file has not changed since the request
+    #[arg(long, value_name = "FILE")]
+    bind: Vec<PathBuf>,
+    /// Pass this environment variable on to the command, besides PATH, HOME, USER, LOGNAME, LANG, LC_* and TZ.
+    /// Approvers see its value unless it looks like a secret
+    #[arg(long = "env", value_name = "NAME", hide_short_help = true)]
+    variables: Vec<String>,
+    /// Pass this environment variable on to the command, and hide its value from approvers
+    #[arg(long = "secret-env", value_name = "NAME", hide_short_help = true)]
+    secret_variables: Vec<String>,
+    /// Run a private copy of the program. This works only if the program needs no other files from its folder
+    #[arg(long, hide_short_help = true)]
+    copy: bool,
+    /// Ask for approval, write a ticket to this new file, and return. To run the command later, use --resume with the
+    /// ticket
+    #[arg(long, value_name = "TICKET")]
+    detach: Option<PathBuf>,
+    /// How long from now --resume can start the command; by default a day longer than --within
+    #[arg(long, value_name = "TIME", requires = "detach", value_parser = parse_seconds, hide_short_help = true)]
+    start_within: Option<u64>,
+    /// Allow --resume on any machine that has the same files at the same paths
+    #[arg(long, requires = "detach", hide_short_help = true)]
+    any_machine: bool,
+    /// Wait for the approval that --detach has asked for, then run the command of this ticket. This works only in the
+    /// folder in which the approval was requested
+    #[arg(long, value_name = "TICKET", conflicts_with_all = OF_REQUESTS)]
+    resume: Option<PathBuf>,
+    /// Do not wait for the approvers: exit with 123 if they have not decided yet
+    #[arg(long, requires = "resume", hide_short_help = true)]
+    no_wait: bool,
+    #[command(flatten)]
+    author: Author,
+    #[command(flatten)]
+    trust: TrustArgs,
+    /// The command to run, with its arguments
+    #[arg(
+        last = true,
+        required_unless_present = "resume",
+        value_name = "COMMAND"
+    )]
+    command: Vec<String>,
+}
+
+/// Parses one id of a comma-separated list. Many people write a space after the comma.
+fn parse_id(text: &str) -> Result<AgentId, IdError> {
+    text.trim().parse()
+}
+
+pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result<(), Failure> {
+    if let Err(error) = copies::remove_abandoned() {
+        let what =
+            format!("cannot remove file copies that an earlier `aegis gate` left behind: {error}");
+        context.console.note(what)?;
+    }
+    if let (None, Some(reason), Some(rule)) = (&args.resume, &args.override_reason, &args.rule) {
+        return overriding::run(context, &args, reason, rule).await;
+    }
+    if context.global.space.is_some() {
+        let client = context.client()?;
+        args.author.complete(&client).await?;
+        for id in &mut args.of {
+            *id = home::agent(&client, id).await?;
+        }
+    }
+    match &args.resume {
+        Some(ticket) => later::resume(context, &args, ticket).await,
+        None => ask(context, &args).await,
+    }
+}
+
+/// Asks for an approval. Then runs the command once it is approved, or writes a ticket for a later run.
+async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> {
+    let action = args.prepare()?;
+    let client = context.client()?;
+    let trust = args.trust.begin(&client).await?;
+    let asked = RequiredApprovals::of(args, &client).await?;
+    let run = draw_run()?;
+    let answer_until = in_seconds(args.within)?;
+    let use_until = args.use_until()?;
+    let document = args.document(&action, &asked, Digest::of(run.as_bytes()), use_until)?;
+    let document = args.author.document(&client, &document).await?;
+    let cluster = client.cluster_id().await?;
+    if let Some(ticket) = &args.detach {
+        ticket::reserve(ticket)?;
+    }
+    warn(context, &action)?;
+    // From here on, a signal that stops this process withdraws the request.
+    let mut stop = StopSignals::new()?;
+    let sent = args.author.send(&client, &document).await;
+    if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
+        ticket::remove(ticket)?;
+    }
+    let sent: ProposalReceipt = match sent {
+        Ok(answer) => answer.read()?,
+        Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
+    };
+    let id: ProposalNo = sent
+        .proposal_id
+        .parse()
+        .map_err(Failure::context("the node's answer"))?;
+    let (need, of) = (asked.need, listed(&asked.approvers));
+    context
+        .console
+        .note(format_args!("{id} needs the approval of {need} of {of}"))?;
+    let pending = PendingApproval {
+        id,
+        document: Digest::of(&document),
+        by: args.author.orderer(),
+        answer_until,
+        use_until,
+        waits: true,
+    };
+    if let (Some(file), Some(use_until)) = (&args.detach, use_until) {
+        let ticket = Ticket {
+            approval: id.to_string(),
+            cluster,
+            run: run.to_string(),
+            answer_until,
+            bound: args.bind.clone(),
+            document,
+        };
+        if let Err(failure) = ticket.write(file) {
+            // Without the ticket, nobody could run the command, so the request is withdrawn.
+            let withdrawn = pending.withdraw(context, &client).await;
+            return withdrawn.map_err(|outcome| failure.noting(&outcome.to_string()));
+        }
+        return later::detached(context, &ticket, use_until, file);
+    }
+    let needed = trust.as_ref().map_or(1, |trust| trust.liars_max + 1);
+    warn_of_liars(context, &client, needed).await?;
+    let ready = tokio::select! {
+        ready = pending.ready(context, &client, trust.as_ref()) => Some(ready),
+        () = stop.asked() => None,
+    };
+    let Some(ready) = ready else {
+        return pending.withdraw(context, &client).await;
+    };
+    ready?;
+    pending.run(context, &client, &action, &mut stop).await
+}
+
+fn current_folder() -> Result<PathBuf, Failure> {
+    env::current_dir().map_err(Failure::context("cannot find the current folder"))
+}
+
+/// The time `seconds` from now, without fractions of a second.
+fn in_seconds(seconds: u64) -> Result<Timestamp, Failure> {
+    let now = Timestamp::now().as_second();
+    let time = i64::try_from(seconds).ok().and_then(|seconds| {
+        let time = now.checked_add(seconds)?;
+        Timestamp::from_second(time).ok()
+    });
+    time.ok_or_else(|| Failure::say(Exit::Usage, "--within or --start-within is too long"))
+}
+
+/// Prints warnings about the command for the requester.
+fn warn(context: &mut Context<'_>, action: &Action) -> Result<(), Failure> {
+    let mut warnings = action.warnings().into_iter();
+    warnings.try_for_each(|warning| context.console.note(warning))
+}
+
+/// Warns the requester if the nodes that have to confirm the use of the approval could all lie.
+async fn warn_of_liars(
+    context: &mut Context<'_>,
+    client: &Client,
+    needed: usize,
+) -> Result<(), Failure> {
+    let different = different_nodes(client).await.len();
+    if different >= needed {
+        return Ok(());
+    }
+    context.console.note(format_args!(
+        "name {needed} different nodes with --endpoint, not {different}: otherwise dishonest nodes could let the \
+         command run twice"
+    ))
+}
+
+impl GateArgs {
+    fn requester(&self) -> &str {
+        self.author.agent().map_or("administrator", AgentId::as_str)
+    }
+
+    fn title(&self) -> String {
+        let command = || plain(&self.command.join(" ")).chars().take(200).collect();
+        self.title.clone().unwrap_or_else(command)
+    }
+
+    fn prepare(&self) -> Result<Action, Failure> {
+        Action::prepare(CommandRequest {
+            words: &self.command,
+            folder: &current_folder()?,
+            bound: &self.bind,
+            environment: &Environment::take(&self.variables, &self.secret_variables)?,
+            copies_program: self.copy,
+            start: match self.detach {
+                None => CommandStart::Now,
+                Some(_) => CommandStart::Later {
+                    on_any_machine: self.any_machine,
+                },
+            },
+        })
+    }
+
+    /// The latest time at which `--resume` can start the command; `None` without `--detach`.
+    fn use_until(&self) -> Result<Option<Timestamp>, Failure> {
+        if self.detach.is_none() {
+            return Ok(None);
+        }
+        let seconds = self
+            .start_within
+            .unwrap_or_else(|| self.within.saturating_add(DAY_S));
+        if seconds < self.within {
+            let what =
+                "--start-within must not be shorter than --within, the time for the approvers";
+            return Err(Failure::say(Exit::Usage, what));
+        }
+        in_seconds(seconds).map(Some)
+    }
+
+    fn document(
+        &self,
+        action: &Action,
+        asked: &RequiredApprovals,
+        run_sha256: Digest,
+        use_until: Option<Timestamp>,
+    ) -> Result<String, Failure> {
+        let asking = ApprovalRequest {
+            requester: self.requester(),
+            title: &self.title(),
+            reason: &self.reason,
+            action: &action.shown,
+            approvers: &asked.approvers,
+            need: asked.need,
+            within_s: self.within,
+            run_sha256,
+        };
+        let mut document = asking.document()?;
+        let mut metadata = asked.metadata.clone();
+        if let Some(use_until) = use_until {
+            metadata["aegis"]["use_until"] = json!(use_until);
+        }
+        if !metadata.is_null() {
+            document["metadata"] = metadata;
+        }
+        Ok(document.to_string())
+    }
+}

@@ -1,0 +1,548 @@
+//! The MCP tools with which a model acts as an agent.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use aegis_answers::ApprovalDetails;
+use aegis_client::follow::{self, EventFollower};
+use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput, segment};
+use aegis_crypto::{Digest, SecretKey};
+use aegis_explain::SECRET_VOTE;
+use aegis_ledger::{AgentId, BallotAnswer, Choice, ProposalNo};
+use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use http::request::Parts;
+use jiff::Timestamp;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value, json};
+use tokio::sync::OnceCell;
+use tokio::time::{Instant, timeout_at};
+
+use super::arguments::{self, unquote};
+use super::reading;
+use super::run::{self, ModelRun};
+use super::tools::{
+    ApprovalAnswer, ApprovalArguments, Awaited, Browsed, LookedUp, ModelPermissions, NewProposal,
+    Nothing, Use, Vote, schema,
+};
+use super::views;
+use crate::author::propose::document_of;
+use crate::connection::orders::OrderSigner;
+use crate::gate::{TrustArgs, use_up};
+use crate::terminal::console::{Console, plain};
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::ToolRequest;
+use crate::voter::approvals::{self, request_under};
+use crate::voter::encryption::{self, CommitteeSource};
+use crate::voter::vote;
+
+/// The default wait for a decision. Most MCP clients wait longer than this for a tool.
+const WAIT: Duration = Duration::from_secs(45);
+const WAIT_MAX: Duration = Duration::from_secs(300);
+/// The longest wait for the certificate of a receipt.
+const RECEIPT_PATIENCE: Duration = Duration::from_secs(30);
+/// The default time that approvers have to answer, in seconds.
+const WITHIN_S: u64 = 1_800;
+/// The most open proposals that are checked for whether the agent still has to vote.
+const OPEN_MAX: usize = 50;
+/// The fields of a proposal document that are not strings.
+const STRUCTURED: [&str; 10] = [
+    "budget",
+    "content",
+    "electorate",
+    "evidence",
+    "impact",
+    "max_rounds",
+    "metadata",
+    "open",
+    "options",
+    "voting_period_s",
+];
+
+/// The agent that a model acts as.
+pub(super) struct ModelAgent {
+    pub(super) client: Client,
+    pub(super) id: AgentId,
+    pub(super) key: SecretKey,
+    pub(super) orderer: OrderSigner,
+    pub(super) powers: ModelPermissions,
+    pub(super) trust: TrustArgs,
+    pub(super) tool_request: ToolRequest,
+    /// The longest time that a node may delay an answer until something changes (long polling), in seconds.
+    pub(super) wait_s: u64,
+    /// Set once a node has confirmed that a model may act as this agent.
+    pub(super) admitted: OnceCell<()>,
+    /// The approvals that the model has read: a digest of their content for each id.
+    pub(super) shown: Mutex<BTreeMap<String, Digest>>,
+}
+
+/// The fields that are needed from a node's answer about an agent.
+#[derive(Deserialize)]
+struct AgentStatus {
+    r#type: String,
+    status: String,
+}
+
+/// The status of a proposal.
+#[derive(Deserialize)]
+struct ProposalStanding {
+    certified: bool,
+    results: ResultStatus,
+}
+
+#[derive(Deserialize)]
+struct ResultStatus {
+    status: String,
+}
+
+/// A proposal whose voting is open.
+#[derive(Deserialize)]
+struct VotableProposal {
+    proposal_id: String,
+    title: String,
+    r#type: String,
+    voting_deadline: Option<Timestamp>,
+}
+
+/// The round of a ballot that the agent has cast.
+#[derive(Deserialize)]
+struct CastRound {
+    round: u32,
+}
+
+impl Tools for ModelAgent {
+    fn instructions(&self) -> String {
+        format!("You act as the agent `{}`. {INSTRUCTIONS}", self.id)
+    }
+
+    fn tools(&self) -> Vec<Tool> {
+        self.powers.tools()
+    }
+
+    fn has(&self, name: &str) -> bool {
+        self.powers.has(name)
+    }
+
+    fn call<'t>(
+        &'t self,
+        name: &'t str,
+        arguments: Map<String, Value>,
+        _: Option<&'t Parts>,
+    ) -> BoxFuture<'t, CallToolResult> {
+        async move {
+            let done = match name {
+                // The model wrote this command itself, so the result is not marked as untrusted text.
+                "use_approval" => self
+                    .use_approval(arguments)
+                    .await
+                    .map(CallToolResult::structured),
+                name => self.carry_out(name, arguments).await.map(answered),
+            };
+            done.unwrap_or_else(|failure| failed(failure.to_string()))
+        }
+        .boxed()
+    }
+}
+
+impl ModelAgent {
+    /// Checks that a model may act as this agent. A successful check is not repeated.
+    pub(super) async fn admit(&self) -> Result<(), Failure> {
+        let check = async || {
+            let path = format!("/agents/{}", segment(self.id.as_str()));
+            let known: AgentStatus = self.client.get(&path).await?.read()?;
+            if known.r#type == "human" {
+                let what = format!(
+                    "{} is registered as a person, and no model may act as a person",
+                    self.id
+                );
+                return Err(Failure::say(Exit::Usage, what).advise(
+                    "the model needs an agent of its own:\n  \
+                     aegis keygen model.pem\n  \
+                     aegis agent register model --type llm --key model.pem --registrar-key registrar.pem",
+                ));
+            }
+            if known.status != "active" {
+                let what = format!(
+                    "{} is {}, so it cannot take part",
+                    self.id,
+                    plain(&known.status)
+                );
+                return Err(Failure::say(Exit::Failed, what));
+            }
+            Ok(())
+        };
+        self.admitted.get_or_try_init(check).await.copied()
+    }
+
+    async fn carry_out(
+        &self,
+        name: &str,
+        mut arguments: Map<String, Value>,
+    ) -> Result<Value, Failure> {
+        self.admit().await?;
+        match name {
+            "what_needs_me" => {
+                let Nothing {} = read(name, arguments)?;
+                self.what_needs_me().await
+            }
+            "wait_for_decision" => self.wait(read(name, arguments)?).await,
+            "request_approval" => self.ask(read(name, arguments)?).await,
+            "vote" => self.vote(read(name, arguments)?).await,
+            "answer_approval" => self.answer(read(name, arguments)?).await,
+            "propose" => {
+                let proposal: NewProposal = read(name, arguments)?;
+                Ok(self.submit(&proposal.document().to_string()).await?)
+            }
+            "look_up" => {
+                let LookedUp { id } = read(name, arguments)?;
+                if let Some(approval) = self.approval(&id).await? {
+                    return Ok(self.show(&approval));
+                }
+                reading::look_up(&self.client, &id).await
+            }
+            "browse" => {
+                let wanted: Browsed = read(name, arguments)?;
+                if wanted.kind == "approvals" {
+                    let pending = approvals::pending(&self.client, None).await?;
+                    let shown = pending.iter().map(|(_, approval)| self.show(approval));
+                    return Ok(json!({"approvals": shown.collect::<Vec<_>>()}));
+                }
+                reading::browse(&self.client, &wanted).await
+            }
+            name if READ_TOOLS.contains(&name) => {
+                let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
+                let answer: Value = self.client.get(&path).await?.read()?;
+                self.note_shown(&answer);
+                Ok(answer)
+            }
+            // The remaining tool takes a complete proposal document.
+            _ => {
+                unquote(&mut arguments, &STRUCTURED);
+                self.submit(&Value::Object(arguments).to_string()).await
+            }
+        }
+    }
+
+    fn signer(&self) -> Signer<'_> {
+        Signer {
+            id: &self.id,
+            key: &self.key,
+        }
+    }
+
+    async fn submit(&self, document: &str) -> Result<Value, Failure> {
+        let document = document_of(&self.client, Some(&self.id), document).await?;
+        let answer = self.client.submit_signed(&document, self.signer()).await?;
+        Ok(answer.read()?)
+    }
+
+    /// Returns the approval with this id, or `None` if the id belongs to something else.
+    async fn approval(&self, id: &str) -> Result<Option<ApprovalDetails>, Failure> {
+        if !id.starts_with("prop_") {
+            return Ok(None);
+        }
+        let answer = self
+            .client
+            .get(&format!("/approvals/{}", segment(id)))
+            .await;
+        match answer.map_err(Failure::from) {
+            Ok(answer) => Ok(Some(answer.read()?)),
+            Err(failure) if failure.refusal().is_some() => Ok(None),
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Formats an approval for the model, and records that the model has read it. Only then may the model answer it.
+    fn show(&self, approval: &ApprovalDetails) -> Value {
+        let mut shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
+        shown.insert(approval.approval_id.clone(), question(approval));
+        views::approval(approval)
+    }
+
+    /// Records the approvals in a node's answer as read, since the model gets that answer unchanged.
+    fn note_shown(&self, answer: &Value) {
+        let listed = answer["approvals"].as_array().into_iter().flatten();
+        for value in listed.chain([answer]) {
+            if let Ok(approval) = ApprovalDetails::deserialize(value) {
+                self.show(&approval);
+            }
+        }
+    }
+
+    async fn what_needs_me(&self) -> Result<Value, Failure> {
+        let approvals = approvals::pending(&self.client, Some(&self.id)).await?;
+        let approvals = approvals.iter().map(|(_, approval)| self.show(approval));
+        let approvals: Vec<_> = approvals.collect();
+        let path = "/proposals?status=voting&limit=100";
+        let mut open: Vec<VotableProposal> = self.client.all(path, "proposals").await?;
+        open.retain(|open| open.r#type != "approval");
+        let mut votes = Vec::new();
+        for proposal in open.iter().take(OPEN_MAX) {
+            if self.is_awaited(&proposal.proposal_id).await? {
+                votes.push(json!({
+                    "id": proposal.proposal_id,
+                    "title": proposal.title,
+                    "until": proposal.voting_deadline,
+                }));
+            }
+        }
+        let not_looked_at = open.len().saturating_sub(OPEN_MAX);
+        Ok(
+            json!({"approvals": approvals, "votes": votes, "proposals_not_looked_at": not_looked_at}),
+        )
+    }
+
+    /// Returns true if the agent may vote on an open proposal, and has not voted in this round.
+    async fn is_awaited(&self, proposal: &str) -> Result<bool, Failure> {
+        let (proposal, me) = (segment(proposal), segment(self.id.as_str()));
+        let path = format!("/proposals/{proposal}/electorate?agent={me}");
+        match self.client.get(&path).await.map_err(Failure::from) {
+            Ok(_) => {}
+            // The agent is not an elector, or voting has just ended.
+            Err(failure) if failure.refusal().is_some() => return Ok(false),
+            Err(failure) => return Err(failure),
+        }
+        let ballot = CheckedBallotForm::read(&self.client, &proposal).await?;
+        let path = format!("/agents/{me}/votes?proposal={proposal}&limit=1000");
+        let cast: Vec<CastRound> = self.client.all(&path, "votes").await?;
+        Ok(cast.iter().all(|cast| cast.round != ballot.form.round))
+    }
+
+    async fn wait(&self, awaited: Awaited) -> Result<Value, Failure> {
+        let seconds = awaited.seconds.map(Duration::from_secs);
+        let end = Instant::now() + seconds.unwrap_or(WAIT).min(WAIT_MAX);
+        let path = format!("/proposals/{}/results", segment(&awaited.id));
+        if let Some(approval) = self.approval(&awaited.id).await? {
+            let approval = self.wait_for_approval(approval, end).await?;
+            let mut answer = self.show(&approval);
+            answer["decided"] = json!(approval.status != "pending");
+            answer["approved"] = json!(["approved", "used"].contains(&approval.status.as_str()));
+            answer["results"] = self.client.get(&path).await?.read()?;
+            return Ok(answer);
+        }
+        let has_committee = self
+            .client
+            .has_committee(&self.client.genesis().await?)
+            .await?;
+        // The position in the events is read before the proposal, so that no event in between is missed.
+        let from = follow::now(&self.client).await?;
+        let mut news = EventFollower::new(&self.client, from).about(&awaited.id);
+        loop {
+            let answer = self.client.get(&path).await?;
+            let standing: ProposalStanding = answer.read()?;
+            let is_open = ["draft", "review", "voting"].contains(&standing.results.status.as_str());
+            let is_decided = standing.certified || (!has_committee && !is_open);
+            let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
+            if is_decided || !has_time {
+                let results: Value = answer.read()?;
+                return Ok(json!({"decided": is_decided, "results": results}));
+            }
+        }
+    }
+
+    async fn wait_for_approval(
+        &self,
+        mut approval: ApprovalDetails,
+        end: Instant,
+    ) -> Result<ApprovalDetails, Failure> {
+        while approval.status == "pending" {
+            let left = end.saturating_duration_since(Instant::now()).as_secs();
+            if left == 0 {
+                break;
+            }
+            let wait_s = self.wait_s.min(left);
+            let path = format!(
+                "/approvals/{}?wait={wait_s}s",
+                segment(&approval.approval_id)
+            );
+            approval = self.client.get(&path).await?.read()?;
+        }
+        Ok(approval)
+    }
+
+    async fn ask(&self, request: ApprovalArguments) -> Result<Value, Failure> {
+        // Checks first whether a receipt could be verified, so that nobody is asked for an approval that could not be
+        // used.
+        self.trust.begin(&self.client).await?;
+        let (asked, need, mut metadata) = match &request.rule {
+            Some(rule) if request.approvers.is_empty() && request.need.is_none() => {
+                let rule = rule
+                    .parse()
+                    .map_err(|error| wrong(format!("`rule`: {error}")))?;
+                let ruled = request_under(&self.client, &rule, self.id.as_str()).await?;
+                let need = ruled.need()?;
+                (ruled.electorate, need, ruled.metadata)
+            }
+            Some(_) => return Err(wrong("with `rule`, leave out `approvers` and `need`")),
+            None => {
+                let named = u64::try_from(request.approvers.len()).unwrap_or(u64::MAX);
+                let need = request.need.unwrap_or(named);
+                if named == 0 || need > named {
+                    let what = format!("`need` is {need}, but `approvers` names {named}");
+                    return Err(wrong(what));
+                }
+                let need = u32::try_from(need).map_err(wrong)?;
+                (request.approvers, need, json!({}))
+            }
+        };
+        let run = ModelRun::draw();
+        let asking = ApprovalRequest {
+            requester: self.id.as_str(),
+            title: &request.title,
+            reason: &request.reason,
+            action: &request.action,
+            approvers: &asked,
+            need,
+            within_s: request.within.unwrap_or(WITHIN_S),
+            run_sha256: run.sha256(&self.key),
+        };
+        let mut document = asking.document()?;
+        metadata["nonce"] = json!(run.nonce);
+        document["metadata"] = metadata;
+        self.submit(&document.to_string()).await
+    }
+
+    async fn use_approval(&self, arguments: Map<String, Value>) -> Result<Value, Failure> {
+        let wanted: Use = read("use_approval", arguments)?;
+        self.admit().await?;
+        let id: ProposalNo = wanted
+            .id
+            .parse()
+            .map_err(|error| wrong(format!("`id`: {error}")))?;
+        let document = self
+            .client
+            .get(&format!("/proposals/{id}/document"))
+            .await?;
+        let digest = Digest::of(&document.body);
+        if !run::is_own(&document.body, self.id.as_str(), &self.key) {
+            return Err(wrong(format!(
+                "you have not requested {id} with request_approval, so you cannot use it"
+            )));
+        }
+        let approval: ApprovalDetails =
+            self.client.get(&format!("/approvals/{id}")).await?.read()?;
+        if approval.status != "approved" {
+            return Err(wrong(format!(
+                "{id} is {}; do not carry out its action",
+                approval.status
+            )));
+        }
+        let trust = self.trust.begin(&self.client).await?;
+        if let Some(trust) = &trust {
+            let mut console = Console::standard();
+            let receipt = trust.check(&mut console, &self.client, id, digest, RECEIPT_PATIENCE);
+            receipt.await?;
+        }
+        use_up(&self.orderer, None, &self.client, trust.as_ref(), id).await?;
+        let document: Value = document.read()?;
+        Ok(json!({"go": true, "action": document["content"]["action"]}))
+    }
+
+    async fn vote(&self, vote: Vote) -> Result<Value, Failure> {
+        let ballot = CheckedBallotForm::read(&self.client, &vote.id).await?;
+        let of = |name: &'static str| move |error| wrong(format!("`{name}`: {error}"));
+        let said = vote::parse_said(&vote.answer).map_err(of("answer"))?;
+        let confidence = vote.confidence.unwrap_or(1.0).to_string();
+        let confidence = vote::parse_confidence(&confidence).map_err(of("confidence"))?;
+        encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
+        let said = vote::meant(&ballot.terms.method, &said);
+        let trust = &self.trust;
+        let source = || CommitteeSource::read(trust.genesis.as_deref(), &trust.accept_founding);
+        let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
+        let reason = ballot.reason(vote.reason.as_deref());
+        let answer = VoterInput {
+            said,
+            confidence,
+            justification: reason.as_deref(),
+            again: true,
+        };
+        let receipt = self
+            .signer()
+            .cast(&self.client, &ballot.form, &answer)
+            .await?;
+        let mut receipt: Value = receipt.read()?;
+        if let BallotAnswer::Encrypted(encrypted) = &answer.said {
+            receipt["code"] = json!(encrypted.code());
+            receipt["ballots"] = json!(SECRET_VOTE);
+        }
+        Ok(receipt)
+    }
+
+    async fn answer(&self, given: ApprovalAnswer) -> Result<Value, Failure> {
+        let (ballot, approval) = approvals::read(&self.client, &given.id).await?;
+        let shown = {
+            let shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
+            shown.get(&approval.approval_id).copied()
+        };
+        if shown != Some(question(&approval)) {
+            return Err(wrong(format!(
+                "first read {} with look_up and judge its action, then answer",
+                approval.approval_id
+            )));
+        }
+        let choice = match given.approve {
+            true => Choice::For,
+            false => Choice::Against,
+        };
+        let reason = ballot.reason(given.reason.as_deref());
+        let answer = VoterInput {
+            justification: reason.as_deref(),
+            again: true,
+            ..VoterInput::plain(choice)
+        };
+        let receipt = self
+            .signer()
+            .cast(&self.client, &ballot.form, &answer)
+            .await?;
+        Ok(receipt.read()?)
+    }
+}
+
+/// Returns a digest of the part of an approval that its approvers judge.
+fn question(approval: &ApprovalDetails) -> Digest {
+    let ApprovalDetails {
+        title,
+        description,
+        requester,
+        action,
+        use_until,
+        ..
+    } = approval;
+    Digest::of(json!([title, description, requester, action, use_until]).to_string())
+}
+
+impl NewProposal {
+    /// Builds the document of a proposal that opens for voting at once.
+    fn document(&self) -> Value {
+        let mut document = json!({
+            "title": self.title,
+            "description": self.description.as_ref().unwrap_or(&self.title),
+            "type": "decision",
+            "content": {},
+            "open": true,
+        });
+        if let Some(options) = &self.options {
+            document["options"] = json!(options);
+            document["method"] = json!(self.method.as_deref().unwrap_or("plurality"));
+        }
+        if let Some(voters) = &self.voters {
+            document["electorate"] = json!(voters);
+        }
+        if let Some(hours) = self.hours {
+            document["voting_period_s"] = json!(hours.saturating_mul(3_600));
+        }
+        document
+    }
+}
+
+/// An error that the model can correct, such as a wrong argument.
+pub(super) fn wrong(reason: impl std::fmt::Display) -> Failure {
+    Failure::say(Exit::Usage, reason)
+}
+
+fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Result<T, Failure> {
+    arguments::read(&schema(tool), arguments).map_err(wrong)
+}

@@ -1,0 +1,231 @@
+//! `aegis committee found`: the administrators appoint a new committee, because the old one has lost its quorum for
+//! good or because there was none.
+
+mod seats;
+mod tables;
+
+use std::path::{Path, PathBuf};
+
+use aegis_client::Client;
+use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
+use aegis_crypto::{Digest, Jwk, Jws, SeatCount, SecretKey, Typ, jws};
+use aegis_files::secret;
+use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
+use clap::Args;
+use serde::Deserialize;
+
+use crate::auditor::founding_file;
+use crate::connection::context::Context;
+use crate::connection::folder::administrator_keys;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::jwk::parse_jwk;
+
+#[derive(Debug, Args)]
+pub(crate) struct FoundArgs {
+    /// A seat and its public key, like node-1={"crv":"Ed25519",...}; by default the nodes that answer keep their
+    /// seats, and other nodes get one if the operator's folder has their key
+    #[arg(long = "seat", value_name = "NAME=JWK", value_parser = parse_seat, conflicts_with = "sign")]
+    seats: Vec<(String, Jwk)>,
+    /// An administrator's private key; more than half of the administrators must sign. By default all keys in the
+    /// operator's folder are used
+    #[arg(long = "administrator-key", value_name = "FILE")]
+    keys: Vec<PathBuf>,
+    /// The file to create; everybody needs it to verify the new committee's certificates
+    #[arg(long, value_name = "FILE", required_unless_present = "sign")]
+    out: Option<PathBuf>,
+    /// Add your signature to this file, which another administrator has created
+    #[arg(long, value_name = "FILE", conflicts_with = "out")]
+    sign: Option<PathBuf>,
+    /// Do not compare the nodes' tables first; seats with unconfirmed tables may then stay silent
+    #[arg(long, conflicts_with = "sign")]
+    no_comparison: bool,
+    /// Do not ask for confirmation
+    #[arg(short, long)]
+    yes: bool,
+}
+
+fn parse_seat(text: &str) -> Result<(String, Jwk), String> {
+    let (name, key) = text.split_once('=').ok_or("write it as NAME=JWK")?;
+    Ok((name.to_owned(), parse_jwk(key)?))
+}
+
+/// The current values that a founding statement must contain.
+#[derive(Deserialize)]
+struct FoundingValues {
+    incarnation: u64,
+    epoch: u64,
+    since: u64,
+    head: Digest,
+}
+
+pub(crate) async fn run(
+    context: &mut Context<'_>,
+    client: &Client,
+    args: &FoundArgs,
+) -> Result<(), Failure> {
+    let genesis = client.genesis().await?;
+    let token_file = context.global.token_file.clone();
+    let operator = token_file.as_deref().map(secret::parent);
+    let (path, claims, mut file) = match (&args.sign, &args.out) {
+        (Some(begun), _) => {
+            let file = founding_file::read(begun)?;
+            (begun, claims_of(begun, &file)?, file)
+        }
+        (None, Some(out)) => {
+            let seats = match args.seats.as_slice() {
+                [] => seats::by_default(client, &genesis, operator).await?,
+                seats => seats.to_vec(),
+            };
+            let file = FoundingFile {
+                version: FoundingFile::VERSION,
+                statements: Vec::new(),
+            };
+            (out, draft(client, &genesis, seats).await?, file)
+        }
+        (None, None) => return Err(Failure::say(Exit::Usage, "give --out or --sign")),
+    };
+    let mut about_tables = tables::take_statements(&mut file);
+    let accepted = match about_tables.first() {
+        Some(statement) => tables::claims_of(statement),
+        None if args.sign.is_some() || args.no_comparison => None,
+        None => tables::to_accept(context, client, &claims).await?,
+    };
+    if let Some(accepted) = accepted {
+        context.console.note(format_args!(
+            "You also accept the tables with the digest {}, which all new seats have after log entry {}.",
+            accepted.digest, accepted.index
+        ))?;
+    }
+    let shown = path.display();
+    let seats = claims.seats.iter();
+    let seats: Vec<_> = seats
+        .map(|seat| {
+            format!(
+                "{} ({})",
+                plain(&seat.name),
+                seat.public_key.public_key().kid()
+            )
+        })
+        .collect();
+    let question = format!(
+        "Appoint a committee of {}? No earlier committee confirms it, so everybody who verifies its \
+         certificates also needs {shown}.",
+        seats.join(", ")
+    );
+    if !args.yes && !context.console.confirm(&question)? {
+        return Err(Failure::not_confirmed("--yes"));
+    }
+    for key in own_keys(&genesis, operator, &args.keys)? {
+        let statement = jws::sign(Typ::FOUNDING, &key, &claims).map_err(Failure::failed)?;
+        // Ed25519 is deterministic, so a repeated signature is the same text.
+        if !file.statements.contains(&statement) {
+            file.statements.push(statement);
+            about_tables.extend(accepted.map(|accepted| accepted.sign(&key)));
+        }
+    }
+    let mut with_tables = file.clone();
+    with_tables.statements.extend(about_tables);
+    let write = |file: &FoundingFile| {
+        let text =
+            serde_json::to_string_pretty(file).map_err(Failure::context("cannot write JSON"))?;
+        let written = match args.sign {
+            Some(_) => secret::replace_public(path, &text),
+            None => secret::create_public(path, text.as_bytes()),
+        };
+        written.map_err(Failure::failed)
+    };
+    let needed = genesis.administrators().len() / 2 + 1;
+    let signed = file.statements.len();
+    if signed < needed {
+        write(&with_tables)?;
+        return context.console.line(format_args!(
+            "{signed} of {needed} required administrators have signed. The next one runs:\n  \
+             aegis committee found --sign {shown} --administrator-key FILE"
+        ));
+    }
+    // Finds errors before the file is written.
+    let founding = Founding::read(&genesis, &file.statements).map_err(Failure::failed)?;
+    write(&file)?;
+    let answer = client.post_once("/committee/founding", &with_tables).await;
+    let answer = answer.map_err(|error| {
+        Failure::from(error).advise(format_args!(
+            "if the cluster has changed since the first signature, remove {shown} and start again"
+        ))
+    })?;
+    if context.wants_json() {
+        return context.show_json(&answer);
+    }
+    let committee = &founding.committee;
+    let count = SeatCount::new(committee.seats.len()).map_or(0, SeatCount::count);
+    context.console.line(format_args!(
+        "Appointed a committee of {count} for epoch {}, from closing {} on.\n\
+         Publish {shown} together with the genesis document. Without it, nobody can verify the\n\
+         certificates of this committee and of later ones:\n  \
+         aegis verify FILE --genesis genesis.json --accept-founding {shown}",
+        committee.epoch, committee.since,
+    ))
+}
+
+/// Builds the statement to sign from the cluster's current state.
+async fn draft(
+    client: &Client,
+    genesis: &Genesis,
+    seats: Vec<(String, Jwk)>,
+) -> Result<FoundingClaims, Failure> {
+    let draft: FoundingValues = client.get("/committee/founding").await?.read()?;
+    Ok(FoundingClaims {
+        aud: genesis.cluster_id(),
+        incarnation: draft.incarnation,
+        epoch: draft.epoch,
+        since: draft.since,
+        head: draft.head,
+        seats: seats
+            .into_iter()
+            .map(|(name, public_key)| FoundedSeat { name, public_key })
+            .collect(),
+        iat: jiff::Timestamp::now().as_second(),
+    })
+}
+
+/// Reads the statement that another administrator has signed.
+fn claims_of(path: &Path, file: &FoundingFile) -> Result<FoundingClaims, Failure> {
+    let what = || {
+        format!(
+            "{} contains no valid statement of an administrator",
+            path.display()
+        )
+    };
+    let first = file.statements.first();
+    let first = first.ok_or_else(|| Failure::say(Exit::Negative, what()))?;
+    let statement = Jws::parse(first, Typ::FOUNDING, STATEMENT_BYTES_MAX);
+    let claims = statement.and_then(|statement| statement.claims());
+    claims.map_err(|error| Failure::new(Exit::Negative, anyhow::Error::new(error).context(what())))
+}
+
+/// Reads the keys to sign with: the named files, or else the administrators' keys in the operator's folder.
+fn own_keys(
+    genesis: &Genesis,
+    operator: Option<&Path>,
+    named: &[PathBuf],
+) -> Result<Vec<SecretKey>, Failure> {
+    let count = u64::try_from(genesis.administrators().len()).unwrap_or(u64::MAX);
+    let known = operator.map(|operator| administrator_keys(operator, count));
+    let known = known.into_iter().flatten().filter(|path| path.exists());
+    let keys = match named {
+        [] => read_keys(&known.collect::<Vec<_>>())?,
+        named => read_keys(named)?,
+    };
+    if keys.is_empty() {
+        return Err(
+            Failure::say(Exit::Usage, "no administrator's key was found")
+                .advise("pass --administrator-key FILE; `aegis init` created administrator.pem in the folder `operator`"),
+        );
+    }
+    Ok(keys)
+}
+
+fn read_keys(files: &[PathBuf]) -> Result<Vec<SecretKey>, Failure> {
+    let keys = files.iter().map(|file| secret::read_key(file));
+    keys.collect::<Result<_, _>>().map_err(Failure::failed)
+}

@@ -1,0 +1,245 @@
+//! `aegis registrar serve`.
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+
+use aegis_answers::ClusterStatus;
+use aegis_client::{Client, until_answered};
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use aegis_registrar::{
+    ClusterFacts, JoinQueue, JoinRules, Logins, Provider, ProviderError, RegistrarServer, base_url,
+};
+use clap::Args;
+use reqwest::Url;
+use tokio::net::TcpListener;
+
+use super::RegistrarKey;
+use crate::connection::context::Context;
+use crate::connection::{home, waiting};
+use crate::terminal::console::Console;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+
+#[derive(Debug, Args)]
+pub(crate) struct EnrolmentServeArgs {
+    #[command(flatten)]
+    key: RegistrarKey,
+    /// The folder for pending requests; created if it does not exist
+    #[arg(long, value_name = "FOLDER", default_value = "registrar")]
+    dir: PathBuf,
+    /// The loopback address to listen on. For other machines, put an HTTPS proxy in front
+    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8010")]
+    listen: SocketAddr,
+    /// The URL at which people's browsers reach the registrar
+    #[arg(long, value_name = "URL")]
+    public_url: Option<Url>,
+    /// An OpenID Connect provider at which people log in to get an invitation
+    #[arg(long, value_name = "URL", requires = "client_id", value_parser = parse_issuer)]
+    issuer: Option<String>,
+    /// The client id that the provider issued to this registrar
+    #[arg(long, value_name = "ID", requires = "issuer")]
+    client_id: Option<String>,
+    /// The file with the client secret that the provider issued (0600)
+    #[arg(long, value_name = "FILE", requires = "issuer")]
+    client_secret: Option<PathBuf>,
+    #[command(flatten)]
+    admission: JoinRuleArgs,
+}
+
+/// Rules on who may join. Somebody must satisfy each kind of rule that is given.
+#[derive(Clone, Debug, Args)]
+struct JoinRuleArgs {
+    /// Admit people of this domain. With Google, they must belong to its Workspace; with other providers, they need a
+    /// verified email address of the domain
+    #[arg(
+        long = "allow-domain",
+        value_name = "DOMAIN",
+        value_delimiter = ',',
+        requires = "issuer"
+    )]
+    domains: Vec<String>,
+    /// Admit the person with this email address, which the provider must have verified
+    #[arg(
+        long = "allow-email",
+        value_name = "ADDRESS",
+        value_delimiter = ',',
+        requires = "issuer"
+    )]
+    emails: Vec<String>,
+    /// Admit only members of this group
+    #[arg(
+        long = "allow-group",
+        value_name = "GROUP",
+        value_delimiter = ',',
+        requires = "issuer"
+    )]
+    groups: Vec<String>,
+    /// The claim in which the provider lists a person's groups
+    #[arg(long, value_name = "CLAIM", default_value = "groups")]
+    group_claim: String,
+    /// Admit only people of this Microsoft Entra tenant, by its id
+    #[arg(
+        long = "allow-tenant",
+        value_name = "ID",
+        value_delimiter = ',',
+        requires = "issuer"
+    )]
+    tenants: Vec<String>,
+}
+
+impl From<JoinRuleArgs> for JoinRules {
+    fn from(args: JoinRuleArgs) -> Self {
+        Self {
+            domains: args.domains,
+            emails: args.emails,
+            groups: args.groups,
+            group_claim: args.group_claim,
+            tenants: args.tenants,
+        }
+    }
+}
+
+/// Checks an issuer's URL, but keeps its spelling, since providers compare it letter by letter.
+fn parse_issuer(text: &str) -> Result<String, String> {
+    let url: Url = text.parse().map_err(|error| format!("{error}"))?;
+    match url.scheme() {
+        "https" | "http" => Ok(text.to_owned()),
+        _ => Err("it must begin with https://".to_owned()),
+    }
+}
+
+impl EnrolmentServeArgs {
+    pub(super) async fn serve(&self, context: &mut Context<'_>) -> Result<(), Failure> {
+        if !self.listen.ip().is_loopback() {
+            return Err(Failure::say(
+                Exit::Usage,
+                "--listen must be a loopback address: the registrar sends tokens over plain HTTP",
+            )
+            .advise("listen on 127.0.0.1, and put an HTTPS proxy in front"));
+        }
+        let listener = TcpListener::bind(self.listen).await;
+        let listener = listener.map_err(Failure::context(format!(
+            "cannot listen on {}",
+            self.listen
+        )))?;
+        let address = listener.local_addr()?;
+        let public_url = self
+            .public_url
+            .as_ref()
+            .map_or_else(|| format!("http://{address}"), base_url);
+        let logins = self.logins(context, &public_url).await?;
+        let client = context.client()?;
+        let status = waiting::for_cluster(&mut context.console, &client).await?;
+        // A cluster that has just started may have no leader yet. Nobody can join before it has one.
+        let genesis = until_answered(|| async {
+            client.get("/policies").await?;
+            client.get("/genesis").await
+        });
+        let genesis = genesis.await?;
+        let queue = JoinQueue::open(&self.dir)?;
+        queue.note_address(&public_url)?;
+        let endpoint = endpoint(&client, status);
+        if is_local(&endpoint) && !is_local(&public_url) {
+            context.console.note(format_args!(
+                "people on other machines cannot reach the cluster at {endpoint}: set `api.public_url` on its nodes"
+            ))?;
+        }
+        let cluster_id = Digest::of(&genesis.body);
+        let space = home::current(&client).await?;
+        let cluster = ClusterFacts {
+            endpoint: Some(endpoint),
+            authority: text(context.authority()?, "the authority's certificate")?,
+            genesis: text(Some(genesis.body.into()), "the genesis document")?,
+        };
+        let (key, url) = (self.key.read()?, public_url.clone());
+        let registrar = RegistrarServer::new(client, key, queue, url, cluster_id, cluster);
+        let registrar = registrar.with_logins(logins, space);
+        context
+            .console
+            .line(format_args!("the registrar listens at {public_url}"))?;
+        let mut stop = StopSignals::new()?;
+        let (serve_http, stop) = (
+            context.local.http_server(),
+            async move { stop.asked().await },
+        );
+        registrar
+            .serve(serve_http, listener, stop, note_for_operator)
+            .await;
+        Ok(())
+    }
+
+    /// Sets up the login, if an issuer is configured. The provider is checked at once, to show wrong settings to the
+    /// operator before anybody logs in.
+    async fn logins(
+        &self,
+        context: &mut Context<'_>,
+        public_url: &str,
+    ) -> Result<Option<Logins>, Failure> {
+        let (Some(issuer), Some(client_id)) = (&self.issuer, &self.client_id) else {
+            return Ok(None);
+        };
+        let rules = JoinRules::from(self.admission.clone());
+        if rules.is_open_to_the_world(issuer) {
+            return Err(Failure::say(
+                Exit::Usage,
+                format_args!("anybody can create accounts at {issuer}, and would get a vote for each"),
+            )
+            .advise(
+                "say who may join with --allow-domain example.org, --allow-email, --allow-group or --allow-tenant",
+            ));
+        }
+        let secret = self.client_secret.as_deref().map(secret::read);
+        let secret = secret.transpose().map_err(Failure::failed)?;
+        let secret = secret.as_deref().map(String::as_str);
+        let provider =
+            Provider::new(issuer, client_id, secret, public_url).map_err(Failure::failed)?;
+        match provider.check().await {
+            Ok(()) => {}
+            Err(error @ ProviderError::Away { .. }) => {
+                let what = format_args!("{error}; people can log in once it answers");
+                context.console.note(what)?;
+            }
+            Err(error @ ProviderError::Unfit(_)) => {
+                let failure = Failure::failed(error);
+                return Err(match issuer.contains("//github.com") {
+                    true => failure.advise(
+                        "GitHub is not an OpenID Connect provider: use one that logs people in with GitHub, like Dex \
+                         or Keycloak",
+                    ),
+                    false => failure,
+                });
+            }
+        }
+        if rules.is_open() {
+            context.console.note(format_args!(
+                "everybody with an account at {issuer} can join; to limit that, use --allow-domain, --allow-email, \
+                 --allow-group or --allow-tenant"
+            ))?;
+        }
+        Ok(Some(Logins::new(provider, rules)))
+    }
+}
+
+/// Prints a note of a running registrar.
+pub(crate) fn note_for_operator(note: String) {
+    // The registrar continues even if nobody can read the note.
+    drop(Console::standard().note(note));
+}
+
+/// Returns true if only this machine can reach the address.
+pub(super) fn is_local(url: &str) -> bool {
+    url.contains("://127.") || url.contains("://localhost") || url.contains("://[::1]")
+}
+
+/// The cluster's address for people: the public URL that its operator set, or else the endpoints that this registrar
+/// uses.
+fn endpoint(client: &Client, status: ClusterStatus) -> String {
+    let own = || client.endpoints().collect::<Vec<_>>().join(",");
+    status.public_url.unwrap_or_else(own)
+}
+
+fn text(bytes: Option<Vec<u8>>, what: &str) -> Result<Option<String>, Failure> {
+    let text = bytes.map(String::from_utf8).transpose();
+    text.map_err(Failure::context(what.to_owned()))
+}

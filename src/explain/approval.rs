@@ -1,0 +1,382 @@
+//! Formats an approval as text for people.
+//!
+//! The requester wrote most of that text, and may be an agent that somebody has manipulated. So each line of the
+//! requester's text begins with `|` or is indented further than any name, and long lines are wrapped here, not by the
+//! terminal. That way no such line looks like one that Aegis wrote.
+
+mod ending;
+
+use aegis_answers::{ApprovalDetails, plain};
+use aegis_crypto::Digest;
+use jiff::Timestamp;
+use serde_json::{Map, Value};
+use unicode_width::UnicodeWidthChar as _;
+
+use crate::time::{left, local};
+pub use ending::ApprovalEnding;
+
+/// The longest line, in columns. It fits into a terminal of 80 columns.
+const WIDTH: usize = 78;
+/// The narrowest column for a value, even if its line then exceeds `WIDTH`.
+const VALUE_WIDTH_MIN: usize = 20;
+/// The widest name that values are aligned to. The value of a longer name starts on the next line.
+const NAME_WIDTH_MAX: usize = 16;
+/// The fields of a command that `aegis gate` describes, most important first, each with its label.
+const COMMAND: [(&str, &str); 12] = [
+    ("program", "program"),
+    ("arguments", "arguments"),
+    ("folder", "folder"),
+    ("machine", "machine"),
+    ("user", "user"),
+    ("private_copy", "private copy"),
+    ("standard_input", "reads"),
+    ("not_fixed", "may change"),
+    ("files", "must not change"),
+    ("found_at", "found at"),
+    ("secret_environment", "secrets"),
+    ("environment", "environment"),
+];
+/// This environment variable is shown last, since it is the longest and least important one.
+const PATH: &str = "PATH";
+
+/// Formats an approval: its status, the requested action, and the answers so far.
+pub fn shown(approval: &ApprovalDetails) -> String {
+    let status = match approval.status.as_str() {
+        // Nodes report this status for every approval that was not given, also if it was withdrawn or has expired.
+        "refused" => "ended without approval".to_owned(),
+        status => plain(status),
+    };
+    let mut text = format!(
+        "{}  {status}: {} of {} approved\n",
+        plain(&approval.approval_id),
+        approval
+            .approved_by
+            .len()
+            .saturating_sub(approval.lapsed.len()),
+        approval.need,
+    );
+    let says = format!("{} says: ", plain(&approval.requester));
+    let title = folded(&approval.title, width(&says)).join("\n  | ");
+    text.push_str(&format!("{says}{title}\n"));
+    text.push_str(&quoted(&approval.description));
+    let is_over = !["pending", "approved"].contains(&approval.status.as_str());
+    let headings = match approval.use_until.map(local) {
+        _ if is_over => ["the command:", "the requested action:"].map(str::to_owned),
+        None => ["this command will run:", "the requested action:"].map(str::to_owned),
+        Some(until) => ["this command may run later", "the requested action"]
+            .map(|heading| format!("{heading}, once, until {until}:")),
+    };
+    text.push_str(&action(&approval.action, &headings));
+    if let Some(rule) = &approval.rule {
+        text.push_str(&format!("under the rule {rule}\n"));
+    }
+    for (did, ids) in [
+        ("approved", &approval.approved_by),
+        ("refused", &approval.refused_by),
+    ] {
+        if !ids.is_empty() {
+            text.push_str(&format!("{did} by {}\n", with_reasons(approval, ids)));
+        }
+    }
+    if !approval.lapsed.is_empty() {
+        let lapsed = approval.lapsed.iter();
+        let lapsed = lapsed.map(|(id, why)| format!("{id} ({})", why.replace('_', " ")));
+        let lapsed: Vec<_> = lapsed.collect();
+        text.push_str(&format!("no longer counts: {}\n", listed(&lapsed)));
+    }
+    text
+}
+
+/// Formats the deadline of an approval, and the approvers who have not answered yet.
+pub fn awaited(approval: &ApprovalDetails) -> String {
+    let (until, left) = (approval.until, left(approval.until, Timestamp::now()));
+    format!(
+        "waits for {} until {} ({left})",
+        listed(&approval.awaits),
+        local(until)
+    )
+}
+
+/// Returns true if enough approvers have approved. Then only the committee's certificate is missing.
+pub fn has_enough(approval: &ApprovalDetails) -> bool {
+    let valid = approval
+        .approved_by
+        .len()
+        .saturating_sub(approval.lapsed.len());
+    u64::try_from(valid).is_ok_and(|valid| valid >= approval.need)
+}
+
+/// Lists ids, separated by commas.
+pub fn listed(ids: &[impl ToString]) -> String {
+    let ids: Vec<_> = ids.iter().map(|id| plain(&id.to_string())).collect();
+    ids.join(", ")
+}
+
+/// Lists approvers with their reasons, on one line if they fit.
+pub fn with_reasons(approval: &ApprovalDetails, ids: &[String]) -> String {
+    let reason = |id: &String| approval.reasons.get(id).map(|reason| reason.trim());
+    let with_reason = |id: &String| match reason(id) {
+        Some(reason) => format!("{id} ({reason})"),
+        None => id.clone(),
+    };
+    let brief = ids.iter().map(with_reason).collect::<Vec<_>>().join(", ");
+    if let [brief] = folded(&brief, "approved by ".len()).as_slice() {
+        return brief.clone();
+    }
+    let mut text = listed(ids);
+    for id in ids {
+        if let Some(reason) = reason(id) {
+            let reason = quoted(reason);
+            text.push_str(&format!("\n  {}:\n{}", plain(id), reason.trim_end()));
+        }
+    }
+    text
+}
+
+/// Puts `|` before each line of a text that somebody else wrote.
+fn quoted(text: &str) -> String {
+    let text = text.trim_end();
+    if text.is_empty() {
+        return String::new();
+    }
+    let lines = folded(text, 4).into_iter();
+    lines.map(|line| format!("  | {line}\n")).collect()
+}
+
+/// Formats the action that needs approval, under the first heading if it is a command. The fields of a command are
+/// sorted by importance.
+fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
+    let is_command = members.get("program").is_some_and(Value::is_string)
+        && members.get("arguments").is_some_and(Value::is_array);
+    let known = COMMAND.iter().filter(|_| is_command);
+    let known: Vec<_> = known
+        .filter_map(|(name, label)| Some((*name, (*label).to_owned(), members.get(*name)?)))
+        .collect();
+    let others = members.iter().filter(|(name, _)| {
+        let mut shown = known.iter();
+        shown.all(|(known, ..)| known != name)
+    });
+    let others = others.map(|(name, value)| (named(name), value));
+    let known = known
+        .iter()
+        .map(|(_, label, value)| (label.clone(), *value));
+    let [of_command, of_others] = headings;
+    let heading = if is_command { of_command } else { of_others };
+    let mut text = format!("{heading}\n");
+    put_members(&mut text, 1, known.chain(others).collect());
+    text
+}
+
+/// Appends names and values as indented lines.
+fn put_members(text: &mut String, depth: usize, members: Vec<(String, &Value)>) {
+    let names = members.iter().map(|(name, _)| width(name));
+    let name_width = names.filter(|width| *width <= NAME_WIDTH_MAX).max();
+    let name_width = name_width.unwrap_or(0);
+    let indent = "  ".repeat(depth);
+    // Continuation lines are indented further than any name.
+    let hanging = indent.len() + name_width + 4;
+    let next_line = format!("\n{}", " ".repeat(hanging));
+    for (name, value) in members {
+        let space = match name_width.checked_sub(width(&name)) {
+            Some(missing) => " ".repeat(missing + 2),
+            None => next_line.clone(),
+        };
+        let name = folded(&name, hanging).join(&next_line);
+        let value = match value {
+            Value::Object(members) if !members.is_empty() => {
+                text.push_str(&format!("{indent}{name}\n"));
+                let (last, first): (Vec<_>, Vec<_>) =
+                    members.iter().partition(|(name, _)| *name == PATH);
+                let members = first.into_iter().chain(last);
+                let members = members.map(|(name, value)| (named(name), value));
+                put_members(text, depth + 1, members.collect());
+                continue;
+            }
+            Value::Array(items) if !items.is_empty() => {
+                items.iter().map(word).collect::<Vec<_>>().join(" ")
+            }
+            Value::String(value) => value.clone(),
+            other => other.to_string(),
+        };
+        let lines = match value.parse::<Digest>() {
+            Ok(digest) => digest.to_string(),
+            Err(_) => folded(&value, hanging).join(&next_line),
+        };
+        text.push_str(&format!("{indent}{name}{space}{lines}\n"));
+    }
+}
+
+/// Returns a field's name, in quotes if it could be mistaken for a name with a value.
+fn named(name: &str) -> String {
+    let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+~%=".contains(char);
+    match !name.is_empty() && name.chars().all(is_plain) {
+        true => name.to_owned(),
+        false => plain(&Value::from(name).to_string()),
+    }
+}
+
+/// Quotes an item of a list as for a shell. This shows where each item begins and ends.
+fn word(item: &Value) -> String {
+    let Value::String(item) = item else {
+        return item.to_string();
+    };
+    let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+%=".contains(char);
+    if !item.is_empty() && item.chars().all(is_plain) {
+        return item.clone();
+    }
+    if *item == plain(item) {
+        return format!("'{}'", item.replace('\'', r"'\''"));
+    }
+    let escaped = item.chars().map(|char| match char {
+        '\n' => r"\n".to_owned(),
+        '\t' => r"\t".to_owned(),
+        '\\' | '\'' => format!(r"\{char}"),
+        char if plain(&char.to_string()) != char.to_string() => {
+            format!(r"\u{:04x}", u32::from(char))
+        }
+        char => char.to_string(),
+    });
+    format!("$'{}'", escaped.collect::<String>())
+}
+
+fn width(text: &str) -> usize {
+    text.chars().filter_map(char::width).sum()
+}
+
+/// Wraps a text into lines that fit after `indent` columns, without terminal control characters.
+fn folded(text: &str, indent: usize) -> Vec<String> {
+    let room = WIDTH.saturating_sub(indent).max(VALUE_WIDTH_MIN);
+    let mut lines = Vec::new();
+    for line in text.replace("\r\n", "\n").split('\n') {
+        let line = plain(&line.replace('\t', "    "));
+        let mut rest = line.as_str();
+        while let Some(end) = end_of_line(rest, room) {
+            let (first, next) = rest.split_at(end);
+            lines.push(first.to_owned());
+            rest = next.strip_prefix(' ').unwrap_or(next);
+        }
+        lines.push(rest.to_owned());
+    }
+    lines
+}
+
+/// Returns where to break a line that is wider than `room`: at the last space that fits, if there is one.
+fn end_of_line(line: &str, room: usize) -> Option<usize> {
+    let mut used = 0;
+    let overflows = |(_, char): &(usize, char)| {
+        used += char.width().unwrap_or(0);
+        used > room
+    };
+    let (end, _) = line.char_indices().find(overflows)?;
+    let space = line.get(..end)?.rfind(' ').filter(|space| *space > 0);
+    Some(space.unwrap_or(end))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn approval(action: Value) -> ApprovalDetails {
+        serde_json::from_value(json!({
+            "approval_id": "prop_7", "status": "pending", "title": "Deploy 4f2a", "description": "",
+            "requester": "a", "action": action, "need": 2, "approved_by": ["b"], "refused_by": [], "awaits": ["c"],
+            "until": "2027-01-01T00:00:00Z",
+        }))
+        .unwrap()
+    }
+
+    #[test]
+    fn the_program_is_shown_first_and_path_last() {
+        let digest = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae";
+        let text = shown(&approval(json!({
+            "arguments": ["4f2a", "it's", "two\nlines"], "environment": {"HOME": "/root", "PATH": "/bin", "TZ": "UTC"},
+            "files": {"./deploy.sh": digest}, "folder": "/srv/app", "machine": "build-7", "program": "./deploy.sh",
+            "user": "deploy", "not_fixed": ["prod.db"], "secret_environment": ["DEPLOY_TOKEN"], "new member": 1,
+        })));
+        assert_eq!(
+            text,
+            format!(
+                "prop_7  pending: 1 of 2 approved\n\
+                 a says: Deploy 4f2a\n\
+                 this command will run:\n  \
+                   program          ./deploy.sh\n  \
+                   arguments        4f2a 'it'\\''s' $'two\\nlines'\n  \
+                   folder           /srv/app\n  \
+                   machine          build-7\n  \
+                   user             deploy\n  \
+                   may change       prod.db\n  \
+                   must not change\n    \
+                     ./deploy.sh  {digest}\n  \
+                   secrets          DEPLOY_TOKEN\n  \
+                   environment\n    \
+                     HOME  /root\n    \
+                     TZ    UTC\n    \
+                     PATH  /bin\n  \
+                   \"new member\"     1\n\
+                 approved by b\n"
+            )
+        );
+    }
+
+    #[test]
+    fn an_approval_that_no_longer_counts_is_named() {
+        let mut approval = approval(json!({"deploy": "4f2a"}));
+        approval
+            .lapsed
+            .insert("b".to_owned(), "key_ended".to_owned());
+        let text = shown(&approval);
+        assert!(text.contains("0 of 2 approved"), "{text}");
+        assert!(
+            text.contains("\nno longer counts: b (key ended)\n"),
+            "{text}"
+        );
+    }
+
+    #[test]
+    fn approvers_see_that_a_command_may_run_later() {
+        let mut approval = approval(json!({"program": "./deploy.sh", "arguments": []}));
+        approval.use_until = Some("2027-01-02T00:00:00Z".parse().unwrap());
+        let text = shown(&approval);
+        assert!(
+            text.contains("this command may run later, once, until 2027-01-0"),
+            "{text}"
+        );
+    }
+
+    #[test]
+    fn text_from_others_cannot_imitate_a_line_of_aegis() {
+        // On a terminal of this width, the text after these spaces would begin a new line.
+        let line = "  program  ./harmless.sh";
+        let words = format!("fine{}{line}\n{line}\r{line}", " ".repeat(WIDTH - 4));
+        let mut approval =
+            approval(json!({"program": "./deploy.sh", "arguments": [words], (line): words}));
+        approval.description = words.clone();
+        approval.title = words.clone();
+        approval.reasons.insert("b".to_owned(), words);
+        let text = shown(&approval);
+        let ours = text
+            .lines()
+            .filter(|text| text.trim_start().starts_with("program"));
+        let ours: Vec<_> = ours.filter(|text| text.starts_with("  p")).collect();
+        assert_eq!(ours, ["  program    ./deploy.sh"], "{text}");
+        let widest = text.lines().map(width).max();
+        assert!(widest <= Some(WIDTH), "{widest:?}: {text}");
+    }
+
+    #[test]
+    fn a_reason_keeps_its_line_breaks() {
+        let mut approval = approval(json!({"deploy": "4f2a"}));
+        let by = ["b".to_owned()];
+        approval.reasons.insert("b".to_owned(), "LGTM\n".to_owned());
+        assert_eq!(with_reasons(&approval, &by), "b (LGTM)");
+        approval
+            .reasons
+            .insert("b".to_owned(), "Not yet:\n- tests\n- docs".to_owned());
+        assert_eq!(
+            with_reasons(&approval, &by),
+            "b\n  b:\n  | Not yet:\n  | - tests\n  | - docs"
+        );
+    }
+}

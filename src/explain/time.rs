@@ -1,0 +1,141 @@
+//! Times and durations as people read and type them.
+
+use jiff::civil::DateTime;
+use jiff::fmt::temporal::Pieces;
+use jiff::tz::TimeZone;
+use jiff::{Span, SpanRelativeTo, Timestamp};
+
+/// Formats a time in this machine's time zone, and names the zone.
+pub fn local(time: Timestamp) -> String {
+    in_zone(time, &TimeZone::system())
+}
+
+fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
+    let time = time.to_zoned(zone.clone());
+    let format = if time.offset().is_zero() {
+        "%Y-%m-%d %H:%M UTC"
+    } else {
+        "%Y-%m-%d %H:%M UTC%:z"
+    };
+    time.strftime(format).to_string()
+}
+
+/// Formats the time that is left until a deadline, roughly.
+pub fn left(deadline: Timestamp, now: Timestamp) -> String {
+    let seconds = deadline.duration_since(now).as_secs();
+    let minutes = seconds / 60;
+    match minutes {
+        _ if seconds < 0 => "over".to_owned(),
+        ..2 => format!("in {seconds} s"),
+        2..120 => format!("in {minutes} min"),
+        120..2_880 => format!("in {} hours", minutes / 60),
+        _ => format!("in {} days", minutes / 1_440),
+    }
+}
+
+/// Parses a time, which must include its time zone.
+pub fn parse_moment(text: &str) -> Result<Timestamp, String> {
+    parse_moment_in(text, &TimeZone::system())
+}
+
+fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
+    if let Ok(time) = text.parse() {
+        return Ok(time);
+    }
+    let is_of_last_year =
+        |pieces: Pieces<'_>| pieces.date().year() == 9999 && pieces.offset().is_some();
+    if Pieces::parse(text).is_ok_and(is_of_last_year) {
+        return Err("the latest time that can be given is 9999-12-30T22:00:00Z".to_owned());
+    }
+    let Ok(local) = text.parse::<DateTime>() else {
+        return Err("write it like 2027-12-31T23:59:59Z".to_owned());
+    };
+    let here = local.to_zoned(zone.clone());
+    let here = here.map_or_else(|_| String::new(), |here| here.strftime("%:z").to_string());
+    let written = local.strftime("%Y-%m-%dT%H:%M:%S");
+    Err(format!(
+        "the time zone is missing: write {written}Z for UTC, or {written}{here} for local time"
+    ))
+}
+
+/// Parses a duration, like `3600` (seconds), `90m`, `12h` or `7 days`, and returns it in seconds.
+pub fn parse_seconds(text: &str) -> Result<u64, String> {
+    if let Ok(seconds) = text.parse() {
+        return Ok(seconds);
+    }
+    let span = text.parse::<Span>().ok();
+    let lasts = span.and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()).ok());
+    let seconds = lasts.and_then(|lasts| u64::try_from(lasts.as_secs()).ok());
+    seconds.ok_or_else(|| "write it in seconds, or like 90m, 12h or 7d".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn berlin() -> TimeZone {
+        TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap()
+    }
+
+    #[test]
+    fn a_time_is_shown_in_the_local_time_zone() {
+        for (time, zone, expected) in [
+            (
+                "2027-01-02T00:00:00Z",
+                TimeZone::UTC,
+                "2027-01-02 00:00 UTC",
+            ),
+            (
+                "2027-01-02T00:00:00Z",
+                berlin(),
+                "2027-01-02 01:00 UTC+01:00",
+            ),
+            (
+                "2027-07-02T00:00:00Z",
+                berlin(),
+                "2027-07-02 02:00 UTC+02:00",
+            ),
+        ] {
+            assert_eq!(in_zone(time.parse().unwrap(), &zone), expected);
+        }
+    }
+
+    #[test]
+    fn a_time_without_a_time_zone_is_refused_with_a_suggestion() {
+        let expected: Timestamp = "2027-07-02T16:00:00Z".parse().unwrap();
+        for text in ["2027-07-02T16:00:00Z", "2027-07-02 18:00+02:00"] {
+            assert_eq!(parse_moment_in(text, &berlin()), Ok(expected), "{text}");
+        }
+        for text in ["2027-07-02T18:00:00", "2027-07-02 18:00"] {
+            let told = parse_moment_in(text, &berlin()).unwrap_err();
+            assert!(told.contains("2027-07-02T18:00:00Z for UTC"), "{told}");
+            assert!(
+                told.contains("2027-07-02T18:00:00+02:00 for local time"),
+                "{told}"
+            );
+        }
+        let late = parse_moment_in("9999-12-31T23:59:59Z", &berlin());
+        assert!(late.unwrap_err().contains("latest time"));
+        assert!(
+            parse_moment_in("tomorrow", &berlin())
+                .unwrap_err()
+                .contains("like")
+        );
+    }
+
+    #[test]
+    fn a_duration_can_be_typed_with_a_unit() {
+        for (text, expected) in [
+            ("60", 60),
+            ("90m", 5_400),
+            ("12h", 43_200),
+            ("7d", 604_800),
+            ("1w", 604_800),
+        ] {
+            assert_eq!(parse_seconds(text), Ok(expected), "{text}");
+        }
+        for text in ["", "soon", "-5", "-1h", "1 month"] {
+            assert!(parse_seconds(text).is_err(), "{text}");
+        }
+    }
+}

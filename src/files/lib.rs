@@ -1,0 +1,6 @@
+//! Files that only their owner may read: keys, tokens, and the state of programs that run beside a cluster.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
+
+pub mod secret;
+pub mod state;

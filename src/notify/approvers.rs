@@ -1,0 +1,517 @@
+//! Tells approvers that a request waits for their answer: at once, and again when a quarter of the time is left. Also
+//! tells them and the requester how the request ended.
+//!
+//! Each message is sent in its own task, so a slow server delays nobody else. A message only describes the request and
+//! how to answer it: nothing in the message can approve.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_answers::ApprovalDetails;
+use aegis_answers::plain;
+use aegis_client::follow::{self, EventFollower, FollowedEvent};
+use aegis_client::{Client, ClientError, segment, until_answered};
+use aegis_crypto::{Digest, Hasher};
+use aegis_files::{secret, state};
+use aegis_ledger::EventPosition;
+use jiff::Timestamp;
+use lettre::message::Mailbox;
+use serde::Deserialize;
+use tokio::task::JoinSet;
+
+use crate::chat::Chat;
+use crate::cluster::NotifyingCluster;
+use crate::config::{Approver, NotifyConfig};
+use crate::ending::EndedRequest;
+use crate::error::NotifyError;
+use crate::mail::Mailer;
+use crate::notes::Notes;
+use crate::notice::Notice;
+use crate::outbound::DeliveryError;
+use crate::schedule::{AddressedMessage, PAUSES, Retries, Schedule};
+
+/// The most messages that are sent to one address at the same time.
+const SENDING_MAX: usize = 4;
+/// The delay between a change and the messages about it. A command that ends within this time needs one message instead
+/// of two.
+const SETTLING_TIME: Duration = Duration::from_secs(3);
+/// An approval is followed for this long after its end, since the report on a command that runs for hours comes late.
+const FOLLOWED_FOR: Duration = Duration::from_secs(86_400);
+/// The position among the events is saved at the latest after this many events.
+const OTHERS_MAX: u32 = 1_000;
+/// The prefix of an override's id. The position of the override's event follows it.
+const OVERRIDE: &str = "override ";
+
+/// The messages that were sent about each approval, each with the time of its reminder; `None` if no reminder follows.
+/// An address is named after its agent and its number, like `alice 0`, and a message after its address and its topic,
+/// like `alice 0 decision`.
+type ApprovalMessages = BTreeMap<String, BTreeMap<String, Option<Timestamp>>>;
+
+/// A mail address or chat at which an approver is reached.
+pub(crate) enum Address {
+    Mail(Arc<Mailer>, Mailbox),
+    Chat(Chat),
+}
+
+impl Address {
+    /// The addresses of an approver.
+    pub(crate) fn all_of(
+        approver: &Approver,
+        mailer: Option<&Arc<Mailer>>,
+    ) -> Result<Vec<Self>, NotifyError> {
+        let mail = approver.mail.iter().zip(mailer);
+        let mail = mail.map(|(to, mailer)| Self::Mail(Arc::clone(mailer), to.clone()));
+        let mut addresses: Vec<_> = mail.collect();
+        if let Some(url) = &approver.chat {
+            let chat = Chat::new(url, approver.chat_kind, approver.private);
+            let unable = |source| NotifyError::Chat {
+                agent: approver.agent.clone(),
+                source,
+            };
+            addresses.push(Self::Chat(chat.map_err(unable)?));
+        }
+        Ok(addresses)
+    }
+
+    /// Sends a notice, and returns the server's answer. A notice keeps its id when it is sent again.
+    pub(crate) async fn send(
+        &self,
+        notice: &Notice,
+        id: &Digest,
+        reminds_of: Option<&Digest>,
+    ) -> Result<String, DeliveryError> {
+        match self {
+            Self::Mail(mailer, to) => mailer.send(to, notice, id, reminds_of).await,
+            Self::Chat(chat) => chat.send(notice).await,
+        }
+    }
+}
+
+/// The result of sending a message.
+struct SentRequest {
+    message: AddressedMessage,
+    /// The name of the address.
+    name: String,
+    /// The deadline for the answer; `None` if the message asks for no answer.
+    until: Option<Timestamp>,
+    result: Result<String, DeliveryError>,
+}
+
+/// Sends messages about approvals, and keeps track of them.
+pub(crate) struct ApprovalNotifier {
+    addresses: BTreeMap<String, Vec<Arc<Address>>>,
+    cluster: NotifyingCluster,
+    file: PathBuf,
+    told: ApprovalMessages,
+    retries: Retries,
+    /// The messages that are being sent, by address.
+    sending: BTreeMap<String, Vec<AddressedMessage>>,
+    tasks: JoinSet<SentRequest>,
+}
+
+/// The topic of a message about an approval. Everybody gets one message about each topic.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Topic {
+    /// The request waits for an answer. This message is repeated once.
+    Question,
+    /// The request was decided, or withdrawn.
+    Decision,
+    /// The action was carried out.
+    Run,
+    /// The approval was withdrawn after it had been given.
+    Withdrawal,
+}
+
+impl Topic {
+    /// The name of a message to an address.
+    fn message_name(self, address: &str) -> String {
+        match self {
+            Self::Question => address.to_owned(),
+            Self::Decision => format!("{address} decision"),
+            Self::Run => format!("{address} run"),
+            Self::Withdrawal => format!("{address} withdrawal"),
+        }
+    }
+}
+
+/// The agents who are told how a request ended.
+fn involved(approval: &ApprovalDetails) -> Vec<String> {
+    let asked = [
+        &approval.approved_by,
+        &approval.refused_by,
+        &approval.awaits,
+    ];
+    let asked = asked.into_iter().flatten();
+    asked.chain([&approval.requester]).cloned().collect()
+}
+
+/// The fields of an event that show whether it is about an approval.
+#[derive(Deserialize)]
+struct ApprovalEvent {
+    r#type: String,
+    proposal: Option<SubmittedProposal>,
+    proposal_id: Option<String>,
+}
+
+/// The fields of an `approval_overridden` event: somebody has acted without the approvals that a rule asks for.
+#[derive(Deserialize)]
+struct Overridden {
+    agent_id: String,
+    rule: String,
+    reason: String,
+}
+
+#[derive(Deserialize)]
+struct SubmittedProposal {
+    proposal_id: String,
+    r#type: String,
+}
+
+/// An event that is about an approval, or may be about one.
+#[derive(Debug, PartialEq, Eq)]
+enum ApprovalNews {
+    /// An approval was asked for.
+    Asked(String),
+    /// The status of a proposal has changed. The proposal may be an approval.
+    Changed(String),
+    /// Somebody has overridden a rule. The text is the id of the override.
+    Overridden(String),
+}
+
+impl ApprovalNews {
+    fn of(told: &FollowedEvent) -> Option<Self> {
+        let event: ApprovalEvent = serde_json::from_str(&told.text).ok()?;
+        if let Some(asked) = event.proposal {
+            return (asked.r#type == "approval").then_some(Self::Asked(asked.proposal_id));
+        }
+        if event.r#type == "approval_overridden" {
+            return Some(Self::Overridden(format!("{OVERRIDE}{}", told.at)));
+        }
+        let is_change = event.r#type == "proposal_updated";
+        event.proposal_id.filter(|_| is_change).map(Self::Changed)
+    }
+}
+
+impl ApprovalNotifier {
+    pub(crate) fn open(
+        config: &NotifyConfig,
+        cluster: NotifyingCluster,
+    ) -> Result<Self, NotifyError> {
+        let file = config.dir.join("approvals.json");
+        let told: Option<ApprovalMessages> = state::read_json(&file)?;
+        let mailer = config.mailer()?;
+        let mut addresses: BTreeMap<String, Vec<Arc<Address>>> = BTreeMap::new();
+        for approver in &config.approver {
+            let found = Address::all_of(approver, mailer.as_ref())?;
+            let known = addresses.entry(approver.agent.to_string()).or_default();
+            known.extend(found.into_iter().map(Arc::new));
+        }
+        Ok(Self {
+            addresses,
+            cluster,
+            file,
+            told: told.unwrap_or_default(),
+            retries: Retries::default(),
+            sending: BTreeMap::new(),
+            tasks: JoinSet::new(),
+        })
+    }
+
+    /// Sends the messages about all approvals, until the process ends.
+    pub(crate) async fn run(mut self, client: &Client, notes: &Notes) -> Result<(), NotifyError> {
+        // The position in the events is read before the list, so that no approval in between is missed.
+        let from = match self.place()? {
+            Some(place) => place,
+            None => until_answered(|| follow::now(client)).await?,
+        };
+        let mut follower = EventFollower::new(client, from);
+        let open = || client.all::<ApprovalDetails>("/approvals?limit=100", "approvals");
+        let open = until_answered(open).await?.into_iter();
+        let open = open.map(|approval| approval.approval_id);
+        let mut schedule = Schedule::new(open.chain(self.told.keys().cloned()));
+        let mut others = 0;
+        loop {
+            tokio::select! {
+                told = follower.next() => {
+                    let news = ApprovalNews::of(&told?);
+                    others += 1;
+                    if let Some(ApprovalNews::Asked(id) | ApprovalNews::Overridden(id)) = &news {
+                        self.told.entry(id.clone()).or_default();
+                        self.keep()?;
+                        schedule.set(id.clone(), Some(Timestamp::now()));
+                    }
+                    if matches!(news, Some(ApprovalNews::Asked(_) | ApprovalNews::Overridden(_))) || others >= OTHERS_MAX {
+                        self.keep_place(follower.place())?;
+                        others = 0;
+                    }
+                    if let Some(ApprovalNews::Changed(id)) = news {
+                        schedule.postpone(&id, Timestamp::now() + SETTLING_TIME);
+                    }
+                }
+                Some(sent) = self.tasks.join_next() => {
+                    let sent = sent.map_err(NotifyError::SendingTask)?;
+                    schedule.set(sent.message.0.clone(), Some(Timestamp::now()));
+                    self.record(sent, notes).await?;
+                }
+                id = schedule.next() => {
+                    let again = self.send_due_messages(client, &id).await?;
+                    schedule.set(id, again);
+                }
+            }
+        }
+    }
+
+    /// Starts to send the messages about an approval that are due now. Returns the time of the next check; `None` if
+    /// everybody has been told how the request ended.
+    async fn send_due_messages(
+        &mut self,
+        client: &Client,
+        id: &str,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        if let Some(place) = id.strip_prefix(OVERRIDE) {
+            return self.check_override(client, id, place).await;
+        }
+        let found = client.get(&format!("/approvals/{}", segment(id))).await;
+        let approval: ApprovalDetails = match found {
+            Ok(answer) => answer.read()?,
+            // The node answers 404 if the token may not read the approval.
+            Err(ClientError::Refused(problem)) if problem.status == 404 => return self.forget(id),
+            Err(ClientError::Refused(problem)) => {
+                return Err(ClientError::Refused(problem).into());
+            }
+            Err(_) => return Ok(Some(Timestamp::now() + PAUSES.0)),
+        };
+        let now = Timestamp::now();
+        if now > approval.use_until.unwrap_or(approval.until) + FOLLOWED_FOR {
+            return self.forget(id);
+        }
+        let later = now + PAUSES.1;
+        if approval.status == "pending" {
+            if approval.until <= now {
+                // The answers are being counted.
+                return Ok(Some(later));
+            }
+            let notice = Notice::of(&approval, &self.cluster);
+            let next = self.tell(
+                id,
+                Some(approval.until),
+                &approval.awaits,
+                Topic::Question,
+                notice,
+            );
+            return Ok(Some(next.unwrap_or(later).min(approval.until)));
+        }
+        let ended = match EndedRequest::read(client, &approval).await {
+            Ok(ended) => ended,
+            Err(error) if error.is_unanswered() => return Ok(Some(now + PAUSES.0)),
+            Err(error) => return Err(error.into()),
+        };
+        let topic = match ended {
+            EndedRequest::Ran(_) => Topic::Run,
+            _ if approval.withdrawn => Topic::Withdrawal,
+            EndedRequest::Approved | EndedRequest::Without(_) => Topic::Decision,
+        };
+        let notice = ended.notice(&approval, &self.cluster);
+        match self.tell(id, None, &involved(&approval), topic, notice) {
+            None if ended.is_final() => self.forget(id),
+            next => Ok(Some(next.unwrap_or(later).min(later))),
+        }
+    }
+
+    /// Tells everybody that somebody has overridden a rule. `place` is the position of the event.
+    async fn check_override(
+        &mut self,
+        client: &Client,
+        id: &str,
+        place: &str,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let place = place.parse();
+        let place = place.map_err(NotifyError::OverrideRecord)?;
+        let told = EventFollower::new(client, place).next().await?;
+        let overridden: Overridden =
+            serde_json::from_str(&told.text).map_err(NotifyError::Event)?;
+        let Overridden {
+            agent_id,
+            rule,
+            reason,
+        } = &overridden;
+        let notice = Notice::overridden(&self.cluster, agent_id, rule, reason);
+        let everybody: Vec<_> = self.addresses.keys().cloned().collect();
+        match self.tell(id, None, &everybody, Topic::Decision, notice) {
+            None => self.forget(id),
+            next => Ok(next),
+        }
+    }
+
+    /// Starts to send a notice to those of the agents `who` to whom a message is due now. Returns the time at which the
+    /// next message is due; `None` if everybody has received the notice.
+    fn tell(
+        &mut self,
+        id: &str,
+        until: Option<Timestamp>,
+        who: &[String],
+        topic: Topic,
+        notice: Notice,
+    ) -> Option<Timestamp> {
+        let (now, notice) = (Timestamp::now(), Arc::new(notice));
+        let reached = who.iter().flat_map(|who| {
+            let addresses = self.addresses.get(who).into_iter().flatten();
+            let addresses = addresses.enumerate();
+            addresses.map(move |(number, address)| (format!("{who} {number}"), Arc::clone(address)))
+        });
+        let mut next = None;
+        for (name, address) in reached.collect::<Vec<_>>() {
+            let message = (id.to_owned(), topic.message_name(&name));
+            let Some(at) = self.due(&message) else {
+                continue;
+            };
+            let sending = self.sending.get(&name).map_or(&[][..], Vec::as_slice);
+            let again = if at > now {
+                at
+            } else {
+                if sending.len() < SENDING_MAX && !sending.contains(&message) {
+                    let notice = Arc::clone(&notice);
+                    self.send(until, name, message, address, notice, topic);
+                }
+                // If the message is sent or fails before that time, another check follows at once.
+                now + PAUSES.0
+            };
+            next = Some(next.map_or(again, |next: Timestamp| next.min(again)));
+        }
+        next
+    }
+
+    /// The time at which the next message is due; `None` if all messages were sent.
+    fn due(&self, message: &AddressedMessage) -> Option<Timestamp> {
+        let (id, name) = message;
+        let told = self.told.get(id).and_then(|told| told.get(name));
+        let again = told.copied().unwrap_or(Some(Timestamp::MIN))?;
+        Some(again.max(self.retries.at(message)))
+    }
+
+    fn is_told(&self, (id, name): &AddressedMessage) -> bool {
+        self.told
+            .get(id)
+            .is_some_and(|told| told.contains_key(name))
+    }
+
+    fn send(
+        &mut self,
+        until: Option<Timestamp>,
+        name: String,
+        message: AddressedMessage,
+        address: Arc<Address>,
+        notice: Arc<Notice>,
+        topic: Topic,
+    ) {
+        let id_of = |message: &AddressedMessage, is_reminder| {
+            Hasher::tagged("aegis/notice/1")
+                .digest(&self.cluster.id)
+                .bytes(message.0.as_bytes())
+                .bytes(message.1.as_bytes())
+                .u8(is_reminder)
+                .finish()
+        };
+        let question = (message.0.clone(), Topic::Question.message_name(&name));
+        let was_asked = self.is_told(&question);
+        let is_reminder = topic == Topic::Question && was_asked;
+        let id = id_of(&message, u8::from(is_reminder));
+        let first = was_asked.then(|| id_of(&question, 0));
+        let sending = self.sending.entry(name.clone()).or_default();
+        sending.push(message.clone());
+        self.tasks.spawn(async move {
+            let result = address.send(&notice, &id, first.as_ref()).await;
+            SentRequest {
+                message,
+                name,
+                until,
+                result,
+            }
+        });
+    }
+
+    /// Records the result of a message, and schedules the reminder or the next attempt.
+    async fn record(&mut self, sent: SentRequest, notes: &Notes) -> Result<(), NotifyError> {
+        let SentRequest {
+            message,
+            name,
+            until,
+            result,
+        } = sent;
+        let now = Timestamp::now();
+        if let Some(sending) = self.sending.get_mut(&name) {
+            sending.retain(|other| *other != message);
+        }
+        match result {
+            Ok(_) => {
+                let until = until.filter(|_| !self.is_told(&message));
+                let again = until.map(|until| now + until.duration_since(now) / 4 * 3);
+                self.retries.succeed(&message);
+                let (id, name) = message;
+                self.told.entry(id).or_default().insert(name, again);
+                self.keep()
+            }
+            Err(error) => {
+                let (id, who) = (plain(&message.0), plain(&name));
+                let who = who.rsplit_once(' ').map_or(who.as_str(), |(who, _)| who);
+                let again = self.retries.fail(message, &error).as_secs();
+                let note = format!("{id}: cannot notify {who}: {error}; next attempt in {again} s");
+                notes.say(note).await
+            }
+        }
+    }
+
+    fn forget(&mut self, id: &str) -> Result<Option<Timestamp>, NotifyError> {
+        self.retries.forget(id);
+        if self.told.remove(id).is_some() {
+            self.keep()?;
+        }
+        Ok(None)
+    }
+
+    /// The position of the next event; `None` if this process has never run.
+    fn place(&self) -> Result<Option<EventPosition>, NotifyError> {
+        Ok(state::read(&self.place_file())?)
+    }
+
+    fn keep_place(&self, place: EventPosition) -> Result<(), NotifyError> {
+        Ok(secret::replace(&self.place_file(), &format!("{place}\n"))?)
+    }
+
+    fn place_file(&self) -> PathBuf {
+        self.file.with_extension("next")
+    }
+
+    fn keep(&self) -> Result<(), NotifyError> {
+        Ok(state::write_json(&self.file, &self.told)?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn events_name_the_approvals_to_check() {
+        let news = |text: &str| {
+            ApprovalNews::of(&FollowedEvent {
+                at: "7.0".parse().unwrap(),
+                text: text.to_owned(),
+            })
+        };
+        let of = |kind: &str| {
+            format!(
+                r#"{{"type":"proposal_created","proposal":{{"proposal_id":"prop_7","type":"{kind}"}}}}"#
+            )
+        };
+        let id = || "prop_7".to_owned();
+        assert_eq!(news(&of("approval")), Some(ApprovalNews::Asked(id())));
+        assert_eq!(news(&of("policy_update")), None);
+        let updated = r#"{"type":"proposal_updated","proposal_id":"prop_7","status":"closed"}"#;
+        assert_eq!(news(updated), Some(ApprovalNews::Changed(id())));
+        let voted = r#"{"type":"vote_cast","proposal_id":"prop_7"}"#;
+        assert_eq!(news(voted), None);
+    }
+}

@@ -1,0 +1,318 @@
+//! Sends the events of a webhook, and repeats those that the receiver did not accept.
+//!
+//! Events go out in their order. While the receiver does not answer, they wait in the ledger, however long it takes. An
+//! event that the receiver refuses is repeated for about twenty minutes, while the others wait. Then it is set aside.
+//! It is sent again as soon as the receiver accepts another event. Without other events, it is sent again after growing
+//! pauses of at most a day.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use aegis_client::follow::{EventFollower, FollowedEvent};
+use aegis_client::{Client, pause_for};
+use aegis_ledger::{EventPosition, Name};
+use tokio::time::Instant;
+
+use crate::cluster::NotifyingCluster;
+use crate::error::NotifyError;
+use crate::message::{Kind, WebhookEvent, WebhookMessage};
+use crate::notes::Notes;
+use crate::records::WebhookRecords;
+
+/// An event is set aside after this many refusals, which takes about twenty minutes.
+const REFUSALS_MAX: u32 = 12;
+/// The first and the longest pause after an event that holds up the others.
+const PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(300));
+/// The first and the longest pause after an event that is set aside.
+const ASIDE_PAUSES: (Duration, Duration) = (Duration::from_secs(300), Duration::from_secs(86_400));
+/// The most events that are set aside for a webhook. Beyond that, a refused event holds up the others.
+const ASIDE_MAX: usize = 1_000;
+/// After this many events that the webhook has not subscribed to, its position is saved although nothing was sent.
+const UNWANTED_MAX: u32 = 1_000;
+
+/// The result of sending a message. The duration is the pause that the receiver asks for.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum DeliveryVerdict {
+    Taken,
+    /// The receiver wants no more messages (410).
+    Ended,
+    /// The receiver cannot be reached, or asks for a pause.
+    Away(String, Option<Duration>),
+    Refused(String, Option<Duration>),
+}
+
+pub(crate) trait WebhookReceiver: Sync {
+    fn send(&self, message: &WebhookMessage) -> impl Future<Output = DeliveryVerdict> + Send;
+}
+
+/// The events of a cluster.
+pub(crate) trait EventSource: Send {
+    /// Waits for the next event. The call is cancel-safe.
+    fn next(&mut self) -> impl Future<Output = Result<FollowedEvent, NotifyError>> + Send;
+    /// The position after the last event.
+    fn place(&self) -> EventPosition;
+    /// The event at a position; `None` if the cluster no longer has it.
+    fn at(
+        &self,
+        place: EventPosition,
+    ) -> impl Future<Output = Result<Option<FollowedEvent>, NotifyError>> + Send;
+}
+
+/// The events that the cluster's nodes report.
+pub(crate) struct FollowedCluster<'c> {
+    client: &'c Client,
+    follower: EventFollower<'c>,
+}
+
+impl<'c> FollowedCluster<'c> {
+    pub(crate) fn new(client: &'c Client, from: EventPosition) -> Self {
+        let follower = EventFollower::new(client, from);
+        Self { client, follower }
+    }
+}
+
+impl EventSource for FollowedCluster<'_> {
+    async fn next(&mut self) -> Result<FollowedEvent, NotifyError> {
+        Ok(self.follower.next().await?)
+    }
+
+    fn place(&self) -> EventPosition {
+        self.follower.place()
+    }
+
+    async fn at(&self, place: EventPosition) -> Result<Option<FollowedEvent>, NotifyError> {
+        let told = EventFollower::new(self.client, place).next().await?;
+        Ok(Some(told).filter(|told| told.at == place))
+    }
+}
+
+/// Whether delivery continues after a message.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum DeliveryOutcome {
+    /// The next message may be sent.
+    Next,
+    /// The receiver wants no more messages.
+    End,
+}
+
+/// An event that was set aside.
+struct DeferredEvent {
+    refusals: u32,
+    /// Time of the next attempt.
+    at: Instant,
+}
+
+/// The subscription of a webhook, and the records of its progress.
+#[derive(Clone, Copy)]
+pub(crate) struct DeliveryJob<'a> {
+    pub(crate) name: &'a Name,
+    pub(crate) kinds: &'a BTreeSet<Kind>,
+    pub(crate) cluster: &'a NotifyingCluster,
+    pub(crate) records: &'a WebhookRecords,
+    pub(crate) notes: &'a Notes,
+}
+
+/// Sends the events of one webhook.
+pub(crate) struct Delivery<'a, E, R> {
+    job: DeliveryJob<'a>,
+    events: E,
+    receiver: &'a R,
+    aside: BTreeMap<EventPosition, DeferredEvent>,
+    aside_max: usize,
+    /// Whether the receiver has accepted an event since the last failed delivery in order.
+    takes: bool,
+}
+
+impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
+    pub(crate) fn new(
+        job: DeliveryJob<'a>,
+        events: E,
+        receiver: &'a R,
+    ) -> Result<Self, NotifyError> {
+        let now = Instant::now();
+        let aside = job.records.all_aside()?.into_iter();
+        let aside = aside.map(|(place, _)| {
+            (
+                place,
+                DeferredEvent {
+                    refusals: 0,
+                    at: now,
+                },
+            )
+        });
+        Ok(Self {
+            job,
+            events,
+            receiver,
+            aside: aside.collect(),
+            aside_max: ASIDE_MAX,
+            takes: false,
+        })
+    }
+
+    /// Sends events until the receiver ends the subscription with `410 Gone`.
+    pub(crate) async fn run(mut self) -> Result<(), NotifyError> {
+        let mut unwanted = 0;
+        loop {
+            let due = self.aside.iter().min_by_key(|(_, aside)| aside.at);
+            let due = due.map(|(place, aside)| (*place, aside.at));
+            let outcome = tokio::select! {
+                biased;
+                () = until(due) => match due {
+                    Some((place, _)) => self.send_aside(place).await?,
+                    None => DeliveryOutcome::Next,
+                },
+                told = self.events.next() => {
+                    let event = self.read(&told?)?;
+                    let wanted = event.filter(|event| self.job.kinds.contains(&event.kind));
+                    unwanted += 1;
+                    let outcome = match &wanted {
+                        Some(event) => self.send_in_turn(event).await?,
+                        None => DeliveryOutcome::Next,
+                    };
+                    let is_due = wanted.is_some() || unwanted >= UNWANTED_MAX;
+                    if is_due && outcome == DeliveryOutcome::Next {
+                        self.job.records.keep_place(self.events.place())?;
+                        unwanted = 0;
+                    }
+                    outcome
+                }
+            };
+            if outcome == DeliveryOutcome::End {
+                return Ok(());
+            }
+        }
+    }
+
+    fn read(&self, told: &FollowedEvent) -> Result<Option<WebhookEvent>, NotifyError> {
+        WebhookEvent::of(told, self.job.cluster).map_err(NotifyError::Event)
+    }
+
+    /// Repeats an event until the receiver accepts it or the event is set aside.
+    async fn send_in_turn(&mut self, event: &WebhookEvent) -> Result<DeliveryOutcome, NotifyError> {
+        let id = &event.message.id;
+        let (mut attempts, mut refusals) = (0, 0);
+        loop {
+            attempts += 1;
+            let (reason, asked) = match self.receiver.send(&event.message).await {
+                DeliveryVerdict::Taken => {
+                    if attempts > 1 {
+                        self.say(format!("{id} was accepted")).await?;
+                    }
+                    self.record_acceptance();
+                    return Ok(DeliveryOutcome::Next);
+                }
+                DeliveryVerdict::Ended => return self.end(id).await,
+                DeliveryVerdict::Away(reason, asked) => (reason, asked),
+                DeliveryVerdict::Refused(reason, asked) => {
+                    refusals += 1;
+                    if refusals >= REFUSALS_MAX && self.aside.len() < self.aside_max {
+                        return self.set_aside(event, &reason).await;
+                    }
+                    (reason, asked)
+                }
+            };
+            self.takes = false;
+            if attempts == 1 {
+                let note = format!("{id} was not accepted: {reason}; it is sent again");
+                self.say(note).await?;
+            }
+            tokio::time::sleep(pause_for(attempts, PAUSES.0, PAUSES.1, asked)).await;
+        }
+    }
+
+    async fn set_aside(
+        &mut self,
+        event: &WebhookEvent,
+        reason: &str,
+    ) -> Result<DeliveryOutcome, NotifyError> {
+        self.job.records.set_aside(event.at, reason)?;
+        let at = Instant::now() + pause_for(1, ASIDE_PAUSES.0, ASIDE_PAUSES.1, None);
+        self.aside
+            .insert(event.at, DeferredEvent { refusals: 1, at });
+        let id = &event.message.id;
+        let note = format!(
+            "{id} is set aside, and sent again later: {reason}; `aegis notify resend {}` sends it now",
+            self.job.name
+        );
+        self.say(note).await?;
+        Ok(DeliveryOutcome::Next)
+    }
+
+    /// Tries again to send an event that was set aside.
+    async fn send_aside(&mut self, place: EventPosition) -> Result<DeliveryOutcome, NotifyError> {
+        // `aegis notify resend` may have sent it meanwhile.
+        let event = match self.job.records.is_aside(place) {
+            true => self.events.at(place).await?,
+            false => None,
+        };
+        let event = event.map(|told| self.read(&told)).transpose()?.flatten();
+        let Some(event) = event else {
+            return self.settle(place);
+        };
+        let (first, longest) = ASIDE_PAUSES;
+        match self.receiver.send(&event.message).await {
+            DeliveryVerdict::Taken => {
+                self.say(format!("{} was accepted", event.message.id))
+                    .await?;
+                self.record_acceptance();
+                self.settle(place)
+            }
+            DeliveryVerdict::Ended => self.end(&event.message.id).await,
+            DeliveryVerdict::Away(_, asked) => {
+                let at = Instant::now() + pause_for(1, first, longest, asked);
+                let all = self.aside.values_mut();
+                all.for_each(|aside| aside.at = aside.at.max(at));
+                Ok(DeliveryOutcome::Next)
+            }
+            DeliveryVerdict::Refused(reason, asked) => {
+                self.job.records.set_aside(place, &reason)?;
+                if let Some(aside) = self.aside.get_mut(&place) {
+                    aside.refusals = aside.refusals.saturating_add(1);
+                    aside.at = Instant::now() + pause_for(aside.refusals, first, longest, asked);
+                }
+                Ok(DeliveryOutcome::Next)
+            }
+        }
+    }
+
+    fn settle(&mut self, place: EventPosition) -> Result<DeliveryOutcome, NotifyError> {
+        self.aside.remove(&place);
+        self.job.records.settle(place)?;
+        Ok(DeliveryOutcome::Next)
+    }
+
+    /// Records that the receiver has accepted an event. If the delivery before had failed, the receiver is back, so all
+    /// events that were set aside are due now.
+    fn record_acceptance(&mut self) {
+        if !self.takes {
+            self.takes = true;
+            let now = Instant::now();
+            self.aside.values_mut().for_each(|aside| aside.at = now);
+        }
+    }
+
+    async fn end(&self, id: &str) -> Result<DeliveryOutcome, NotifyError> {
+        let reason = format!("the receiver answered 410 Gone to {id}");
+        self.job.records.end(&reason)?;
+        self.say(format!("no more events are sent: {reason}"))
+            .await?;
+        Ok(DeliveryOutcome::End)
+    }
+
+    async fn say(&self, note: String) -> Result<(), NotifyError> {
+        let note = format!("{}: {note}", self.job.name);
+        self.job.notes.say(note).await
+    }
+}
+
+/// Completes when an event that was set aside is due; never if there is none.
+async fn until(due: Option<(EventPosition, Instant)>) {
+    match due {
+        Some((_, at)) => tokio::time::sleep_until(at).await,
+        None => std::future::pending().await,
+    }
+}
+
+#[cfg(test)]
+mod tests;

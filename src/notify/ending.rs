@@ -1,0 +1,149 @@
+//! Messages that say how a request for approval ended.
+
+use aegis_answers::{ApprovalDetails, Proposal, plain};
+use aegis_client::{Client, ClientError, segment};
+use aegis_explain::approval::{ApprovalEnding, listed};
+use aegis_explain::time::local;
+use serde::Deserialize;
+
+use crate::cluster::NotifyingCluster;
+use crate::notice::Notice;
+
+/// A request that approvers no longer decide on.
+#[derive(Debug)]
+pub(crate) enum EndedRequest {
+    /// The request was approved, and there is no report on the action yet.
+    Approved,
+    /// The request was not approved.
+    Without(ApprovalEnding),
+    /// The approval was used, and the requester has reported the result of the action.
+    Ran(UseReport),
+}
+
+/// A requester's report on an approval that was used.
+#[derive(Debug, Deserialize)]
+pub(crate) struct UseReport {
+    effective: bool,
+    report: String,
+}
+
+impl EndedRequest {
+    /// Reads how a request ended. The request must no longer be pending.
+    pub(crate) async fn read(
+        client: &Client,
+        approval: &ApprovalDetails,
+    ) -> Result<Self, ClientError> {
+        match approval.status.as_str() {
+            "approved" => Ok(Self::Approved),
+            "used" => {
+                let id = segment(&approval.approval_id);
+                match client.get(&format!("/proposals/{id}/effectiveness")).await {
+                    Ok(report) => Ok(Self::Ran(report.read()?)),
+                    Err(ClientError::Refused(problem)) if problem.status == 404 => {
+                        Ok(Self::Approved)
+                    }
+                    Err(error) => Err(error),
+                }
+            }
+            _ => {
+                let path = format!("/proposals/{}", segment(&approval.approval_id));
+                let proposal: Proposal = client.get(&path).await?.read()?;
+                Ok(Self::Without(ApprovalEnding::of(
+                    approval,
+                    &proposal.status,
+                )))
+            }
+        }
+    }
+
+    /// Whether nothing more happens to the request.
+    pub(crate) const fn is_final(&self) -> bool {
+        !matches!(self, Self::Approved)
+    }
+
+    /// The message that says how the request ended.
+    pub(crate) fn notice(&self, approval: &ApprovalDetails, cluster: &NotifyingCluster) -> Notice {
+        let until = approval.use_until.map(local);
+        let (ending, details) = match self {
+            Self::Approved => (
+                "was approved",
+                match until {
+                    _ if approval.status == "used" => "The action has begun.".to_owned(),
+                    Some(until) => format!("The action may happen once, until {until}."),
+                    None => "The action may happen now, once.".to_owned(),
+                },
+            ),
+            Self::Without(ApprovalEnding::Refused) => ("was refused", "The action will not happen.".to_owned()),
+            Self::Without(ApprovalEnding::TooLate) => (
+                "has expired",
+                format!(
+                    "Too few answered in time, so the action will not happen. There was no answer from {}.",
+                    listed(&approval.awaits)
+                ),
+            ),
+            Self::Without(ApprovalEnding::Withdrawn) => (
+                "was withdrawn",
+                match approval.withdrawn {
+                    true => "It had been approved, but the action will not happen.".to_owned(),
+                    false => "Nobody needs to answer any more.".to_owned(),
+                },
+            ),
+            Self::Without(ApprovalEnding::Void) => (
+                "is not valid",
+                "Enough approvers agreed, but the request was withdrawn, an approver has left, or the committee \
+                 found that an answer was left out. The action will not happen."
+                    .to_owned(),
+            ),
+            Self::Ran(UseReport { effective, report }) => (
+                if *effective { "has run" } else { "has failed" },
+                format!("The requester reports: {}", plain(report)),
+            ),
+        };
+        Notice::ending(approval, cluster, ending, &details)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::cluster::tests::cluster;
+
+    #[test]
+    fn the_subject_says_how_a_request_ended() {
+        let approval: ApprovalDetails = serde_json::from_value(json!({
+            "approval_id": "prop_7", "status": "approved", "title": "Deploy", "description": "", "requester": "deployer",
+            "action": {"deploy": "4f2a"}, "need": 1, "approved_by": ["b"], "refused_by": [], "awaits": ["c"],
+            "until": "2027-01-01T00:00:00Z", "use_until": "2027-01-02T00:00:00Z",
+        }))
+        .unwrap();
+        let report = UseReport {
+            effective: false,
+            report: "the command ended with exit code 7".to_owned(),
+        };
+        for (ended, subject, details) in [
+            (
+                EndedRequest::Approved,
+                "was approved",
+                "once, until 2027-01-0",
+            ),
+            (
+                EndedRequest::Without(ApprovalEnding::TooLate),
+                "has expired",
+                "no answer from c",
+            ),
+            (
+                EndedRequest::Ran(report),
+                "has failed",
+                "the command ended with exit code 7",
+            ),
+        ] {
+            let notice = ended.notice(&approval, &cluster("prod"));
+            let expected = format!("[prod] the request of deployer {subject} (prop_7)");
+            assert_eq!(notice.subject, expected);
+            let text = notice.text(4_000);
+            assert!(text.contains(details), "{text}");
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Events as webhooks receive them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_client::follow::FollowedEvent;
+use aegis_crypto::Digest;
+use aegis_ledger::EventPosition;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use uuid::Uuid;
+
+use crate::cluster::NotifyingCluster;
+
+/// The `type` of the message that `aegis notify test` sends.
+const TEST: &str = "notify.test";
+
+/// Declares the kinds of events, each with the name that webhooks see and the name that nodes use.
+macro_rules! kinds {
+    ($($kind:ident = $name:literal, of $event:literal;)+) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        pub(crate) enum Kind {
+            $(#[serde(rename = $name)] $kind,)+
+        }
+
+        impl Kind {
+            pub(crate) fn all() -> BTreeSet<Self> {
+                BTreeSet::from([$(Self::$kind),+])
+            }
+
+            /// The kind of an event, from the name that nodes use; `None` if this version does not know it.
+            fn of(event: &str) -> Option<Self> {
+                match event {
+                    $($event => Some(Self::$kind),)+
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+
+kinds! {
+    ProposalCreated = "proposal.created", of "proposal_created";
+    VoteCast = "vote.cast", of "vote_cast";
+    ProposalUpdated = "proposal.updated", of "proposal_updated";
+    ConsensusAchieved = "consensus.achieved", of "consensus_reached";
+    EvidenceFound = "evidence.found", of "evidence_found";
+    HabitsFound = "habits.found", of "habits_found";
+    ApprovalOverridden = "approval.overridden", of "approval_overridden";
+    KeyAdded = "key.added", of "key_added";
+    ErasureOrdered = "erasure.ordered", of "erasure_ordered";
+    TextsErased = "texts.erased", of "texts_erased";
+    CommitteeFounded = "committee.founded", of "committee_founded";
+}
+
+/// A message to a webhook.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct WebhookMessage {
+    /// The `webhook-id`: unique among all clusters, and the same each time the message is sent.
+    pub(crate) id: String,
+    pub(crate) body: String,
+}
+
+/// An event with its message.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct WebhookEvent {
+    pub(crate) at: EventPosition,
+    pub(crate) kind: Kind,
+    pub(crate) message: WebhookMessage,
+}
+
+/// The body of a message. Receivers may ignore fields that they do not know, so new ones are added at the end.
+#[derive(Serialize)]
+struct WebhookBody<'a, Type, Data> {
+    r#type: Type,
+    timestamp: &'a RawValue,
+    data: &'a Data,
+    cluster_id: Digest,
+    cluster_name: &'a str,
+}
+
+impl WebhookEvent {
+    /// Reads an event; `None` if this version does not know its kind.
+    pub(crate) fn of(
+        told: &FollowedEvent,
+        cluster: &NotifyingCluster,
+    ) -> serde_json::Result<Option<Self>> {
+        let mut data: BTreeMap<String, &RawValue> = serde_json::from_str(&told.text)?;
+        let mut take = |name: &str| data.remove(name).unwrap_or(RawValue::NULL);
+        let (event, timestamp) = (take("type"), take("time"));
+        let Some(kind) = Kind::of(serde_json::from_str(event.get())?) else {
+            return Ok(None);
+        };
+        let EventPosition { index, ordinal } = told.at;
+        let body = WebhookBody {
+            r#type: kind,
+            timestamp,
+            data: &data,
+            cluster_id: cluster.id,
+            cluster_name: &cluster.name,
+        };
+        Ok(Some(Self {
+            at: told.at,
+            kind,
+            message: WebhookMessage {
+                // The signed text has a full stop after the id, so the id must not contain one.
+                id: format!("evt_{}_{ordinal}_{}", index.0, cluster.short_id()),
+                body: serde_json::to_string(&body)?,
+            },
+        }))
+    }
+}
+
+impl WebhookMessage {
+    /// A message that tests whether a receiver works.
+    pub(crate) fn test(cluster: &NotifyingCluster) -> serde_json::Result<Self> {
+        let now = RawValue::from_string(serde_json::to_string(&Timestamp::now())?)?;
+        let body = WebhookBody {
+            r#type: TEST,
+            timestamp: &now,
+            data: &BTreeMap::<&str, &str>::new(),
+            cluster_id: cluster.id,
+            cluster_name: &cluster.name,
+        };
+        Ok(Self {
+            id: format!("test_{}", Uuid::new_v4().simple()),
+            body: serde_json::to_string(&body)?,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::tests::cluster;
+
+    #[test]
+    fn a_message_keeps_all_digits_and_names_its_cluster() {
+        let text = r#"{"type":"consensus_reached","index":7,"ordinal":1,"time":"2027-01-01T00:00:00.000Z","outcome":"approved","share":1.50}"#;
+        let told = FollowedEvent {
+            at: "7.1".parse().unwrap(),
+            text: text.to_owned(),
+        };
+        let event_of = |name| WebhookEvent::of(&told, &cluster(name)).unwrap().unwrap();
+        let (prod, test) = (event_of("prod").message, event_of("test").message);
+        let id = Digest::of("prod").to_string();
+        assert_eq!(prod.id, format!("evt_7_1_{}", &id[..16]));
+        assert_ne!(
+            prod.id, test.id,
+            "messages of two clusters have the same id"
+        );
+        // Released versions send the same fields in this order; new ones follow at the end.
+        assert_eq!(
+            prod.body,
+            format!(
+                r#"{{"type":"consensus.achieved","timestamp":"2027-01-01T00:00:00.000Z","data":{{"index":7,"ordinal":1,"outcome":"approved","share":1.50}},"cluster_id":"{id}","cluster_name":"prod"}}"#
+            )
+        );
+        let unknown = FollowedEvent {
+            text: r#"{"type":"moon_eclipsed"}"#.to_owned(),
+            ..told
+        };
+        assert_eq!(WebhookEvent::of(&unknown, &cluster("prod")).unwrap(), None);
+    }
+}

@@ -1,0 +1,77 @@
+//! Sends one test message to every receiver.
+
+use aegis_crypto::Digest;
+use futures::future::{BoxFuture, join_all};
+use uuid::Uuid;
+
+use crate::approvers::Address;
+use crate::cluster::NotifyingCluster;
+use crate::config::NotifyConfig;
+use crate::delivery::DeliveryVerdict;
+use crate::error::NotifyError;
+use crate::message::WebhookMessage;
+use crate::notice::Notice;
+use crate::webhook::WebhookSubscription;
+
+/// The receiver's answer, or the reason why it did not accept the message.
+type ReceiverAnswer = Result<String, String>;
+
+/// The result of the test for one receiver.
+#[derive(Debug)]
+pub struct TrialAnswer {
+    pub receiver: String,
+    pub is_accepted: bool,
+    /// The receiver's answer, or the reason why there is none.
+    pub answer: String,
+}
+
+/// Sends the message to one receiver.
+type SendTrial<'a> = BoxFuture<'a, ReceiverAnswer>;
+
+async fn to_webhook(subscription: WebhookSubscription, message: &WebhookMessage) -> ReceiverAnswer {
+    match subscription.try_out(message).await {
+        (DeliveryVerdict::Taken, answer) => Ok(answer),
+        (_, answer) => Err(answer),
+    }
+}
+
+async fn to_person(address: Address, notice: &Notice) -> ReceiverAnswer {
+    let id = Digest::of(Uuid::new_v4());
+    let sent = address.send(notice, &id, None).await;
+    sent.map_err(|error| error.to_string())
+}
+
+fn name_of(address: &Address) -> String {
+    match address {
+        Address::Mail(_, to) => format!("mail to {}", to.email),
+        Address::Chat(chat) => format!("chat ({})", chat.kind.name()),
+    }
+}
+
+/// Tries all receivers at the same time, so a silent one does not delay the others.
+pub async fn try_receivers(
+    config: &NotifyConfig,
+    cluster: &NotifyingCluster,
+) -> Result<Vec<TrialAnswer>, NotifyError> {
+    let message = WebhookMessage::test(cluster).map_err(NotifyError::Event)?;
+    let notice = Notice::test(cluster);
+    let (mut names, mut trials) = (Vec::new(), Vec::<SendTrial<'_>>::new());
+    for subscription in WebhookSubscription::all(config)? {
+        names.push(format!("webhook {}", subscription.webhook.name));
+        trials.push(Box::pin(to_webhook(subscription, &message)));
+    }
+    let mailer = config.mailer()?;
+    for approver in config.approver.iter().chain(&config.voter) {
+        for address in Address::all_of(approver, mailer.as_ref())? {
+            names.push(format!("{}: {}", approver.agent, name_of(&address)));
+            trials.push(Box::pin(to_person(address, &notice)));
+        }
+    }
+    let answers = names.into_iter().zip(join_all(trials).await);
+    let answers = answers.map(|(receiver, answer)| TrialAnswer {
+        receiver,
+        is_accepted: answer.is_ok(),
+        answer: answer.unwrap_or_else(|reason| reason),
+    });
+    Ok(answers.collect())
+}

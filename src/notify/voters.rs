@@ -1,0 +1,443 @@
+//! Reminds people to vote, once before the end of each round.
+//!
+//! If a secret vote is repeated, they are told at once. People who have voted or delegated their vote are not reminded. Each message is sent in its own task, so a slow
+//! server delays nobody else.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use aegis_answers::{SecretRound, SecretRoundStage, plain};
+use aegis_client::follow::{self, EventFollower, FollowedEvent};
+use aegis_client::{Client, ClientError, segment, until_answered};
+use aegis_crypto::Hasher;
+use aegis_explain::time::local;
+use aegis_explain::{repeated_round, sentence};
+use aegis_files::state;
+use jiff::{SignedDuration, Timestamp};
+use serde::Deserialize;
+use tokio::task::JoinSet;
+
+use crate::approvers::Address;
+use crate::cluster::NotifyingCluster;
+use crate::config::NotifyConfig;
+use crate::error::NotifyError;
+use crate::notes::Notes;
+use crate::notice::Notice;
+use crate::outbound::DeliveryError;
+use crate::schedule::{AddressedMessage, PAUSES, Retries, Schedule};
+
+/// The most messages that are sent at the same time.
+const SENDING_MAX: usize = 16;
+
+/// The messages that were sent about each open vote. Each is named after its round, the voter and the number of the
+/// address, like `1 alice 0`.
+type SentReminders = BTreeMap<String, BTreeSet<String>>;
+
+/// The fields of a proposal that a reminder needs.
+#[derive(Clone, Debug, Deserialize)]
+struct RemindedVote {
+    proposal_id: String,
+    title: String,
+    description: String,
+    author: String,
+    r#type: String,
+    status: String,
+    round: u32,
+    voting_opened_at: Option<Timestamp>,
+    voting_deadline: Option<Timestamp>,
+    secret_round: Option<SecretRound>,
+}
+
+impl RemindedVote {
+    /// Why people who have voted in a secret vote must vote again.
+    fn repeated(&self) -> Option<String> {
+        self.secret_round.as_ref().and_then(repeated_round)
+    }
+
+    /// The time when voting ends; `None` if nobody can vote now. It is also `None` for approvals, whose approvers get
+    /// other messages.
+    fn until(&self, now: Timestamp) -> Option<Timestamp> {
+        let is_open = self.status == "voting" && self.r#type != "approval";
+        self.voting_deadline.filter(|until| is_open && *until > now)
+    }
+
+    /// The time of the reminder: `before` is how long before the end of voting it is sent, but never in the first half
+    /// of the voting period, unless the vote is repeated.
+    fn remind_at(&self, until: Timestamp, before: SignedDuration) -> Timestamp {
+        let opened_at = self.voting_opened_at.unwrap_or(until);
+        if self.repeated().is_some() {
+            return opened_at;
+        }
+        let half = until.duration_since(opened_at) / 2;
+        until - before.min(half)
+    }
+
+    fn notice(&self, until: Timestamp, cluster: &NotifyingCluster) -> Notice {
+        let id = plain(&self.proposal_id);
+        let subject = format!("[{}] Your vote on {id} is missing", plain(&cluster.name));
+        // Without a description by the author, `aegis propose` repeats the title as the description.
+        let more = Some(&self.description).filter(|more| **more != self.title);
+        let words = [Some(&self.title), more];
+        let words: Vec<_> = words.into_iter().flatten().map(String::as_str).collect();
+        let words: Vec<_> = words.join("\n\n").lines().map(plain).collect();
+        let text = format!(
+            "{} has proposed this:\n\n{}\n",
+            plain(&self.author),
+            words.join("\n").trim()
+        );
+        let repeated = self.repeated().map(|why| sentence(&why) + "\n");
+        let answer = format!(
+            "{}You can vote until {}.\nRead it, and see how to vote: aegis proposals show {id}",
+            repeated.unwrap_or_default(),
+            local(until)
+        );
+        Notice::new(&subject, &text, &answer).linked(cluster.page_of(&self.proposal_id))
+    }
+}
+
+/// The fields of an event that show whether voting has opened.
+#[derive(Deserialize)]
+struct StatusEvent {
+    proposal_id: Option<String>,
+    status: Option<String>,
+    proposal: Option<Created>,
+}
+
+#[derive(Deserialize)]
+struct Created {
+    proposal_id: String,
+    status: String,
+}
+
+/// Returns the id of the proposal on which voting has opened, if an event says so.
+fn opened(told: &FollowedEvent) -> Option<String> {
+    let happened: StatusEvent = serde_json::from_str(&told.text).ok()?;
+    let (id, status) = match happened.proposal {
+        Some(created) => (created.proposal_id, created.status),
+        None => (happened.proposal_id?, happened.status?),
+    };
+    (status == "voting").then_some(id)
+}
+
+/// The result of sending a message.
+struct SentReminder {
+    message: AddressedMessage,
+    result: Result<String, DeliveryError>,
+}
+
+/// Reminds voters, and keeps track of the messages that were sent.
+pub(crate) struct VoteReminder {
+    addresses: Vec<(String, Vec<Arc<Address>>)>,
+    before: SignedDuration,
+    cluster: NotifyingCluster,
+    file: PathBuf,
+    reminded: SentReminders,
+    retries: Retries,
+    sending: BTreeSet<AddressedMessage>,
+    tasks: JoinSet<SentReminder>,
+}
+
+impl VoteReminder {
+    pub(crate) fn open(
+        config: &NotifyConfig,
+        cluster: NotifyingCluster,
+    ) -> Result<Self, NotifyError> {
+        let file = config.dir.join("votes.json");
+        let reminded: Option<SentReminders> = state::read_json(&file)?;
+        let mailer = config.mailer()?;
+        let addresses = config.voter.iter().map(|voter| {
+            let found = Address::all_of(voter, mailer.as_ref())?.into_iter();
+            Ok((voter.agent.to_string(), found.map(Arc::new).collect()))
+        });
+        Ok(Self {
+            addresses: addresses.collect::<Result<_, NotifyError>>()?,
+            before: config.reminders.before(),
+            cluster,
+            file,
+            reminded: reminded.unwrap_or_default(),
+            retries: Retries::default(),
+            sending: BTreeSet::new(),
+            tasks: JoinSet::new(),
+        })
+    }
+
+    /// Sends the reminders for all votes, until the process ends.
+    pub(crate) async fn run(mut self, client: &Client, notes: &Notes) -> Result<(), NotifyError> {
+        // The position in the events is read before the list, so that no vote that opens in between is missed.
+        let from = until_answered(|| follow::now(client)).await?;
+        let mut follower = EventFollower::new(client, from);
+        let open = || client.all::<RemindedVote>("/proposals?status=voting&limit=100", "proposals");
+        let open = until_answered(open).await?.into_iter();
+        let open = open.map(|vote| vote.proposal_id);
+        let mut schedule = Schedule::new(open.chain(self.reminded.keys().cloned()));
+        loop {
+            tokio::select! {
+                told = follower.next() => {
+                    if let Some(id) = opened(&told?) {
+                        schedule.set(id, Some(Timestamp::now()));
+                    }
+                }
+                Some(sent) = self.tasks.join_next() => {
+                    let sent = sent.map_err(NotifyError::SendingTask)?;
+                    let id = sent.message.0.clone();
+                    if let Some(again) = self.record(sent, notes).await? {
+                        schedule.set_earlier(id, again);
+                    }
+                }
+                id = schedule.next() => {
+                    let again = self.send_due_reminders(client, &id).await?;
+                    schedule.set(id, again);
+                }
+            }
+        }
+    }
+
+    /// Starts to send the reminders of a vote that are due now. Returns the time of the next check; `None` if the vote
+    /// is over.
+    async fn send_due_reminders(
+        &mut self,
+        client: &Client,
+        id: &str,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let found = client.get(&format!("/proposals/{}", segment(id))).await;
+        let vote: RemindedVote = match found {
+            Ok(answer) => answer.read()?,
+            // The node answers 404 if the token may not read the proposal.
+            Err(ClientError::Refused(problem)) if problem.status == 404 => return self.forget(id),
+            Err(ClientError::Refused(problem)) => {
+                return Err(ClientError::Refused(problem).into());
+            }
+            Err(_) => return Ok(Some(Timestamp::now() + PAUSES.0)),
+        };
+        let now = Timestamp::now();
+        // No event says when a secret vote that has closed begins again.
+        let round = vote.secret_round.as_ref();
+        if round.is_some_and(|round| round.stage != SecretRoundStage::Open) {
+            return Ok(Some(now + PAUSES.0));
+        }
+        let Some(until) = vote.until(now) else {
+            return self.forget(id);
+        };
+        let remind_at = vote.remind_at(until, self.before);
+        if now < remind_at {
+            return Ok(Some(remind_at));
+        }
+        let mut next = until;
+        for (who, addresses) in self.addresses.clone() {
+            let mut waiting = Vec::new();
+            for (number, address) in addresses.into_iter().enumerate() {
+                let message = (id.to_owned(), format!("{} {who} {number}", vote.round));
+                match self.due(&message) {
+                    Some(at) if at > now => next = next.min(at),
+                    Some(_) => waiting.push((message, address)),
+                    None => {}
+                }
+            }
+            if waiting.is_empty() {
+                continue;
+            }
+            match is_awaited(client, &vote, &who).await {
+                Ok(false) => {}
+                Ok(true) if self.tasks.len() < SENDING_MAX => {
+                    for (message, address) in waiting {
+                        self.send(&vote, until, message, address);
+                    }
+                }
+                // The nodes cannot be reached, or [`SENDING_MAX`] messages are being sent already.
+                _ => next = next.min(now + PAUSES.0),
+            }
+        }
+        Ok(Some(next))
+    }
+
+    /// The time from which a message may be sent; `None` if it was sent, or is being sent.
+    fn due(&self, message: &AddressedMessage) -> Option<Timestamp> {
+        let (id, name) = message;
+        let reminded = self.reminded.get(id);
+        let is_done = reminded.is_some_and(|reminded| reminded.contains(name));
+        if is_done || self.sending.contains(message) {
+            return None;
+        }
+        Some(self.retries.at(message))
+    }
+
+    fn send(
+        &mut self,
+        vote: &RemindedVote,
+        until: Timestamp,
+        message: AddressedMessage,
+        address: Arc<Address>,
+    ) {
+        let notice = vote.notice(until, &self.cluster);
+        let id = Hasher::tagged("aegis/reminder/1")
+            .digest(&self.cluster.id)
+            .bytes(message.0.as_bytes())
+            .bytes(message.1.as_bytes())
+            .finish();
+        self.sending.insert(message.clone());
+        self.tasks.spawn(async move {
+            let result = address.send(&notice, &id, None).await;
+            SentReminder { message, result }
+        });
+    }
+
+    /// Records the result of a message. Returns the time of the next attempt if it failed.
+    async fn record(
+        &mut self,
+        sent: SentReminder,
+        notes: &Notes,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let SentReminder { message, result } = sent;
+        self.sending.remove(&message);
+        let Err(error) = result else {
+            self.retries.succeed(&message);
+            let (id, name) = message;
+            self.reminded.entry(id).or_default().insert(name);
+            self.keep()?;
+            return Ok(None);
+        };
+        let (id, name) = (plain(&message.0), plain(&message.1));
+        let who = name.split(' ').nth(1).unwrap_or_default();
+        let pause = self.retries.fail(message, &error);
+        let again = pause.as_secs();
+        let note = format!("{id}: cannot remind {who}: {error}; next attempt in {again} s");
+        notes.say(note).await?;
+        Ok(Some(Timestamp::now() + pause))
+    }
+
+    fn forget(&mut self, id: &str) -> Result<Option<Timestamp>, NotifyError> {
+        self.retries.forget(id);
+        if self.reminded.remove(id).is_some() {
+            self.keep()?;
+        }
+        Ok(None)
+    }
+
+    fn keep(&self) -> Result<(), NotifyError> {
+        Ok(state::write_json(&self.file, &self.reminded)?)
+    }
+}
+
+/// Returns true if an agent may vote in this round, has not voted, and has not delegated the vote.
+async fn is_awaited(client: &Client, vote: &RemindedVote, who: &str) -> Result<bool, ClientError> {
+    #[derive(Deserialize)]
+    struct Elector {
+        delegate: Option<String>,
+    }
+    #[derive(Deserialize)]
+    struct Cast {
+        round: u32,
+    }
+    let (id, who) = (segment(&vote.proposal_id), segment(who));
+    let path = format!("/proposals/{id}/electorate?agent={who}");
+    let electors: Vec<Elector> = match client.all(&path, "electors").await {
+        // The agent may not vote in this round.
+        Err(ClientError::Refused(_)) => return Ok(false),
+        electors => electors?,
+    };
+    if electors.iter().any(|elector| elector.delegate.is_some()) {
+        return Ok(false);
+    }
+    let path = format!("/agents/{who}/votes?proposal={id}&limit=1000");
+    let cast: Vec<Cast> = client.all(&path, "votes").await?;
+    Ok(cast.iter().all(|cast| cast.round != vote.round))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::tests::cluster;
+
+    fn vote(opened_at: &str) -> RemindedVote {
+        serde_json::from_value(serde_json::json!({
+            "proposal_id": "prop_7", "title": "Benches\u{1b}[2J", "description": "New ones", "author": "ann",
+            "type": "decision", "status": "voting", "round": 1, "voting_opened_at": opened_at,
+            "voting_deadline": "2027-01-08T09:00:00Z",
+        }))
+        .unwrap()
+    }
+
+    fn time(text: &str) -> Timestamp {
+        text.parse().unwrap()
+    }
+
+    #[test]
+    fn a_reminder_comes_before_the_end_but_not_right_after_the_opening() {
+        let until = time("2027-01-08T09:00:00Z");
+        for (opened_at, expected) in [
+            ("2027-01-01T09:00:00Z", "2027-01-07T09:00:00Z"),
+            ("2027-01-08T08:00:00Z", "2027-01-08T08:30:00Z"),
+        ] {
+            let at = vote(opened_at).remind_at(until, SignedDuration::from_hours(24));
+            assert_eq!(at, time(expected));
+        }
+    }
+
+    #[test]
+    fn voters_are_told_at_once_why_a_secret_vote_is_repeated() {
+        let round = serde_json::json!({"stage": "open", "without_share": [], "waits_for": [], "repeated": "restore"});
+        let vote = RemindedVote {
+            secret_round: serde_json::from_value(round).unwrap(),
+            ..vote("2027-01-01T09:00:00Z")
+        };
+        let until = vote.voting_deadline.unwrap();
+        let at = vote.remind_at(until, SignedDuration::from_hours(24));
+        assert_eq!(Some(at), vote.voting_opened_at);
+        let text = vote.notice(until, &cluster("prod")).text(4_000);
+        assert!(text.contains("restored from a backup"), "{text}");
+    }
+
+    #[test]
+    fn reminders_are_sent_only_for_open_votes() {
+        let now = time("2027-01-02T00:00:00Z");
+        let open = vote("2027-01-01T09:00:00Z");
+        let until = open.voting_deadline;
+        assert_eq!(open.until(now), until);
+        assert_eq!(open.until(until.unwrap()), None);
+        let closed = RemindedVote {
+            status: "approved".to_owned(),
+            ..open.clone()
+        };
+        assert_eq!(closed.until(now), None);
+        let approval = RemindedVote {
+            r#type: "approval".to_owned(),
+            ..open
+        };
+        assert_eq!(approval.until(now), None);
+    }
+
+    #[test]
+    fn an_event_says_that_voting_has_opened() {
+        let opened = |text: &str| {
+            opened(&FollowedEvent {
+                at: "7.0".parse().unwrap(),
+                text: text.to_owned(),
+            })
+        };
+        let created = r#"{"proposal": {"proposal_id": "prop_7", "status": "voting"}}"#;
+        let updated = r#"{"proposal_id": "prop_7", "status": "voting"}"#;
+        for text in [created, updated] {
+            assert_eq!(opened(text).as_deref(), Some("prop_7"));
+            assert_eq!(opened(&text.replace("voting", "draft")), None);
+        }
+        assert_eq!(opened(r#"{"proposal_id": "prop_7", "voter": "ann"}"#), None);
+    }
+
+    #[test]
+    fn a_reminder_says_how_to_vote() {
+        let vote = vote("2027-01-01T09:00:00Z");
+        let notice = vote.notice(vote.voting_deadline.unwrap(), &cluster("prod"));
+        assert_eq!(notice.subject, "[prod] Your vote on prop_7 is missing");
+        let text = notice.text(4_000);
+        for part in [
+            "ann has proposed",
+            "Benches",
+            "New ones",
+            "aegis proposals show prop_7",
+        ] {
+            assert!(text.contains(part), "{text}");
+        }
+        assert!(!text.contains('\u{1b}'), "{text}");
+    }
+}

@@ -1,0 +1,213 @@
+//! Further devices of a member. A key that the member has already can ask for another one.
+//!
+//! The new key only works after a day. Without this delay, a page that lies could add a key of its own and revoke all of
+//! the member's keys. Until then, the member can refuse the new key with any other one, and an operator can approve it
+//! at once.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_crypto::claims::{AgentType, RegistrationClaims};
+use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
+use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
+use axum::Json;
+use axum::extract::State;
+use http::StatusCode;
+use serde::{Deserialize, Serialize};
+
+use crate::invitation::Invitation;
+use crate::queue::{DeviceRequest, JoinRequest};
+use crate::refusal::{JoinRefusal, refusal};
+use crate::server::RegistrarServer;
+
+/// The waiting time of a new key.
+const WAIT: Duration = Duration::from_secs(86_400);
+/// The longest validity of a statement, in seconds. A link for another device is such a statement.
+const STATEMENT_SECONDS_MAX: i64 = 3_600;
+/// The interval at which the registrar looks for keys whose waiting time is over.
+const CHECK_INTERVAL: Duration = Duration::from_secs(10);
+
+/// The claims of a statement about devices, signed with a present key of the agent.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct DeviceClaims {
+    /// The cluster's id.
+    aud: Digest,
+    /// The agent's id.
+    sub: AgentId,
+    command: DeviceCommand,
+    /// The agent's type, which the new key has to register.
+    r#type: AgentType,
+    /// The key that signs the statement.
+    jwk: Jwk,
+    /// The time when the statement expires, in Unix seconds.
+    exp: i64,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum DeviceCommand {
+    /// Adds the key that comes with the statement.
+    Add,
+    /// Lists the keys that wait.
+    List,
+    /// Refuses a key that waits.
+    Refuse(Kid),
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct DeviceBody {
+    /// The signed statement.
+    statement: String,
+    /// For the command `add`: the registration, signed with the new key.
+    proof: Option<String>,
+}
+
+/// The keys of an agent that wait.
+#[derive(Serialize)]
+pub(crate) struct WaitingDevices {
+    devices: Vec<WaitingDevice>,
+}
+
+#[derive(Serialize)]
+struct WaitingDevice {
+    kid: Kid,
+    /// The time from which the key works, in Unix seconds.
+    from: i64,
+}
+
+fn not_signed(detail: &str) -> JoinRefusal {
+    refusal(StatusCode::FORBIDDEN, "not_signed", detail)
+}
+
+/// Adds, lists or refuses further devices. Returns those that wait.
+pub(crate) async fn devices(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Json(body): Json<DeviceBody>,
+) -> Result<Json<WaitingDevices>, JoinRefusal> {
+    let damaged = |_| not_signed("the link is incomplete or was changed: copy the whole link");
+    let statement =
+        Jws::parse(&body.statement, Typ::DEVICE, STATEMENT_BYTES_MAX).map_err(damaged)?;
+    let claims: DeviceClaims = statement.claims().map_err(damaged)?;
+    statement.verify(claims.jwk.public_key()).map_err(damaged)?;
+    let now = Invitation::until(Duration::ZERO);
+    if claims.exp <= now || claims.exp - now > STATEMENT_SECONDS_MAX {
+        return Err(not_signed("the link has expired; create another one"));
+    }
+    if claims.aud != registrar.cluster_id {
+        return Err(not_signed("the link is for another cluster"));
+    }
+    let registered = registrar.registered(&claims.sub).await?;
+    let has_key = registered.is_some_and(|agent| agent.has(&claims.jwk.public_key().kid()));
+    if !has_key {
+        return Err(not_signed("the key that signed this was revoked"));
+    }
+    match claims.command {
+        DeviceCommand::List => {}
+        DeviceCommand::Refuse(kid) => {
+            let asked = registrar.queue.asked(&kid)?;
+            if asked.is_some_and(|asked| asked.is_device_of(&claims.sub)) {
+                registrar.queue.refuse(&kid)?;
+            }
+        }
+        DeviceCommand::Add => {
+            let proof = body.proof;
+            let device = DeviceRequest {
+                agent: claims.sub.clone(),
+                from: Invitation::until(WAIT),
+                proof: proof.ok_or_else(|| not_signed("the new key is missing"))?,
+            };
+            let (_, registration) = registrar.accept_device(&device).await?;
+            let kid = registration.jwk.public_key().kid();
+            registrar.queue.ask(&kid, &JoinRequest::of_device(device))?;
+        }
+    }
+    registrar
+        .register_waiting_devices(Some(&claims.sub))
+        .await?;
+    let waiting = registrar.queue.waiting()?.into_iter();
+    let devices = waiting.filter_map(|(kid, request)| {
+        let device = request.device.filter(|device| device.agent == claims.sub)?;
+        Some(WaitingDevice {
+            kid,
+            from: device.from,
+        })
+    });
+    Ok(Json(WaitingDevices {
+        devices: devices.collect(),
+    }))
+}
+
+impl RegistrarServer {
+    /// Checks the proof for another key of a member, and returns what the registrar has to attest.
+    async fn accept_device(
+        &self,
+        device: &DeviceRequest,
+    ) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
+        let registered = self.registered(&device.agent).await?;
+        let registered = registered.ok_or_else(|| not_signed("the agent was removed"))?;
+        let invitation = Invitation {
+            aud: self.cluster_id,
+            agent_id: device.agent.clone(),
+            name: registered.name.clone(),
+            r#type: registered.r#type,
+            exp: Invitation::until(WAIT),
+            kid: None,
+            keys: Some(registered.keys()),
+        };
+        let (text, now) = (
+            invitation.sign(&self.key),
+            Invitation::until(Duration::ZERO),
+        );
+        let accepted = Invitation::accept(&text, &device.proof, &self.key, self.cluster_id, now);
+        Ok(accepted?)
+    }
+
+    /// Registers the keys whose waiting time is over, of this agent or of all. One that fails does not stop the others;
+    /// the last error is returned.
+    pub(crate) async fn register_waiting_devices(
+        &self,
+        agent: Option<&AgentId>,
+    ) -> Result<(), JoinRefusal> {
+        let now = Invitation::until(Duration::ZERO);
+        let mut outcome = Ok(());
+        for (kid, request) in self.queue.waiting()? {
+            let Some(device) = request.device.filter(|device| device.from <= now) else {
+                continue;
+            };
+            if agent.is_some_and(|agent| device.agent != *agent) {
+                continue;
+            }
+            match self.register_device(device).await {
+                Ok(()) => self.queue.forget(&kid)?,
+                Err(refusal) => {
+                    // For example, the agent was removed, or has as many keys as it can have.
+                    if refusal.is_final() {
+                        self.queue.refuse(&kid)?;
+                    }
+                    outcome = Err(refusal);
+                }
+            }
+        }
+        outcome
+    }
+
+    async fn register_device(&self, device: DeviceRequest) -> Result<(), JoinRefusal> {
+        let (invitation, claims) = self.accept_device(&device).await?;
+        self.register(&invitation, &claims, device.proof).await?;
+        Ok(())
+    }
+
+    /// Registers waiting keys in time, until this future is dropped. A failure is tried again.
+    pub(crate) async fn watch_devices(&self, mut note: impl FnMut(String)) {
+        let mut interval = tokio::time::interval(CHECK_INTERVAL);
+        loop {
+            interval.tick().await;
+            if let Err(refusal) = self.register_waiting_devices(None).await {
+                let reason = refusal.detail();
+                note(format!("a waiting key cannot be registered: {reason}"));
+            }
+        }
+    }
+}

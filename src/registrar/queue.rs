@@ -1,0 +1,332 @@
+//! Requests to join without an invitation. Each is a file in a folder until an operator decides on it.
+//!
+//! A file is named by the thumbprint of the requester's key, so a repeated request is the same request.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use aegis_crypto::claims::AgentType;
+use aegis_crypto::{Digest, Kid, SecretKey};
+use aegis_files::secret::{self, SecretError};
+use aegis_files::state::{self, StateError};
+use aegis_ledger::AgentId;
+use serde::{Deserialize, Serialize};
+
+use crate::invitation::Invitation;
+
+/// The most pending requests.
+const WAITING_MAX: usize = 1_000;
+/// How long an invitation is valid that answers a request.
+const APPROVED_FOR: Duration = Duration::from_secs(30 * 86_400);
+const REQUEST: &str = "request";
+const REFUSED: &str = "refused";
+const INVITATION: &str = "invitation";
+/// The kind of a file that says whom an invitation was for. An agent's id names it.
+const INVITEE: &str = "invitee";
+/// The file with the registrar's public URL.
+const ADDRESS: &str = "address";
+
+/// A request to join, as the requester described it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct JoinRequest {
+    /// The display name.
+    pub name: String,
+    pub r#type: AgentType,
+    /// Set if the key is for another device of a member.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub device: Option<DeviceRequest>,
+}
+
+/// A request for another key of a member.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeviceRequest {
+    pub agent: AgentId,
+    /// The time from which the registrar approves the key, in Unix seconds.
+    pub(crate) from: i64,
+    /// The registration for the registrar to attest, signed with the new key.
+    pub(crate) proof: String,
+}
+
+impl JoinRequest {
+    pub(crate) fn of_device(device: DeviceRequest) -> Self {
+        Self {
+            name: device.agent.to_string(),
+            r#type: AgentType::Human,
+            device: Some(device),
+        }
+    }
+
+    /// Whether the request is for another device of this agent.
+    pub(crate) fn is_device_of(&self, agent: &AgentId) -> bool {
+        let device = self.device.as_ref();
+        device.is_some_and(|device| device.agent == *agent)
+    }
+}
+
+/// Somebody who was invited.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invitee {
+    /// The display name.
+    pub name: String,
+    /// The time until which the invitation is valid, in Unix seconds.
+    pub(crate) until: i64,
+}
+
+impl Invitee {
+    #[must_use]
+    pub fn has_expired(&self) -> bool {
+        self.until <= Invitation::until(Duration::ZERO)
+    }
+}
+
+/// A request cannot be added, found or answered.
+#[derive(Debug, thiserror::Error)]
+pub enum QueueError {
+    #[error(
+        "{WAITING_MAX} requests are pending already; try again after an operator has decided on some"
+    )]
+    Full,
+    #[error(
+        "an operator has refused your request; ask them why, or log in if this registrar offers it"
+    )]
+    Refused,
+    #[error("there is no request to join with the key {0}")]
+    UnknownRequest(Kid),
+    #[error(transparent)]
+    Secret(#[from] SecretError),
+    #[error(transparent)]
+    State(#[from] StateError),
+}
+
+/// The folder with the requests.
+pub struct JoinQueue(PathBuf);
+
+impl JoinQueue {
+    /// Opens the queue in a folder, and creates the folder if it does not exist.
+    pub fn open(folder: &Path) -> Result<Self, QueueError> {
+        fs::create_dir_all(folder).map_err(StateError::at(folder))?;
+        Ok(Self(folder.to_owned()))
+    }
+
+    fn file(&self, kid: &Kid, kind: &str) -> PathBuf {
+        self.0.join(format!("{kid}.{kind}"))
+    }
+
+    /// Adds a request. A repeated request changes nothing.
+    pub(crate) fn ask(&self, kid: &Kid, asking: &JoinRequest) -> Result<(), QueueError> {
+        let file = self.file(kid, REQUEST);
+        if file.exists() || self.invitation(kid)?.is_some() {
+            return Ok(());
+        }
+        if self.file(kid, REFUSED).exists() {
+            return Err(QueueError::Refused);
+        }
+        if self.waiting()?.len() >= WAITING_MAX {
+            return Err(QueueError::Full);
+        }
+        let text =
+            serde_json::to_string(asking).expect("a request has only members that serialize");
+        Ok(secret::create(&file, &text)?)
+    }
+
+    /// The pending requests, sorted by the thumbprints of their keys.
+    pub fn waiting(&self) -> Result<Vec<(Kid, JoinRequest)>, QueueError> {
+        let unreadable = || StateError::at(&self.0);
+        let mut waiting = Vec::new();
+        for entry in fs::read_dir(&self.0).map_err(unreadable())? {
+            let path = entry.map_err(unreadable())?.path();
+            if path.extension().is_none_or(|kind| kind != REQUEST) {
+                continue;
+            }
+            let kid = path.file_stem().and_then(|kid| kid.to_str());
+            let Some(kid) = kid.and_then(|kid| kid.parse::<Kid>().ok()) else {
+                continue;
+            };
+            // An operator may have decided on the request since the folder was read.
+            if let Some(asking) = self.asked(&kid)? {
+                waiting.push((kid, asking));
+            }
+        }
+        waiting.sort_by(|(a, _): &(Kid, JoinRequest), (b, _)| a.as_str().cmp(b.as_str()));
+        Ok(waiting)
+    }
+
+    /// The pending request of a key.
+    pub fn asked(&self, kid: &Kid) -> Result<Option<JoinRequest>, QueueError> {
+        self.read(kid, REQUEST)
+    }
+
+    /// The refused request of a key.
+    pub(crate) fn refused(&self, kid: &Kid) -> Result<Option<JoinRequest>, QueueError> {
+        self.read(kid, REFUSED)
+    }
+
+    fn read(&self, kid: &Kid, kind: &str) -> Result<Option<JoinRequest>, QueueError> {
+        Ok(state::read_json(&self.file(kid, kind))?)
+    }
+
+    /// The request of a key that an operator can approve: a pending one, or one that was refused.
+    pub fn approvable(&self, kid: &Kid) -> Result<JoinRequest, QueueError> {
+        match self.asked(kid)? {
+            Some(request) => Ok(request),
+            None => self.refused(kid)?.ok_or(QueueError::UnknownRequest(*kid)),
+        }
+    }
+
+    /// Approves the request of a new agent. Only its key can use the invitation.
+    pub fn approve(
+        &self,
+        kid: &Kid,
+        request: JoinRequest,
+        cluster_id: Digest,
+        id: AgentId,
+        registrar: &SecretKey,
+    ) -> Result<(), QueueError> {
+        let invitation = Invitation {
+            kid: Some(*kid),
+            ..Invitation::new(cluster_id, id, request.name, request.r#type, APPROVED_FOR)
+        };
+        self.invite(kid, &invitation.sign(registrar))
+    }
+
+    /// Answers a request with an invitation, even if it was refused before.
+    fn invite(&self, kid: &Kid, invitation: &str) -> Result<(), QueueError> {
+        secret::create(&self.file(kid, INVITATION), invitation)?;
+        for kind in [REQUEST, REFUSED] {
+            state::remove(&self.file(kid, kind))?;
+        }
+        Ok(())
+    }
+
+    /// Lets a further device of a member join at once.
+    pub fn approve_device(&self, kid: &Kid, device: DeviceRequest) -> Result<(), QueueError> {
+        let request = JoinRequest::of_device(DeviceRequest { from: 0, ..device });
+        Ok(state::write_json(&self.file(kid, REQUEST), &request)?)
+    }
+
+    /// Removes the request of a key that is registered now.
+    pub(crate) fn forget(&self, kid: &Kid) -> Result<(), QueueError> {
+        Ok(state::remove(&self.file(kid, REQUEST))?)
+    }
+
+    /// Remembers whom an invitation is for.
+    pub fn note_invitee(&self, invitation: &Invitation) -> Result<(), QueueError> {
+        let invitee = Invitee {
+            name: invitation.name.clone(),
+            until: invitation.exp,
+        };
+        // An id can contain characters that file systems do not allow in names.
+        let name = format!("{}.{INVITEE}", hex::encode(invitation.agent_id.as_str()));
+        Ok(state::write_json(&self.0.join(name), &invitee)?)
+    }
+
+    /// Everybody who was invited, sorted by id.
+    pub fn invitees(&self) -> Result<BTreeMap<AgentId, Invitee>, QueueError> {
+        let unreadable = || StateError::at(&self.0);
+        let mut invitees = BTreeMap::new();
+        for entry in fs::read_dir(&self.0).map_err(unreadable())? {
+            let path = entry.map_err(unreadable())?.path();
+            if path.extension().is_none_or(|kind| kind != INVITEE) {
+                continue;
+            }
+            let id = path.file_stem().and_then(|id| id.to_str());
+            let id = id.and_then(|id| String::from_utf8(hex::decode(id).ok()?).ok());
+            let Some(id) = id.and_then(|id| id.parse().ok()) else {
+                continue;
+            };
+            let text = fs::read_to_string(&path).map_err(unreadable())?;
+            let invitee = serde_json::from_str(&text).map_err(StateError::at(&path))?;
+            invitees.insert(id, invitee);
+        }
+        Ok(invitees)
+    }
+
+    /// Refuses a request. The requester learns this when asking again.
+    pub fn refuse(&self, kid: &Kid) -> Result<(), QueueError> {
+        let file = self.file(kid, REQUEST);
+        let refused = fs::rename(&file, self.file(kid, REFUSED));
+        Ok(refused.map_err(StateError::at(&file))?)
+    }
+
+    /// Records the address of the registrar that uses this folder.
+    pub fn note_address(&self, url: &str) -> Result<(), QueueError> {
+        Ok(secret::replace_public(&self.0.join(ADDRESS), url)?)
+    }
+
+    /// The address of the last registrar that used a folder, if there was one.
+    pub fn address(folder: &Path) -> Result<Option<String>, QueueError> {
+        let file = folder.join(ADDRESS);
+        match fs::read_to_string(&file) {
+            Ok(url) => Ok(Some(url)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(StateError::at(&file)(error).into()),
+        }
+    }
+
+    /// The invitation that answers a request; `None` until an operator has approved it.
+    pub(crate) fn invitation(&self, kid: &Kid) -> Result<Option<String>, QueueError> {
+        let text = secret::read_if_there(&self.file(kid, INVITATION))?;
+        Ok(text.map(|text| text.trim().to_owned()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_request_waits_until_an_operator_decides() {
+        let folder = tempfile::tempdir().unwrap();
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        let kid = SecretKey::from_seed(&[1; 32]).public().kid();
+        let asking = JoinRequest {
+            name: "Ann".to_owned(),
+            r#type: AgentType::Human,
+            device: None,
+        };
+        for _ in 0..2 {
+            queue.ask(&kid, &asking).unwrap();
+        }
+        // Another process that opens the folder finds the same requests.
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        assert_eq!(queue.waiting().unwrap(), [(kid, asking.clone())]);
+        queue.invite(&kid, "invitation").unwrap();
+        assert_eq!(queue.waiting().unwrap(), []);
+        assert_eq!(
+            queue.invitation(&kid).unwrap().as_deref(),
+            Some("invitation")
+        );
+        queue.ask(&kid, &asking).unwrap();
+        assert_eq!(
+            queue.waiting().unwrap(),
+            [],
+            "a request that was answered is still pending"
+        );
+    }
+
+    #[test]
+    fn a_refused_requester_is_told_and_can_still_be_invited() {
+        let folder = tempfile::tempdir().unwrap();
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        let kid = SecretKey::from_seed(&[1; 32]).public().kid();
+        let asking = JoinRequest {
+            name: "Ann".to_owned(),
+            r#type: AgentType::Human,
+            device: None,
+        };
+        queue.ask(&kid, &asking).unwrap();
+        queue.refuse(&kid).unwrap();
+        let again = queue.ask(&kid, &asking).unwrap_err();
+        assert!(matches!(again, QueueError::Refused), "{again}");
+        assert_eq!(queue.waiting().unwrap(), []);
+        assert_eq!(queue.refused(&kid).unwrap(), Some(asking.clone()));
+        queue.invite(&kid, "invitation").unwrap();
+        queue.ask(&kid, &asking).unwrap();
+        assert_eq!(queue.refused(&kid).unwrap(), None);
+    }
+}

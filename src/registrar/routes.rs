@@ -1,0 +1,252 @@
+//! The registrar's routes. They accept invitations, and issue them to people who log in with OpenID Connect or
+//! whom an operator approves.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_answers::plain;
+use aegis_client::ClientError;
+use aegis_crypto::Kid;
+use aegis_crypto::claims::AgentType;
+use aegis_ledger::AgentId;
+use axum::extract::{Path, Query, State};
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::{get, post};
+use axum::{Json, Router};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
+
+use crate::devices::devices;
+use crate::invitation::Invitation;
+use crate::login::{LoginError, Logins, presentable};
+use crate::messages::{Enrolled, JoinWithInvitation, JoinWithoutInvitation, RequestStatus};
+use crate::pages::{ErrorPage, LOG_IN, escaped, page};
+use crate::queue::{JoinRequest, QueueError};
+use crate::refusal::{JoinRefusal, refusal};
+use crate::registered::RegisteredKeys;
+use crate::server::RegistrarServer;
+
+/// How long an invitation is valid that a person gets by logging in.
+const INVITED_BY_LOGIN: Duration = Duration::from_secs(3_600);
+/// The prefix of a login cookie's name. The login's state follows it, which keeps logins in several tabs apart.
+const COOKIE: &str = "aegis-login-";
+/// The display name of a person whose provider sends none.
+const NAMELESS: &str = "Member";
+
+pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
+    let cors = registrar.allow_cluster_page();
+    Router::new()
+        .route("/", get(front))
+        .route("/join", get(invited).post(join))
+        .route("/login", get(login))
+        .route("/callback", get(callback))
+        .route("/requests", post(request))
+        .route("/requests/{kid}", get(requested))
+        .route("/devices", post(devices))
+        .fallback(async || ErrorPage::not_found())
+        .layer(cors)
+        .with_state(registrar)
+}
+
+async fn front(State(registrar): State<Arc<RegistrarServer>>) -> Response {
+    let login = match registrar.logins {
+        Some(_) => format!("<p>To take part, log in:</p>\n{LOG_IN}"),
+        None => String::new(),
+    };
+    let url = escaped(&registrar.public_url);
+    page(
+        StatusCode::OK,
+        &format!(
+            "{login}\n<p>If you have an invitation, open its link. To ask an operator for one, run this on the \
+             machine where you want to keep your key:</p>\n<pre>aegis join '{url}' --key me.pem --name 'Your \
+             name'</pre>"
+        ),
+    )
+}
+
+/// Sends a browser to the cluster's page, on which it creates its key. The invitation itself follows the `#`, a part that
+/// browsers keep and never send.
+async fn invited(State(registrar): State<Arc<RegistrarServer>>) -> Result<Redirect, ErrorPage> {
+    let page = registrar.join_page().ok_or_else(ErrorPage::not_found)?;
+    Ok(Redirect::to(&page))
+}
+
+/// Lets an agent join with an invitation.
+async fn join(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Json(coming): Json<JoinWithInvitation>,
+) -> Result<(StatusCode, Json<Enrolled>), JoinRefusal> {
+    let now = Invitation::until(Duration::ZERO);
+    let JoinWithInvitation { invitation, proof } = coming;
+    let accepted = Invitation::accept(
+        &invitation,
+        &proof,
+        &registrar.key,
+        registrar.cluster_id,
+        now,
+    );
+    let (invitation, claims) = accepted?;
+    let is_new = registrar.register(&invitation, &claims, proof).await?;
+    registrar.queue.forget(&claims.jwk.public_key().kid())?;
+    // Everybody can read the proof of a registered key, so it must not be enough to get a token.
+    let token = match is_new {
+        true => registrar.token_for(&invitation.agent_id).await?,
+        false => None,
+    };
+    let enrolled = Enrolled {
+        agent_id: invitation.agent_id,
+        token,
+        cluster: registrar.cluster.clone(),
+    };
+    Ok((StatusCode::CREATED, Json(enrolled)))
+}
+
+fn logins(registrar: &RegistrarServer) -> Result<&Logins, ErrorPage> {
+    let none = "This registrar has no login. Ask an operator to invite you.";
+    let missing = || ErrorPage::new(StatusCode::NOT_FOUND, none, "");
+    registrar.logins.as_ref().ok_or_else(missing)
+}
+
+/// The cookie of the login with this state. It expires after `seconds`.
+fn cookie(registrar: &RegistrarServer, state: &str, seconds: u32) -> HeaderValue {
+    let secure = match registrar.public_url.starts_with("https:") {
+        true => "; Secure",
+        false => "",
+    };
+    let cookie = format!("{COOKIE}{state}=1; HttpOnly; SameSite=Lax; Max-Age={seconds}{secure}");
+    HeaderValue::try_from(cookie).expect("a state is visible ASCII")
+}
+
+/// Redirects the browser to the provider's login page.
+async fn login(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Query(query): Query<BTreeMap<String, String>>,
+) -> Result<Response, ErrorPage> {
+    let (url, state) = logins(&registrar)?
+        .begin(query.contains_key("again"))
+        .await?;
+    let to = Redirect::to(url.as_str());
+    Ok(([(header::SET_COOKIE, cookie(&registrar, &state, 600))], to).into_response())
+}
+
+/// Whether this browser began the login with this state. If the provider leaves out the state, any login counts.
+fn has_begun(headers: &HeaderMap, state: Option<&String>) -> bool {
+    let is_expected = |cookie: &str| match state {
+        Some(state) => cookie == format!("{COOKIE}{state}=1"),
+        None => cookie.starts_with(COOKIE),
+    };
+    let cookies = headers.get_all(header::COOKIE).iter();
+    let mut cookies = cookies.filter_map(|value| value.to_str().ok());
+    cookies.any(|cookies| cookies.split("; ").any(is_expected))
+}
+
+/// Handles the browser's return from the provider, and shows an invitation.
+async fn callback(
+    State(registrar): State<Arc<RegistrarServer>>,
+    headers: HeaderMap,
+    Query(back): Query<BTreeMap<String, String>>,
+) -> Result<Response, ErrorPage> {
+    let logins = logins(&registrar)?;
+    if !has_begun(&headers, back.get("state")) {
+        return Err(LoginError::NoSuchLogin.into());
+    }
+    if let Some(error) = back.get("error") {
+        let reason = back.get("error_description").unwrap_or(error);
+        return Err(LoginError::Refused(plain(reason)).into());
+    }
+    let (Some(state), Some(code)) = (back.get("state"), back.get("code")) else {
+        return Err(LoginError::NoSuchLogin.into());
+    };
+    let person = logins.finish(state, code.clone()).await?;
+    let tag = person.tag(&registrar.key);
+    let id = match &registrar.space {
+        Some(space) => format!("{space}.{tag}"),
+        None => format!("p-{tag}"),
+    };
+    let id: AgentId = id.parse().expect("hexadecimal digits make an id");
+    let away = |error: ClientError| ErrorPage::new(StatusCode::BAD_GATEWAY, error, LOG_IN);
+    let registered = registrar.registered(&id).await.map_err(away)?;
+    if registered.as_ref().is_some_and(RegisteredKeys::is_gone) {
+        let gone = format!(
+            "You took part as {id} and were removed. Only an operator can invite you again."
+        );
+        return Err(ErrorPage::new(StatusCode::FORBIDDEN, gone, ""));
+    }
+    let invitation = Invitation {
+        aud: registrar.cluster_id,
+        agent_id: id.clone(),
+        name: person.name.unwrap_or_else(|| NAMELESS.to_owned()),
+        r#type: AgentType::Human,
+        exp: Invitation::until(INVITED_BY_LOGIN),
+        kid: None,
+        keys: registered.as_ref().map(RegisteredKeys::keys),
+    };
+    let greeting = match registered {
+        None => format!("You are invited, {}.", plain(&invitation.name)),
+        Some(_) => format!(
+            "You take part already, as {id}. You can add a key for another device, or to replace a lost one. \
+             Revoke a lost key with `aegis agent end-key`."
+        ),
+    };
+    let link = invitation.link(&registrar.public_url, &registrar.key);
+    let shown = page(
+        StatusCode::OK,
+        &format!(
+            "<p>{}</p>\n<p><a href=\"{link}\">Join in this browser</a></p>\n\
+             <p>Or run this within an hour on the machine where you want to keep the key:</p>\n\
+             <pre>aegis join '{link}' --key me.pem</pre>",
+            escaped(&greeting)
+        ),
+    );
+    Ok(([(header::SET_COOKIE, cookie(&registrar, state, 0))], shown).into_response())
+}
+
+/// Queues a request to join without an invitation, for an operator to approve.
+async fn request(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Json(request): Json<JoinWithoutInvitation>,
+) -> Result<(StatusCode, Json<RequestStatus>), JoinRefusal> {
+    let kid = request.public_key.public_key().kid();
+    let asking = JoinRequest {
+        name: presentable(&request.name),
+        r#type: request.r#type,
+        device: None,
+    };
+    registrar.queue.ask(&kid, &asking)?;
+    let invitation = registrar.queue.invitation(&kid)?;
+    Ok((StatusCode::ACCEPTED, Json(RequestStatus { invitation })))
+}
+
+async fn requested(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Path(kid): Path<String>,
+) -> Result<Json<RequestStatus>, JoinRefusal> {
+    let missing = || {
+        refusal(
+            StatusCode::NOT_FOUND,
+            "unknown_request",
+            "there is no request to join with this key",
+        )
+    };
+    let kid: Kid = kid.parse().map_err(|_| missing())?;
+    let asked = registrar.queue.asked(&kid)?;
+    if let Some(device) = asked.as_ref().and_then(|asked| asked.device.as_ref()) {
+        registrar
+            .register_waiting_devices(Some(&device.agent))
+            .await?;
+        return Ok(Json(RequestStatus { invitation: None }));
+    }
+    let invitation = registrar.queue.invitation(&kid)?;
+    if invitation.is_none() && asked.is_none() {
+        return match registrar.queue.refused(&kid)? {
+            Some(request) if request.device.is_some() => Err(refusal(
+                StatusCode::FORBIDDEN,
+                "request_refused",
+                "this key was refused, on another device or by an operator; create another link",
+            )),
+            Some(_) => Err(QueueError::Refused.into()),
+            None => Err(missing()),
+        };
+    }
+    Ok(Json(RequestStatus { invitation }))
+}

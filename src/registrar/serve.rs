@@ -1,0 +1,55 @@
+//! Runs a registrar on an HTTP server that the caller provides.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use tokio::net::TcpListener;
+
+use crate::routes::routes;
+use crate::server::RegistrarServer;
+
+/// The most connections at a time, from the proxy or from clients on this machine.
+const CONNECTIONS_MAX: usize = 256;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Serves HTTP, and ends once all connections are closed. The program passes in the server of its nodes, so the
+/// registrar has the same limits on heads and bodies without depending on the API.
+pub type ServeHttp = fn(HttpService) -> BoxFuture<'static, ()>;
+
+/// What an HTTP server is asked to serve.
+pub struct HttpService {
+    pub routes: Router,
+    pub listener: TcpListener,
+    pub connections_max: usize,
+    /// A client must send a request's head within this time, and then its body within the same time.
+    pub request_timeout: Duration,
+    /// The server stops when this future ends.
+    pub stop: BoxFuture<'static, ()>,
+}
+
+impl RegistrarServer {
+    /// Serves until `stop` ends. `note` gets the messages for the operator.
+    pub async fn serve(
+        self,
+        serve_http: ServeHttp,
+        listener: TcpListener,
+        stop: impl Future<Output = ()> + Send + 'static,
+        note: impl FnMut(String),
+    ) {
+        let registrar = Arc::new(self);
+        let service = HttpService {
+            routes: routes(Arc::clone(&registrar)),
+            listener,
+            connections_max: CONNECTIONS_MAX,
+            request_timeout: REQUEST_TIMEOUT,
+            stop: stop.boxed(),
+        };
+        tokio::select! {
+            () = serve_http(service) => {}
+            () = registrar.watch_devices(note) => {}
+        }
+    }
+}
