@@ -1,31 +1,105 @@
-//! Combines the crates in `src/` into a node and its command line. Each crate does one thing.
+//! Combines the crates in `src/` into a node and its command line.
+//!
+//! | module | job |
+//! | --- | --- |
+//! | `offline` | the commands that need no running node |
+//! | [`node`] | puts a node together, and runs it |
+//! | [`cluster`] | manages the members, the leader and the level |
+//! | [`observe`] | metrics, logs and traces |
+//!
+//! Each module uses only those below it.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-pub mod admin;
-pub mod admission;
-pub mod api_certificate;
-mod autopilot;
-pub mod backend;
-mod backup;
-mod cleaning;
-mod comparison;
-mod contacts;
-pub mod edge;
-mod hand_over;
-mod leader_tasks;
-mod leaderless;
-pub mod level;
-mod lines;
-pub mod local;
-pub mod machine;
+pub mod cluster;
 pub mod node;
 pub mod observe;
-mod packing;
-pub mod random;
-mod readings;
-mod restore;
-mod seat;
-mod start_check;
-pub mod telemetry;
-pub mod traces;
+mod offline;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use aegis_cli::{
+    AfterSnapshot, Credential, Exit, Failure, Local, ReadyCallback, RestoreResult, SeenBy,
+    SnapshotSummary, StartOutlook,
+};
+use aegis_config::{Config, ConfigError};
+use aegis_crypto::{Committee, Digest, SeatNo};
+use aegis_pbft::Evidence;
+
+use crate::offline::{authority, new_store, restore, snapshot_status, start_check};
+
+/// The commands that need a node's code, which the command line does not have.
+pub struct NodeCommands;
+
+impl Local for NodeCommands {
+    fn check_config(&self, path: &Path) -> Result<(), Failure> {
+        let config = load(path)?;
+        start_check::check_files(&config).map_err(|error| {
+            Failure::new(Exit::Negative, error.context(path.display().to_string()))
+        })
+    }
+
+    fn check_start(&self, path: &Path) -> Result<StartOutlook, Failure> {
+        self.check_config(path)?;
+        start_check::outlook(&load(path)?).map_err(|error| Failure::new(Exit::Negative, error))
+    }
+
+    fn serve(&self, config: &Path, ready: ReadyCallback) -> Result<(), Failure> {
+        node::process::serve(load(config)?, ready)
+    }
+
+    fn new_authority(&self, cluster_id: Digest, key: Option<&str>) -> Result<Credential, Failure> {
+        authority::create(cluster_id, key)
+    }
+
+    fn issue_certificate(
+        &self,
+        authority: &Credential,
+        node: u64,
+        hosts: &[String],
+        seen_by: SeenBy,
+    ) -> Result<Credential, Failure> {
+        authority::issue_certificate(authority, node, hosts, seen_by)
+    }
+
+    fn create_store(
+        &self,
+        dir: &Path,
+        cluster_id: Digest,
+        node: u64,
+        incarnation: u64,
+    ) -> Result<(), Failure> {
+        new_store::create(dir, cluster_id, node, incarnation)
+    }
+
+    fn convict(&self, committee: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure> {
+        let evidence = Evidence::decode(evidence).map_err(Failure::failed)?;
+        Ok(evidence.convicts(&Arc::new(committee.clone())))
+    }
+
+    fn snapshot_status(&self, file: &Path) -> Result<SnapshotSummary, Failure> {
+        snapshot_status::summary(file)
+    }
+
+    fn restore(
+        &self,
+        file: &Path,
+        nodes: &[PathBuf],
+        after: &AfterSnapshot<'_>,
+    ) -> Result<RestoreResult, Failure> {
+        // Check the complete snapshot before the first folder is created.
+        self.snapshot_status(file)?;
+        restore::restore(file, nodes, after).map_err(Failure::failed)
+    }
+}
+
+fn load(path: &Path) -> Result<Config, Failure> {
+    Config::load(path).map_err(|error| {
+        let exit = match error {
+            ConfigError::Read { .. } => Exit::Failed,
+            ConfigError::Variable { .. } | ConfigError::Keys { .. } => Exit::Negative,
+        };
+        Failure::new(exit, error)
+    })
+}

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use aegis::local::NodeCommands;
+use aegis::NodeCommands;
 
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;

@@ -12,6 +12,8 @@ use aegis_ledger::{Archive, ArchiveError, EventKind, Genesis, LedgerTime};
 use aegis_storage::Store;
 use anyhow::{Context as _, Result};
 
+use super::targets;
+
 const REPLACED_FLAG: &str = "committee-replaced";
 const EVENTS_PER_READ: usize = 1_024;
 
@@ -43,6 +45,7 @@ pub(super) fn sample(
         && was_replaced(&view, before)?
     {
         tracing::error!(
+            target: targets::FOUNDING,
             epoch = committee.epoch,
             "administrators replaced a committee that worked"
         );

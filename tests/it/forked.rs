@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use aegis::admin::ORDER;
+use aegis::cluster::admin::ADMIN_COMMAND;
 use aegis_committee::{MESSAGES, NOTICES};
 use aegis_ledger::Statement;
 use aegis_peers::{
@@ -122,7 +122,7 @@ async fn deceive(cluster: &Cluster, nodes: &[u64]) {
 
 /// The methods that a node offers its peers.
 fn methods() -> Methods {
-    [ORDER, MESSAGES, NOTICES]
+    [ADMIN_COMMAND, MESSAGES, NOTICES]
         .into_iter()
         .try_fold(aegis_raft::methods(), Methods::and)
         .unwrap()

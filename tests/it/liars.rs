@@ -6,8 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use aegis::admission::AdmissionControl;
-use aegis::node::Node;
+use aegis::node::{self, AdmissionControl, Node};
 use aegis_api::metrics::Exporter;
 use aegis_committee::MESSAGES;
 use aegis_config::Config;
@@ -101,10 +100,9 @@ impl LyingLeader {
                 lies: switch,
             })
         };
-        let liar =
-            Node::start_admitting(config, METRICS.clone(), None, &Handle::current(), admission)
-                .await
-                .unwrap();
+        let liar = node::start(config, METRICS.clone(), None, &Handle::current(), admission)
+            .await
+            .unwrap();
         eventually("all nodes are ready", async || {
             for id in 1..=4 {
                 let ready = cluster.http.get(cluster.root(id) + "/readyz").send().await;

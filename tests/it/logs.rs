@@ -6,6 +6,7 @@ use reqwest::StatusCode;
 use serde_json::Value;
 
 use crate::cluster::{Cluster, read};
+use crate::monitoring::project;
 
 /// Lets two agents approve one proposal and reject another.
 async fn decide_two(cluster: &Cluster) {
@@ -108,4 +109,27 @@ async fn the_json_log_file_has_one_document_on_each_line() {
         last["message"], "stopped",
         "the last line is missing: {last}"
     );
+}
+
+/// Without a target of its own, a line would get another one whenever its code moves.
+#[test]
+fn log_lines_of_the_root_package_name_their_targets() {
+    let folders = ["src/cluster", "src/node", "src/observe", "src/offline"];
+    let mut paths = Vec::from(folders.map(project));
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));
+            continue;
+        }
+        let code = read(&path);
+        for level in ["error", "warn", "info", "debug", "trace"] {
+            for call in code.split(&format!("tracing::{level}!(")).skip(1) {
+                assert!(
+                    call.trim_start().starts_with("target: "),
+                    "a log line in {} has no target from src/observe/targets.rs",
+                    path.display()
+                );
+            }
+        }
+    }
 }

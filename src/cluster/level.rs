@@ -1,0 +1,290 @@
+//! The cluster's level: which members block the next one, and how it rises.
+//!
+//! The leader raises the level once all members have supported the next one for ten minutes. Until then, any of them
+//! may still go back to its older version. An operator can tell a node to hold the level, which blocks it for the whole
+//! cluster.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use aegis_api::{Hindrance, KeptBack, LevelStanding, NodeNumber};
+use aegis_config::Config;
+use aegis_ledger::{Answer, Command, Entry, Level, Principal, query};
+use aegis_peers::NodeId;
+use aegis_raft::RaftNode;
+use aegis_storage::Store;
+
+use super::reports::{LevelAnswer, LevelReport, PeerReports};
+use crate::observe::targets;
+
+/// How long all members must have supported the next level before it rises automatically.
+const RAISE_DELAY: Duration = Duration::from_secs(600);
+/// The interval between questions to the members.
+const ASK_INTERVAL: Duration = Duration::from_secs(5);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// A member is reported as silent only after this many unanswered questions, since a busy member may miss one.
+const QUESTIONS_MAX: usize = 3;
+
+/// Why the level was not raised.
+#[derive(Debug)]
+pub(crate) enum RaiseLevelError {
+    /// These members block the next level.
+    KeptBack(Vec<KeptBack>),
+    /// The change could not be committed.
+    Failed(String),
+}
+
+/// A node's view of the cluster's level.
+pub(crate) struct Levels {
+    raft: Arc<RaftNode>,
+    store: Store,
+    reports: Arc<PeerReports>,
+    /// The highest level that this node supports.
+    known: Level,
+    /// The level at which the cluster is founded, if one is configured.
+    founding: Option<Level>,
+}
+
+impl Levels {
+    pub(super) fn new(
+        config: &Config,
+        raft: Arc<RaftNode>,
+        store: Store,
+        reports: Arc<PeerReports>,
+    ) -> Self {
+        Self {
+            raft,
+            store,
+            reports,
+            known: config.known_level(),
+            founding: config.founding_level(),
+        }
+    }
+
+    /// The current level, as far as this node has applied the log.
+    fn current(&self) -> Level {
+        // The result does not matter if the store cannot be read, since the node stops then.
+        query::core(&self.store.view()).map_or(Level::One, |core| core.level)
+    }
+
+    /// The level after the current one, if this node supports it.
+    fn next(&self) -> Option<Level> {
+        self.after(self.current())
+    }
+
+    fn after(&self, current: Level) -> Option<Level> {
+        let mut later = Level::ALL.into_iter().filter(|level| *level > current);
+        later.next().filter(|next| *next <= self.known)
+    }
+
+    /// Describes the level for operators.
+    #[must_use]
+    pub(crate) fn standing(&self) -> LevelStanding {
+        let current = self.current();
+        let next = self.after(current);
+        let (mut kept_back, mut rises_in) = self.outlook(next.unwrap_or(self.known).number());
+        if next.is_none() {
+            // There is no next level yet. But an operator may already hold the level, before the nodes get a version
+            // that supports the next one.
+            kept_back.retain(|blocker| blocker.reason == Hindrance::Holds);
+            rises_in = None;
+        }
+        LevelStanding {
+            number: current.number(),
+            known: self.known.number(),
+            kept_back,
+            rises_in,
+        }
+    }
+
+    /// Returns the members that block the next level, or else the time until the level rises.
+    fn outlook(&self, next: u32) -> (Vec<KeptBack>, Option<Duration>) {
+        outlook(next, self.reports.level_answers(), Instant::now())
+    }
+
+    /// Raises the level now, as the leader. The members in `without` need not support it.
+    pub(crate) async fn raise(&self, without: &[u64]) -> Result<(), RaiseLevelError> {
+        let may_rise = self.may_rise(without).await;
+        may_rise.map_err(RaiseLevelError::KeptBack)?;
+        match self.next() {
+            Some(next) => self.propose(next).await.map_err(RaiseLevelError::Failed),
+            None => Ok(()),
+        }
+    }
+
+    /// Asks every member whether the next level may take effect, and returns those that block it. Succeeds if no member
+    /// supports a higher level. The members in `without` need not support the next level, except the leader: it cannot
+    /// propose a level that it does not know.
+    pub(crate) async fn may_rise(&self, without: &[u64]) -> Result<(), Vec<KeptBack>> {
+        let next = self.current().number() + 1;
+        let mut kept_back = Vec::new();
+        for _ in 0..QUESTIONS_MAX {
+            self.reports.ask_all().await;
+            if !self.is_known(next) {
+                return Ok(());
+            }
+            (kept_back, _) = self.outlook(next);
+            let leader = self.raft.status().leader.map(|leader| leader.get());
+            kept_back.retain(|blocker| {
+                let leads = blocker.reason == Hindrance::Older && leader == Some(blocker.node.0);
+                leads || !without.contains(&blocker.node.0)
+            });
+            if kept_back
+                .iter()
+                .all(|blocker| blocker.reason != Hindrance::Silent)
+            {
+                break;
+            }
+        }
+        if kept_back.is_empty() {
+            Ok(())
+        } else {
+            Err(kept_back)
+        }
+    }
+
+    /// Whether any member supports this level.
+    fn is_known(&self, level: u32) -> bool {
+        let answers = self.reports.level_answers().into_iter();
+        let mut answers = answers.filter_map(|(_, answer)| answer);
+        answers.any(|(report, _)| report.supported >= level)
+    }
+
+    async fn propose(&self, to: Level) -> Result<(), String> {
+        let entry = Entry {
+            principal: Principal::System,
+            request: None,
+            command: Command::RaiseLevel { to },
+        };
+        let committed = self.raft.submit(entry.encode().into()).await;
+        let committed = committed.map_err(|error| error.to_string())?;
+        let answer = Answer::decode(&committed.answer).map_err(|error| error.to_string())?;
+        answer.outcome.map_err(|refusal| refusal.to_string())?;
+        tracing::info!(target: targets::LEVEL, to = to.number(), "raised the cluster's level");
+        Ok(())
+    }
+
+    /// Whether the cluster has not reached yet the level at which it is founded.
+    #[must_use]
+    pub(crate) fn is_being_founded(&self) -> bool {
+        self.founding_level().is_some()
+    }
+
+    fn founding_level(&self) -> Option<Level> {
+        let core = query::core(&self.store.view()).ok()?;
+        self.founding
+            .filter(|founding| core.level < *founding && core.proposals == 0)
+    }
+
+    /// Raises a new cluster to the level at which it is founded. Then keeps asking the members, and raises the level
+    /// when it is due.
+    pub(crate) async fn follow(self: Arc<Self>) {
+        while let Some(level) = self.founding_level() {
+            tokio::select! {
+                () = self.raft.leads(true) => self.try_to_propose(level).await,
+                // Another node leads the cluster, and raises the level.
+                () = tokio::time::sleep(RETRY_DELAY) => {}
+            }
+        }
+        loop {
+            self.reports.ask_all().await;
+            if let Some(next) = self.next() {
+                let is_due = self.outlook(next.number()).1 == Some(Duration::ZERO);
+                if is_due && self.raft.status().leader == Some(self.raft.id()) {
+                    self.try_to_propose(next).await;
+                }
+            }
+            tokio::time::sleep(ASK_INTERVAL).await;
+        }
+    }
+
+    /// Proposes a level. It may fail while there is no leader, so the caller repeats it.
+    async fn try_to_propose(&self, level: Level) {
+        if let Err(error) = self.propose(level).await {
+            tracing::warn!(target: targets::LEVEL, error, "could not raise the cluster's level; will retry");
+            tokio::time::sleep(RETRY_DELAY).await;
+        }
+    }
+}
+
+/// Returns the members that block the next level, or else the time until the level rises.
+fn outlook(
+    next: u32,
+    members: impl IntoIterator<Item = (NodeId, LevelAnswer)>,
+    now: Instant,
+) -> (Vec<KeptBack>, Option<Duration>) {
+    let mut kept_back = Vec::new();
+    let mut longest_wait = Duration::ZERO;
+    for (id, report) in members {
+        let reason = match report {
+            Some((report, _)) => hindrance(report, next),
+            None => Some(Hindrance::Silent),
+        };
+        if let Some(reason) = reason {
+            let node = NodeNumber(id.get());
+            kept_back.push(KeptBack { node, reason });
+        } else if let Some((_, since)) = report {
+            let known_for = now.saturating_duration_since(since);
+            longest_wait = longest_wait.max(RAISE_DELAY.saturating_sub(known_for));
+        }
+    }
+    let rises_in = kept_back.is_empty().then_some(longest_wait);
+    (kept_back, rises_in)
+}
+
+/// Returns why a member with this answer blocks the next level, if it does.
+const fn hindrance(report: LevelReport, next: u32) -> Option<Hindrance> {
+    match report {
+        LevelReport { supported, .. } if supported < next => Some(Hindrance::Older),
+        LevelReport { holds: true, .. } => Some(Hindrance::Holds),
+        LevelReport { .. } => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const REPORT: LevelReport = LevelReport {
+        supported: 2,
+        holds: false,
+        lacks_space: false,
+        seat: Some(3),
+    };
+
+    fn outlook_after(
+        reports: &[Option<LevelReport>],
+        minutes: u64,
+    ) -> (Vec<(u64, Hindrance)>, Option<u64>) {
+        let since = Instant::now();
+        let members = (1..).zip(reports).map(|(id, report)| {
+            let answer = report.map(|report| (report, since));
+            (NodeId::new(id).unwrap(), answer)
+        });
+        let now = since + Duration::from_secs(60 * minutes);
+        let (kept_back, rises_in) = outlook(2, members, now);
+        let kept_back = kept_back
+            .iter()
+            .map(|blocker| (blocker.node.0, blocker.reason));
+        (kept_back.collect(), rises_in.map(|left| left.as_secs()))
+    }
+
+    #[test]
+    fn the_level_rises_after_all_members_support_it() {
+        let all = [Some(REPORT); 3];
+        assert_eq!(outlook_after(&all, 0), (vec![], Some(600)));
+        assert_eq!(outlook_after(&all, 9), (vec![], Some(60)));
+        assert_eq!(outlook_after(&all, 10), (vec![], Some(0)));
+        let holds = LevelReport {
+            holds: true,
+            ..REPORT
+        };
+        let reports = [Some(REPORT), Some(LevelReport::OLDEST), None, Some(holds)];
+        let expected = vec![
+            (2, Hindrance::Older),
+            (3, Hindrance::Silent),
+            (4, Hindrance::Holds),
+        ];
+        assert_eq!(outlook_after(&reports, 99), (expected, None));
+    }
+}

@@ -1,0 +1,299 @@
+//! What the members report to each other: which level they support, whether their disks are nearly full, which
+//! committee seats they have, and whether they are standbys.
+//!
+//! Every node asks all others. So each node can inform an operator, and a new leader can continue where the last one
+//! stopped. Nodes that are too old to answer count as level 1.
+
+mod protocol;
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use aegis_api::{ChangeError, NodeNumber};
+use aegis_committee::SeatHandle;
+use aegis_config::{AutopilotConfig, Config};
+use aegis_crypto::SeatNo;
+use aegis_ledger::{Level, codec};
+use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use aegis_raft::{RaftMemberRole, RaftNode};
+use aegis_storage::Store;
+use bytes::Bytes;
+use futures::future::join_all;
+
+pub(crate) use self::protocol::{LEVEL, LevelReport};
+use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
+use crate::observe::contacts::Contacts;
+use crate::observe::targets;
+
+/// The flag that is set on the node while an operator holds the level.
+const HOLD_FLAG: &str = "level-held";
+/// The flag that is set on a node that has voted in Raft.
+const VOTED_FLAG: &str = "has-voted";
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// A member's last answer (`None` if it did not answer), and the time since which the answer about the level has been
+/// the same.
+#[derive(Clone, Debug)]
+struct LastReport {
+    report: Option<LevelReport>,
+    since: Instant,
+    /// The last one that the member sent. It stays known while the member is silent.
+    standby: StandbyReport,
+}
+
+/// A member's last answer, and the time since which its answer about the level has been the same. `None` if the member
+/// is silent.
+pub(super) type LevelAnswer = Option<(LevelReport, Instant)>;
+
+/// Asks the members for their reports, remembers the last ones, and answers with this node's own.
+pub(crate) struct PeerReports {
+    raft: Arc<RaftNode>,
+    peers: Peers,
+    store: Store,
+    /// The node's committee seat, if it has one.
+    seat: Option<SeatHandle>,
+    /// The highest level that this node supports.
+    known: Level,
+    autopilot: AutopilotConfig,
+    last_reports: Mutex<BTreeMap<NodeId, LastReport>>,
+    pub(crate) contacts: Arc<Contacts>,
+}
+
+impl PeerReports {
+    pub(super) fn new(
+        config: &Config,
+        raft: Arc<RaftNode>,
+        peers: Peers,
+        store: Store,
+        seat: Option<SeatHandle>,
+    ) -> Self {
+        Self {
+            raft,
+            peers,
+            store,
+            seat,
+            known: config.known_level(),
+            autopilot: config.autopilot.clone(),
+            last_reports: Mutex::default(),
+            contacts: Arc::default(),
+        }
+    }
+
+    fn last_reports(&self) -> MutexGuard<'_, BTreeMap<NodeId, LastReport>> {
+        self.last_reports
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns what each member last said about the level.
+    pub(super) fn level_answers(&self) -> Vec<(NodeId, LevelAnswer)> {
+        let members = self.raft.members().into_iter();
+        let last_reports = self.last_reports();
+        let answer = |id| {
+            let last = last_reports.get(&id)?;
+            Some((last.report?, last.since))
+        };
+        members
+            .map(|member| (member.id, answer(member.id)))
+            .collect()
+    }
+
+    /// Returns the committee seats of the members that answered.
+    pub(crate) fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
+        let answers = self.level_answers().into_iter();
+        let seated = answers.filter_map(|(id, answer)| {
+            let (report, _) = answer?;
+            Some((NodeNumber(id.get()), SeatNo(report.seat?)))
+        });
+        seated.collect()
+    }
+
+    /// Whether the member's last answer said that its disk is nearly full.
+    pub(crate) fn lacks_space(&self, node: NodeId) -> bool {
+        let last_reports = self.last_reports();
+        let report = last_reports
+            .get(&node)
+            .and_then(|last_report| last_report.report);
+        report.is_some_and(|report| report.lacks_space)
+    }
+
+    /// Returns what a member last told the autopilot.
+    pub(crate) fn standby_report(&self, node: NodeId) -> StandbyReport {
+        let last_reports = self.last_reports();
+        let report = last_reports.get(&node);
+        report.map_or_else(StandbyReport::default, |last| last.standby.clone())
+    }
+
+    fn own_report(&self) -> LevelReport {
+        LevelReport {
+            supported: self.known.number(),
+            holds: self.store.is_marked(HOLD_FLAG),
+            lacks_space: self.store.is_low_on_space(),
+            seat: self
+                .seat
+                .as_ref()
+                .and_then(|seat| Some(seat.status()?.seat.0)),
+        }
+    }
+
+    fn own_standby_report(&self) -> StandbyReport {
+        StandbyReport {
+            replaces: Some(self.autopilot.replace),
+            is_standby: self.autopilot.standby || self.store.is_marked(VOTED_FLAG),
+            zone: self.autopilot.zone.clone(),
+        }
+    }
+
+    /// Records on the disk that this node votes. If it is replaced later, it is a standby from then on.
+    fn mark_as_voter(&self) -> std::io::Result<()> {
+        let members = self.raft.members();
+        let mut voters = members
+            .iter()
+            .filter(|member| member.role == RaftMemberRole::Voter);
+        match voters.any(|voter| voter.id == self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
+            true => self.store.mark(VOTED_FLAG, true),
+            false => Ok(()),
+        }
+    }
+
+    /// Answers a question of another node.
+    pub(crate) fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
+        let question = codec::decode(body, "question about the level")
+            .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
+        let (Question::V1(kind) | Question::V2(kind)) = question;
+        if let QuestionKind::Hold(holds) = kind {
+            self.hold_on_this_node(holds)
+                .map_err(|error| PeerRefusal::new(RefusalCode::Failed, error))?;
+        }
+        Ok(encode(&match question {
+            Question::V1(_) => LevelReply::V1(self.own_report()),
+            Question::V2(_) => LevelReply::V2(self.own_report(), self.own_standby_report()),
+        }))
+    }
+
+    fn hold_on_this_node(&self, holds: bool) -> std::io::Result<()> {
+        self.store.mark(HOLD_FLAG, holds)?;
+        tracing::info!(
+            target: targets::LEVEL,
+            holds,
+            "an operator told this node to hold or release the cluster's level"
+        );
+        Ok(())
+    }
+
+    async fn ask(
+        &self,
+        node: NodeId,
+        kind: QuestionKind,
+    ) -> Result<(LevelReport, StandbyReport), PeerError> {
+        let call = |question: Question| {
+            let question = encode(&question);
+            self.peers.call(node, LEVEL, question, ANSWER_TIMEOUT)
+        };
+        let asked_at = Instant::now();
+        let reply = match call(Question::V2(kind)).await {
+            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::Malformed => {
+                call(Question::V1(kind)).await
+            }
+            reply => reply,
+        };
+        let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
+        self.contacts
+            .record(node, answered.then(|| asked_at.elapsed()));
+        let oldest = || (LevelReport::OLDEST, StandbyReport::default());
+        match reply {
+            // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that
+            // does not know the question.
+            Ok(reply) => Ok(match codec::decode(&reply, "answer about the level") {
+                Ok(LevelReply::V1(level)) => (level, StandbyReport::default()),
+                Ok(LevelReply::V2(level, standby)) => (level, standby),
+                Err(_) => oldest(),
+            }),
+            Err(PeerError::Refused { source, .. })
+                if source.code() == RefusalCode::UnknownMethod =>
+            {
+                Ok(oldest())
+            }
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Tells every member to hold the level, or to release it.
+    ///
+    /// One member is enough to hold the level, so members that do not answer are skipped. Releasing it fails unless all
+    /// members answer.
+    pub(crate) async fn hold(&self, holds: bool) -> Result<(), ChangeError> {
+        let failed = |reason: String| ChangeError::Failed { reason };
+        self.hold_on_this_node(holds)
+            .map_err(|error| failed(error.to_string()))?;
+        let others = self.others();
+        let answers = others
+            .iter()
+            .map(|node| self.ask(*node, QuestionKind::Hold(holds)));
+        for (node, report) in others.iter().zip(join_all(answers).await) {
+            let missed = report.is_err();
+            self.record_report(*node, report.ok());
+            if missed && !holds {
+                let node = NodeNumber(node.get());
+                return Err(ChangeError::Unreachable { node });
+            }
+        }
+        Ok(())
+    }
+
+    fn others(&self) -> Vec<NodeId> {
+        let members = self.raft.members().into_iter().map(|member| member.id);
+        members.filter(|id| *id != self.raft.id()).collect()
+    }
+
+    fn record_report(&self, node: NodeId, report: Option<(LevelReport, StandbyReport)>) {
+        let (report, standby) = report.unzip();
+        let mut last_reports = self.last_reports();
+        let before = last_reports.get(&node);
+        // `since` only changes with the answer about the level. The state of the member's disk does not matter.
+        let of_level =
+            |report: Option<LevelReport>| report.map(|report| (report.supported, report.holds));
+        let since = before
+            .filter(|before| of_level(before.report) == of_level(report))
+            .map_or_else(Instant::now, |before| before.since);
+        let standby = standby.or_else(|| before.map(|before| before.standby.clone()));
+        let last_report = LastReport {
+            report,
+            since,
+            standby: standby.unwrap_or_default(),
+        };
+        last_reports.insert(node, last_report);
+    }
+
+    /// Asks every member for its state.
+    pub(crate) async fn ask_all(&self) {
+        if let Err(error) = self.mark_as_voter() {
+            tracing::warn!(
+                target: targets::LEVEL, %error,
+                "cannot record on the disk that this node votes; will retry"
+            );
+        }
+        let own = (self.own_report(), self.own_standby_report());
+        self.record_report(self.raft.id(), Some(own));
+        let others = self.others();
+        let reports = join_all(
+            others
+                .iter()
+                .map(|node| self.ask(*node, QuestionKind::SupportedLevel)),
+        )
+        .await;
+        for (node, report) in others.into_iter().zip(reports) {
+            self.record_report(node, report.ok());
+        }
+    }
+
+    /// Asks another member for its state now. If it does not answer, its last answer stays valid.
+    pub(crate) async fn ask_again(&self, node: NodeId) {
+        if self.others().contains(&node)
+            && let Ok(report) = self.ask(node, QuestionKind::SupportedLevel).await
+        {
+            self.record_report(node, Some(report));
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! The problems of a node that need an operator's attention.
+
+mod raised;
+mod undecrypted;
+
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use aegis_answers::RemedyCommand;
+use aegis_api::Alarm;
+use aegis_ledger::{Genesis, LedgerTime, query};
+use aegis_raft::{Clock as _, RaftNode, SystemClock};
+use aegis_storage::Store;
+
+use self::raised::RaisedAlarms;
+use super::admission::AdmissionControl;
+use super::api_certificate::ApiCertificate;
+use super::comparison::Comparisons;
+use super::leaderless::leader;
+use super::replica::LedgerReplica;
+use super::setup::NodeSetup;
+use crate::cluster::reports::PeerReports;
+use crate::observe::founding;
+
+/// The alarm `ledger_time_ahead` is raised if ledger time is further ahead of the clocks than this.
+/// `raft.clock_tolerance_ms`, the difference that nodes accept, is at most a minute.
+const LEDGER_AHEAD_MAX: Duration = Duration::from_secs(60);
+
+pub(super) struct NodeAlarms {
+    genesis: Arc<Genesis>,
+    api_certificate: Arc<ApiCertificate>,
+    raft: Arc<RaftNode>,
+    store: Store,
+    admission: Arc<AdmissionControl>,
+    comparisons: Arc<Comparisons>,
+    reports: Arc<PeerReports>,
+    raised: Mutex<RaisedAlarms>,
+}
+
+impl NodeAlarms {
+    pub(super) fn new(
+        setup: &NodeSetup,
+        replica: &LedgerReplica,
+        reports: Arc<PeerReports>,
+    ) -> Self {
+        Self {
+            genesis: Arc::clone(&setup.genesis),
+            api_certificate: Arc::clone(&setup.api_certificate),
+            raft: Arc::clone(&replica.raft),
+            store: replica.store.clone(),
+            admission: Arc::clone(&replica.admission),
+            comparisons: Arc::clone(&replica.comparisons),
+            reports,
+            raised: Mutex::default(),
+        }
+    }
+
+    /// Returns the alarms that are raised now.
+    pub(super) fn current(&self) -> Vec<Alarm> {
+        let mut alarms = Vec::new();
+        if let Err(detail) = leader(&self.raft.status()) {
+            alarms.push(Alarm::new("no_leader", detail));
+        }
+        alarms.extend(self.shared_seats());
+        let clock = self.raft.clock_error();
+        if let Some(error) = clock.filter(|error| !error.is_tolerated) {
+            let remedy =
+                "correct the clock (`chronyc tracking` shows why it is off); no restart is needed";
+            alarms.push(Alarm::new("clock_off", error.to_string()).with_remedy(remedy));
+        }
+        alarms.extend(self.ledger_time_ahead());
+        alarms.extend(founding::alarm(&self.store));
+        alarms.extend(self.disk_alarms());
+        alarms.extend(self.comparisons.alarms());
+        let now = LedgerTime(SystemClock.now_ms());
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let undecrypted = undecrypted::alarm(&self.store.view(), &self.genesis, now);
+        alarms.extend(undecrypted.ok().flatten());
+        alarms.extend(self.api_certificate.alarm());
+        alarms.extend(self.distrusted_nodes());
+        self.raised
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
+        alarms
+    }
+
+    fn shared_seats(&self) -> Vec<Alarm> {
+        let mut alarms = Vec::new();
+        let seats_by_node = self.reports.seats_by_node();
+        for (node, seat) in &seats_by_node {
+            let other = seats_by_node
+                .iter()
+                .find(|(other, other_seat)| other_seat == seat && other < node);
+            if let Some((other, _)) = other {
+                let problem = format!(
+                    "nodes {other} and {node} both have the key of committee seat {seat} and may sign \
+                     contradicting messages"
+                );
+                let remedy = "stop one of the two nodes, and give the seat a new key";
+                alarms.push(Alarm::new("shared_seat", problem).with_remedy(remedy));
+            }
+        }
+        alarms
+    }
+
+    fn ledger_time_ahead(&self) -> Option<Alarm> {
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let time = query::core(&self.store.view()).ok()?.time;
+        let own_ahead_ms = self.raft.clock_error().map_or(0, |error| error.ahead_ms);
+        let now_ms = SystemClock
+            .now_ms()
+            .saturating_add_signed(own_ahead_ms.saturating_neg());
+        let ahead = Duration::from_millis(time.0.saturating_sub(now_ms));
+        (ahead > LEDGER_AHEAD_MAX).then(|| {
+            let problem = format!(
+                "ledger time is {} s ahead of the nodes' clocks, because a clock was wrong when entries were \
+                 written, and no deadline passes until the clocks catch up",
+                ahead.as_secs()
+            );
+            let remedy = format!("run {} to correct it now", RemedyCommand::CorrectTime);
+Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
+})
+    }
+
+    fn disk_alarms(&self) -> Vec<Alarm> {
+        let mut alarms = Vec::new();
+        if self.store.is_low_on_space() {
+            let problem = "free disk space is below `storage.free_floor_mib`";
+            let remedy = "free some space or enlarge the disk, or this node may stop; meanwhile a node with more \
+                          space leads, if there is one";
+            alarms.push(Alarm::new("low_space", problem).with_remedy(remedy));
+        }
+        if let Some(detail) = self.raft.status().no_space_for_snapshot {
+            let problem = format!(
+                "this node is too far behind the leader's log and has no space for a snapshot: {detail}"
+            );
+            alarms.push(Alarm::new("no_space_for_snapshot", problem));
+        }
+        if let Some(bytes) = self.store.space_awaited_by_cleaning() {
+            let problem = format!(
+                "erased texts or deleted key shares are still in this node's files; removing them needs {} MiB of \
+                 free space",
+                bytes.div_ceil(1 << 20)
+            );
+            let remedy = "free some space or enlarge the disk; the node then cleans its files";
+            alarms.push(Alarm::new("no_space_for_cleaning", problem).with_remedy(remedy));
+        }
+        if let Some(stall) = self.raft.disk_stall() {
+            let problem = format!(
+                "the disk has not finished a write for {} s",
+                stall.as_secs()
+            );
+            let remedy =
+                "check the disk (`dmesg` shows its errors); the node continues when the disk does";
+            alarms.push(Alarm::new("disk_stalled", problem).with_remedy(remedy));
+        }
+        alarms
+    }
+
+    fn distrusted_nodes(&self) -> impl Iterator<Item = Alarm> {
+        self.admission.distrusted().into_iter().map(|(node, fault)| {
+            let problem = format!(
+                "this node does not accept node {node} as leader, because validators reported it ({})",
+                fault.name()
+            );
+            let remedy = format!(
+                "check that node, then run {}",
+                RemedyCommand::Trust { id: node.get() }
+            );
+Alarm::new("distrusted_node", problem).with_remedy(remedy)
+})
+    }
+}

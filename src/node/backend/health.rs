@@ -1,0 +1,53 @@
+//! The checks of a node's liveness and readiness.
+
+use aegis_api::HealthPart;
+use aegis_raft::RaftNode;
+
+use crate::cluster::level::Levels;
+use crate::node::leaderless::leader;
+
+pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
+    let fatal = raft.status().fatal;
+    vec![HealthPart {
+        name: "process",
+        ok: fatal.is_none(),
+        detail: fatal.unwrap_or_else(|| "running".to_owned()),
+    }]
+}
+
+pub(super) async fn readiness(raft: &RaftNode, levels: &Levels) -> Vec<HealthPart> {
+    let status = raft.status();
+    let leader = leader(&status);
+    let leader = HealthPart {
+        name: "leader",
+        ok: leader.is_ok(),
+        detail: leader.map_or_else(|reason| reason, |leader| format!("node {leader}")),
+    };
+    let barrier = raft.read_barrier().await;
+    let read = HealthPart {
+        name: "linearizable_read",
+        ok: barrier.is_ok(),
+        detail: barrier.map_or_else(
+            |error| error.to_string(),
+            |index| format!("at index {index}"),
+        ),
+    };
+    let behind = status
+        .committed_index
+        .unwrap_or(0)
+        .saturating_sub(status.applied_index.unwrap_or(0));
+    let caught_up = HealthPart {
+        name: "caught_up",
+        ok: read.ok,
+        detail: format!("{behind} committed entries were not yet applied when the check began"),
+    };
+    let mut parts = vec![leader, read, caught_up];
+    if levels.is_being_founded() {
+        parts.push(HealthPart {
+            name: "level",
+            ok: false,
+            detail: "the cluster is being founded".to_owned(),
+        });
+    }
+    parts
+}

@@ -1,0 +1,83 @@
+//! Describes the members of the cluster to clients.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use aegis_api::{Member, MemberRole, MemberState, NodeNumber};
+use aegis_committee::SeatHandle;
+use aegis_crypto::SeatNo;
+use aegis_peers::NodeId;
+use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState};
+
+use crate::cluster::reports::PeerReports;
+
+/// What this node knows about the members, beyond what Raft knows.
+pub(super) struct MemberDirectory {
+    pub(super) own_id: NodeId,
+    pub(super) own_seats: Vec<SeatHandle>,
+    /// The witnesses that the node's configuration names.
+    pub(super) witnesses: BTreeSet<NodeId>,
+    pub(super) reports: Arc<PeerReports>,
+}
+
+impl MemberDirectory {
+    pub(super) fn is_witness(&self, node: NodeNumber) -> bool {
+        NodeId::new(node.0).is_some_and(|id| self.witnesses.contains(&id))
+    }
+
+    /// Returns the committee seats that this node and the members that answer it hold.
+    pub(super) fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
+        let own = self.own_seats.iter().filter_map(SeatHandle::status);
+        let own = own.map(|standing| (NodeNumber(self.own_id.get()), standing.seat));
+        let mut seats_by_node: BTreeSet<_> = own.collect();
+        seats_by_node.extend(self.reports.seats_by_node());
+        seats_by_node.into_iter().collect()
+    }
+
+    pub(super) fn describe(&self, members: &[RaftMember]) -> Vec<Member> {
+        let seats_by_node = self.seats_by_node();
+        let describe = |member: &RaftMember| {
+            let id = NodeNumber(member.id.get());
+            let report = self.reports.standby_report(member.id);
+            let contact = self.reports.contacts.get(member.id);
+            let learns = member.role == RaftMemberRole::Learner;
+            let standby = learns && report.is_standby;
+            // A witness that replaced another is in no node's configuration, but holds a committee seat.
+            let is_seated = seats_by_node.iter().any(|(node, _)| *node == id);
+            Member {
+                id,
+                name: member.node.name.clone(),
+                role: role(member.role),
+                peer_address: member.node.peer_addr.clone(),
+                api_address: member.node.api_addr.clone(),
+                state: state(member.state),
+                witness: learns && !standby && (self.is_witness(id) || is_seated),
+                lag: member.lag,
+                last_contact_ms: member
+                    .silent_for
+                    .map(|time| u64::try_from(time.as_millis()).unwrap_or(u64::MAX)),
+                standby,
+                zone: report.zone,
+                silent_since: contact.as_ref().and_then(|contact| contact.silent_since()),
+                last_absence: contact.and_then(|contact| contact.last_absence()),
+            }
+        };
+        members.iter().map(describe).collect()
+    }
+}
+
+const fn role(role: RaftMemberRole) -> MemberRole {
+    match role {
+        RaftMemberRole::Voter => MemberRole::Voter,
+        RaftMemberRole::Learner => MemberRole::Learner,
+    }
+}
+
+const fn state(state: RaftMemberState) -> MemberState {
+    match state {
+        RaftMemberState::Leading => MemberState::Leading,
+        RaftMemberState::Following => MemberState::Following,
+        RaftMemberState::Silent => MemberState::Silent,
+        RaftMemberState::Unknown => MemberState::Unknown,
+    }
+}

@@ -1,0 +1,375 @@
+//! Implements the API's [`Backend`] with Raft and the node's storage.
+
+mod backup;
+mod committee;
+mod health;
+mod members;
+mod reads;
+mod retry;
+mod writes;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_api::{
+    Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction,
+    HealthPart, Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole,
+    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    TablesComparison,
+};
+use aegis_committee::SeatHandle;
+use aegis_crypto::{SeatNo, Signatures};
+use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex};
+use aegis_peers::NodeId;
+use aegis_raft::{MemberAddresses, RaftNode};
+use aegis_storage::Store;
+use bytes::Bytes;
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use tokio::sync::watch;
+
+use self::backup::Backups;
+use self::members::MemberDirectory;
+use self::retry::LEADER_RETRY;
+pub(super) use self::writes::Writes;
+use super::admission::AdmissionControl;
+use super::alarms::NodeAlarms;
+use super::comparison::Comparisons;
+use super::leaderless::leader;
+use super::machine::LedgerProgress;
+use super::replica::LedgerReplica;
+use super::setup::NodeSetup;
+use crate::cluster::admin::{Admin, AdminCommand, AdminOutcome};
+use crate::cluster::control::ClusterControl;
+use crate::cluster::level::Levels;
+use crate::cluster::reports::PeerReports;
+use crate::observe::metrics::SampledNode;
+use crate::observe::readings::{OwnReading, ReadingCollector};
+use crate::observe::targets;
+
+/// Connects the API to a running node.
+pub(super) struct NodeBackend {
+    genesis: Arc<Genesis>,
+    name: String,
+    disk_encryption: &'static str,
+    store: Store,
+    admission: Arc<AdmissionControl>,
+    raft: Arc<RaftNode>,
+    comparisons: Arc<Comparisons>,
+    progress: LedgerProgress,
+    seats: Vec<SeatHandle>,
+    /// Verifies signatures, and remembers the valid ones, since the ledger verifies them again when it applies the
+    /// entry.
+    signatures: Signatures,
+    admin: Arc<Admin>,
+    levels: Arc<Levels>,
+    reports: Arc<PeerReports>,
+    writes: Writes,
+    readings: ReadingCollector,
+    members: MemberDirectory,
+    alarms: NodeAlarms,
+    backups: Backups,
+}
+
+/// The parts of a node from which its backend is made.
+pub(super) struct BackendParts<'a> {
+    pub(super) setup: &'a NodeSetup,
+    pub(super) replica: &'a LedgerReplica,
+    pub(super) cluster: &'a ClusterControl,
+    pub(super) seats: Vec<SeatHandle>,
+    /// The witnesses that the node's configuration names.
+    pub(super) witnesses: BTreeSet<NodeId>,
+    pub(super) writes: Writes,
+    pub(super) reading: OwnReading,
+    pub(super) disk_encryption: &'static str,
+}
+
+impl NodeBackend {
+    pub(super) fn new(parts: BackendParts<'_>) -> Self {
+        let (setup, replica, cluster) = (parts.setup, parts.replica, parts.cluster);
+        let validators = replica.validators.as_ref();
+        let signatures = validators.map(|validators| validators.signatures.clone());
+        Self {
+            genesis: Arc::clone(&setup.genesis),
+            name: setup.config.node.name.clone(),
+            disk_encryption: parts.disk_encryption,
+            store: replica.store.clone(),
+            admission: Arc::clone(&replica.admission),
+            raft: Arc::clone(&replica.raft),
+            comparisons: Arc::clone(&replica.comparisons),
+            progress: replica.progress.clone(),
+            seats: parts.seats.clone(),
+            signatures: signatures.unwrap_or_default(),
+            admin: Arc::clone(&cluster.admin),
+            levels: Arc::clone(&cluster.levels),
+            reports: Arc::clone(&cluster.reports),
+            writes: parts.writes,
+            readings: ReadingCollector::new(parts.reading, replica.peers.clone()),
+            members: MemberDirectory {
+                own_id: replica.raft.id(),
+                own_seats: parts.seats,
+                witnesses: parts.witnesses,
+                reports: Arc::clone(&cluster.reports),
+            },
+            alarms: NodeAlarms::new(setup, replica, Arc::clone(&cluster.reports)),
+            backups: Backups::new(replica.store.clone()),
+        }
+    }
+
+    async fn change(&self, command: AdminCommand) -> Result<(), ChangeError> {
+        self.admin.submit(command).await.map(|_| ())
+    }
+}
+
+impl SampledNode for NodeBackend {
+    fn held_seats(&self) -> BTreeSet<SeatNo> {
+        let seats_by_node = self.seats_by_node().into_iter();
+        seats_by_node.map(|(_, seat)| seat).collect()
+    }
+
+    fn alarms(&self) -> Vec<Alarm> {
+        self.alarms.current()
+    }
+}
+
+impl Backend for NodeBackend {
+    fn genesis(&self) -> &Genesis {
+        &self.genesis
+    }
+
+    fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+        self.writes.submit(entry).boxed()
+    }
+
+    fn refusal(&self, entry: &Entry) -> BoxFuture<'_, Option<Answer>> {
+        let payload = Bytes::from(entry.clone().encode());
+        self.writes.refusal(payload).boxed()
+    }
+
+    fn view(&self, consistency: Consistency) -> BoxFuture<'_, Result<LedgerView, ReadError>> {
+        reads::view(&self.raft, &self.store, consistency).boxed()
+    }
+
+    fn applied_index(&self) -> LogIndex {
+        LogIndex(self.raft.applied().borrow().unwrap_or(0))
+    }
+
+    fn signatures(&self) -> &Signatures {
+        &self.signatures
+    }
+
+    fn last_erasure(&self) -> LogIndex {
+        *self.progress.erased.borrow()
+    }
+
+    fn event_count(&self) -> watch::Receiver<u64> {
+        self.progress.events.clone()
+    }
+
+    fn status(&self) -> NodeStatus {
+        let status = self.raft.status();
+        let index = |index: Option<u64>| LogIndex(index.unwrap_or(0));
+        NodeStatus {
+            id: NodeNumber(status.id.get()),
+            name: self.name.clone(),
+            incarnation: self.store.identity().incarnation,
+            role: match role(status.role) {
+                // This node was the leader, and has lost its majority.
+                NodeRole::Leader if status.leaderless.is_some() => NodeRole::Candidate,
+                role => role,
+            },
+            leader: leader(&status).ok().map(|leader| NodeNumber(leader.get())),
+            leaderless_since: status
+                .leaderless
+                .as_ref()
+                .map(|leaderless| LedgerTime(leaderless.since_ms)),
+            term: status.term,
+            last_index: index(status.last_index),
+            committed_index: index(status.committed_index),
+            applied_index: index(status.applied_index),
+            members: self.members.describe(&status.members),
+            free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
+            disk_encryption: self.disk_encryption,
+            alarms: self.alarms.current(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            level: self.levels.standing(),
+        }
+    }
+
+    fn readings(&self) -> BoxFuture<'_, ClusterReadings> {
+        self.readings.collect().boxed()
+    }
+
+    fn seat(&self) -> Option<SeatStanding> {
+        committee::standing(&self.seats)
+    }
+
+    fn contradictions(&self) -> Result<Vec<Contradiction>, ArchiveError> {
+        committee::contradictions(&self.seats, &self.store, &self.genesis)
+    }
+
+    fn members(&self) -> BoxFuture<'_, Result<Vec<Member>, ChangeError>> {
+        async move {
+            match self.admin.submit(AdminCommand::Members).await? {
+                AdminOutcome::Members(members) => Ok(self.members.describe(&members)),
+                _ => Err(unexpected_answer()),
+            }
+        }
+        .boxed()
+    }
+
+    fn transfer_leader(
+        &self,
+        to: NodeNumber,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<Leadership, ChangeError>> {
+        async move {
+            let deadline_ms = u64::try_from(deadline.as_millis()).unwrap_or(u64::MAX);
+            let transfer = AdminCommand::Transfer {
+                to: to.0,
+                deadline_ms,
+            };
+            match self.admin.submit(transfer).await? {
+                AdminOutcome::Leads { leader, term } => Ok(Leadership {
+                    leader: NodeNumber(leader),
+                    term,
+                }),
+                _ => Err(unexpected_answer()),
+            }
+        }
+        .boxed()
+    }
+
+    fn add_learner(&self, learner: NewLearner) -> BoxFuture<'_, Result<(), ChangeError>> {
+        let node = MemberAddresses {
+            name: learner.name,
+            peer_addr: learner.peer_address,
+            api_addr: learner.api_address,
+        };
+        self.change(AdminCommand::AddLearner {
+            id: learner.id.0,
+            node,
+        })
+        .boxed()
+    }
+
+    fn promote(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(AdminCommand::Promote { id: node.0 }).boxed()
+    }
+
+    fn relocate(
+        &self,
+        node: NodeNumber,
+        addresses: NodeAddresses,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(AdminCommand::Relocate {
+            id: node.0,
+            peer_addr: addresses.peer_address,
+            api_addr: addresses.api_address,
+        })
+        .boxed()
+    }
+
+    fn is_witness(&self, node: NodeNumber) -> bool {
+        self.members.is_witness(node)
+    }
+
+    fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
+        self.members.seats_by_node()
+    }
+
+    fn remove(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(AdminCommand::Remove { id: node.0 }).boxed()
+    }
+
+    fn trust(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+        async move {
+            let unknown = ChangeError::UnknownMember { node };
+            let id = NodeId::new(node.0).ok_or(unknown)?;
+            let cleared = self.admission.trust(id).await;
+            if cleared.map_err(|reason| ChangeError::Failed { reason })? {
+                tracing::info!(
+                    target: targets::BACKEND, node = node.0,
+                    "the node was cleared and may lead again"
+                );
+            }
+            Ok(())
+        }
+        .boxed()
+    }
+
+    fn hold_level(&self, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.reports.hold(holds).boxed()
+    }
+
+    fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
+        let without: Vec<_> = without.into_iter().map(|node| node.0).collect();
+        async move {
+            // Check this first: an older leader might not understand the command, and could not explain its refusal.
+            let may_rise = self.levels.may_rise(&without).await;
+            may_rise.map_err(|by| ChangeError::KeptBack { by })?;
+            self.change(AdminCommand::RaiseLevel { without }).await?;
+            // Wait until this node has applied the new level, so its next answers show it even if another node leads.
+            match self.raft.read_barrier().await {
+                Ok(_) => Ok(()),
+                Err(aegis_raft::BarrierError::Stopping) => Err(ChangeError::Stopping),
+                Err(_) => Err(ChangeError::NoLeader {
+                    retry_after: LEADER_RETRY,
+                }),
+            }
+        }
+        .boxed()
+    }
+
+    fn comparison(&self, index: u64) -> BoxFuture<'_, Result<TablesComparison, ChangeError>> {
+        async move {
+            let members: Vec<_> = self.raft.members().iter().map(|member| member.id).collect();
+            let comparison = self.comparisons.comparison(&members, index).await;
+            comparison.map_err(|error| ChangeError::Failed {
+                reason: format!("{error:#}"),
+            })
+        }
+        .boxed()
+    }
+
+    fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>> {
+        async move {
+            match self.admin.submit(AdminCommand::Autopilot).await? {
+                AdminOutcome::Autopilot(status) => {
+                    serde_json::from_str(&status).map_err(|_| unexpected_answer())
+                }
+                _ => Err(unexpected_answer()),
+            }
+        }
+        .boxed()
+    }
+
+    fn snapshot(&self) -> BoxFuture<'_, Result<SnapshotStream, SnapshotError>> {
+        self.backups.snapshot().boxed()
+    }
+
+    fn liveness(&self) -> Vec<HealthPart> {
+        health::liveness(&self.raft)
+    }
+
+    fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
+        health::readiness(&self.raft, &self.levels).boxed()
+    }
+}
+
+fn unexpected_answer() -> ChangeError {
+    ChangeError::Failed {
+        reason: "the leader's answer does not fit the command".to_owned(),
+    }
+}
+
+const fn role(role: aegis_raft::RaftRole) -> NodeRole {
+    match role {
+        aegis_raft::RaftRole::Leader => NodeRole::Leader,
+        aegis_raft::RaftRole::Follower => NodeRole::Follower,
+        aegis_raft::RaftRole::Candidate => NodeRole::Candidate,
+        aegis_raft::RaftRole::Learner => NodeRole::Learner,
+        aegis_raft::RaftRole::Stopped => NodeRole::Stopped,
+    }
+}

@@ -1,0 +1,111 @@
+//! Computes the digests of the tables in the background, one after another.
+
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use aegis_api::metrics as catalogue;
+use aegis_raft::{Clock as _, SystemClock};
+use aegis_storage::{StoreView, tables_digest};
+use anyhow::Result;
+use tokio::sync::Notify;
+use tokio::task::spawn_blocking;
+use tokio_util::sync::CancellationToken;
+
+use super::Comparisons;
+use super::record::TablesDigest;
+use crate::observe::targets;
+
+/// The most views that wait. Each keeps deleted rows on the disk. A node skips comparisons beyond this limit.
+const WAITING_MAX: usize = 8;
+/// After each piece of the tables, hashing pauses this many times as long as the piece took. All nodes hash at the same
+/// time, so without pauses every vote would wait for them.
+const PAUSE_FACTOR: u32 = 31;
+/// The longest pause. On a busy machine, most of a piece's time is spent waiting for a processor.
+const PAUSE_MAX: Duration = Duration::from_millis(40);
+
+/// The views that have no digest yet, by their index.
+#[derive(Default)]
+pub(super) struct HashQueue {
+    views: Mutex<BTreeMap<u64, StoreView>>,
+    added: Notify,
+}
+
+impl HashQueue {
+    fn views(&self) -> MutexGuard<'_, BTreeMap<u64, StoreView>> {
+        self.views.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns false if the queue is full.
+    pub(super) fn add(&self, index: u64, view: StoreView) -> bool {
+        let mut views = self.views();
+        if views.len() < WAITING_MAX {
+            views.insert(index, view);
+            self.added.notify_one();
+        }
+        views.contains_key(&index)
+    }
+
+    pub(super) fn is_busy(&self) -> bool {
+        !self.views().is_empty()
+    }
+
+    pub(super) fn contains(&self, index: u64) -> bool {
+        self.views().contains_key(&index)
+    }
+}
+
+impl Comparisons {
+    /// Hashes views until `stop` is cancelled.
+    pub(crate) async fn hash(self: Arc<Self>, stop: CancellationToken) {
+        while !stop.is_cancelled() {
+            let first = self
+                .queue
+                .views()
+                .first_key_value()
+                .map(|(index, view)| (*index, view.clone()));
+            let Some((index, view)) = first else {
+                stop.run_until_cancelled(self.queue.added.notified()).await;
+                continue;
+            };
+            let (this, stop) = (Arc::clone(&self), stop.clone());
+            let hashed = spawn_blocking(move || this.hash_view(index, &view, &stop)).await;
+            let failure = hashed.unwrap_or_else(|panic| Err(panic.into())).err();
+            let failure = failure.map(|error| format!("{error:#}"));
+            if let Some(error) = &failure {
+                tracing::error!(target: targets::COMPARISON_HASHING, index, error, "cannot hash the tables");
+            }
+            self.findings().hashed(failure);
+            self.queue.views().remove(&index);
+        }
+        self.queue.views().clear();
+    }
+
+    fn hash_view(&self, index: u64, view: &StoreView, stop: &CancellationToken) -> Result<()> {
+        let began = Instant::now();
+        let mut resumed = began;
+        let digest = tables_digest(view, || {
+            thread::sleep((resumed.elapsed() * PAUSE_FACTOR).min(PAUSE_MAX));
+            resumed = Instant::now();
+            match stop.is_cancelled() {
+                true => ControlFlow::Break(()),
+                false => ControlFlow::Continue(()),
+            }
+        })?;
+        let Some(digest) = digest else { return Ok(()) };
+        let at_ms = SystemClock.now_ms();
+        self.update(|record| {
+            record.add(TablesDigest {
+                index,
+                digest,
+                at_ms,
+            });
+        })?;
+        let took = began.elapsed();
+        catalogue::TABLES_HASH_DURATION.with([]).set(took);
+        tracing::debug!(target: targets::COMPARISON_HASHING, index, %digest, ?took, "hashed the tables");
+        Ok(())
+    }
+}

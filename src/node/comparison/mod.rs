@@ -1,0 +1,150 @@
+//! Compares this node's tables with those of the other nodes, and decides whether its seat may sign (ADR 32).
+//!
+//! A node trusts tables that it has computed from the log or that an operator has restored. A snapshot from the leader
+//! can contain anything, so the node trusts it only if f + 1 seats have signed its digest. Nodes hash their tables at
+//! certain log entries, and answer each other's questions about these digests.
+//!
+//! | module | job |
+//! | --- | --- |
+//! | `record` | what the node remembers on disk |
+//! | `hashing` | computes digests in the background |
+//! | `survey` | asks the other nodes, and answers them |
+//! | `snapshots` | decides about a snapshot from the leader |
+//! | `review` | draws the conclusions from each comparison, and starts the daily one |
+//! | `findings` | the alarms and the complaints that follow |
+
+mod findings;
+mod hashing;
+mod record;
+mod review;
+mod snapshots;
+mod survey;
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use aegis_answers::Alarm;
+use aegis_committee::{Leader, SigningGate};
+use aegis_crypto::claims::TablesClaims;
+use aegis_crypto::{Digest, SecretKey};
+use aegis_ledger::{ArchiveError, Command, Entry, Genesis, Principal};
+use aegis_peers::Peers;
+use aegis_storage::Store;
+use anyhow::Result;
+use bytes::Bytes;
+use tokio::sync::watch;
+
+use self::findings::Findings;
+use self::hashing::HashQueue;
+use self::record::{TrustRecord, TrustedFacts};
+pub(crate) use self::review::Reviewer;
+pub(crate) use self::snapshots::SnapshotCheck;
+pub(crate) use self::survey::TABLES;
+use super::validator_links::ValidatorLinks;
+
+/// The state that all parts of this module share.
+pub(crate) struct Comparisons {
+    store: Store,
+    genesis: Arc<Genesis>,
+    peers: Peers,
+    /// The key of the node's seat.
+    key: Option<SecretKey>,
+    validators: Option<ValidatorLinks>,
+    gate: Arc<SigningGate>,
+    /// The record as it is on disk.
+    record: watch::Sender<TrustRecord>,
+    /// Locked while the record changes.
+    saving: Mutex<()>,
+    /// Locked while a snapshot is installed, and while the node judges its tables.
+    tables: Arc<tokio::sync::Mutex<()>>,
+    queue: HashQueue,
+    findings: Mutex<Findings>,
+}
+
+impl Comparisons {
+    pub(super) fn open(
+        store: Store,
+        genesis: Arc<Genesis>,
+        peers: Peers,
+        key: Option<SecretKey>,
+        validators: Option<ValidatorLinks>,
+    ) -> Result<Arc<Self>> {
+        let record = TrustRecord::read(&store)?;
+        Ok(Arc::new(Self {
+            store,
+            genesis,
+            peers,
+            key,
+            validators,
+            gate: Arc::new(SigningGate::new(record.signs_from())),
+            record: watch::Sender::new(record),
+            saving: Mutex::default(),
+            tables: Arc::default(),
+            queue: HashQueue::default(),
+            findings: Mutex::default(),
+        }))
+    }
+
+    pub(crate) fn gate(&self) -> Arc<SigningGate> {
+        Arc::clone(&self.gate)
+    }
+
+    pub(crate) fn alarms(&self) -> Vec<Alarm> {
+        self.findings().alarms()
+    }
+
+    /// Returns true if f + 1 seats have other tables than this leader has, or has sent.
+    pub(crate) fn has_wrong_tables(&self, leader: Leader) -> bool {
+        self.findings().has_wrong_tables(leader)
+    }
+
+    fn findings(&self) -> MutexGuard<'_, Findings> {
+        self.findings.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Changes the record on disk, and then lets the change take effect. Blocks.
+    fn update(&self, change: impl FnOnce(&mut TrustRecord)) -> Result<()> {
+        let _saving = self.saving.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut record = self.record.borrow().clone();
+        let signed_from = record.signs_from();
+        change(&mut record);
+        record.save(&self.store)?;
+        if record.signs_from() != signed_from {
+            self.gate.set(record.signs_from());
+            self.validators.iter().for_each(ValidatorLinks::wake);
+        }
+        self.record.send_replace(record);
+        Ok(())
+    }
+
+    /// Returns what the node knows from the last tables that it has trusted.
+    fn trusted_facts(&self) -> Result<TrustedFacts, ArchiveError> {
+        // The view comes first: the record has a doubt before unconfirmed tables are installed.
+        let view = self.store.view();
+        let doubt = self.record.borrow().doubt.clone();
+        match doubt {
+            Some(doubt) => Ok(doubt.facts),
+            None => TrustedFacts::of(&view, &self.genesis),
+        }
+    }
+
+    fn claims(&self, index: u64, digest: Digest, confirmed: bool) -> TablesClaims {
+        let identity = self.store.identity();
+        TablesClaims {
+            aud: identity.cluster_id,
+            incarnation: identity.incarnation,
+            index,
+            digest,
+            confirmed,
+        }
+    }
+}
+
+/// Returns the log entry at which all nodes hash their tables.
+fn comparison_entry() -> Bytes {
+    let entry = Entry {
+        principal: Principal::System,
+        request: None,
+        command: Command::CompareTables,
+    };
+    entry.encode().into()
+}

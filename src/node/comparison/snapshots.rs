@@ -1,0 +1,220 @@
+//! Decides about a snapshot from the leader, and records what the node may trust after it is installed.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use aegis_committee::Leader;
+use aegis_pbft::SnapshotVerdict;
+use aegis_peers::NodeId;
+use aegis_raft::{Clock as _, Installation, ReceivedSnapshot, SnapshotGuard, SystemClock};
+use aegis_storage::StoreView;
+use anyhow::Result;
+use bytes::Bytes;
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use tokio::sync::OwnedMutexGuard;
+use tokio::time::sleep;
+
+use super::record::{Doubt, DoubtCause, TablesDigest, TrustedFacts};
+use super::{Comparisons, comparison_entry};
+use crate::observe::targets;
+
+/// The pause between two surveys about a snapshot.
+const ASK_INTERVAL: Duration = Duration::from_millis(200);
+/// A node concludes that too few seats can be reached only after it has missed them for this long.
+const UNREACHABLE_AFTER: Duration = Duration::from_secs(5);
+/// A seat that is behind and applies nothing for this long needs a snapshot itself. If both nodes waited for each other,
+/// neither would catch up.
+const STALLED_AFTER: Duration = Duration::from_secs(15);
+
+/// Connects Raft's snapshots to the comparisons.
+pub(crate) struct SnapshotCheck(pub(crate) Arc<Comparisons>);
+
+impl SnapshotGuard for SnapshotCheck {
+    fn comparison(&self) -> Option<Bytes> {
+        // If the tables cannot be read, writing the snapshot fails too, and reports it.
+        let facts = TrustedFacts::of(&self.0.store.view(), &self.0.genesis).ok()?;
+        (facts.compares && facts.tolerates_liar()).then(comparison_entry)
+    }
+
+    fn compare(&self, view: StoreView) {
+        let applied = view.applied();
+        let index = applied.map(|applied| applied.map_or(0, |applied| applied.index));
+        match index.map(|index| self.0.queue.add(index, view)) {
+            Ok(true) => {}
+            Ok(false) => {
+                tracing::warn!(
+                    target: targets::COMPARISON_SNAPSHOTS,
+                    "skipped a comparison of the tables, because too many are waiting"
+                )
+            }
+            Err(error) => self.0.findings().hashed(Some(error.to_string())),
+        }
+    }
+
+    fn check(
+        &self,
+        snapshot: ReceivedSnapshot,
+    ) -> BoxFuture<'static, Option<Box<dyn Installation>>> {
+        let comparisons = Arc::clone(&self.0);
+        async move {
+            let accepted = comparisons.check(snapshot).await.unwrap_or_else(|error| {
+                tracing::error!(
+                    target: targets::COMPARISON_SNAPSHOTS, error = format!("{error:#}"),
+                    "cannot check a snapshot"
+                );
+                None
+            });
+            Some(Box::new(accepted?) as Box<dyn Installation>)
+        }
+        .boxed()
+    }
+}
+
+impl Comparisons {
+    async fn check(
+        self: Arc<Self>,
+        snapshot: ReceivedSnapshot,
+    ) -> Result<Option<AcceptedSnapshot>> {
+        let (verdict, founded) = self.verdict(&snapshot).await?;
+        let index = snapshot.info.header.applied.index;
+        let leader = Leader {
+            node: snapshot.leader.get(),
+            term: snapshot.term,
+        };
+        self.findings().checked_snapshot(leader, verdict);
+        if let SnapshotVerdict::Forged | SnapshotVerdict::Refuse = verdict {
+            let node = leader.node;
+            tracing::warn!(
+                target: targets::COMPARISON_SNAPSHOTS,
+                node,
+                index,
+                ?verdict,
+                "refused a snapshot that the seats do not confirm"
+            );
+            return Ok(None);
+        }
+        let exclusive = Arc::clone(&self.tables).lock_owned().await;
+        Ok(Some(AcceptedSnapshot {
+            digest: TablesDigest {
+                index,
+                digest: snapshot.tables,
+                at_ms: SystemClock.now_ms(),
+            },
+            is_confirmed: verdict == SnapshotVerdict::Confirmed,
+            founded,
+            comparisons: self,
+            _exclusive: exclusive,
+        }))
+    }
+
+    /// Asks the other nodes until there is a verdict. Also returns the epoch of the founding on which it relies.
+    ///
+    /// A snapshot that needs no confirmation is installed as unconfirmed too. The [review](super::review) then finds
+    /// that the node may trust it.
+    async fn verdict(&self, snapshot: &ReceivedSnapshot) -> Result<(SnapshotVerdict, u64)> {
+        if self.key.is_none() && !self.trusted_facts()?.tolerates_liar() {
+            return Ok((SnapshotVerdict::Unconfirmed, 0));
+        }
+        let index = snapshot.info.header.applied.index;
+        let subject = self.claims(index, snapshot.tables, true);
+        let mut progress = Progress::default();
+        let mut missing_since = None;
+        loop {
+            let survey = self.survey(&self.peers.nodes(), Some(index)).await?;
+            let needs_confirmation = survey.facts.compares && survey.facts.tolerates_liar();
+            let verdict = match survey.committee().filter(|_| needs_confirmation) {
+                Some(committee) => {
+                    let is_advancing = |node, applied| progress.is_advancing(node, applied);
+                    let sender = Some(snapshot.leader);
+                    let confirmations =
+                        survey.confirmations(&committee, subject, sender, is_advancing);
+                    confirmations.verdict()
+                }
+                None => SnapshotVerdict::Unconfirmed,
+            };
+            let is_final = match verdict {
+                SnapshotVerdict::Wait => {
+                    missing_since = None;
+                    false
+                }
+                SnapshotVerdict::Unconfirmed if !survey.is_complete && !survey.is_below_level() => {
+                    missing_since.get_or_insert_with(Instant::now).elapsed() >= UNREACHABLE_AFTER
+                }
+                _ => true,
+            };
+            if is_final {
+                return Ok((verdict, survey.founded));
+            }
+            // Another leader has brought this node up to date. The file must not stay, since it may have erased texts.
+            if self
+                .store
+                .read_applied()?
+                .is_some_and(|applied| applied.index >= index)
+            {
+                return Ok((SnapshotVerdict::Refuse, survey.founded));
+            }
+            sleep(ASK_INTERVAL).await;
+        }
+    }
+}
+
+/// The last applied index of each node that is behind, and since when it has been the same.
+#[derive(Default)]
+struct Progress(BTreeMap<NodeId, (u64, Instant)>);
+
+impl Progress {
+    fn is_advancing(&mut self, node: NodeId, applied: u64) -> bool {
+        let now = (applied, Instant::now());
+        let last = self.0.entry(node).or_insert(now);
+        if applied > last.0 {
+            *last = now;
+        }
+        last.1.elapsed() < STALLED_AFTER
+    }
+}
+
+struct AcceptedSnapshot {
+    comparisons: Arc<Comparisons>,
+    digest: TablesDigest,
+    is_confirmed: bool,
+    founded: u64,
+    _exclusive: OwnedMutexGuard<()>,
+}
+
+impl AcceptedSnapshot {
+    fn prepare(&self) -> Result<()> {
+        let comparisons = &self.comparisons;
+        if self.is_confirmed {
+            return comparisons.update(|record| record.rely_on(self.founded));
+        }
+        let doubt = Doubt {
+            cause: DoubtCause::Snapshot,
+            facts: comparisons.trusted_facts()?,
+        };
+        // The snapshot's own index would be wrong if the node crashed before it has replaced the tables.
+        let applied = comparisons.store.read_applied()?;
+        let base = applied.map_or(0, |applied| applied.index + 1);
+        comparisons.update(|record| record.distrust(doubt, base))
+    }
+}
+
+impl Installation for AcceptedSnapshot {
+    fn begin(&self) -> io::Result<()> {
+        self.prepare().map_err(io::Error::other)
+    }
+
+    fn complete(&self) -> io::Result<()> {
+        let saved = self.comparisons.update(|record| {
+            record.add(self.digest);
+            if self.is_confirmed {
+                record.trust(self.digest.index);
+            }
+        });
+        let (index, confirmed) = (self.digest.index, self.is_confirmed);
+        tracing::info!(target: targets::COMPARISON_SNAPSHOTS, index, confirmed, "replaced the tables");
+        saved.map_err(io::Error::other)
+    }
+}

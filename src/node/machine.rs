@@ -1,0 +1,352 @@
+//! The ledger as Raft's state machine.
+//!
+//! Entries are applied on a single thread. The events of a batch are kept until the batch is on disk; only then are
+//! they logged, counted and published.
+
+use std::sync::Arc;
+use std::thread;
+use std::time::Instant;
+
+use aegis_crypto::Fingerprint;
+use aegis_ledger::codec::CodecError;
+use aegis_ledger::{
+    Answer, Archive, Ballot, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
+    LedgerTime, Level, LogIndex, Receipt, Record as _, Refusal, query,
+};
+use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
+use tokio::sync::watch;
+
+use super::validator_links::ValidatorLinks;
+use crate::observe::event_log::log_event;
+use crate::observe::metrics::LedgerMetrics;
+use crate::observe::targets;
+use crate::observe::traces::{BatchSpans, Traces};
+
+/// The largest command that is certain to be applied quickly, in bytes.
+const BRIEF_BYTES_MAX: usize = 4 << 10;
+/// Like [`BRIEF_BYTES_MAX`], while a secret vote is open. Larger ballots may be encrypted, and have a proof that takes
+/// milliseconds.
+const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
+/// The fewest encrypted ballots in an entry for which starting threads is worth it.
+const PARALLEL_BALLOTS_MIN: usize = 4;
+/// The most agents with which a small command is certain to be applied quickly.
+const BRIEF_AGENTS_MAX: u32 = 10_000;
+/// Computing the mean reputation reads every agent. The pause before the next computation is this many times as long as
+/// the last one took. Changes in between are shown with the first batch after the pause.
+const AVERAGING_PAUSE: u32 = 100;
+
+/// Channels that report the ledger's progress.
+#[derive(Clone, Debug)]
+pub(super) struct LedgerProgress {
+    /// How many events the ledger has applied in total.
+    pub(super) events: watch::Receiver<u64>,
+    /// The time of the ledger's next automatic step, such as the end of a vote.
+    pub(super) due: watch::Receiver<Option<LedgerTime>>,
+    /// The last log entry that erased texts, or 0.
+    pub(super) erased: watch::Receiver<LogIndex>,
+    /// The time at which the next order to erase texts is due. It changes after `erased`.
+    pub(super) next_erasure: watch::Receiver<Option<LedgerTime>>,
+}
+
+/// The ledger, and the events and changes of the current batch that are published once the batch is on disk.
+pub(super) struct LedgerMachine {
+    genesis: Arc<Genesis>,
+    /// The highest level that this node supports.
+    known: Level,
+    validators: Option<ValidatorLinks>,
+    ledger: Option<Ledger>,
+    pending: Vec<Event>,
+    /// Fingerprints of the ballots that the batch has accepted or refused for good. Validators no longer need to keep
+    /// these ballots.
+    settled: Vec<Fingerprint>,
+    /// Whether the batch changes the seats of the committee.
+    has_new_committee: bool,
+    /// Whether the batch may give the seats tasks for joint keys and secret votes.
+    has_seat_tasks: bool,
+    /// Whether reputations have changed since metrics last showed their mean.
+    has_new_reputations: bool,
+    /// The earliest time at which metrics may show a new mean.
+    average_due: Instant,
+    events: watch::Sender<u64>,
+    due: watch::Sender<Option<LedgerTime>>,
+    erased: watch::Sender<LogIndex>,
+    next_erasure: watch::Sender<Option<LedgerTime>>,
+    metrics: LedgerMetrics,
+    traces: Option<BatchSpans>,
+}
+
+impl LedgerMachine {
+    /// Creates an empty machine. Raft loads the ledger's state before it applies entries.
+    #[must_use]
+    pub(super) fn new(
+        genesis: Arc<Genesis>,
+        known: Level,
+        validators: Option<ValidatorLinks>,
+        metrics: LedgerMetrics,
+        traces: Option<Arc<Traces>>,
+    ) -> (Self, LedgerProgress) {
+        let (events, events_receiver) = watch::channel(0);
+        let (due, due_receiver) = watch::channel(None);
+        let (erased, erased_receiver) = watch::channel(LogIndex(0));
+        let (next_erasure, next_erasure_receiver) = watch::channel(None);
+        let machine = Self {
+            genesis,
+            known,
+            validators,
+            ledger: None,
+            pending: Vec::new(),
+            settled: Vec::new(),
+            has_new_committee: false,
+            has_seat_tasks: false,
+            has_new_reputations: false,
+            average_due: Instant::now(),
+            events,
+            due,
+            erased,
+            next_erasure,
+            metrics,
+            traces: traces.map(BatchSpans::new),
+        };
+        (
+            machine,
+            LedgerProgress {
+                events: events_receiver,
+                due: due_receiver,
+                erased: erased_receiver,
+                next_erasure: next_erasure_receiver,
+            },
+        )
+    }
+}
+
+/// The cluster has reached a level whose rules this node does not know.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "the cluster is at level {found}, but this node supports only up to {known}: install the version that \
+     the other nodes run"
+)]
+struct UnknownLevel {
+    found: Level,
+    known: Level,
+}
+
+/// Like [`UnknownLevel`], for an entry that this version cannot even decode.
+#[derive(Debug, thiserror::Error)]
+#[error("the log has an entry of a newer version: install the version that the other nodes run")]
+struct NewerEntry(#[source] CodecError);
+
+impl LedgerMachine {
+    fn check_level(&self, found: Level) -> Result<(), MachineError> {
+        let known = self.known;
+        if found <= known {
+            return Ok(());
+        }
+        Err(MachineError::new(UnknownLevel { found, known }))
+    }
+}
+
+impl Machine for LedgerMachine {
+    fn load(&mut self, archive: &dyn Archive) -> Result<(), MachineError> {
+        let mut ledger = Ledger::load(archive, &self.genesis).map_err(MachineError::new)?;
+        if let Some(validators) = &self.validators {
+            ledger = ledger.with_signatures(validators.signatures.clone());
+        }
+        let core = query::core(archive).map_err(MachineError::new)?;
+        self.check_level(core.level)?;
+        self.pending.clear();
+        self.settled.clear();
+        self.metrics.loaded(&core);
+        self.metrics.average_reputation(ledger.average_reputation());
+        self.due.send_replace(ledger.next_due());
+        self.erased.send_replace(ledger.last_erasure());
+        self.next_erasure.send_replace(ledger.next_erasure_at());
+        self.events.send_replace(core.events);
+        self.ledger = Some(ledger);
+        if let Some(validators) = &self.validators {
+            validators.wake();
+        }
+        Ok(())
+    }
+
+    fn apply(
+        &mut self,
+        archive: &dyn Archive,
+        entry: aegis_raft::CommittedEntry,
+    ) -> Result<AppliedCommand, MachineError> {
+        let command =
+            Entry::decode(&entry.payload).map_err(|error| MachineError::new(NewerEntry(error)))?;
+        if let Command::RaiseLevel { to } = command.command {
+            self.check_level(to)?;
+        }
+        let ledger = self
+            .ledger
+            .as_mut()
+            .ok_or_else(|| MachineError::new("applied before it was loaded"))?;
+        let (index, stamp) = (LogIndex(entry.position.index), LedgerTime(entry.stamp_ms));
+        let cast = match &command.command {
+            Command::Cast(ballots) if self.validators.is_some() => ballots
+                .iter()
+                .map(|ballot| Fingerprint::of(&ballot.jws))
+                .collect(),
+            _ => Vec::new(),
+        };
+        if let Some(traces) = &mut self.traces {
+            traces.begin(index.0, &entry.payload, &command.command);
+        }
+        if let Command::Cast(ballots) = &command.command
+            && self.validators.is_some()
+            && ledger.has_secret_vote()
+        {
+            verify_on_all_cores(ledger, ballots);
+        }
+        self.has_new_reputations |= ledger.is_unsettled();
+        let (closings, level) = (ledger.core().closings, ledger.core().level);
+        let asks_to_compare = matches!(command.command, Command::CompareTables);
+        let applied = ledger
+            .apply(archive, index, stamp, command)
+            .map_err(MachineError::new)?;
+        if let Err(refusal @ Refusal::CertificateMismatch { .. }) = &applied.answer.outcome {
+            tracing::error!(
+                target: targets::MACHINE, %refusal,
+                "the committee's certificate contradicts this node's ledger"
+            );
+        }
+        if let Some(traces) = &mut self.traces {
+            traces.end(closings + 1..ledger.core().closings + 1);
+        }
+        self.settled.extend(settled(cast, &applied.answer));
+        let mut changes = applied.changes.iter();
+        self.has_new_committee |= changes.any(|change| change.table == CommitteeRecord::TABLE);
+        self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
+        let answer = applied.answer.encode().into();
+        self.pending.extend(applied.events);
+        Ok(AppliedCommand {
+            changes: applied.changes,
+            answer,
+            // The committee can certify a closing only once the nodes have it on disk.
+            urgent: ledger.core().closings != closings,
+            // Tables that an older level has left are compared once when the level rises.
+            compares: ledger.core().level.compares_tables()
+                && (asks_to_compare || !level.compares_tables()),
+        })
+    }
+
+    fn refusal(
+        &self,
+        archive: &dyn Archive,
+        entry: &aegis_raft::CommittedEntry,
+    ) -> Result<Option<aegis_raft::MachineAnswer>, MachineError> {
+        let (Some(ledger), Ok(command)) = (&self.ledger, Entry::decode(&entry.payload)) else {
+            return Ok(None);
+        };
+        let (index, now) = (LogIndex(entry.position.index), LedgerTime(entry.stamp_ms));
+        let refusal = ledger.refusal_of(archive, index, now, &command);
+        let refusal = refusal.map_err(MachineError::new)?;
+        Ok(refusal.map(|answer| answer.encode().into()))
+    }
+
+    /// Returns true if the entry is certain to be applied quickly. The work for a small command is limited by the
+    /// number of agents, unless votes end before it.
+    fn is_brief(&self, entry: &aegis_raft::CommittedEntry) -> bool {
+        self.ledger.as_ref().is_some_and(|ledger| {
+            let bytes_max = match ledger.has_secret_vote() {
+                true => PLAIN_BALLOT_BYTES_MAX,
+                false => BRIEF_BYTES_MAX,
+            };
+            entry.payload.len() <= bytes_max
+                && ledger.core().agents <= BRIEF_AGENTS_MAX
+                && !ledger.is_due(LedgerTime(entry.stamp_ms))
+        })
+    }
+
+    fn committed(&mut self, _: Position) {
+        if let Some(traces) = &mut self.traces {
+            traces.written();
+        }
+        let count = self.pending.len();
+        let mut ballots = 0;
+        for event in self.pending.drain(..) {
+            ballots += usize::from(matches!(event.kind, EventKind::VoteCast { .. }));
+            log_event(&event);
+            self.metrics.count_event(&event);
+        }
+        if let Some(ledger) = &self.ledger {
+            let due = ledger.next_due();
+            self.due
+                .send_if_modified(|known| std::mem::replace(known, due) != due);
+            let erased = ledger.last_erasure();
+            self.erased
+                .send_if_modified(|known| std::mem::replace(known, erased) != erased);
+            let next = ledger.next_erasure_at();
+            self.next_erasure
+                .send_if_modified(|known| std::mem::replace(known, next) != next);
+            let now = Instant::now();
+            if self.has_new_reputations && self.average_due <= now {
+                self.metrics.average_reputation(ledger.average_reputation());
+                self.has_new_reputations = false;
+                self.average_due = now + now.elapsed() * AVERAGING_PAUSE;
+            }
+        }
+        if let Some(validators) = &self.validators
+            && !self.settled.is_empty()
+        {
+            validators.settled(std::mem::take(&mut self.settled));
+        }
+        // A new committee has to certify the closings that waited for it, but no event tells the validators about
+        // these.
+        if std::mem::take(&mut self.has_new_committee)
+            && let Some(validators) = &self.validators
+        {
+            validators.ring();
+        }
+        if std::mem::take(&mut self.has_seat_tasks)
+            && let Some(validators) = &self.validators
+        {
+            validators.notify_seat_tasks();
+        }
+        if count > 0 {
+            if let Some(ledger) = &self.ledger {
+                self.metrics.count_statuses(&ledger.core().statuses);
+            }
+            let more = u64::try_from(count).unwrap_or(u64::MAX);
+            self.events
+                .send_modify(|events| *events = events.saturating_add(more));
+            if let Some(validators) = &self.validators {
+                validators.applied(count, ballots);
+            }
+        }
+    }
+}
+
+/// Verifies the proofs of encrypted ballots in parallel, so that the ledger finds them in the cache.
+fn verify_on_all_cores(ledger: &Ledger, ballots: &[Ballot]) {
+    let large = ballots
+        .iter()
+        .filter(|it| it.jws.len() > PLAIN_BALLOT_BYTES_MAX);
+    let large: Vec<&Ballot> = large.collect();
+    if large.len() < PARALLEL_BALLOTS_MIN {
+        return;
+    }
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    thread::scope(|scope| {
+        for piece in large.chunks(large.len().div_ceil(cores)) {
+            scope.spawn(|| piece.iter().for_each(|ballot| ledger.verify_ahead(ballot)));
+        }
+    });
+}
+
+/// Returns the fingerprints of ballots that the ledger has accepted, or refused for good.
+fn settled(cast: Vec<Fingerprint>, answer: &Answer) -> impl Iterator<Item = Fingerprint> {
+    let receipts = match &answer.outcome {
+        Ok(Receipt::Cast(receipts)) => &receipts[..],
+        _ => &[],
+    };
+    cast.into_iter()
+        .zip(receipts)
+        .filter(|(_, receipt)| {
+            receipt
+                .as_ref()
+                .map_or_else(|refusal| refusal.is_caused_by_ballot(), |_| true)
+        })
+        .map(|(statement, _)| statement)
+}

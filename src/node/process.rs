@@ -1,0 +1,167 @@
+//! The process of `aegis serve`: its logs, runtimes, limits and signals.
+
+use std::sync::Arc;
+
+use aegis_cli::{Failure, ReadyCallback};
+use aegis_config::{Config, LogFormat, LogLevel};
+use anyhow::{Context as _, Result, anyhow};
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+use tokio::runtime::Handle;
+use tokio::signal::unix::{SignalKind, signal};
+
+use super::renewal::Renewal;
+use super::start::start;
+use crate::observe::logs::{self, LineFormat, Logs};
+use crate::observe::targets;
+use crate::observe::traces::Traces;
+
+/// The number of files that a node has open besides its connections: tables, logs and connections
+/// to other nodes.
+const FILES_BESIDE_CONNECTIONS: u64 = 1_024;
+
+/// Runs a node in this process until a signal arrives or the node fails.
+pub(crate) fn serve(config: Config, ready: ReadyCallback) -> Result<(), Failure> {
+    let logs = start_logs(&config)?;
+    // Replication has the runtime `core`, which runs on this thread, for itself: client
+    // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
+    let failed = Failure::context("cannot start a runtime");
+    let core = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    let edge = tokio::runtime::Builder::new_multi_thread()
+        .thread_name("edge")
+        .enable_all()
+        .build();
+    let (core, edge) = core.and_then(|core| Ok((core, edge?))).map_err(failed)?;
+    raise_open_files(&config);
+    let traces =
+        Traces::from_environment(&config.node.name, edge.handle()).unwrap_or_else(|error| {
+            tracing::warn!(
+                target: targets::PROCESS,
+                error = format!("{error:#}"),
+                "tracing is off, because its settings are wrong"
+            );
+            None
+        });
+    let outcome = core.block_on(run(config, ready, traces.clone(), edge.handle(), &logs));
+    if let Some(traces) = traces {
+        traces.finish();
+    }
+    if let Err(error) = &outcome {
+        tracing::error!(
+            target: targets::PROCESS,
+            error = format!("{error:#}"),
+            "the node stopped because of an error"
+        );
+    }
+    if logs.lines_dropped() > 0 {
+        tracing::warn!(
+            target: targets::PROCESS,
+            lines = logs.lines_dropped(),
+            "log lines were lost, because they could not be written in time"
+        );
+    }
+    drop(logs);
+    outcome.map_err(Failure::failed)
+}
+
+fn start_logs(config: &Config) -> Result<Logs, Failure> {
+    // openraft logs every step of an election at `info`. This binary itself logs what operators
+    // need to know.
+    let level = match config.log.level {
+        LogLevel::Error => "error",
+        LogLevel::Warn => "warn,openraft=error",
+        LogLevel::Info => "info,openraft=error",
+        LogLevel::Debug => "debug,openraft=info",
+        LogLevel::Trace => "trace",
+    };
+    let format = match config.log.format {
+        LogFormat::Text => LineFormat::Text,
+        LogFormat::Json => LineFormat::Json,
+    };
+    logs::init(level, format, config.log.file.as_deref()).map_err(Failure::failed)
+}
+
+/// Raises the limit of open files to the highest value that the process may set. Containers often
+/// start with 1,024, and a node that cannot open one of its tables stops.
+fn raise_open_files(config: &Config) {
+    let limits = getrlimit(Resource::Nofile);
+    let raised = Rlimit {
+        current: limits.maximum,
+        ..limits
+    };
+    if let Err(error) = setrlimit(Resource::Nofile, raised) {
+        tracing::warn!(target: targets::PROCESS, %error, "cannot raise the limit of open files");
+    }
+    let connections = u64::from(config.api.connections_max) + u64::from(config.api.subscribers_max);
+    // The settings are limits for one client address. All clients together may have a seventh more.
+    let wanted = connections + connections.div_ceil(7) + FILES_BESIDE_CONNECTIONS;
+    // `None` means unlimited.
+    if let Some(limit) = getrlimit(Resource::Nofile)
+        .current
+        .filter(|limit| *limit < wanted)
+    {
+        tracing::warn!(
+            target: targets::PROCESS,
+            limit,
+            wanted,
+            "the limit of open files is too low for `api.connections_max` and `api.subscribers_max`: raise \
+             the hard limit (`ulimit -Hn`, LimitNOFILE=), or lower these settings"
+        );
+    }
+}
+
+async fn run(
+    config: Config,
+    ready: ReadyCallback,
+    traces: Option<Arc<Traces>>,
+    edge: &Handle,
+    logs: &Logs,
+) -> Result<()> {
+    let mut terminate = signal(SignalKind::terminate()).context("cannot listen for SIGTERM")?;
+    let mut interrupt = signal(SignalKind::interrupt()).context("cannot listen for SIGINT")?;
+    let mut hangup = signal(SignalKind::hangup()).context("cannot listen for SIGHUP")?;
+    for ignored in [SignalKind::user_defined1(), SignalKind::user_defined2()] {
+        // Once a signal has had a handler, it does not end the process any more.
+        drop(signal(ignored).context("cannot ignore a signal")?);
+    }
+    let metrics = aegis_api::metrics::install()?;
+    let mut node = start(config, metrics, traces, edge, |admission| admission).await?;
+    tokio::task::spawn_blocking(ready)
+        .await
+        .context("the task that reports the node's start panicked")?;
+    let renewal = node.renewal.clone();
+    let rotate = async {
+        while hangup.recv().await.is_some() {
+            reload(logs, &renewal);
+        }
+        std::future::pending::<()>().await;
+    };
+    tokio::select! {
+        () = rotate => Ok(()),
+        error = node.failed() => Err(error),
+        _ = terminate.recv() => node.stop().await,
+        _ = interrupt.recv() => node.stop().await,
+    }
+}
+
+/// Opens the log file and reads the certificates again.
+fn reload(logs: &Logs, renewal: &Renewal) {
+    if let Err(error) = logs.reopen() {
+        tracing::error!(
+            target: targets::PROCESS,
+            error = format!("{:#}", anyhow!(error)),
+            "SIGHUP: cannot open the log file; lines still go to the old one"
+        );
+    }
+    match renewal.renew() {
+        Ok(()) => {
+            tracing::info!(target: targets::PROCESS, "SIGHUP: reloaded the certificates")
+        }
+        Err(error) => tracing::error!(
+            target: targets::PROCESS,
+            error = format!("{error:#}"),
+            "SIGHUP: cannot use the certificates; the old ones stay in use"
+        ),
+    }
+}

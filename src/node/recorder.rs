@@ -1,0 +1,142 @@
+//! A validator's access to the ledger and to the leader.
+
+use std::sync::Arc;
+
+use aegis_committee::{Leader, LeaderReport, RecordError, Recorder};
+use aegis_ledger::{Answer, Ballot, Command, Entry, LedgerTime, OmittedBallot, Ordinal, Principal};
+use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use tokio::sync::watch;
+
+use super::admission::AdmissionControl;
+use super::comparison::Comparisons;
+use super::replica::LedgerReplica;
+
+/// Maximum number of committed entries that a node may still have to apply while it judges its
+/// leader by its own ledger.
+const BEHIND_MAX: u64 = 64;
+
+/// Lets a validator write certificates and ballots to the ledger through the leader, and watch that
+/// leader.
+pub(super) struct LeaderRecorder {
+    raft: Arc<RaftNode>,
+    /// The time of the ledger's next automatic step, such as the end of a vote.
+    due: watch::Receiver<Option<LedgerTime>>,
+    clock: Arc<dyn Clock>,
+    admission: Arc<AdmissionControl>,
+    comparisons: Arc<Comparisons>,
+}
+
+impl LeaderRecorder {
+    pub(super) fn new(replica: &LedgerReplica) -> Self {
+        Self {
+            raft: Arc::clone(&replica.raft),
+            due: replica.progress.due.clone(),
+            clock: Arc::clone(&replica.clock),
+            admission: Arc::clone(&replica.admission),
+            comparisons: Arc::clone(&replica.comparisons),
+        }
+    }
+
+    fn submit(
+        &self,
+        principal: Principal,
+        command: Command,
+    ) -> BoxFuture<'static, Result<(), RecordError>> {
+        let raft = Arc::clone(&self.raft);
+        let entry = Entry {
+            principal,
+            request: None,
+            command,
+        };
+        async move {
+            let not_recorded = |error: String| RecordError::NotAccepted(error);
+            let committed =
+                raft.submit(entry.encode().into())
+                    .await
+                    .map_err(|error| match error {
+                        RaftSubmitError::Busy { .. } => RecordError::Busy,
+                        error => not_recorded(error.to_string()),
+                    })?;
+            let answer = Answer::decode(&committed.answer)
+                .map_err(|error| not_recorded(error.to_string()))?;
+            match answer.outcome {
+                Ok(_) => Ok(()),
+                Err(refusal) => Err(RecordError::Refused(refusal.to_string())),
+            }
+        }
+        .boxed()
+    }
+}
+
+impl Recorder for LeaderRecorder {
+    fn record(
+        &self,
+        ordinal: Ordinal,
+        envelope: String,
+        omitted: Vec<OmittedBallot>,
+    ) -> BoxFuture<'static, Result<(), RecordError>> {
+        let command = Command::RecordCertificate {
+            ordinal,
+            envelope,
+            omitted,
+        };
+        self.submit(Principal::System, command)
+    }
+
+    fn leader(&self) -> LeaderReport {
+        let Self {
+            raft,
+            due,
+            clock,
+            admission,
+            comparisons,
+        } = self;
+        let status = raft.status();
+        let committed = status.committed_index.unwrap_or(0);
+        let is_behind = committed.saturating_sub(status.applied_index.unwrap_or(0)) > BEHIND_MAX;
+        let leader = status
+            .leader
+            .filter(|leader| *leader != status.id && !is_behind);
+        let due = due.borrow().map(|due| due.0);
+        let now = LedgerTime(clock.now_ms());
+        let voters = status.members.iter();
+        let leader = leader.map(|leader| Leader {
+            node: leader.get(),
+            term: status.term,
+        });
+        LeaderReport {
+            leader,
+            has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
+            is_behind,
+            now,
+            overdue: due.filter(|due| *due < now.0),
+            stamps_refused: admission.timestamps_refused(),
+            voters: voters
+                .filter(|member| member.role == RaftMemberRole::Voter)
+                .count(),
+        }
+    }
+
+    fn is_led(&self) -> BoxFuture<'static, bool> {
+        let raft = Arc::clone(&self.raft);
+        async move { raft.read_barrier().await.is_ok() }.boxed()
+    }
+
+    fn cast(&self, ballots: Vec<Ballot>) -> BoxFuture<'static, Result<(), RecordError>> {
+        self.submit(Principal::Voters, Command::Cast(ballots))
+    }
+
+    fn contribute(&self, contribution: Command) -> BoxFuture<'static, Result<(), RecordError>> {
+        let submission = self.submit(Principal::System, contribution);
+        let raft = Arc::clone(&self.raft);
+        async move {
+            submission.await?;
+            let applied = raft.read_barrier().await;
+            applied.map_err(|error| RecordError::NotAccepted(error.to_string()))?;
+            Ok(())
+        }
+        .boxed()
+    }
+}

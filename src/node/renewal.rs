@@ -1,0 +1,45 @@
+//! Reloads the certificates of a running node.
+
+use std::sync::Arc;
+
+use aegis_config::Config;
+use aegis_ledger::Genesis;
+use aegis_peers::Endpoint;
+use anyhow::{Context, Result};
+
+use super::api_certificate::ApiCertificate;
+use super::setup::{NodeSetup, read_credentials};
+use crate::observe::metrics::gauges;
+
+#[derive(Clone)]
+pub(super) struct Renewal {
+    config: Arc<Config>,
+    genesis: Arc<Genesis>,
+    endpoint: Arc<Endpoint>,
+    api_certificate: Arc<ApiCertificate>,
+}
+
+impl Renewal {
+    pub(super) fn new(setup: &NodeSetup, endpoint: Arc<Endpoint>) -> Self {
+        Self {
+            config: Arc::clone(&setup.config),
+            genesis: Arc::clone(&setup.genesis),
+            endpoint,
+            api_certificate: Arc::clone(&setup.api_certificate),
+        }
+    }
+
+    /// Reads the certificates for other nodes and for clients again; new connections use them. If one of them cannot be
+    /// used, both old ones stay in use.
+    pub(super) fn renew(&self) -> Result<()> {
+        let credentials = read_credentials(&self.config, &self.genesis)?;
+        let for_clients = self.api_certificate.successor()?;
+        let until = credentials.not_after();
+        self.endpoint
+            .renew(credentials)
+            .context("the new certificate belongs to another node")?;
+        gauges::certificate_ends(until);
+        self.api_certificate.replace(for_clients);
+        Ok(())
+    }
+}

@@ -1,0 +1,123 @@
+//! A node's copy of the ledger, and the Raft node that keeps it current.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_cli::secret;
+use aegis_committee::DistrustedNodes;
+use aegis_config::RaftConfig;
+use aegis_ledger::query;
+use aegis_peers::Peers;
+use aegis_raft::{Admission, Clock, RaftNode, RaftParts, RaftSettings, SystemClock};
+use aegis_storage::Store;
+use anyhow::{Context, Result};
+
+use super::admission::AdmissionControl;
+use super::comparison::{Comparisons, SnapshotCheck};
+use super::connections::Connections;
+use super::machine::{LedgerMachine, LedgerProgress};
+use super::setup::NodeSetup;
+use super::validator_links::ValidatorLinks;
+
+pub(crate) struct LedgerReplica {
+    pub(super) raft: Arc<RaftNode>,
+    pub(super) store: Store,
+    pub(super) peers: Peers,
+    pub(super) clock: Arc<dyn Clock>,
+    pub(super) admission: Arc<AdmissionControl>,
+    pub(super) comparisons: Arc<Comparisons>,
+    pub(super) progress: LedgerProgress,
+    /// `None` if the node has no seat.
+    pub(super) validators: Option<ValidatorLinks>,
+}
+
+impl LedgerReplica {
+    /// Starts Raft, which loads the ledger. `admitting` can wrap the admission control that Raft asks.
+    pub(super) async fn start(
+        setup: &NodeSetup,
+        store: Store,
+        connections: &Connections,
+        admitting: impl FnOnce(Arc<AdmissionControl>) -> Arc<dyn Admission>,
+    ) -> Result<Self> {
+        let config = &setup.config;
+        let peers = connections.peers.clone();
+        let validators = ValidatorLinks::new(config.committee.keys().len());
+        let (machine, progress) = LedgerMachine::new(
+            Arc::clone(&setup.genesis),
+            config.known_level(),
+            validators.clone(),
+            setup.observers.ledger(),
+            setup.traces.clone(),
+        );
+        let clock: Arc<dyn Clock> = Arc::new(SystemClock);
+        let admission = Arc::new(admission_control(setup, &store)?);
+        let seat_key = config.committee.key.as_deref().map(secret::read_key);
+        let comparisons = Comparisons::open(
+            store.clone(),
+            Arc::clone(&setup.genesis),
+            peers.clone(),
+            seat_key.transpose()?,
+            validators.clone(),
+        )
+        .context("cannot read whether this node trusts its tables")?;
+        let raft = RaftNode::start(RaftParts {
+            settings: raft_settings(&config.raft),
+            store: store.clone(),
+            peers: peers.clone(),
+            roster: Arc::clone(&connections.roster),
+            machine: Box::new(machine),
+            admission: admitting(Arc::clone(&admission)),
+            guard: Arc::new(SnapshotCheck(Arc::clone(&comparisons))),
+            clock: Arc::clone(&clock),
+            observer: setup.observers.raft(),
+        });
+        let raft = Arc::new(raft.await.context("cannot start Raft")?);
+        Ok(Self {
+            raft,
+            store,
+            peers,
+            clock,
+            admission,
+            comparisons,
+            progress,
+            validators,
+        })
+    }
+}
+
+fn admission_control(setup: &NodeSetup, store: &Store) -> Result<AdmissionControl> {
+    let config = &setup.config;
+    let floor_bytes = u64::from(config.storage.free_floor_mib) << 20;
+    // Administrators may form the committee later. Its nodes have the keys of their seats before that.
+    let committee = query::newest_committee(&store.view(), &setup.genesis)
+        .context("cannot read the committee from the data folder")?;
+    let may_have_committee = committee.is_some() || !config.committee.keys().is_empty();
+    let distrust = if may_have_committee {
+        let distrust = DistrustedNodes::open(store.clone());
+        Some(Arc::new(
+            distrust.context("cannot read which nodes may not lead")?,
+        ))
+    } else {
+        None
+    };
+    Ok(AdmissionControl::new(store.clone(), floor_bytes, distrust))
+}
+
+fn raft_settings(config: &RaftConfig) -> RaftSettings {
+    let ms = Duration::from_millis;
+    RaftSettings {
+        heartbeat_interval: ms(config.heartbeat_ms),
+        election_timeout_min: ms(config.election_timeout_ms_min),
+        election_timeout_max: ms(config.election_timeout_ms_max),
+        replication_timeout: ms(config.replication_timeout_ms),
+        snapshot_every: config.snapshot_every,
+        log_kept: config.log_kept,
+        snapshot_timeout: ms(config.snapshot_timeout_ms),
+        clock_tolerance: ms(config.clock_tolerance_ms),
+        submit_deadline: ms(config.submit_deadline_ms),
+        read_deadline: ms(config.read_deadline_ms),
+        proposals_max: config.proposals_max,
+        transfer_lag_max: config.transfer_lag_max,
+        promote_lag_max: config.promote_lag_max,
+    }
+}

@@ -1,0 +1,9 @@
+//! The servers of a node: one for other nodes, and two for clients.
+
+mod address;
+mod clients;
+mod peers;
+
+pub(crate) use address::listenable;
+pub(super) use clients::ClientServers;
+pub(super) use peers::{NodeService, PeerListener};

@@ -1,0 +1,138 @@
+//! The server for other nodes.
+
+use std::sync::Arc;
+
+use aegis_committee::{MESSAGES, NOTICES, SeatHandle};
+use aegis_config::Config;
+use aegis_peers::{
+    DrainResult, Endpoint, FrameStream, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService,
+    RefusalCode,
+};
+use anyhow::{Context, Result};
+use bytes::Bytes;
+use futures::FutureExt as _;
+use futures::future::{self, BoxFuture};
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
+
+use super::address::listenable;
+use crate::cluster::admin::{ADMIN_COMMAND, Admin};
+use crate::cluster::control::ClusterControl;
+use crate::cluster::reports::{LEVEL, PeerReports};
+use crate::node::comparison::{Comparisons, TABLES};
+use crate::node::replica::LedgerReplica;
+use crate::node::seat::NodeSeats;
+use crate::observe::readings::{OwnReading, READING};
+
+pub(crate) struct PeerListener {
+    task: JoinHandle<DrainResult>,
+    stop: CancellationToken,
+}
+
+impl PeerListener {
+    pub(crate) async fn start(
+        config: &Config,
+        endpoint: Arc<Endpoint>,
+        service: NodeService,
+    ) -> Result<Self> {
+        let methods = aegis_raft::methods()
+            .and(ADMIN_COMMAND)
+            .and_then(|methods| methods.and(MESSAGES))
+            .and_then(|methods| methods.and(NOTICES))
+            .and_then(|methods| methods.and(LEVEL))
+            .and_then(|methods| methods.and(READING))
+            .and_then(|methods| methods.and(TABLES))
+            .context("two methods have the same path")?;
+        let listen = listenable(config.peers.listen);
+        let server = PeerServer::bind(listen, endpoint, methods, Arc::new(service))
+            .await
+            .context("cannot listen for other nodes; check `peers.listen`")?;
+        let stop = CancellationToken::new();
+        let task = tokio::spawn(server.serve(stop.clone().cancelled_owned()));
+        Ok(Self { task, stop })
+    }
+
+    /// Completes when the server ends by itself, which includes a panic.
+    pub(crate) async fn ended(&mut self) {
+        drop((&mut self.task).await);
+    }
+
+    pub(crate) async fn stop(self) -> Result<()> {
+        self.stop.cancel();
+        let drained = self.task.await;
+        drained.context("the server for other nodes failed")?;
+        Ok(())
+    }
+}
+
+/// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level,
+/// about its health and about its tables, and messages of the committee.
+pub(crate) struct NodeService {
+    raft: Arc<dyn PeerService>,
+    admin: Arc<Admin>,
+    reports: Arc<PeerReports>,
+    seat: Option<SeatHandle>,
+    reading: OwnReading,
+    comparisons: Arc<Comparisons>,
+}
+
+impl NodeService {
+    pub(crate) fn new(
+        replica: &LedgerReplica,
+        seats: &NodeSeats,
+        cluster: &ClusterControl,
+        reading: OwnReading,
+    ) -> Self {
+        Self {
+            raft: replica.raft.service(),
+            admin: Arc::clone(&cluster.admin),
+            reports: Arc::clone(&cluster.reports),
+            seat: seats.handle_for_nodes(),
+            reading,
+            comparisons: Arc::clone(&replica.comparisons),
+        }
+    }
+}
+
+impl PeerService for NodeService {
+    fn call(
+        &self,
+        from: Peer,
+        method: PeerMethod,
+        body: Bytes,
+    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+        if method == LEVEL {
+            return future::ready(self.reports.answer(&body)).boxed();
+        }
+        if method == READING {
+            return self.reading.clone().answer().boxed();
+        }
+        if method == TABLES {
+            return Arc::clone(&self.comparisons).answer(body).boxed();
+        }
+        if method == ADMIN_COMMAND {
+            return Arc::clone(&self.admin).answer(from, body).boxed();
+        }
+        self.raft.call(from, method, body)
+    }
+
+    fn stream(
+        &self,
+        from: Peer,
+        method: PeerMethod,
+        input: FrameStream,
+    ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
+        if method != MESSAGES && method != NOTICES {
+            return self.raft.stream(from, method, input);
+        }
+        let stream = match &self.seat {
+            Some(seat) if method == MESSAGES => Ok(seat.receive(from, input)),
+            Some(seat) => Ok(seat.receive_notices(from, input)),
+            None => Err(PeerRefusal::new(
+                RefusalCode::UnknownMethod,
+                "this node has no seat in the committee",
+            )),
+        };
+        async move { stream }.boxed()
+    }
+}

@@ -1,0 +1,134 @@
+//! The order in which the parts of a node start.
+//!
+//! A start opens the disk, then the connections to other nodes, then Raft, and at last the servers for clients, which
+//! can answer correctly from the first request.
+
+use std::sync::Arc;
+
+use aegis_answers::{Alarm, NodeReading};
+use aegis_api::metrics::Exporter;
+use aegis_config::Config;
+use aegis_raft::Admission;
+use anyhow::Result;
+use tokio::runtime::Handle;
+use tokio::sync::watch;
+
+use super::admission::AdmissionControl;
+use super::backend::{BackendParts, NodeBackend, Writes};
+use super::connections::Connections;
+use super::data_folder::{disk_encryption, open_store};
+use super::founders::{FoundingRole, found_cluster, founders};
+use super::renewal::Renewal;
+use super::replica::LedgerReplica;
+use super::running::Node;
+use super::seat::NodeSeats;
+use super::servers::{ClientServers, NodeService, PeerListener};
+use super::setup::NodeSetup;
+use super::tasks::BackgroundTasks;
+use crate::cluster::control::ClusterControl;
+use crate::observe::metrics::Sources;
+use crate::observe::readings::OwnReading;
+use crate::observe::targets;
+use crate::observe::traces::Traces;
+
+/// Starts a node. It serves clients on the runtime `edge`, and does everything else on the current one.
+///
+/// `admitting` can wrap the node's admission control, which decides which writes the node accepts as leader, and which
+/// leaders it accepts.
+pub async fn start(
+    config: Config,
+    metrics: Exporter,
+    traces: Option<Arc<Traces>>,
+    edge: &Handle,
+    admitting: impl FnOnce(Arc<AdmissionControl>) -> Arc<dyn Admission>,
+) -> Result<Node> {
+    let (setup, credentials) = NodeSetup::read(config, metrics, traces)?;
+    let config = &setup.config;
+    let store = open_store(config, &setup.genesis, &setup.observers)?;
+    let disk_encryption = disk_encryption(&config.storage)?;
+    let connections = Connections::new(&setup, &store, credentials)?;
+
+    let replica = LedgerReplica::start(&setup, store, &connections, admitting).await?;
+    let LedgerReplica {
+        raft, store, peers, ..
+    } = &replica;
+    let writes = Writes::start(&setup, &replica);
+    let seats = NodeSeats::start(&setup, &replica)?;
+    let cluster = ClusterControl::new(config, raft, store, peers, seats.handle_for_nodes());
+
+    let (alarms, sampled_alarms) = watch::channel(Vec::new());
+    let reading = own_reading(&setup, &replica, &cluster, disk_encryption, sampled_alarms);
+    let service = NodeService::new(&replica, &seats, &cluster, reading.clone());
+    let endpoint = Arc::clone(&connections.endpoint);
+    let peer_listener = PeerListener::start(config, endpoint, service).await?;
+    found_cluster(config, raft).await?;
+
+    let witnesses = founders(config, FoundingRole::Witness)?;
+    let backend = Arc::new(NodeBackend::new(BackendParts {
+        setup: &setup,
+        replica: &replica,
+        cluster: &cluster,
+        seats: seats.seat_handles(),
+        witnesses: witnesses.keys().copied().collect(),
+        writes,
+        reading,
+        disk_encryption,
+    }));
+    let client_servers = ClientServers::start(&setup, backend.clone(), edge).await?;
+
+    let sampled = sources(&setup, &replica, backend, alarms);
+    let tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled);
+    tracing::info!(
+        target: targets::NODE, node = config.node.id, name = %config.node.name, api = %config.api.listen,
+        "node started"
+    );
+    Ok(Node {
+        raft: replica.raft,
+        seats,
+        client_servers,
+        peer_listener,
+        tasks,
+        renewal: Renewal::new(&setup, connections.endpoint),
+    })
+}
+
+fn own_reading(
+    setup: &NodeSetup,
+    replica: &LedgerReplica,
+    cluster: &ClusterControl,
+    disk_encryption: &str,
+    alarms: watch::Receiver<Vec<Alarm>>,
+) -> OwnReading {
+    let config = &setup.config;
+    OwnReading {
+        fixed: NodeReading {
+            id: config.node.id,
+            name: config.node.name.clone(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            disk_encryption: Some(disk_encryption.to_owned()),
+            ..NodeReading::default()
+        },
+        alarms,
+        admin_token_sha256: config.cluster.admin_token_sha256,
+        raft: Arc::clone(&replica.raft),
+        contacts: Arc::clone(&cluster.reports.contacts),
+        metrics: setup.metrics.clone(),
+    }
+}
+
+fn sources(
+    setup: &NodeSetup,
+    replica: &LedgerReplica,
+    backend: Arc<NodeBackend>,
+    alarms: watch::Sender<Vec<Alarm>>,
+) -> Sources {
+    Sources {
+        raft: Arc::clone(&replica.raft),
+        store: replica.store.clone(),
+        genesis: Arc::clone(&setup.genesis),
+        node: backend,
+        metrics: setup.metrics.clone(),
+        syncs: setup.observers.recent_syncs(),
+        alarms,
+    }
+}

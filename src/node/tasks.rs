@@ -1,0 +1,113 @@
+//! The tasks that run in the background of a node.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_peers::NodeId;
+use aegis_raft::MemberAddresses;
+use anyhow::{Context, Result};
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
+
+use super::cleaning::FileCleaner;
+use super::comparison::Reviewer;
+use super::replica::LedgerReplica;
+use super::setup::NodeSetup;
+use crate::cluster::control::ClusterControl;
+use crate::cluster::hand_over::hand_over_when_disk_is_unusable;
+use crate::cluster::leader_tasks::LeaderTasks;
+use crate::observe::metrics::{self, Sources};
+
+#[derive(Default)]
+pub(super) struct BackgroundTasks {
+    tasks: Vec<JoinHandle<()>>,
+    stop: CancellationToken,
+}
+
+impl BackgroundTasks {
+    pub(super) fn start(
+        setup: &NodeSetup,
+        replica: &LedgerReplica,
+        cluster: &ClusterControl,
+        witnesses: BTreeMap<NodeId, MemberAddresses>,
+        sampled: Sources,
+    ) -> Self {
+        let mut tasks = Self::default();
+        tasks.manage_cluster(replica, cluster, witnesses);
+        tasks.compare_tables(setup, replica);
+        tasks.clean_files(setup, replica);
+        tasks.spawn(Arc::clone(&setup.api_certificate).follow());
+        tasks.spawn(metrics::watch(sampled));
+        tasks
+    }
+
+    /// Cancels the tasks, and waits until they have ended.
+    pub(super) async fn stop(self) -> Result<()> {
+        self.stop.cancel();
+        for task in self.tasks {
+            task.await.context("a task of the node failed")?;
+        }
+        Ok(())
+    }
+
+    fn manage_cluster(
+        &mut self,
+        replica: &LedgerReplica,
+        cluster: &ClusterControl,
+        witnesses: BTreeMap<NodeId, MemberAddresses>,
+    ) {
+        let leader = LeaderTasks {
+            raft: Arc::clone(&replica.raft),
+            store: replica.store.clone(),
+            clock: Arc::clone(&replica.clock),
+        };
+        self.spawn(leader.clone().tick(replica.progress.due.clone()));
+        self.spawn(leader.clone().begin_incarnation());
+        self.spawn(leader.add_witnesses(witnesses));
+        self.spawn(hand_over_when_disk_is_unusable(
+            Arc::clone(&replica.raft),
+            Arc::clone(&cluster.reports),
+            replica.store.clone(),
+        ));
+        self.spawn(Arc::clone(&cluster.levels).follow());
+        self.spawn(Arc::clone(&cluster.autopilot).run());
+    }
+
+    fn compare_tables(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {
+        // Hashing runs on a blocking thread, which it must stop itself.
+        let hashing = Arc::clone(&replica.comparisons).hash(self.stop.clone());
+        self.tasks.push(tokio::spawn(hashing));
+        let reviewer = Reviewer {
+            comparisons: Arc::clone(&replica.comparisons),
+            raft: Arc::clone(&replica.raft),
+            clock: Arc::clone(&replica.clock),
+            interval: Duration::from_secs(setup.config.storage.comparison_interval_s.into()),
+        };
+        self.spawn(reviewer.clone().schedule());
+        self.spawn(reviewer.run());
+    }
+
+    fn clean_files(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {
+        let cleaner = FileCleaner {
+            raft: Arc::clone(&replica.raft),
+            store: replica.store.clone(),
+            clock: Arc::clone(&replica.clock),
+            interval: Duration::from_secs(setup.config.storage.cleaning_interval_s.into()),
+            erased: replica.progress.erased.clone(),
+            next_erasure: replica.progress.next_erasure.clone(),
+        };
+        self.spawn(cleaner.run());
+    }
+
+    /// Runs `work` until it ends or the node stops.
+    fn spawn(&mut self, work: impl Future<Output = ()> + Send + 'static) {
+        let stop = self.stop.clone();
+        self.tasks.push(tokio::spawn(async move {
+            tokio::select! {
+                () = stop.cancelled() => {}
+                () = work => {}
+            }
+        }));
+    }
+}

@@ -1,0 +1,327 @@
+//! Logs: one line per event, as text for people or JSON for machines.
+//!
+//! A text line is `<time> <LEVEL> <target>: <message> key=value ...`; the ledger's own
+//! events read `<time> <EVENT> <principal> key=value ...`, so
+//! `grep 'VOTE_CAST member-017 '` finds a voter's ballots. Lines wait in a bounded buffer;
+//! if the disk cannot keep up, lines are dropped and counted, so votes are not delayed.
+//! Error lines are written before the call returns, since the process may exit right after.
+
+use std::backtrace::{Backtrace, BacktraceStatus};
+use std::fmt::{self, Write as _};
+use std::fs::OpenOptions;
+use std::io;
+use std::os::unix::fs::OpenOptionsExt;
+use std::panic::{self, PanicHookInfo};
+use std::path::{Path, PathBuf};
+
+use tracing::field::{Field, Visit};
+use tracing_subscriber::EnvFilter;
+use tracing_subscriber::fmt::format::Writer;
+use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
+use tracing_subscriber::registry::LookupSpan;
+
+use super::log_buffer::{LineWriter, Lines};
+use super::targets;
+
+/// The format of log lines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LineFormat {
+    /// Text for people.
+    Text,
+    /// One JSON object per line.
+    Json,
+}
+
+/// An error while setting up logs.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum LogsError {
+    /// The filter does not parse.
+    #[error("`{filter}` is not a log level or filter such as `info` or `info,aegis::http=warn`")]
+    Filter {
+        filter: String,
+        /// The error of the parser.
+        #[source]
+        source: tracing_subscriber::filter::ParseError,
+    },
+    #[error("cannot append to the log file {}", .path.display())]
+    File {
+        path: PathBuf,
+        /// The error of the system.
+        #[source]
+        source: io::Error,
+    },
+    #[error("cannot start the thread that writes logs")]
+    Thread(#[source] io::Error),
+    #[error("logs are set up already")]
+    Twice,
+}
+
+/// The process's logs. Dropping this writes all lines that are still buffered.
+pub(crate) struct Logs {
+    writer: LineWriter,
+    file: Option<PathBuf>,
+}
+
+impl Logs {
+    /// Opens the log file again, after a rotation has renamed it.
+    ///
+    /// # Errors
+    /// The file cannot be opened; lines still go to the old one.
+    pub(crate) fn reopen(&self) -> Result<(), LogsError> {
+        if let Some(path) = &self.file {
+            self.writer.write_to(open(path)?);
+        }
+        Ok(())
+    }
+
+    /// The number of lines that were lost because the writer could not keep up or could not write.
+    #[must_use]
+    pub(crate) fn lines_dropped(&self) -> usize {
+        self.writer.dropped()
+    }
+}
+
+/// Sends all logs of the process, including panics, to standard error or to a file, which is
+/// created with mode 0640.
+pub(crate) fn init(
+    filter: &str,
+    format: LineFormat,
+    file: Option<&Path>,
+) -> Result<Logs, LogsError> {
+    let filter = EnvFilter::try_new(filter).map_err(|source| LogsError::Filter {
+        filter: filter.to_owned(),
+        source,
+    })?;
+    let out: Box<dyn io::Write + Send> = match file {
+        None => Box::new(io::stderr()),
+        Some(path) => open(path)?,
+    };
+    let (writer, lines) = LineWriter::spawn(out).map_err(LogsError::Thread)?;
+    install(filter, format, lines)?;
+    panic::set_hook(Box::new(log_panic));
+    let file = file.map(Path::to_owned);
+    Ok(Logs { writer, file })
+}
+
+fn open(path: &Path) -> Result<Box<dyn io::Write + Send>, LogsError> {
+    let opened = OpenOptions::new()
+        .append(true)
+        .create(true)
+        .mode(0o640)
+        .open(path);
+    let file = opened.map_err(|source| LogsError::File {
+        path: path.to_owned(),
+        source,
+    })?;
+    Ok(Box::new(file))
+}
+
+/// Logs a panic with its location in the source code.
+fn log_panic(info: &PanicHookInfo<'_>) {
+    let thread = std::thread::current();
+    let backtrace = Backtrace::capture();
+    tracing::error!(
+        target: targets::PANICS,
+        thread = thread.name(),
+        at = info.location().map(tracing::field::display),
+        backtrace = (backtrace.status() == BacktraceStatus::Captured)
+            .then(|| tracing::field::display(&backtrace)),
+        "panic: {}",
+        info.payload_as_str().unwrap_or("without a message")
+    );
+}
+
+fn install(filter: EnvFilter, format: LineFormat, lines: Lines) -> Result<(), LogsError> {
+    let builder = tracing_subscriber::fmt()
+        .with_env_filter(filter)
+        .with_writer(lines)
+        .with_ansi(false);
+    match format {
+        LineFormat::Text => builder.event_format(TextLine).try_init(),
+        LineFormat::Json => builder
+            .json()
+            .flatten_event(true)
+            .with_current_span(false)
+            .try_init(),
+    }
+    .map_err(|_| LogsError::Twice)
+}
+
+/// Formats events as text.
+struct TextLine;
+
+impl<S, N> FormatEvent<S, N> for TextLine
+where
+    S: tracing::Subscriber + for<'a> LookupSpan<'a>,
+    N: for<'a> FormatFields<'a> + 'static,
+{
+    fn format_event(
+        &self,
+        _: &FmtContext<'_, S, N>,
+        mut writer: Writer<'_>,
+        event: &tracing::Event<'_>,
+    ) -> fmt::Result {
+        let mut fields = LogFields::default();
+        event.record(&mut fields);
+        let metadata = event.metadata();
+        let now = jiff::Timestamp::now();
+        if metadata.target() == targets::EVENTS {
+            writeln!(
+                writer,
+                "{now:.3} {} {}{}",
+                fields.event, fields.principal, fields.rest
+            )
+        } else {
+            let LogFields { message, rest, .. } = fields;
+            writeln!(
+                writer,
+                "{now:.3} {} {}: {message}{rest}",
+                metadata.level(),
+                metadata.target()
+            )
+        }
+    }
+}
+
+/// An event's fields. Some have a fixed position in the line; the others follow as `key=value`.
+#[derive(Default)]
+struct LogFields {
+    event: String,
+    principal: String,
+    message: String,
+    rest: String,
+}
+
+impl LogFields {
+    fn add(&mut self, name: &str, value: &str) {
+        let slot = match name {
+            "event" => &mut self.event,
+            "principal" if !self.event.is_empty() => &mut self.principal,
+            "message" => {
+                self.message = on_one_line(value);
+                return;
+            }
+            _ => {
+                self.rest.push(' ');
+                self.rest.push_str(name);
+                self.rest.push('=');
+                &mut self.rest
+            }
+        };
+        push_value(slot, value);
+    }
+}
+
+/// Writes a value without quotes if that is unambiguous, and otherwise with quotes. So text from a client cannot forge
+/// a line or a field.
+fn push_value(out: &mut String, value: &str) {
+    let bare = |c: char| !c.is_whitespace() && !c.is_control() && c != '"' && c != '=';
+    if !value.is_empty() && value.chars().all(bare) {
+        out.push_str(value);
+    } else {
+        // Writing to a string cannot fail.
+        let _ = write!(out, "{value:?}");
+    }
+}
+
+/// The text with control characters escaped, so it stays on its line.
+fn on_one_line(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        if c.is_control() {
+            out.extend(c.escape_default())
+        } else {
+            out.push(c)
+        }
+    }
+    out
+}
+
+impl Visit for LogFields {
+    fn record_str(&mut self, field: &Field, value: &str) {
+        self.add(field.name(), value);
+    }
+
+    fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
+        self.add(field.name(), &format!("{value:?}"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::{Arc, Mutex};
+
+    use aegis_ledger::{Event, EventKind};
+    use tracing_subscriber::fmt::MakeWriter;
+
+    use super::*;
+    use crate::observe::event_log::log_event;
+
+    #[derive(Clone, Default)]
+    struct Captured(Arc<Mutex<Vec<u8>>>);
+
+    impl io::Write for Captured {
+        fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+            self.0.lock().unwrap().extend_from_slice(bytes);
+            Ok(bytes.len())
+        }
+
+        fn flush(&mut self) -> io::Result<()> {
+            Ok(())
+        }
+    }
+
+    impl MakeWriter<'_> for Captured {
+        type Writer = Self;
+
+        fn make_writer(&self) -> Self {
+            self.clone()
+        }
+    }
+
+    fn lines(log: impl FnOnce()) -> Vec<String> {
+        let captured = Captured::default();
+        let subscriber = tracing_subscriber::fmt()
+            .with_writer(captured.clone())
+            .with_ansi(false)
+            .event_format(TextLine)
+            .finish();
+        tracing::subscriber::with_default(subscriber, log);
+        let bytes = captured.0.lock().unwrap().clone();
+        let text = String::from_utf8(bytes).unwrap();
+        // The time differs in each run.
+        text.lines()
+            .map(|line| line.split_once(' ').unwrap().1.to_owned())
+            .collect()
+    }
+
+    #[test]
+    fn ledger_events_can_be_grepped() {
+        let event = Event {
+            position: aegis_ledger::EventPosition {
+                index: aegis_ledger::LogIndex(9),
+                ordinal: 0,
+            },
+            time: aegis_ledger::LedgerTime(0),
+            kind: EventKind::VoteCast {
+                vote: "vote_3_7".parse().unwrap(),
+                voter: "member-017".parse().unwrap(),
+                marks: aegis_ledger::Marks::Side(aegis_ledger::Choice::For),
+            },
+        };
+        assert_eq!(
+            lines(|| log_event(&event)),
+            ["VOTE_CAST member-017 proposal=prop_3 vote=vote_3_7 choice=for index=9"]
+        );
+    }
+
+    #[test]
+    fn client_text_cannot_forge_lines_or_fields() {
+        let hostile = "x\n2026 VOTE_CAST admin choice=for";
+        assert_eq!(
+            lines(|| tracing::warn!(target: "t", path = hostile, n = 3, "refused")),
+            [r#"WARN t: refused path="x\n2026 VOTE_CAST admin choice=for" n=3"#]
+        );
+        assert_eq!(lines(|| tracing::warn!(target: "t", "{hostile}")).len(), 1);
+    }
+}

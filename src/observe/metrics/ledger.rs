@@ -1,0 +1,131 @@
+//! The metrics of votes, proposals and decisions.
+
+use std::time::Duration;
+
+use aegis_api::metrics as catalogue;
+use aegis_ledger::{
+    Choice, CoreRecord, Event, EventKind, EvidenceKind, Marks, Outcome, Ppb, Status,
+};
+use metrics::{Counter, Gauge, Histogram};
+
+use super::values::value;
+
+/// Counts the events of the ledger as this node applies them.
+pub(crate) struct LedgerMetrics {
+    votes: [Counter; Choice::ALL.len()],
+    option_votes: Counter,
+    hidden_votes: Counter,
+    reputation: Gauge,
+    statuses: [Gauge; Status::ALL.len()],
+    participation: Histogram,
+    latency: Histogram,
+    achieved: Counter,
+}
+
+impl LedgerMetrics {
+    pub(super) fn new() -> Self {
+        let this = Self {
+            votes: Choice::ALL.map(|choice| catalogue::VOTES.with([("answer", choice.as_str())])),
+            option_votes: catalogue::VOTES.with([("answer", "options")]),
+            hidden_votes: catalogue::VOTES.with([("answer", "hidden")]),
+            reputation: catalogue::AVERAGE_REPUTATION.with([]),
+            statuses: Status::ALL
+                .map(|status| catalogue::PROPOSALS.with([("status", status.as_str())])),
+            participation: catalogue::PARTICIPATION.with([]),
+            latency: catalogue::CONSENSUS_LATENCY.with([]),
+            achieved: catalogue::CONSENSUS_ACHIEVED.with([]),
+        };
+        for counter in
+            this.votes
+                .iter()
+                .chain([&this.option_votes, &this.hidden_votes, &this.achieved])
+        {
+            counter.absolute(0);
+        }
+        for kind in EvidenceKind::ALL {
+            if !kind.is_for_review() {
+                detected(kind).absolute(0);
+            }
+        }
+        this
+    }
+
+    /// Starts from a ledger that was loaded from disk.
+    pub(crate) fn loaded(&self, core: &CoreRecord) {
+        self.count_statuses(&core.statuses);
+    }
+
+    /// Shows how many proposals have each status.
+    pub(crate) fn count_statuses(&self, statuses: &[u64; Status::ALL.len()]) {
+        for (gauge, count) in self.statuses.iter().zip(statuses) {
+            gauge.set(value(*count));
+        }
+    }
+
+    pub(crate) fn count_event(&self, event: &Event) {
+        match &event.kind {
+            EventKind::VoteCast {
+                marks: Marks::Hidden,
+                ..
+            } => self.hidden_votes.increment(1),
+            EventKind::VoteCast { marks, .. } => {
+                let sides = self.votes.iter().zip(Choice::ALL);
+                let side = sides.filter(|(_, choice)| Some(*choice) == marks.side());
+                let counter = side.map(|(counter, _)| counter).next();
+                counter.unwrap_or(&self.option_votes).increment(1);
+            }
+            EventKind::EvidenceFound { kind, .. } => {
+                if !kind.is_for_review() {
+                    detected(*kind).increment(1);
+                }
+            }
+            EventKind::ConsensusReached {
+                outcome,
+                participation,
+                deciding_ms,
+                ..
+            } => {
+                self.decided(
+                    *outcome,
+                    *participation,
+                    Duration::from_millis(*deciding_ms),
+                );
+            }
+            EventKind::ProposalCreated { .. }
+            | EventKind::ProposalUpdated { .. }
+            | EventKind::HabitsFound { .. }
+            | EventKind::ErasureOrdered { .. }
+            | EventKind::KeyAdded { .. }
+            | EventKind::TextsErased { .. }
+            | EventKind::CommitteeFounded { .. }
+            | EventKind::ApprovalOverridden { .. } => {}
+        }
+    }
+
+    /// Shows the mean reputation of all agents.
+    pub(crate) fn average_reputation(&self, average: Ppb) {
+        self.reputation.set(value(average.0) / value(Ppb::ONE.0));
+    }
+
+    fn decided(&self, outcome: Outcome, participation: Ppb, deciding: Duration) {
+        let seconds = deciding.as_secs_f64();
+        catalogue::DECISION_DURATION
+            .with([("outcome", outcome.as_str())])
+            .record(seconds);
+        if matches!(
+            outcome,
+            Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum
+        ) {
+            self.participation
+                .record(value(participation.0) / value(Ppb::ONE.0));
+        }
+        if matches!(outcome, Outcome::Approved | Outcome::Rejected) {
+            self.latency.record(seconds);
+            self.achieved.increment(1);
+        }
+    }
+}
+
+fn detected(kind: EvidenceKind) -> Counter {
+    catalogue::BYZANTINE_AGENTS.with([("kind", kind.as_str())])
+}

@@ -1,0 +1,20 @@
+//! The metrics of a node. Its parts report to observers, and a task samples what no event updates.
+
+mod committee;
+mod forecast;
+pub(crate) mod gauges;
+mod host;
+mod ledger;
+mod observers;
+mod peers;
+mod raft;
+mod sample;
+mod seat;
+mod storage;
+mod syncs;
+pub(crate) mod values;
+
+pub(crate) use ledger::LedgerMetrics;
+pub(crate) use observers::Observers;
+pub(crate) use raft::snapshot_written;
+pub(crate) use sample::{SampledNode, Sources, watch};

@@ -1,0 +1,30 @@
+//! The metrics of writes to the disk.
+
+use aegis_api::metrics as catalogue;
+use aegis_storage::{AppliedReport, SyncedReport};
+use metrics::Histogram;
+
+use super::syncs::LongestSync;
+
+pub(super) struct StorageObserver {
+    sync: Histogram,
+    pub(super) longest: LongestSync,
+}
+
+impl StorageObserver {
+    pub(super) fn new() -> Self {
+        Self {
+            sync: catalogue::FSYNC_DURATION.with([]),
+            longest: LongestSync::default(),
+        }
+    }
+}
+
+impl aegis_storage::StoreObserver for StorageObserver {
+    fn synced(&self, report: &SyncedReport) {
+        self.sync.record(report.duration.as_secs_f64());
+        self.longest.record(report.duration);
+    }
+
+    fn applied(&self, _: &AppliedReport) {}
+}

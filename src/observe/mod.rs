@@ -1,0 +1,11 @@
+//! What a node tells about itself: metrics, logs, traces, and its reading for `aegis doctor`.
+
+pub(crate) mod contacts;
+pub(crate) mod event_log;
+pub(crate) mod founding;
+mod log_buffer;
+pub(crate) mod logs;
+pub(crate) mod metrics;
+pub(crate) mod readings;
+pub(crate) mod targets;
+pub mod traces;

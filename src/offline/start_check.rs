@@ -1,0 +1,75 @@
+//! Tries the steps of a start without starting the node.
+
+use std::net::TcpListener;
+use std::os::unix::fs::MetadataExt as _;
+
+use aegis_cli::{StartOutlook, secret};
+use aegis_config::Config;
+use aegis_storage::OpenError;
+use anyhow::{Context as _, Result, ensure};
+use rustix::fs::statvfs;
+use rustix::process::geteuid;
+
+use crate::node::api_certificate::ApiCertificate;
+use crate::node::data_folder::{check_store, disk_encryption, open_store};
+use crate::node::servers::listenable;
+use crate::node::setup::{read_credentials, read_genesis};
+use crate::observe::metrics::Observers;
+
+/// Reads the files that a configuration names, as a start does, but changes nothing. Returns what would keep the node
+/// from starting.
+pub(crate) fn check_files(config: &Config) -> Result<()> {
+    let genesis = read_genesis(&config.cluster.genesis)?;
+    read_credentials(config, &genesis)?;
+    // A start would use an expired certificate, which clients refuse. So this check fails for one.
+    ApiCertificate::read(config)?.successor()?;
+    for key in config.committee.keys() {
+        secret::read_key(key)?;
+    }
+    check_store(&config.storage.dir)?;
+    disk_encryption(&config.storage).map(drop)
+}
+
+/// Tries the data folder and the ports. Fails with the error with which a start would fail, or if the disk is too
+/// full for writes.
+pub(crate) fn outlook(config: &Config) -> Result<StartOutlook> {
+    let dir = &config.storage.dir;
+    check_store(dir)?;
+    let metadata = dir.metadata();
+    let uid = metadata
+        .with_context(|| format!("cannot read {}", dir.display()))?
+        .uid();
+    check_space(config)?;
+    if uid != geteuid().as_raw() {
+        return Ok(StartOutlook::OtherOwner { uid });
+    }
+    let genesis = read_genesis(&config.cluster.genesis)?;
+    if let Err(error) = open_store(config, &genesis, &Observers::new(None)) {
+        return match error.downcast_ref() {
+            Some(OpenError::Locked { .. }) => Ok(StartOutlook::Running),
+            _ => Err(error),
+        };
+    }
+    for (key, address) in [
+        ("peers.listen", config.peers.listen),
+        ("api.listen", config.api.listen),
+        ("api.events_listen", config.api.events_listen),
+    ] {
+        TcpListener::bind(listenable(address))
+            .with_context(|| format!("cannot listen at {address}; check `{key}`"))?;
+    }
+    Ok(StartOutlook::Ready)
+}
+
+fn check_space(config: &Config) -> Result<()> {
+    let (dir, floor_mib) = (&config.storage.dir, config.storage.free_floor_mib);
+    let disk = statvfs(dir).with_context(|| format!("cannot read {}", dir.display()))?;
+    let free_mib = disk.f_bavail.saturating_mul(disk.f_frsize) >> 20;
+    ensure!(
+        free_mib >= u64::from(floor_mib),
+        "only {free_mib} MiB are free for {}, but `storage.free_floor_mib` is {floor_mib}; free some space or enlarge \
+         the disk",
+        dir.display()
+    );
+    Ok(())
+}
