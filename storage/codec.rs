@@ -5,8 +5,8 @@ use aegis_crypto::Digest;
 use aegis_crypto::digest::DIGEST_LEN;
 use bytes::Bytes;
 
-use crate::create::Identity;
-use crate::state::Applied;
+use crate::applied::Applied;
+use crate::identity::Identity;
 
 /// The version of the layout of column families, keys and values. A folder with a newer version is
 /// refused.

@@ -14,7 +14,7 @@ use rocksdb::ReadOptions;
 
 use crate::codec::{self, DecodeError};
 use crate::database::Database;
-use crate::writer::Stopped;
+use crate::fatal::Stopped;
 
 /// The maximum length of the key of a committee record, in bytes.
 pub const COMMITTEE_KEY_BYTES_MAX: usize = 256;

@@ -5,7 +5,6 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use aegis_crypto::Digest;
 use rocksdb::{WriteBatch, WriteOptions};
 
 use crate::codec::{self, FORMAT, GenerationRecord, key};
@@ -13,24 +12,11 @@ use crate::database::{Database, Layout};
 use crate::files::{
     create_durable, create_private_dir, is_empty_dir, remove_durable, sync_dir, sync_parent,
 };
+use crate::identity::Identity;
 use crate::lock::FolderLock;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, DEFAULT, Db, Family, LOG, META, Tuning};
 use crate::watermark::Watermark;
-
-/// The cluster and the node to which a data folder belongs. They are written when the folder is created and never
-/// change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Identity {
-    /// SHA-256 of the cluster's genesis document.
-    pub cluster_id: Digest,
-    /// The id of the node. If the folder is lost, the id is never used again.
-    pub node_id: u64,
-    /// The incarnation of the cluster, which grows with each restore from a snapshot.
-    pub incarnation: u64,
-    /// A random id of this folder, by which peers notice if a node has lost its data.
-    pub store_id: [u8; 16],
-}
 
 /// Why a data folder was not created.
 #[derive(Debug, thiserror::Error)]

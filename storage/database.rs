@@ -9,8 +9,8 @@ use aegis_ledger::ArchiveError;
 use rocksdb::{BoundColumnFamily, Direction, IteratorMode, WriteBatch, WriteOptions};
 
 use crate::codec::{self, key};
-use crate::create::Identity;
 use crate::fatal::{Fatal, FatalError};
+use crate::identity::Identity;
 use crate::lock::FolderLock;
 use crate::schema::{COMMITTEE, Db, LOG, META, Tuning};
 

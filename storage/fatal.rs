@@ -9,6 +9,11 @@ use rocksdb::ErrorKind;
 
 use crate::files::create_durable;
 
+/// The store has stopped writing, after a [`FatalError`] or because it was closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the store has stopped writing; whether this write is on disk is unknown")]
+pub struct Stopped;
+
 /// The exit status of the default [`StoreOptions::on_fatal`](crate::StoreOptions::on_fatal): `EX_IOERR` in
 /// `sysexits.h`.
 pub const EXIT_CODE: i32 = 74;

@@ -13,10 +13,10 @@ use bytes::Bytes;
 use rocksdb::{BoundColumnFamily, ReadOptions, SnapshotWithThreadMode};
 use self_cell::self_cell;
 
+use crate::applied::Applied;
 use crate::codec::{self, key};
 use crate::database::Database;
 use crate::schema::{Db, Family, owned_key, table_end, with_key};
-use crate::state::Applied;
 
 /// The database to which a generation's column families belong, and the generation's number.
 pub(crate) struct GenerationOwner {

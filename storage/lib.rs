@@ -45,6 +45,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod applied;
 mod clean;
 mod codec;
 mod committee;
@@ -54,8 +55,10 @@ mod encryption;
 mod fatal;
 mod files;
 mod generation;
+mod identity;
 mod lock;
 mod log;
+mod log_reader;
 mod open;
 mod options;
 mod schema;
@@ -69,16 +72,18 @@ mod view;
 mod watermark;
 mod writer;
 
+pub use applied::Applied;
 pub use clean::CleanError;
 pub use committee::{
     COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX,
     COMMITTEE_VALUE_BYTES_MAX, CommitteeReadError, CommitteeRow, CommitteeWrite,
     CommitteeWriteError,
 };
-pub use create::{CreateError, Identity};
+pub use create::CreateError;
 pub use encryption::DiskEncryption;
-pub use fatal::{EXIT_CODE, FatalError, FatalHook};
+pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped};
 pub use files::is_empty_dir;
+pub use identity::Identity;
 pub use log::{LogBounds, LogRecord, ReadLogError};
 pub use open::OpenError;
 pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
@@ -88,8 +93,8 @@ pub use snapshot::{
     VerifiedSnapshot, restore, save_atomic, tables_digest, verify, write_snapshot,
 };
 pub use space::DiskSpace;
-pub use state::{Applied, CommitError};
+pub use state::CommitError;
 pub use stats::Stats;
 pub use store::Store;
 pub use view::{LiveTables, StoreView};
-pub use writer::{AppendError, Stopped, WriteCallback};
+pub use writer::{AppendError, WriteCallback};

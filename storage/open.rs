@@ -10,12 +10,14 @@ use rocksdb::ErrorKind;
 
 use crate::codec::{self, DecodeError, FORMAT, GenerationRecord, Purged, key};
 use crate::committee::{self, CommitteeReadError};
-use crate::create::{Identity, synced};
+use crate::create::synced;
 use crate::database::{Database, Layout, fixed};
 use crate::fatal::{is_no_space, read_mark};
 use crate::generation::{Generation, opaque};
+use crate::identity::Identity;
 use crate::lock::FolderLock;
-use crate::log::{LogTail, ReadLogError, visit_disk};
+use crate::log::{LogTail, ReadLogError};
+use crate::log_reader::visit_disk;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};

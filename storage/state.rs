@@ -3,24 +3,20 @@
 use std::time::Instant;
 
 use aegis_ledger::{Change, Table};
-use bytes::Bytes;
 use rocksdb::{WriteBatch, WriteOptions};
 
+use crate::applied::Applied;
 use crate::codec::{self, key};
+use crate::fatal::Stopped;
 use crate::generation::Generation;
 use crate::options::AppliedReport;
 use crate::schema::{Family, with_key};
-use crate::snapshot::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
-use crate::writer::Stopped;
 
-/// The position up to which log entries were applied to the tables.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Applied {
-    /// Index of the last applied entry.
-    pub index: u64,
-    /// The log id and the membership, as the caller encodes them.
-    pub bytes: Bytes,
-}
+/// The longest key of a record, in bytes.
+pub(crate) const KEY_BYTES_MAX: usize = 4 << 10;
+
+/// The longest value of a record, in bytes.
+pub(crate) const VALUE_BYTES_MAX: usize = 16 << 20;
 
 /// Why changes were not written. Each of these errors stops the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

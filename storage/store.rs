@@ -9,24 +9,27 @@ use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use aegis_ledger::{ArchiveError, Change};
 use bytes::Bytes;
 
+use crate::applied::Applied;
 use crate::clean::{CleanError, CleanedData, Cleaner};
 use crate::committee::{
     self, CommitteeReadError, CommitteeRow, CommitteeWrite, CommitteeWriteError,
 };
-use crate::create::{CreateError, Identity, create};
+use crate::create::{CreateError, create};
 use crate::database::{Database, Layout};
-use crate::fatal::{Fatal, FatalError};
+use crate::fatal::{Fatal, FatalError, Stopped};
 use crate::files::{create_durable, disk_bytes, remove_durable};
 use crate::generation::Generation;
-use crate::log::{self, LogBounds, LogRecord, ReadLogError};
+use crate::identity::Identity;
+use crate::log::{LogBounds, LogRecord, ReadLogError};
+use crate::log_reader;
 use crate::open::{OpenError, OpenedFolder, open};
 use crate::options::{StoreObserver, StoreOptions};
 use crate::snapshot::{InstallError, SnapshotDir, SnapshotInfo, install};
 use crate::space::{DiskSpace, SpaceMonitor};
-use crate::state::{Applied, CommitError, StateBatch};
+use crate::state::{CommitError, StateBatch};
 use crate::stats::{Stats, collect};
 use crate::view::{LiveTables, StoreView};
-use crate::writer::{AppendError, Stopped, WriteCallback, WriterParts, WriterQueue, WriterThread};
+use crate::writer::{AppendError, WriteCallback, WriterParts, WriterQueue, WriterThread};
 
 /// An open data folder. Cheap to clone. When the last clone is dropped, all writes in the queue are written and synced.
 /// The folder is closed after the last [`StoreView`] was dropped, too.
@@ -258,7 +261,7 @@ impl Store {
         range: Range<u64>,
         bytes_max: usize,
     ) -> Result<Vec<LogRecord>, ReadLogError> {
-        let read = log::read(&self.inner.queue, &self.inner.database, range, bytes_max);
+        let read = log_reader::read(&self.inner.queue, &self.inner.database, range, bytes_max);
         read.inspect_err(|error| {
             if let Some(failure) = error.damage() {
                 self.inner.fatal.raise(&failure);

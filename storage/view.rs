@@ -8,10 +8,10 @@ use aegis_ledger::{Archive, ArchiveError, ScanOrder, Table};
 use rocksdb::{ReadOptions, SnapshotWithThreadMode};
 use self_cell::self_cell;
 
-use crate::create::Identity;
+use crate::applied::Applied;
 use crate::generation::{Generation, GenerationReader};
+use crate::identity::Identity;
 use crate::schema::Db;
-use crate::state::Applied;
 
 /// A RocksDB snapshot, and the options to read from it. The options must be dropped first, because they contain the
 /// snapshot's address.

@@ -28,7 +28,7 @@ use rocksdb::{WriteBatch, WriteOptions};
 use crate::codec::{self, key};
 use crate::committee::{self, CommitteeWrite};
 use crate::database::Database;
-use crate::fatal::{Fatal, FatalError};
+use crate::fatal::{Fatal, FatalError, Stopped};
 use crate::log::{LogGap, LogRecord, LogTail, WriteNumber};
 use crate::options::{StoreObserver, SyncedReport};
 use crate::watermark::Watermark;
@@ -45,11 +45,6 @@ const ITEM_BYTES: usize = 64;
 /// Called with the result of a write. It runs on the writer's thread, so it must not block, panic or write to the
 /// store.
 pub type WriteCallback = Box<dyn FnOnce(Result<(), Stopped>) + Send>;
-
-/// The store has stopped writing, after a [`FatalError`] or because it was closed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the store has stopped writing; whether this write is on disk is unknown")]
-pub struct Stopped;
 
 /// Why entries were not appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

@@ -11,10 +11,11 @@ use aegis_crypto::secret::KeySecret;
 use aegis_crypto::{Digest, PublicKey};
 use aegis_ledger::JointKeyId;
 use aegis_pbft::{Disk, Evidence, SafetyWrite};
-use aegis_storage::{CommitteeReadError, CommitteeRow, CommitteeWriteError, Stopped, Store};
+use aegis_storage::{CommitteeReadError, CommitteeRow, Store};
 use bytes::Bytes;
-use thiserror::Error;
 use zeroize::Zeroizing;
+
+use crate::error::{DiskError, SaveEvidenceError};
 
 pub(crate) use self::used_keys::KeyUse;
 
@@ -31,18 +32,6 @@ const ONE_OF_SEVERAL_SEATS: u8 = b't';
 /// Maximum number of stored pieces of evidence. One piece is enough to convict a validator, and a faulty validator must
 /// not fill the disk.
 const EVIDENCE_MAX: usize = 256;
-
-/// Why records were not written.
-#[derive(Debug, Error)]
-pub enum DiskError {
-    #[error("the store rejects the records")]
-    Refused(#[from] CommitteeWriteError),
-    /// The store has stopped, so it is unknown whether the records are on disk.
-    #[error(transparent)]
-    Stopped(#[from] Stopped),
-    #[error("the store stopped without confirming that the records are on disk")]
-    Unanswered,
-}
 
 /// Whether a store has the records of one seat or of several seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -249,15 +238,6 @@ fn joint_key_bytes(key: &JointKeyId) -> Vec<u8> {
     let numbers = [key.incarnation, key.epoch, key.number];
     let numbers = numbers.map(u64::to_be_bytes);
     [numbers.as_flattened(), key.committee.as_bytes()].concat()
-}
-
-/// Why evidence was not saved.
-#[derive(Debug, Error)]
-pub(crate) enum SaveEvidenceError {
-    #[error(transparent)]
-    Read(#[from] CommitteeReadError),
-    #[error(transparent)]
-    Write(#[from] DiskError),
 }
 
 impl Disk for SafetyDisk {

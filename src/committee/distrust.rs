@@ -15,7 +15,8 @@ use aegis_storage::{CommitteeReadError, Store};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use crate::disk::{DiskError, SafetyDisk};
+use crate::disk::SafetyDisk;
+use crate::error::DiskError;
 
 /// A fault of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -17,7 +17,7 @@ use aegis_pbft::{Request, Sequence, Value, ValueTooLong};
 use thiserror::Error;
 
 use crate::disk::{KeyUse, SafetyDisk};
-use crate::validator::ValidatorError;
+use crate::error::ValidatorError;
 
 /// Number of events that are read at once.
 const EVENTS_READ: usize = 1_000;

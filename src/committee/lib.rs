@@ -25,6 +25,7 @@
 
 mod disk;
 mod distrust;
+mod error;
 mod follow;
 mod gate;
 mod held;
@@ -45,18 +46,17 @@ mod status;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
-pub use disk::{Arrangement, DiskError};
+pub use disk::Arrangement;
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
 pub use gate::SigningGate;
 pub use inbox::Inbox;
 pub use leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;
-pub use network::{InProcess, Network};
-pub use notice::{BallotForwarder, BallotForwarderConfig, NOTICES};
+pub use network::{InProcess, MESSAGES, NOTICES, Network};
+pub use notice::{BallotForwarder, BallotForwarderConfig};
 pub use observer::{Dropped, ValidatorObserver};
-pub use outbox::MESSAGES;
 pub use record::{RecordError, Recorder};
 pub use seat::{CommitteeSeat, SeatConfig, SeatHandle, ValidatorStartError};
 pub use status::ValidatorStatus;
 
-pub use validator::ValidatorError;
+pub use error::{DiskError, ValidatorError};

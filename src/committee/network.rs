@@ -2,17 +2,34 @@
 //! for a trial.
 
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{FrameStream, NodeId, PeerError, PeerMethod, Peers};
+use aegis_peers::{FrameStream, Lane, NodeId, PeerError, PeerMethod, Peers};
 use bytes::Bytes;
 use futures::stream::BoxStream;
 use futures::{FutureExt, StreamExt, future::BoxFuture};
 
 use crate::inbox::Inbox;
-use crate::notice::NOTICES;
 use crate::observer::ValidatorObserver;
-use crate::outbox::OPEN_TIMEOUT;
 use crate::service;
+
+/// The RPC method for the messages of the PBFT protocol: a stream without responses.
+pub const MESSAGES: PeerMethod = PeerMethod::stream(
+    "/committee/messages",
+    Lane::Bulk,
+    aegis_pbft::MESSAGE_BYTES_MAX,
+    0,
+);
+
+/// The RPC method for notices: a stream without responses.
+pub const NOTICES: PeerMethod =
+    PeerMethod::stream("/committee/notices", Lane::Bulk, NOTICE_BYTES_MAX, 0);
+
+/// The maximum size of a notice.
+pub(crate) const NOTICE_BYTES_MAX: usize = 2 << 20;
+
+/// How long a node may take to accept the stream.
+pub(crate) const OPEN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The connections to the other validators.
 #[derive(Clone)]
@@ -122,7 +139,6 @@ mod tests {
     use super::*;
     use crate::distrust::LeaderFault;
     use crate::observer::Dropped;
-    use crate::outbox::MESSAGES;
 
     struct NoValidatorObserver;
 

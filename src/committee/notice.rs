@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_ledger::Command;
-use aegis_peers::{Lane, NodeId, PeerMethod, Peers};
+use aegis_peers::{NodeId, Peers};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::Handle;
@@ -14,17 +14,11 @@ use tokio::task::AbortHandle;
 
 use crate::distrust::Complaint;
 use crate::inbox::Inbox;
-use crate::network::Network;
+use crate::network::{NOTICES, Network};
 use crate::objections::Objection;
 use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 
-/// The RPC method for notices: a stream without responses.
-pub const NOTICES: PeerMethod =
-    PeerMethod::stream("/committee/notices", Lane::Bulk, NOTICE_BYTES_MAX, 0);
-
-/// The maximum size of a notice.
-const NOTICE_BYTES_MAX: usize = 2 << 20;
 /// Ballots are combined into notices of at most this size. Only a notice with a single large entry may be larger.
 const COMBINED_BYTES: usize = 256 << 10;
 /// How long ballots wait for more ballots before they are sent. The delay does no harm, because validators look for
@@ -192,6 +186,7 @@ fn combine(entries: &[Bytes]) -> Vec<Bytes> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::network::NOTICE_BYTES_MAX;
 
     #[test]
     fn notices_survive_encoding_and_other_bytes_are_rejected() {

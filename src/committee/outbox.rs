@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use aegis_peers::{Lane, NodeId, PeerMethod};
+use aegis_peers::{NodeId, PeerMethod};
 use bytes::Bytes;
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
@@ -15,21 +15,11 @@ use tokio::task::AbortHandle;
 use crate::network::Network;
 use crate::observer::{Dropped, ValidatorObserver};
 
-/// The RPC method for the messages of the PBFT protocol: a stream without responses.
-pub const MESSAGES: PeerMethod = PeerMethod::stream(
-    "/committee/messages",
-    Lane::Bulk,
-    aegis_pbft::MESSAGE_BYTES_MAX,
-    0,
-);
-
 /// Maximum number of messages that wait for a node. The oldest messages are dropped first. The validator sends a
 /// message again as long as the protocol needs it.
 const WAITING_MAX: usize = 4_096;
 /// Maximum size of the messages that wait for a node: two messages of the maximum size.
 const WAITING_BYTES_MAX: usize = 2 * aegis_pbft::MESSAGE_BYTES_MAX;
-/// How long a node may take to accept the stream.
-pub(crate) const OPEN_TIMEOUT: Duration = Duration::from_secs(2);
 /// Pause before the next attempt to open a stream.
 const PAUSE: Duration = Duration::from_millis(100);
 

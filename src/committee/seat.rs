@@ -19,17 +19,17 @@ use tokio::sync::{oneshot, watch};
 
 use crate::disk::{Arrangement, SafetyDisk};
 use crate::distrust::DistrustedNodes;
+use crate::error::ValidatorError;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
-use crate::network::Network;
-use crate::notice::NOTICES;
+use crate::network::{MESSAGES, NOTICES, Network};
 use crate::observer::ValidatorObserver;
-use crate::outbox::{MESSAGES, Outbox};
+use crate::outbox::Outbox;
 use crate::record::Recorder;
 use crate::secret::{HeldContributions, SeatLedger, SeatSecrets, SecretVoting};
 use crate::service;
 use crate::status::ValidatorStatus;
-use crate::validator::{NodeContext, ValidatorError, ValidatorLoop};
+use crate::validator::{NodeContext, ValidatorLoop};
 
 /// The configuration of a seat.
 pub struct SeatConfig {

@@ -23,11 +23,11 @@ use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 pub(crate) use self::inclusion::HeldContributions;
 use self::inclusion::Resubmitter;
+use crate::error::ValidatorError;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::outbox::Outbox;
 use crate::record::{RecordError, Recorder};
-use crate::validator::ValidatorError;
 
 /// The part of a seat that takes part in secret votes.
 pub(crate) struct SecretVoting {

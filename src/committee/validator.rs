@@ -14,25 +14,22 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use aegis_crypto::certificate::Certificate;
-use aegis_crypto::secret::RandomError;
 use aegis_crypto::{Committee, Digest, SeatNo, SecretKey, Signatures};
 use aegis_ledger::query::BallotVerifier;
 use aegis_ledger::{ArchiveError, CommitteeRecord, Epoch, Genesis, Ordinal, query};
 use aegis_pbft::{
-    EpochStart, Evidence, Frame, GuardOpenError, GuardSignError, Input, Invalid, Message,
-    MessageVerifier, MonotonicTime, PbftSettings, ProtocolStep, ReplicaEffect, Scope, Sequence,
-    Setup, To, Validator,
+    EpochStart, Evidence, Frame, Input, Invalid, Message, MessageVerifier, MonotonicTime,
+    PbftSettings, ProtocolStep, ReplicaEffect, Scope, Sequence, Setup, To, Validator,
 };
 use aegis_peers::{ErrorChain, NodeId};
-use aegis_storage::{CommitteeReadError, Store, StoreView};
+use aegis_storage::{Store, StoreView};
 use bytes::Bytes;
-use thiserror::Error;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
-use tokio::task::JoinError;
 
-use crate::disk::{DiskError, SafetyDisk, SaveEvidenceError};
+use crate::disk::SafetyDisk;
 use crate::distrust::{Complaints, DistrustedNodes};
+use crate::error::ValidatorError;
 use crate::follow::{CheckedClosing, LedgerFollower};
 use crate::gate::SigningGate;
 use crate::held::HeldBallots;
@@ -53,38 +50,6 @@ use crate::validator::contest::omitted;
 const RECORD_PAUSE: Duration = Duration::from_millis(150);
 /// Pause before a certificate that was not recorded is submitted again.
 const RECORD_RETRY: Duration = Duration::from_millis(500);
-
-/// Why the validator has stopped.
-#[derive(Debug, Error)]
-pub enum ValidatorError {
-    #[error("the validator cannot read the ledger")]
-    Ledger(#[from] ArchiveError),
-    #[error("the validator cannot read its records")]
-    Records(#[from] CommitteeReadError),
-    #[error("the validator cannot start")]
-    Open(#[from] GuardOpenError<DiskError>),
-    #[error("the validator cannot sign")]
-    Sign(#[from] GuardSignError<DiskError>),
-    #[error("the validator cannot save the list of nodes that may not lead")]
-    DistrustedNodes(#[source] DiskError),
-    #[error("the validator cannot save evidence")]
-    Evidence(#[source] DiskError),
-    #[error("the validator cannot save a secret for a joint key")]
-    KeySecret(#[source] DiskError),
-    #[error("the validator cannot make a secret for a joint key")]
-    Random(#[from] RandomError),
-    #[error("the seat's work for a secret vote failed")]
-    Work(#[from] JoinError),
-}
-
-impl From<SaveEvidenceError> for ValidatorError {
-    fn from(error: SaveEvidenceError) -> Self {
-        match error {
-            SaveEvidenceError::Read(error) => Self::Records(error),
-            SaveEvidenceError::Write(error) => Self::Evidence(error),
-        }
-    }
-}
 
 /// A certificate that the ledger has not recorded yet.
 struct UnrecordedCertificate {

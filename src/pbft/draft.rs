@@ -6,7 +6,8 @@ use std::sync::Arc;
 use aegis_crypto::Digest;
 
 use crate::ids::{Sequence, View};
-use crate::message::{Head, NewView, ViewChange};
+use crate::message::{NewView, ViewChange};
+use crate::normal_case::Head;
 use crate::proof::{PreparedProof, StableCheckpoint};
 use crate::value::Value;
 

@@ -8,7 +8,8 @@ use thiserror::Error;
 
 use crate::draft::Draft;
 use crate::ids::{Scope, Sequence, View};
-use crate::message::{Checkpoint, Commit, Message, NewView, PrePrepare, Prepare, ViewChange};
+use crate::message::{Message, NewView, ViewChange};
+use crate::normal_case::{Checkpoint, Commit, PrePrepare, Prepare};
 use crate::safety::{Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft};
 use crate::signature::Signature;
 use crate::value::Value;

@@ -72,6 +72,7 @@ mod evidence;
 mod guard;
 mod ids;
 mod message;
+mod normal_case;
 mod proof;
 mod publication;
 mod replica;
@@ -91,10 +92,8 @@ pub use effect::{ProtocolStep, ReplicaEffect, To, ViewChangeReason};
 pub use evidence::Evidence;
 pub use guard::{Disk, Guard, GuardOpenError, GuardSignError, SignOutcome};
 pub use ids::{MonotonicTime, Scope, Sequence, View};
-pub use message::{
-    Checkpoint, Commit, Frame, Head, MESSAGE_BYTES_MAX, Message, MessageDecodeError, NewView,
-    PrePrepare, Prepare, ViewChange,
-};
+pub use message::{Frame, MESSAGE_BYTES_MAX, Message, MessageDecodeError, NewView, ViewChange};
+pub use normal_case::{Checkpoint, Commit, Head, PrePrepare, Prepare};
 pub use proof::{PreparedProof, QuorumProofError, StableCheckpoint};
 pub use replica::{EpochStart, Input, Output, Replica, ReplicaStatus, Request};
 pub use safety::{Phase, PhaseVote, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft};

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::ids::{Scope, Sequence, View};
-use crate::message::{Head, PrePrepare};
+use crate::normal_case::{Head, PrePrepare};
 use crate::signature::Signature;
 use crate::value::Value;
 

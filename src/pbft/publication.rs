@@ -9,7 +9,7 @@ use aegis_crypto::note::{CheckpointBody, Note, SeatKeys, cosigned_text, log_orig
 
 use crate::guard::{Disk, Guard, GuardSignError};
 use crate::ids::Scope;
-use crate::message::Head;
+use crate::normal_case::Head;
 use crate::signature::Signature;
 
 impl Scope {

@@ -30,7 +30,8 @@ use thiserror::Error;
 
 use crate::draft::Draft;
 use crate::ids::{Scope, Sequence, View};
-use crate::message::{Head, MessageDecodeError, NewView, decode, encode};
+use crate::message::{MessageDecodeError, NewView, decode, encode};
+use crate::normal_case::Head;
 use crate::proof::{PreparedProof, StableCheckpoint};
 use crate::value::Value;
 

@@ -6,7 +6,8 @@ use aegis_crypto::{Committee, Digest, SeatNo, SecretKey};
 
 use crate::draft::Draft;
 use crate::ids::{Scope, Sequence, View};
-use crate::message::{Checkpoint, Commit, Head, Message, NewView, PrePrepare, Prepare, ViewChange};
+use crate::message::{Message, NewView, ViewChange};
+use crate::normal_case::{Checkpoint, Commit, Head, PrePrepare, Prepare};
 use crate::proof::{PreparedProof, StableCheckpoint};
 use crate::signature::Signature;
 use crate::value::Value;

@@ -15,9 +15,8 @@ use serde::Deserialize;
 use thiserror::Error;
 
 use crate::ids::{Scope, Sequence, View};
-use crate::message::{
-    Checkpoint, Commit, Frame, Message, NewView, PrePrepare, Prepare, ViewChange,
-};
+use crate::message::{Frame, Message, NewView, ViewChange};
+use crate::normal_case::{Checkpoint, Commit, PrePrepare, Prepare};
 use crate::proof::{QuorumProofError, StableCheckpoint, check_ascending, verify_one, verify_with};
 use crate::settings::WINDOW;
 use crate::value::{STATEMENT_BYTES_MAX, Value};

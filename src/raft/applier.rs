@@ -12,21 +12,14 @@ use openraft::storage::ApplyResponder;
 use tokio::sync::watch;
 
 use crate::commits::UrgentCommits;
-use crate::disk::AppliedState;
-use crate::machine::{self, AppliedCommand, Machine, Position};
+use crate::disk::{AppliedState, read_applied};
+use crate::machine::{self, AppliedCommand, Committed, Machine, Position};
 use crate::observer::Observer;
 use crate::overlay::{Overlay, PendingChanges};
 use crate::record::{self, EntryRecordError};
 use crate::roster::Roster;
 use crate::snapshot::Snapshots;
-use crate::submit::Committed;
 use crate::types::{LogId, RaftCommand, RaftEntry, Types};
-
-/// Reads the last applied position and the members from the store.
-pub(crate) fn read_applied(store: &Store) -> io::Result<AppliedState> {
-    let applied = store.read_applied().map_err(io::Error::other)?;
-    AppliedState::decode(applied.as_ref()).map_err(io::Error::other)
-}
 
 /// An entry, with the channel to its submitter if the submitter waits on this node.
 pub(crate) type ApplierItem = (RaftEntry, Option<ApplyResponder<Types>>);

@@ -8,9 +8,10 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
 use openraft::{ChangeMembers, Precondition};
 
-use crate::members::{MemberAddresses, lag, silence, silence_text};
+use crate::addresses::MemberAddresses;
+use crate::members::{lag, silence, silence_text};
 use crate::node::RaftNode;
-use crate::types::{self, Metrics, RawId, Types, node_id};
+use crate::types::{Metrics, RawId, Types, node_id};
 
 /// Why the membership was not changed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -244,34 +245,6 @@ fn written<T>(
     }
 }
 
-/// Finishes a membership change that an earlier leader left incomplete: replaces a committed joint membership with its
-/// final membership.
-pub(crate) async fn finish_joint(core: &crate::state::Core) {
-    let metrics = core.metrics().borrow_watched().clone();
-    let effective = &metrics.membership_config;
-    let is_joint = effective.membership().get_joint_config().len() > 1;
-    let is_committed = metrics.committed_membership_config.log_id() == effective.log_id();
-    // If this leader itself began the change, openraft finishes it.
-    let is_inherited = effective
-        .log_id()
-        .is_some_and(|at| at.leader_id.term < metrics.current_term);
-    let leads = metrics.current_leader == Some(metrics.id);
-    if leads && is_joint && is_committed && is_inherited {
-        tracing::info!("finishing a membership change that an earlier leader began");
-        // Only `replace_voter` keeps the number of voters, and the replaced voter stays in the cluster.
-        let voters: Vec<_> = effective.membership().get_joint_config().iter().collect();
-        let is_replacement = voters
-            .windows(2)
-            .all(|pair| matches!(pair, [a, b] if a.len() == b.len()));
-        if let Err(error) = core
-            .change_membership(ChangeMembers::AddVoterIds(BTreeSet::new()), is_replacement)
-            .await
-        {
-            tracing::warn!(%error, "could not finish a membership change; will retry");
-        }
-    }
-}
-
 fn check_address(address: &str) -> Result<(), MembershipError> {
     match address.parse::<aegis_peers::PeerAddress>() {
         Ok(_) => Ok(()),
@@ -307,13 +280,4 @@ fn change_error(error: ClientWriteError<Types>) -> MembershipError {
             MembershipError::Interrupted
         }
     }
-}
-
-/// Returns the nodes of a membership with their addresses.
-pub(crate) fn nodes(membership: &types::StoredMembership) -> BTreeMap<RawId, MemberAddresses> {
-    membership
-        .membership()
-        .nodes()
-        .map(|(id, node)| (*id, node.clone()))
-        .collect()
 }

@@ -5,8 +5,9 @@
 //! one variant for each version. The tests check the exact bytes.
 
 use std::collections::BTreeSet;
+use std::io;
 
-use aegis_storage::{Applied, LogRecord};
+use aegis_storage::{Applied, LogRecord, Store};
 use bytes::{BufMut, Bytes, BytesMut};
 use openraft::type_config::alias::SnapshotMetaOf;
 use serde::{Deserialize, Serialize};
@@ -225,12 +226,18 @@ pub(crate) fn decode_log_id(bytes: &[u8]) -> Result<LogId, CorruptionError> {
     Ok(id.into())
 }
 
+/// Reads the last applied position and the members from the store.
+pub(crate) fn read_applied(store: &Store) -> io::Result<AppliedState> {
+    let applied = store.read_applied().map_err(io::Error::other)?;
+    AppliedState::decode(applied.as_ref()).map_err(io::Error::other)
+}
+
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::members::MemberAddresses;
+    use crate::addresses::MemberAddresses;
     use crate::types::Payload;
 
     fn hex(bytes: &[u8]) -> String {

@@ -4,8 +4,14 @@ use aegis_peers::Peers;
 use tokio::sync::watch;
 
 use crate::state::Core;
-use crate::status::RaftLeadership;
 use crate::types::RawId;
+
+/// The current term, and the leader that this node knows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct RaftLeadership {
+    pub(crate) term: u64,
+    pub(crate) leader: Option<RawId>,
+}
 
 /// The connections and the state that a node needs to reach the leader. Cheap to clone.
 #[derive(Clone)]

@@ -17,8 +17,8 @@ use tokio_util::sync::CancellationToken;
 
 use crate::clock::Clock;
 use crate::leader_access::LeaderAccess;
-use crate::members::{RaftMember, RaftMemberState};
 use crate::reads::ReadBarriers;
+use crate::status::Leaderless;
 use crate::types::node_id;
 use crate::wire::{self, APPLIED, AwaitApplied};
 
@@ -33,58 +33,6 @@ const CONFIRM_TIMEOUT: Duration = Duration::from_secs(2);
 const LOST_AFTER: Duration = Duration::from_secs(3);
 /// The timeout for a voter's answer.
 const VOTER_TIMEOUT: Duration = Duration::from_secs(1);
-/// A read waits for a leader at least this long, even if the cluster has been without a leader for a long time.
-const READ_TIMEOUT_MIN: Duration = Duration::from_millis(500);
-
-/// The state of a cluster without a leader, as one node sees it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Leaderless {
-    /// The time when a leader last answered this node, in Unix milliseconds. If no leader has answered, the time when
-    /// this node started.
-    pub since_ms: u64,
-    /// The voters that answer this node, including this node if it is a voter.
-    pub answering: BTreeSet<NodeId>,
-    /// The voters that do not answer this node.
-    pub silent: BTreeSet<NodeId>,
-    /// The same time as `since_ms`, on the monotonic clock.
-    lost_at: Instant,
-}
-
-impl Leaderless {
-    /// Describes a cluster that has just lost its leader.
-    #[must_use]
-    pub fn new(since_ms: u64, answering: BTreeSet<NodeId>, silent: BTreeSet<NodeId>) -> Self {
-        Self {
-            since_ms,
-            answering,
-            silent,
-            lost_at: Instant::now(),
-        }
-    }
-
-    /// Replaces the member states from Raft, which are out of date because the last leader reported them.
-    pub(crate) fn correct(&self, members: &mut [RaftMember]) {
-        for member in members {
-            member.state = match self.silent.contains(&member.id) {
-                true => RaftMemberState::Silent,
-                false => RaftMemberState::Unknown,
-            };
-        }
-    }
-
-    /// Returns how long there has been no leader.
-    #[must_use]
-    pub fn lasted(&self) -> Duration {
-        self.lost_at.elapsed()
-    }
-
-    /// Returns how long a read waits for a leader: `deadline` minus the time that the cluster has been without a
-    /// leader, but at least `READ_TIMEOUT_MIN`.
-    pub(crate) fn read_timeout(&self, deadline: Duration) -> Duration {
-        let left = deadline.saturating_sub(self.lasted());
-        left.max(READ_TIMEOUT_MIN).min(deadline)
-    }
-}
 
 /// The background task that checks whether there is a leader.
 pub(crate) struct LeaderCheck {

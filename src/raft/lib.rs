@@ -26,14 +26,15 @@
 //! | `log_store`, `disk`, `record` | the log, and its bytes |
 //! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
-//! | `snapshot`, `guard` | building, sending, receiving, checking, installing |
+//! | `snapshot`, `snapshot_transfer`, `guard` | building, sending, receiving, checking, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
 //! | `commits` | when followers learn that entries are committed |
-//! | `change`, `transfer`, `roster`, `members` | members and leadership |
+//! | `change`, `joint`, `transfer`, `roster`, `members` | members and leadership |
 //! | `clock_check`, `clock_watch` | whether this node's clock agrees with the others' |
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod addresses;
 mod admission;
 mod applier;
 mod change;
@@ -43,6 +44,7 @@ mod clock_watch;
 mod commits;
 mod disk;
 mod guard;
+mod joint;
 mod leader_access;
 mod leaderless;
 mod log_store;
@@ -58,9 +60,11 @@ mod record;
 mod restore;
 mod retry;
 mod roster;
+mod rpc_error;
 mod server;
 mod settings;
 mod snapshot;
+mod snapshot_transfer;
 mod stall;
 mod state;
 mod status;
@@ -72,14 +76,16 @@ mod wire;
 #[cfg(test)]
 mod suite;
 
+pub use addresses::MemberAddresses;
 pub use admission::{Admission, Decline};
 pub use change::MembershipError;
 pub use clock::{Clock, SystemClock};
 pub use clock_check::ClockError;
 pub use guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard};
-pub use leaderless::Leaderless;
-pub use machine::{AppliedCommand, CommittedEntry, Machine, MachineAnswer, MachineError, Position};
-pub use members::{MemberAddresses, RaftMember, RaftMemberRole, RaftMemberState};
+pub use machine::{
+    AppliedCommand, Committed, CommittedEntry, Machine, MachineAnswer, MachineError, Position,
+};
+pub use members::{RaftMember, RaftMemberRole, RaftMemberState};
 pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
 pub use overlay::{Overlay, PendingChanges};
@@ -88,7 +94,7 @@ pub use reads::BarrierError;
 pub use restore::{IncarnationStart, IncarnationStartError, former_members, incarnation_start};
 pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
-pub use status::{RaftRole, RaftStatus, StatusWatch};
-pub use submit::{Committed, RaftSubmitError};
+pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
+pub use submit::RaftSubmitError;
 pub use transfer::{StopResult, TransferError};
 pub use wire::{COMMAND_BYTES_MAX, methods};

@@ -100,3 +100,13 @@ pub trait Machine: Send + 'static {
     /// publish events.
     fn committed(&mut self, upto: Position);
 }
+
+/// A command that was committed and applied, with its result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Committed {
+    /// The command's position in the log. If the command was written twice, this is one of the two
+    /// positions.
+    pub position: Position,
+    /// The machine's answer.
+    pub answer: MachineAnswer,
+}

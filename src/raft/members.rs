@@ -1,22 +1,14 @@
 //! The members of the cluster and their state.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_peers::NodeId;
 use openraft::Instant as _;
 use serde::{Deserialize, Serialize};
 
+use crate::addresses::MemberAddresses;
 use crate::types::{self, Metrics, RawId, node_id};
-
-/// A node's name and addresses.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct MemberAddresses {
-    pub name: String,
-    /// The address for other nodes, `host:port`.
-    pub peer_addr: String,
-    /// The address for clients, `host:port`.
-    pub api_addr: String,
-}
 
 /// A member's role in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -119,4 +111,13 @@ pub(crate) fn silence(metrics: &Metrics, id: RawId) -> Option<Duration> {
         .as_ref()?
         .get(&id)?
         .map(|answered| answered.elapsed())
+}
+
+/// Returns the nodes of a membership with their addresses.
+pub(crate) fn nodes(membership: &types::StoredMembership) -> BTreeMap<RawId, MemberAddresses> {
+    membership
+        .membership()
+        .nodes()
+        .map(|(id, node)| (*id, node.clone()))
+        .collect()
 }

@@ -8,13 +8,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use aegis_peers::{FrameStream, PeerError, Peers};
+use aegis_peers::{FrameStream, Peers};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::{self, BoxStream};
 use futures::{Stream, StreamExt};
 use openraft::RaftNetworkFactory;
-use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
+use openraft::errors::{ReplicationClosed, StreamingError};
 use openraft::network::{
     Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption,
 };
@@ -25,17 +25,18 @@ use openraft::raft::{
 use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
 
+use crate::addresses::MemberAddresses;
 use crate::clock_check::ClockOffsets;
 use crate::commits::{self, UrgentCommits};
-use crate::members::MemberAddresses;
-use crate::snapshot::{SnapshotData, Snapshots, Transmission};
+use crate::rpc_error::{RpcError, network_error, rpc_error, unreachable};
+use crate::snapshot::{SnapshotData, Snapshots};
+use crate::snapshot_transfer::Transmission;
 use crate::submit::Submitter;
 use crate::types::{RaftVote, RawId, Types, node_id};
 use crate::wire::{
     self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE,
 };
 
-type RpcError = RPCError<Types>;
 type AppendAnswers<'s> = BoxStream<'s, Result<StreamAppendResult<Types>, RpcError>>;
 
 /// Creates the clients for the other nodes.
@@ -372,23 +373,6 @@ impl NetSnapshot<Types> for RaftClient {
             sent = transmission.send(snapshot) => sent,
         }
     }
-}
-
-/// Converts an error of the transport to one of openraft's two kinds. After a network error, openraft retries at once.
-/// If the peer is unreachable, openraft waits first.
-pub(crate) fn rpc_error(error: &PeerError) -> RpcError {
-    match error {
-        PeerError::TimedOut { .. } | PeerError::Broken { .. } => network_error(error),
-        _ => unreachable(error),
-    }
-}
-
-fn network_error<E: std::error::Error + 'static>(error: &E) -> RpcError {
-    NetworkError::new(error).into()
-}
-
-fn unreachable<E: std::error::Error + 'static>(error: &E) -> RpcError {
-    Unreachable::new(error).into()
 }
 
 /// A follower did not answer an append in time.

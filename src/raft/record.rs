@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::{BufMut, Bytes, BytesMut};
 use serde::{Deserialize, Serialize};
 
-use crate::members::MemberAddresses;
+use crate::addresses::MemberAddresses;
 use crate::types::{Payload, RaftCommand, RaftMembership, RawId};
 
 const BLANK: u8 = 0;

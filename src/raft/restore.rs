@@ -7,8 +7,9 @@ use aegis_peers::NodeId;
 use aegis_storage::{Applied, SnapshotHeader};
 use bytes::Bytes;
 
+use crate::addresses::MemberAddresses;
 use crate::disk::{AppliedState, encode_log_id};
-use crate::members::{MemberAddresses, RaftMemberRole};
+use crate::members::RaftMemberRole;
 use crate::types::{RaftMembership, RawId, StoredMembership, log_id, node_id};
 
 /// The log of a new incarnation begins at the next multiple of this index, which the old log cannot have reached. So

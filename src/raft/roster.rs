@@ -17,8 +17,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 
-use crate::applier::read_applied;
-use crate::disk::AppliedState;
+use crate::disk::{AppliedState, read_applied};
 use crate::types::RawId;
 
 /// The members according to the applied log.
@@ -152,7 +151,7 @@ mod tests {
     use aegis_storage::{Identity, StoreOptions};
 
     use super::*;
-    use crate::members::MemberAddresses;
+    use crate::addresses::MemberAddresses;
     use crate::types::{RaftMembership, log_id};
 
     fn store(dir: &tempfile::TempDir) -> Store {

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_peers::{
-    FrameStream, NodeId, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError,
+    FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError,
 };
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -19,15 +19,15 @@ use tokio::time::timeout;
 
 use crate::admission::{Admission, Decline};
 use crate::clock::Clock;
+use crate::leader_access::RaftLeadership;
 use crate::observer::Observer;
 use crate::reads::read_index;
 use crate::record;
-use crate::snapshot::TransferReceiver;
+use crate::snapshot_transfer::TransferReceiver;
 use crate::state::Core;
-use crate::status::RaftLeadership;
 use crate::submit::{MAJORITY_TIMEOUT, RaftSubmitError, SubmitOutcome, Submitter};
 use crate::types::{Payload, RaftVote, RawId, Types};
-use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer};
+use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer, check_sender};
 
 /// Handles requests to the methods in [`wire::METHODS`].
 #[derive(Clone)]
@@ -95,17 +95,6 @@ impl PeerService for Handlers {
 
 fn unknown_method(method: PeerMethod) -> PeerRefusal {
     PeerRefusal::new(RefusalCode::UnknownMethod, method.path())
-}
-
-/// Fails unless a message names its sender as leader or candidate. Validators complain about the leader that a message
-/// names, but this node stops following the sender. So both must be the same node.
-pub(crate) fn check_sender(from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
-    let named = vote.leader_id.voted_for;
-    if named == from.get() {
-        return Ok(());
-    }
-    let text = format_args!("node {from} sent a message in the name of node {named}");
-    Err(PeerRefusal::new(RefusalCode::Malformed, text))
 }
 
 /// The refusal for a request that the core did not accept because it has stopped.

@@ -5,16 +5,8 @@
 //! it can be purged. Only a follower that lacks purged entries needs a file. While a file is being sent, no newer
 //! snapshot is taken, so the entries after the snapshot stay in the log for the follower.
 //!
-//! The leader offers a file with its digest and its size. The follower answers with the offset from which it needs the
-//! file, so an interrupted transfer continues where it stopped, even after a restart of either node. Both nodes hold
-//! only one piece of the file in memory. The follower verifies the digest of the whole file before it installs the
-//! snapshot, and asks its [guard](crate::guard).
-//!
 //! A file counts as this node's snapshot only if this node has applied the entries that the file covers. A file that
 //! was received but never installed must not be used at the next start, because it may contradict the log.
-
-mod receive;
-mod send;
 
 use std::io;
 use std::sync::Arc;
@@ -28,8 +20,6 @@ use openraft::{RaftSnapshotBuilder, Snapshot};
 use tokio::sync::{Mutex, broadcast};
 use tokio::task::spawn_blocking;
 
-pub(crate) use self::receive::TransferReceiver;
-pub(crate) use self::send::Transmission;
 use crate::disk::{AppliedState, CorruptionError};
 use crate::guard::{Installation, SnapshotGuard};
 use crate::observer::Observer;
@@ -45,7 +35,7 @@ pub(crate) enum SnapshotData {
     Received(SnapshotFile, Box<dyn Installation>),
 }
 
-type RaftSnapshot = SnapshotOf<Types, SnapshotData>;
+pub(crate) type RaftSnapshot = SnapshotOf<Types, SnapshotData>;
 
 /// If the log has this many entries, it is purged even if a follower still needs them.
 const ENTRIES_HELD_MAX: u64 = 1_000_000;
@@ -53,18 +43,18 @@ const ENTRIES_HELD_MAX: u64 = 1_000_000;
 /// The snapshots of this node. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Snapshots {
-    store: Store,
+    pub(crate) store: Store,
     observer: Arc<dyn Observer>,
     /// Locked while a file is written, so the next caller can use the same file instead of writing another one.
     writing: Arc<Mutex<()>>,
     /// The number of transfers to followers in progress.
-    sending: Arc<AtomicUsize>,
-    guard: Arc<dyn SnapshotGuard>,
+    pub(crate) sending: Arc<AtomicUsize>,
+    pub(crate) guard: Arc<dyn SnapshotGuard>,
     /// Passes the tables at each comparison to the transfers that wait for one.
-    compared: broadcast::Sender<StoreView>,
+    pub(crate) compared: broadcast::Sender<StoreView>,
     /// The last file that this process has written for followers, unless one of them has refused it. Other files, such
     /// as those for operators' backups, are from positions for which no node has a digest.
-    confirmable: Arc<Mutex<Option<Digest>>>,
+    pub(crate) confirmable: Arc<Mutex<Option<Digest>>>,
 }
 
 impl Snapshots {
@@ -138,7 +128,7 @@ impl Snapshots {
 
     /// Verifies a whole file, and renames it if it is damaged. The next follower then gets a new file, which is written
     /// from the tables.
-    async fn check(&self, file: SnapshotFile) {
+    pub(crate) async fn check(&self, file: SnapshotFile) {
         let store = self.store.clone();
         let checked = spawn_blocking(move || {
             if let Err(error) = aegis_storage::verify(&file.path) {
@@ -243,12 +233,12 @@ fn of_view(view: StoreView) -> io::Result<RaftSnapshot> {
     })
 }
 
-fn meta_of(header: &SnapshotHeader) -> Result<SnapshotMetaOf<Types>, CorruptionError> {
+pub(crate) fn meta_of(header: &SnapshotHeader) -> Result<SnapshotMetaOf<Types>, CorruptionError> {
     AppliedState::decode(Some(&header.applied)).map(AppliedState::into_meta)
 }
 
 /// Opens a complete file, and reads and checks its header.
-fn open(file: SnapshotFile) -> io::Result<RaftSnapshot> {
+pub(crate) fn open(file: SnapshotFile) -> io::Result<RaftSnapshot> {
     let reader = SnapshotReader::new(file.open()?).map_err(io::Error::other)?;
     let meta = meta_of(reader.header()).map_err(io::Error::other)?;
     Ok(Snapshot {
@@ -269,7 +259,7 @@ fn rename_damaged(store: &Store, file: &SnapshotFile, error: &dyn std::error::Er
     }
 }
 
-async fn blocking<T: Send + 'static>(
+pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> io::Result<T> {
     spawn_blocking(work).await.map_err(io::Error::other)?

@@ -19,13 +19,13 @@ use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
 
-use crate::applier::{Applier, ApplierItem, read_applied};
+use crate::applier::{Applier, ApplierItem};
 use crate::commits::UrgentCommits;
-use crate::machine::Machine;
+use crate::disk::read_applied;
+use crate::machine::{Committed, Machine};
 use crate::observer::Observer;
 use crate::roster::Roster;
 use crate::snapshot::{SnapshotBuilder, SnapshotData, Snapshots};
-use crate::submit::Committed;
 use crate::types::{LogId, StoredMembership, Types};
 
 /// The Raft core of a node.

@@ -1,5 +1,6 @@
 //! The status of a node and its cluster.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use aegis_peers::NodeId;
@@ -7,17 +8,13 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::type_config::alias::WatchReceiverOf;
 use openraft::{Instant as _, ServerState};
 use tokio::sync::watch;
+use tokio::time::Instant;
 
-use crate::leaderless::Leaderless;
-use crate::members::{RaftMember, members};
-use crate::types::{Metrics, RawId, Types, node_id};
+use crate::members::{RaftMember, RaftMemberState, members};
+use crate::types::{Metrics, Types, node_id};
 
-/// The current term, and the leader that this node knows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct RaftLeadership {
-    pub(crate) term: u64,
-    pub(crate) leader: Option<RawId>,
-}
+/// A read waits for a leader at least this long, even if the cluster has been without a leader for a long time.
+const READ_TIMEOUT_MIN: Duration = Duration::from_millis(500);
 
 /// The current role of a node in Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -151,5 +148,55 @@ impl StatusWatch {
                 return None;
             }
         }
+    }
+}
+
+/// The state of a cluster without a leader, as one node sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Leaderless {
+    /// The time when a leader last answered this node, in Unix milliseconds. If no leader has answered, the time when
+    /// this node started.
+    pub since_ms: u64,
+    /// The voters that answer this node, including this node if it is a voter.
+    pub answering: BTreeSet<NodeId>,
+    /// The voters that do not answer this node.
+    pub silent: BTreeSet<NodeId>,
+    /// The same time as `since_ms`, on the monotonic clock.
+    pub(crate) lost_at: Instant,
+}
+
+impl Leaderless {
+    /// Describes a cluster that has just lost its leader.
+    #[must_use]
+    pub fn new(since_ms: u64, answering: BTreeSet<NodeId>, silent: BTreeSet<NodeId>) -> Self {
+        Self {
+            since_ms,
+            answering,
+            silent,
+            lost_at: Instant::now(),
+        }
+    }
+
+    /// Replaces the member states from Raft, which are out of date because the last leader reported them.
+    pub(crate) fn correct(&self, members: &mut [RaftMember]) {
+        for member in members {
+            member.state = match self.silent.contains(&member.id) {
+                true => RaftMemberState::Silent,
+                false => RaftMemberState::Unknown,
+            };
+        }
+    }
+
+    /// Returns how long there has been no leader.
+    #[must_use]
+    pub fn lasted(&self) -> Duration {
+        self.lost_at.elapsed()
+    }
+
+    /// Returns how long a read waits for a leader: `deadline` minus the time that the cluster has been without a
+    /// leader, but at least `READ_TIMEOUT_MIN`.
+    pub(crate) fn read_timeout(&self, deadline: Duration) -> Duration {
+        let left = deadline.saturating_sub(self.lasted());
+        left.max(READ_TIMEOUT_MIN).min(deadline)
     }
 }

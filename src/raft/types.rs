@@ -9,8 +9,8 @@ use aegis_peers::NodeId;
 use bytes::Bytes;
 use openraft::vote::leader_id_std;
 
+use crate::addresses::MemberAddresses;
 use crate::machine::MachineAnswer;
-use crate::members::MemberAddresses;
 
 /// A node's id in openraft. Code outside the adapters uses [`aegis_peers::NodeId`].
 pub(crate) type RawId = u64;

@@ -11,9 +11,11 @@ mod moment;
 mod numbers;
 mod page;
 mod pages;
+mod request;
 mod scripts;
 mod spreadsheet;
 
 pub use api::{Api, ApiError, RecountVerdict};
 pub use page::HtmlPage;
-pub use pages::{BrowserRequest, DraftError, draft, progress, refused, respond};
+pub use pages::{DraftError, draft, progress, refused, respond};
+pub use request::BrowserRequest;

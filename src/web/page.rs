@@ -6,14 +6,11 @@
 use std::sync::LazyLock;
 
 use aegis_answers::ClusterStatus;
-use aegis_crypto::Digest;
 use aegis_ledger::Level;
 use askama::Template;
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 
-use crate::pages::BrowserRequest;
-use crate::scripts::Script;
+use crate::request::BrowserRequest;
+use crate::scripts::{Script, hash};
 
 /// The places in a template's HTML for the style and the script. Texts of users cannot contain them, since templates
 /// escape `<`.
@@ -165,11 +162,6 @@ impl HtmlPage {
             body,
         }
     }
-}
-
-/// The hash of a text as a content security policy contains it.
-pub(crate) fn hash(text: &str) -> String {
-    STANDARD.encode(Digest::of(text))
 }
 
 /// Replaces characters that could hide other text or change its order. `shown` in `scripts/shown.js` does the same.

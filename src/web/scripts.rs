@@ -7,7 +7,9 @@
 
 use std::sync::LazyLock;
 
-use crate::page::hash;
+use aegis_crypto::Digest;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 
 /// The script of a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -159,6 +161,11 @@ fn push_without_types(text: &mut String, mut line: &str) {
         line = after;
     }
     text.push_str(line);
+}
+
+/// The hash of a text as a content security policy contains it.
+pub(crate) fn hash(text: &str) -> String {
+    STANDARD.encode(Digest::of(text))
 }
 
 #[cfg(test)]

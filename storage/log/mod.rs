@@ -3,13 +3,11 @@
 //! An entry can be read as soon as it was appended. Entries that are not written yet are always in memory. Written
 //! entries stay in memory while there is room, so replication to followers that keep up never reads from RocksDB.
 
-mod read;
 mod tail;
 
 use bytes::Bytes;
 
-pub(crate) use read::{read, visit_disk};
-pub(crate) use tail::{LogGap, LogTail, WriteNumber};
+pub(crate) use tail::{Budget, LogGap, LogTail, TailRead, WriteNumber};
 
 use crate::codec::DecodeError;
 use crate::fatal::FatalError;
@@ -61,7 +59,7 @@ impl ReadLogError {
         }
     }
 
-    fn damaged(index: u64, error: DecodeError) -> Self {
+    pub(crate) fn damaged(index: u64, error: DecodeError) -> Self {
         Self::Damaged {
             index,
             reason: error.to_string(),

@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use bytes::Bytes;
 
-use super::read::Budget;
 use super::{LogBounds, LogRecord};
 use crate::codec::Purged;
 
@@ -45,7 +44,7 @@ pub(crate) struct LogGap {
 
 /// The result of a search for entries in memory.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum TailRead {
+pub(crate) enum TailRead {
     /// All existing entries of the range were added, as far as the budget allows.
     All,
     /// The first entries of the range are only in RocksDB.
@@ -200,12 +199,12 @@ impl LogTail {
             .map(|unwritten| unwritten.ticket)
     }
 
-    pub(super) fn epoch(&self) -> u64 {
+    pub(crate) fn epoch(&self) -> u64 {
         self.epoch
     }
 
     /// Adds the entries of `range` to `records` if they are in memory.
-    pub(super) fn find(
+    pub(crate) fn find(
         &self,
         range: Range<u64>,
         budget: &mut Budget,
@@ -229,6 +228,31 @@ impl LogTail {
             });
         records.extend(entries);
         TailRead::All
+    }
+}
+
+/// Limits the size of the entries that are read. The first entry is always allowed.
+#[derive(Debug)]
+pub(crate) struct Budget {
+    left: usize,
+    is_fresh: bool,
+    pub(crate) is_spent: bool,
+}
+
+impl Budget {
+    pub(crate) fn new(bytes: usize) -> Self {
+        Self {
+            left: bytes,
+            is_fresh: true,
+            is_spent: false,
+        }
+    }
+
+    pub(crate) fn admits(&mut self, len: usize) -> bool {
+        self.is_spent |= len > self.left && !self.is_fresh;
+        self.is_fresh = false;
+        self.left = self.left.saturating_sub(len);
+        !self.is_spent
     }
 }
 

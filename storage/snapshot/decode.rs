@@ -10,10 +10,10 @@ use sha2::{Digest as _, Sha256};
 
 use super::{
     BadSnapshot, CHUNK_BYTES_MAX, FOOTER_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD,
-    KEY_BYTES_MAX, MAGIC, RECORD_HEAD, SnapshotHeader, SnapshotInfo, VALUE_BYTES_MAX, VERSION,
-    position,
+    MAGIC, RECORD_HEAD, SnapshotHeader, SnapshotInfo, VERSION, position,
 };
-use crate::state::Applied;
+use crate::applied::Applied;
+use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 
 /// Size of the buffer between the reader and its source, in bytes.
 const READ_BUFFER_BYTES: usize = 64 << 10;

@@ -8,9 +8,10 @@ use aegis_ledger::{ArchiveError, Table};
 use sha2::{Digest as _, Sha256};
 
 use super::{
-    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, KEY_BYTES_MAX, MAGIC,
-    RECORD_HEAD, SnapshotHeader, SnapshotInfo, VALUE_BYTES_MAX, VERSION, position,
+    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, MAGIC, RECORD_HEAD,
+    SnapshotHeader, SnapshotInfo, VERSION, position,
 };
+use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 use crate::view::StoreView;
 
 /// Why a snapshot was not written.

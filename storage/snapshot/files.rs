@@ -8,13 +8,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 use aegis_crypto::Digest;
 
 use super::encode::{SaveError, write_snapshot};
-use super::receive::{PARTIAL_SUFFIX, ReceiveError, SnapshotReceiver};
 use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
 use crate::clean::CleanError;
 use crate::files::{parent, remove_if_present, sync_dir};
 use crate::options::StoreOptions;
 use crate::space::SpaceMonitor;
 use crate::view::StoreView;
+
+/// The suffix of a file that is being received. The rest of its name is the snapshot's digest.
+pub(super) const PARTIAL_SUFFIX: &str = ".partial";
 
 /// The suffix of a file that is being saved.
 const TEMPORARY_SUFFIX: &str = ".saving";
@@ -234,12 +236,6 @@ impl SnapshotDir {
     /// Returns the newest complete snapshot.
     pub fn latest(&self) -> io::Result<Option<SnapshotFile>> {
         Ok(self.list()?.pop())
-    }
-
-    /// Starts to receive a snapshot with this digest and size, or continues an earlier transfer of the same snapshot.
-    /// Only one snapshot is received at a time. A partly received file of another snapshot is removed.
-    pub fn receive(&self, digest: Digest, bytes: u64) -> Result<SnapshotReceiver, ReceiveError> {
-        SnapshotReceiver::begin(self.clone(), digest, bytes)
     }
 
     pub(super) fn file_of(&self, info: &SnapshotInfo) -> SnapshotFile {

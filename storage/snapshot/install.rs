@@ -14,11 +14,10 @@ use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
 use crate::codec::{self, GenerationRecord, key};
 use crate::create::synced;
 use crate::database::Database;
-use crate::fatal::FatalError;
+use crate::fatal::{FatalError, Stopped};
 use crate::generation::Generation;
 use crate::schema::{Db, Family, with_key};
 use crate::space::SpaceMonitor;
-use crate::writer::Stopped;
 
 /// The tables of a snapshot need at most about this many times the size of its file.
 const SPACE_FACTOR: u64 = 2;

@@ -57,7 +57,8 @@ pub use install::InstallError;
 pub use receive::{ReceiveError, SnapshotReceiver, VerifiedSnapshot};
 pub use restore::{RestoreError, restore};
 
-use crate::state::Applied;
+use crate::applied::Applied;
+use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 use crate::view::StoreView;
 
 const MAGIC: [u8; 8] = *b"AEGISNAP";
@@ -65,10 +66,6 @@ const MAGIC: [u8; 8] = *b"AEGISNAP";
 const VERSION: u16 = 1;
 /// A chunk ends with the record with which it reaches this size, in bytes before compression.
 const CHUNK_BYTES: usize = 256 << 10;
-/// The longest key of a record, in bytes.
-pub(crate) const KEY_BYTES_MAX: usize = 4 << 10;
-/// The longest value of a record, in bytes.
-pub(crate) const VALUE_BYTES_MAX: usize = 16 << 20;
 /// The size of the table, the key length and the value length, which precede each record.
 const RECORD_HEAD: usize = 9;
 /// The largest chunk, in bytes before compression.

@@ -8,13 +8,10 @@ use std::path::PathBuf;
 use aegis_crypto::Digest;
 
 use super::digest::TablesHasher;
-use super::files::{SnapshotDir, SnapshotFile};
+use super::files::{PARTIAL_SUFFIX, SnapshotDir, SnapshotFile};
 use super::install::tables_bytes;
 use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
 use crate::files::private_file;
-
-/// The suffix of a file that is being received. The rest of its name is the snapshot's digest.
-pub(super) const PARTIAL_SUFFIX: &str = ".partial";
 
 /// Why a snapshot was not received.
 #[derive(Debug, thiserror::Error)]
@@ -68,12 +65,16 @@ pub struct SnapshotReceiver {
     offset: u64,
 }
 
+impl SnapshotDir {
+    /// Starts to receive a snapshot with this digest and size, or continues an earlier transfer of the same snapshot.
+    /// Only one snapshot is received at a time. A partly received file of another snapshot is removed.
+    pub fn receive(&self, digest: Digest, bytes: u64) -> Result<SnapshotReceiver, ReceiveError> {
+        SnapshotReceiver::begin(self.clone(), digest, bytes)
+    }
+}
+
 impl SnapshotReceiver {
-    pub(super) fn begin(
-        dir: SnapshotDir,
-        digest: Digest,
-        bytes: u64,
-    ) -> Result<Self, ReceiveError> {
+    fn begin(dir: SnapshotDir, digest: Digest, bytes: u64) -> Result<Self, ReceiveError> {
         let max = dir.inner.bytes_max;
         if bytes > max {
             return Err(ReceiveError::TooLarge { found: bytes, max });

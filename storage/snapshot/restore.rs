@@ -10,10 +10,12 @@ use aegis_ledger::{Archive, Change};
 
 use super::install::fill;
 use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
+use crate::applied::Applied;
 use crate::codec::{self, GenerationRecord, key};
-use crate::create::{CreateError, Identity, NewFolder, synced};
+use crate::create::{CreateError, NewFolder, synced};
 use crate::generation::Generation;
-use crate::state::{Applied, CommitError, StateBatch};
+use crate::identity::Identity;
+use crate::state::{CommitError, StateBatch};
 use crate::view::LiveTables;
 
 /// Why a data folder was not restored.

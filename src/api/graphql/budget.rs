@@ -14,7 +14,9 @@ use async_trait::async_trait;
 use tokio_util::sync::CancellationToken;
 
 use super::bounds::query_error;
-use super::schema::JSON;
+
+/// The scalar type for values without a fixed structure.
+pub(super) const JSON: &str = "JSON";
 
 const ANSWER_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most bytes that the API operations behind one query may return together, in total.

@@ -9,12 +9,10 @@ use async_graphql::dynamic::{
 use async_graphql::{Error, Value as GraphValue};
 use serde_json::{Map, Value};
 
-use super::budget::AnswerMeter;
+use super::budget::{AnswerMeter, JSON};
 use super::{DEPTH_MAX, FIELDS_MAX, QueryContext};
 use crate::api_document::{ApiDocument, DocumentedOperation, request_path};
 
-/// The scalar type for values without a fixed structure.
-pub(super) const JSON: &str = "JSON";
 const QUERY: &str = "Query";
 const MUTATION: &str = "Mutation";
 /// The operation that submits a proposal and opens voting, and the name of its GraphQL mutation.

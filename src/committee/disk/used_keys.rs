@@ -9,7 +9,7 @@ use aegis_crypto::secret::JointKey;
 use bytes::Bytes;
 
 use super::SafetyDisk;
-use crate::validator::ValidatorError;
+use crate::error::ValidatorError;
 
 /// Key prefix of the uses of joint keys.
 const KEY_USE: u8 = b'u';

@@ -10,7 +10,7 @@ use aegis_ledger::{
 use thiserror::Error;
 
 use crate::disk::{KeyUse, SafetyDisk, StoredKeySecret};
-use crate::validator::ValidatorError;
+use crate::error::ValidatorError;
 
 /// Why a seat cannot carry out a task, now or later.
 #[derive(Debug, Error)]

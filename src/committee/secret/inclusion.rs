@@ -17,10 +17,10 @@ use tokio::time::{sleep, timeout};
 
 use super::SeatLedger;
 use crate::distrust::Leader;
+use crate::error::ValidatorError;
 use crate::notice::CommitteeNotice;
 use crate::outbox::Outbox;
 use crate::record::{RecordError, Recorder};
-use crate::validator::ValidatorError;
 
 /// The pause between two checks of the ledger.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);

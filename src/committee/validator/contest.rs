@@ -10,7 +10,8 @@ use aegis_ledger::{
 use aegis_pbft::{Assertion, Input, Request, Sequence, Value};
 use aegis_storage::StoreView;
 
-use super::{EpochSession, ValidatorError, ValidatorLoop};
+use super::{EpochSession, ValidatorLoop};
+use crate::error::ValidatorError;
 use crate::held::HeldBallots;
 use crate::notice::CommitteeNotice;
 use crate::objections::{

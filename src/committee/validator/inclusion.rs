@@ -9,7 +9,8 @@ use aegis_ledger::query::Inclusion;
 use aegis_ledger::{BATCH_MAX, Ballot, CheckedBallot, Command, Entry, query};
 use aegis_peers::NodeId;
 
-use super::{ValidatorError, ValidatorLoop};
+use super::ValidatorLoop;
+use crate::error::ValidatorError;
 use crate::notice::CommitteeNotice;
 use crate::observer::Dropped;
 use crate::record::RecordError;

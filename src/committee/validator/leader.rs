@@ -4,8 +4,9 @@ use std::time::{Duration, Instant};
 
 use aegis_peers::NodeId;
 
-use super::{ValidatorError, ValidatorLoop};
+use super::ValidatorLoop;
 use crate::distrust::{Complaint, Leader, LeaderFault, complaint_digest};
+use crate::error::ValidatorError;
 use crate::notice::CommitteeNotice;
 use crate::observer::Dropped;
 

@@ -5,7 +5,8 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use aegis_crypto::note::Note;
 use aegis_ledger::query;
 
-use super::{ValidatorError, ValidatorLoop};
+use super::ValidatorLoop;
+use crate::error::ValidatorError;
 use crate::notice::CommitteeNotice;
 
 /// How often a seat signs the same checkpoint again. Nodes that were not running receive it then, and its new time

@@ -1,10 +1,11 @@
 //! Errors that a recount finds.
 
 use aegis_crypto::claims::AgentType;
+use aegis_crypto::secret::{CombineError, FalsePartialDecryption};
 use aegis_crypto::{JwsError, Kid};
 
-use super::secret::DecryptionFault;
 use crate::refusals::refusal::Refusal;
+use crate::secret::certificate::KeyCertificateError;
 use crate::types::ids::AgentId;
 
 /// The data of a closing are inconsistent.
@@ -131,4 +132,22 @@ pub enum BallotFault {
     /// Voting closed early, and did not have to wait for this voter.
     #[error("voting closed before its deadline and did not have to wait for a ballot of {voter}")]
     NotAwaited { voter: AgentId },
+}
+
+/// Why the decryption of a secret vote is invalid.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum DecryptionFault {
+    #[error("the joint key has no valid certificate")]
+    Certificate(#[source] KeyCertificateError),
+    /// The certificate belongs to another key than the one that the voters have used.
+    #[error("the ballots are encrypted to another joint key")]
+    OtherKey,
+    #[error("the round did not close with encrypted ballots to count")]
+    NotSealed,
+    #[error(transparent)]
+    False(FalsePartialDecryption),
+    #[error("the partial decryptions cannot be combined")]
+    Combine(#[source] CombineError),
+    #[error("the decrypted numbers of votes are greater than the number of voters")]
+    Numbers,
 }

@@ -38,9 +38,9 @@ use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use elector_ids::ElectorIds;
 use secret::EncryptedCount;
 
-pub use fault::{BallotFault, RecountError};
+pub use fault::{BallotFault, DecryptionFault, RecountError};
 pub use recounted::{Recounted, Timing};
-pub use secret::{Decryption, DecryptionFault};
+pub use secret::Decryption;
 
 /// The terms that were fixed when voting opened, and the proposal and round to which they apply.
 #[derive(Clone, Debug, PartialEq, Eq)]

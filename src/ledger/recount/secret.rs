@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::secret::{
-    Ciphertexts, CombineError, FalsePartialDecryption, KeyRecord, PartialDecryption,
-};
+use aegis_crypto::secret::{Ciphertexts, KeyRecord, PartialDecryption};
 use aegis_crypto::{Committee, Digest, Signatures};
 
+use super::fault::DecryptionFault;
 use super::{RecountError, Recounted};
 use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
-use crate::secret::certificate::{KeyCertificate, KeyCertificateError};
+use crate::secret::certificate::KeyCertificate;
 use crate::secret::counting::count_decrypted;
 use crate::tables::record::{ElectorIndex, FrozenTerms};
 use crate::tables::statement::Statement;
@@ -66,24 +65,6 @@ pub struct Decryption {
     /// new ones since. They need no signatures, since only shares of the joint key add up to it.
     pub shares: KeyRecord,
     pub partial_decryptions: Vec<PartialDecryption>,
-}
-
-/// Why the decryption of a secret vote is invalid.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum DecryptionFault {
-    #[error("the joint key has no valid certificate")]
-    Certificate(#[source] KeyCertificateError),
-    /// The certificate belongs to another key than the one that the voters have used.
-    #[error("the ballots are encrypted to another joint key")]
-    OtherKey,
-    #[error("the round did not close with encrypted ballots to count")]
-    NotSealed,
-    #[error(transparent)]
-    False(FalsePartialDecryption),
-    #[error("the partial decryptions cannot be combined")]
-    Combine(#[source] CombineError),
-    #[error("the decrypted numbers of votes are greater than the number of voters")]
-    Numbers,
 }
 
 impl Decryption {

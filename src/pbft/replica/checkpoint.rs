@@ -11,7 +11,8 @@ use super::{MissedMessage, Replica};
 use crate::draft::Draft;
 use crate::effect::ReplicaEffect;
 use crate::ids::Sequence;
-use crate::message::{Checkpoint, Head, Message};
+use crate::message::Message;
+use crate::normal_case::{Checkpoint, Head};
 use crate::proof::StableCheckpoint;
 use crate::settings::CHECKPOINT_INTERVAL;
 

@@ -52,7 +52,7 @@ use std::rc::Rc;
 
 use super::*;
 use crate::effect::ViewChangeReason;
-use crate::message::PrePrepare;
+use crate::normal_case::PrePrepare;
 use crate::proof::PreparedProof;
 use crate::testing::{Seat, committee, scope, value};
 use crate::verify::selection;

@@ -8,7 +8,7 @@ use aegis_crypto::{Digest, SeatNo};
 
 use super::Request;
 use crate::ids::MonotonicTime;
-use crate::message::{Commit, PrePrepare, Prepare};
+use crate::normal_case::{Commit, PrePrepare, Prepare};
 use crate::proof::PreparedProof;
 
 #[derive(Clone, Debug, Default)]

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::evidence::Evidence;
-use crate::message::Head;
+use crate::normal_case::Head;
 use crate::proof::PreparedProof;
 use crate::signature::Signature;
 use crate::testing::{

@@ -8,10 +8,10 @@ use futures::StreamExt;
 use openraft::errors::ClientWriteError;
 use tokio::time::{Instant, timeout_at};
 
-use super::{Committed, Submission, SubmitOutcome};
+use super::{Submission, SubmitOutcome};
 use crate::clock::Clock;
 use crate::leader_access::LeaderAccess;
-use crate::machine::Position;
+use crate::machine::{Committed, Position};
 use crate::record;
 use crate::retry::attempt_timeout;
 use crate::types::{RawId, node_id};

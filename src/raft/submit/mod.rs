@@ -24,19 +24,9 @@ use tokio::time::Instant;
 pub(crate) use self::pace::MAJORITY_TIMEOUT;
 pub(crate) use self::proposer::Proposer;
 use crate::admission::Decline;
-use crate::machine::{MachineAnswer, Position};
+use crate::machine::Committed;
 use crate::observer::Observer;
 use crate::wire::COMMAND_BYTES_MAX;
-
-/// A command that was committed and applied, with its result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Committed {
-    /// The command's position in the log. If the command was written twice, this is one of the two
-    /// positions.
-    pub position: Position,
-    /// The machine's answer.
-    pub answer: MachineAnswer,
-}
 
 /// Why a submission failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

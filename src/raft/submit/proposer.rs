@@ -246,8 +246,7 @@ mod tests {
     use tokio::sync::{Semaphore, oneshot};
 
     use super::*;
-    use crate::machine::Position;
-    use crate::submit::Committed;
+    use crate::machine::{Committed, Position};
 
     #[tokio::test]
     async fn an_unknown_outcome_stays_unknown_until_the_command_is_applied() {

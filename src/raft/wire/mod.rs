@@ -9,9 +9,11 @@ mod blob;
 mod convert;
 mod v1;
 
-use aegis_peers::{Lane, Methods, PeerMethod, PeerRefusal, RefusalCode};
+use aegis_peers::{Lane, Methods, NodeId, PeerMethod, PeerRefusal, RefusalCode};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
+
+use crate::types::RaftVote;
 
 pub(crate) use self::blob::Blob;
 pub(crate) use self::convert::{append_to_core, append_to_wire};
@@ -140,6 +142,17 @@ pub(crate) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, WireE
         Ok((_, rest)) => Err(WireError::Trailing { count: rest.len() }),
         Err(error) => Err(WireError::Undecodable(error)),
     }
+}
+
+/// Fails unless a message names its sender as leader or candidate. Validators complain about the leader that a message
+/// names, but this node stops following the sender. So both must be the same node.
+pub(crate) fn check_sender(from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
+    let named = vote.leader_id.voted_for;
+    if named == from.get() {
+        return Ok(());
+    }
+    let text = format_args!("node {from} sent a message in the name of node {named}");
+    Err(PeerRefusal::new(RefusalCode::Malformed, text))
 }
 
 #[cfg(test)]

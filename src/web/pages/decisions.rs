@@ -4,11 +4,12 @@ use aegis_explain::capitalised;
 use aegis_ledger::Outcome;
 use askama::Template;
 
+use super::ProposalRows;
 use super::text::result_summary;
-use super::{BrowserRequest, ProposalRows};
 use crate::api::{Api, ApiError, read, with_query};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 
 #[derive(Template)]

@@ -3,9 +3,9 @@
 use askama::Template;
 use serde::Deserialize;
 
-use super::BrowserRequest;
 use crate::api::{Api, ApiError, read_if_visible, segment};
 use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 
 #[derive(Template)]

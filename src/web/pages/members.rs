@@ -8,11 +8,11 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::BrowserRequest;
 use crate::api::{Api, ApiError, read, read_if_visible, segment, with_query};
 use crate::moment::Moment;
 use crate::numbers::listed;
 use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 
 /// The number of members on a page. With more, the page would be too large for a slow connection.

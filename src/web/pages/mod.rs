@@ -21,6 +21,7 @@ use serde::Deserialize;
 
 use crate::api::{Api, ApiError, read, segment};
 use crate::page::{HtmlPage, MenuPlace, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
 pub use proposing::{DraftError, draft};
@@ -30,30 +31,6 @@ pub use proposing::{DraftError, draft};
 struct ProposalRows {
     proposals: Vec<ProposalDetails>,
     next_cursor: Option<String>,
-}
-
-/// A request for a page.
-#[derive(Clone, Copy, Debug)]
-pub struct BrowserRequest<'r> {
-    /// The path without the slash at its beginning.
-    pub path: &'r str,
-    pub query: &'r str,
-    /// The id of the agent that reads, if it is known.
-    pub reader: Option<&'r str>,
-    /// Whether the server signs for the reader, as `aegis ui` does.
-    pub signs: bool,
-    /// The form that the reader has sent, URL-encoded. `None` for a GET request.
-    pub form: Option<&'r str>,
-}
-
-impl BrowserRequest<'_> {
-    /// The value of a query parameter.
-    fn parameter(&self, name: &str) -> Option<String> {
-        let mut parameters = form_urlencoded::parse(self.query.as_bytes());
-        parameters
-            .find(|(found, _)| found == name)
-            .map(|(_, value)| value.into_owned())
-    }
 }
 
 /// Renders the page at an address. Returns `None` if there is none.

@@ -7,9 +7,9 @@ use askama::Template;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use super::BrowserRequest;
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 
 /// The maximum depth of nested JSON values in a document.

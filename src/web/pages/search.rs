@@ -3,11 +3,11 @@
 use aegis_answers::{FoundAgent, FoundPassage, SearchHit, SearchResults};
 use askama::Template;
 
-use super::BrowserRequest;
 use super::decisions::status_text;
 use crate::api::{Api, ApiError, read, with_query};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::spreadsheet;
 

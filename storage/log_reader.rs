@@ -5,36 +5,10 @@ use std::ops::Range;
 use bytes::Bytes;
 use rocksdb::ReadOptions;
 
-use super::tail::TailRead;
-use super::{LogRecord, ReadLogError};
 use crate::codec;
 use crate::database::Database;
+use crate::log::{Budget, LogRecord, ReadLogError, TailRead};
 use crate::writer::WriterQueue;
-
-/// Limits the size of the entries that are read. The first entry is always allowed.
-#[derive(Debug)]
-pub(super) struct Budget {
-    left: usize,
-    is_fresh: bool,
-    is_spent: bool,
-}
-
-impl Budget {
-    pub(super) fn new(bytes: usize) -> Self {
-        Self {
-            left: bytes,
-            is_fresh: true,
-            is_spent: false,
-        }
-    }
-
-    pub(super) fn admits(&mut self, len: usize) -> bool {
-        self.is_spent |= len > self.left && !self.is_fresh;
-        self.is_fresh = false;
-        self.left = self.left.saturating_sub(len);
-        !self.is_spent
-    }
-}
 
 /// Reads the entries of the log in `range`, up to `bytes_max` of payload, but at least one. The queue is not locked
 /// while RocksDB is read. If the log is truncated or purged during the read, the read starts again.

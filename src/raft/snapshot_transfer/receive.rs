@@ -15,14 +15,16 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
-use super::{SnapshotData, meta_of};
-use crate::change::nodes;
 use crate::guard::{ReceivedSnapshot, SnapshotGuard};
+use crate::members::nodes;
 use crate::restore::former_members;
-use crate::server::check_sender;
+use crate::snapshot::{SnapshotData, meta_of};
 use crate::state::Core;
 use crate::types::RaftVote;
-use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
+use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep, check_sender};
+
+/// Operators filter by this target, so it does not follow the module's path.
+const LOG_TARGET: &str = "aegis_raft::snapshot::receive";
 
 /// A follower waits this long before it refuses a snapshot. Without this pause, the leader would offer another one at
 /// once, long before the cause can be gone.
@@ -121,6 +123,7 @@ impl TransferReceiver {
                 }
                 SnapshotStep::Offer { bytes } => {
                     tracing::info!(
+                        target: LOG_TARGET,
                         %from,
                         index = last.index,
                         bytes,
@@ -334,6 +337,6 @@ async fn receive_chunk(
 }
 
 fn refuse(error: &ReceiveError) -> PeerRefusal {
-    tracing::warn!(%error, "could not receive a snapshot");
+    tracing::warn!(target: LOG_TARGET, %error, "could not receive a snapshot");
     PeerRefusal::failed(error)
 }

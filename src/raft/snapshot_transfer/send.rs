@@ -11,13 +11,16 @@ use aegis_storage::{SaveError, SnapshotFile};
 use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 
-use super::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
-use crate::network::rpc_error;
+use crate::rpc_error::rpc_error;
+use crate::snapshot::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
 use crate::submit::Submitter;
 use crate::types::{LogId, RaftVote, Types};
 use crate::wire::{
     self, Blob, CHUNK_BYTES, SNAPSHOT, SnapshotAnswer, SnapshotResult, SnapshotStep,
 };
+
+/// Operators filter by this target, so it does not follow the module's path.
+const LOG_TARGET: &str = "aegis_raft::snapshot::send";
 
 /// An error while sending a snapshot. openraft retries the transfer.
 #[derive(Debug, thiserror::Error)]
@@ -139,7 +142,7 @@ impl Transmission<'_> {
         let mut compared = snapshots.compared.subscribe();
         let submitted = self.submitter.submit(vec![comparison]).await;
         if let Err(error) = submitted.and_then(|mut results| results.remove(0)) {
-            tracing::info!(%error, "cannot commit a comparison, so the snapshot has the applied tables");
+            tracing::info!(target: LOG_TARGET, %error, "cannot commit a comparison, so the snapshot has the applied tables");
         }
         // The first result is an error if the channel has dropped an older view.
         let view = compared.try_recv().or_else(|_| compared.try_recv());
