@@ -5,7 +5,6 @@
 //! clippy's `disallowed-types` keeps clocks and hash maps out of the pure crates.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
@@ -271,127 +270,6 @@ fn pure_crates_have_no_dependencies_with_side_effects() {
             extra.is_empty(),
             "{name} is pure and may not depend on {extra:?}"
         );
-    }
-}
-
-/// Crates whose modules must not import each other in a circle.
-const ACYCLIC: &[&str] = &[
-    "src/api",
-    "src/cli",
-    "src/client",
-    "src/crypto",
-    "src/ledger",
-    "src/verify",
-];
-
-/// How finely a crate is divided for a comparison of its imports.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Division {
-    /// Each top-level file or folder is one part.
-    Folders,
-    /// Each module of a folder that only lists modules is a part of its own.
-    Modules,
-}
-
-/// The folders of a crate whose `mod.rs` only lists modules.
-fn listing_folders(root: &Path) -> BTreeSet<String> {
-    let folders = std::fs::read_dir(root).unwrap();
-    let folders = folders.map(|entry| entry.unwrap().path());
-    let only_lists = |path: &PathBuf| {
-        let text = std::fs::read_to_string(path.join("mod.rs")).unwrap_or_default();
-        let is_list = |line: &str| {
-            let is_module = line.contains("mod ") && line.ends_with(';');
-            line.is_empty() || line.starts_with("//!") || is_module
-        };
-        !text.is_empty() && text.lines().all(is_list)
-    };
-    let name = |path: PathBuf| path.file_name().unwrap().to_str().unwrap().to_owned();
-    folders.filter(only_lists).map(name).collect()
-}
-
-/// Maps each part of a crate to the parts that it imports from.
-fn imports(root: &Path, division: Division) -> BTreeMap<String, BTreeSet<String>> {
-    let lists = match division {
-        Division::Folders => BTreeSet::new(),
-        Division::Modules => listing_folders(root),
-    };
-    let part = |names: &[&str]| match names {
-        [folder, module, ..] if lists.contains(*folder) => format!("{folder}::{module}"),
-        [first, ..] => (*first).to_owned(),
-        [] => String::new(),
-    };
-    let mut parts = BTreeMap::<String, BTreeSet<String>>::new();
-    let mut folders = vec![root.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in std::fs::read_dir(&folder).unwrap() {
-            let path = entry.unwrap().path();
-            let inside = path.strip_prefix(root).unwrap().with_extension("");
-            let names: Vec<_> = inside.iter().map(|name| name.to_str().unwrap()).collect();
-            if names.last() == Some(&"tests") || names == ["lib"] {
-                continue;
-            }
-            if path.is_dir() {
-                folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
-                let text = std::fs::read_to_string(&path).unwrap();
-                let code = text.split("#[cfg(test)]").next().unwrap();
-                let used = code.split("use crate::").skip(1).flat_map(|rest| {
-                    let paths = match rest.strip_prefix('{') {
-                        Some(group) => group.split('}').next().unwrap().split(',').collect(),
-                        None => vec![rest.split(';').next().unwrap()],
-                    };
-                    let used_part = |path: &str| {
-                        let names = path.trim().split("::");
-                        part(
-                            &names
-                                .map(|name| name.trim_matches(['{', ' ']))
-                                .collect::<Vec<_>>(),
-                        )
-                    };
-                    paths.into_iter().map(used_part).collect::<Vec<_>>()
-                });
-                let own = part(&names);
-                let others: Vec<_> = used
-                    .filter(|used| !used.is_empty() && *used != own)
-                    .collect();
-                parts.entry(own).or_default().extend(others);
-            }
-        }
-    }
-    parts
-}
-
-#[test]
-fn modules_do_not_import_each_other_in_a_circle() {
-    for (root, division) in ACYCLIC
-        .iter()
-        .flat_map(|root| [(root, Division::Folders), (root, Division::Modules)])
-    {
-        let mut left = imports(&crate::monitoring::project(root), division);
-        assert!(left.len() > 10, "too few parts were found in {root}");
-        // Remove every part that imports from none of the others, until nothing or a circle is left.
-        loop {
-            let names: BTreeSet<_> = left.keys().cloned().collect();
-            let before = left.len();
-            left.retain(|_, used| used.intersection(&names).next().is_some());
-            if left.len() == before {
-                break;
-            }
-        }
-        assert!(
-            left.is_empty(),
-            "modules of {root} import each other in a circle: {left:#?}"
-        );
-    }
-}
-
-/// The code that carries out operations must not know HTTP, since other protocols use it as well.
-#[test]
-fn operations_do_not_depend_on_http() {
-    let root = crate::monitoring::project("src/api");
-    let used = &imports(&root, Division::Folders)["service"];
-    for above in ["server", "routes", "rest", "edge", "events"] {
-        assert!(!used.contains(above), "the service may not know {above}");
     }
 }
 

@@ -43,6 +43,7 @@ mod four;
 mod generated;
 mod guide;
 mod https;
+mod imports;
 mod leadership;
 mod liars;
 mod load;
