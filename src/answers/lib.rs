@@ -25,7 +25,6 @@ mod problem;
 pub mod proposals;
 mod readings;
 mod remedy;
-mod requests;
 pub mod results;
 pub mod schema;
 pub mod search;
@@ -35,6 +34,7 @@ pub mod tokens;
 mod values;
 pub mod votes;
 
+pub use agents::AgentRegistration as RegistrationBody;
 pub use batch::{BatchResult, BatchResults, ItemRefused};
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
 pub use old::agents::{Agent, RegisteredAgent, TokenReceipt};
@@ -62,7 +62,6 @@ pub use proposals::{
 };
 pub use readings::{ClusterReadings, NodeReading};
 pub use remedy::{RemedyCommand, quoted};
-pub use requests::RegistrationBody;
 pub use text::plain;
 pub use values::{Decimal, Extensible, Text, Time};
 pub use votes::Vote as VoteBody;

@@ -1,14 +1,12 @@
 //! The bodies of requests and answers. These types are separate from the ledger's records, so a
 //! change of a record does not change what clients see.
 
-pub(crate) mod agents;
 pub(crate) mod analysis;
 pub(crate) mod approval_rules;
 pub(crate) mod approvals;
 pub(crate) mod audit;
 pub(crate) mod cluster;
 pub(crate) mod committee;
-pub(crate) mod deciders;
 pub(crate) mod erasures;
 pub(crate) mod governance;
 pub(crate) mod proposals;

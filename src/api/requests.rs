@@ -1,4 +1,5 @@
 //! The bodies of requests. They are parsed strictly: an unknown field is refused.
 
+pub(crate) mod agents;
 pub(crate) mod proposals;
 pub(crate) mod votes;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::agents::Deciders;
 use aegis_crypto::Digest;
 use aegis_ledger::{CoreRecord, Name, Status};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::committee::CommitteeStatus;
-use super::deciders::DecidersBody;
 use super::text::Time;
 use crate::backend::{
     Alarm, HealthPart, KeptBack, Member, MemberRole, NodeNumber, NodeRole, NodeStatus,
@@ -68,7 +68,7 @@ pub(crate) struct StatusBody {
     /// The cluster's level, which determines its rules and formats.
     level: LevelBody,
     /// The agents that vote on decisions that affect all spaces.
-    deciders: DecidersBody,
+    deciders: Deciders,
 }
 
 impl StatusBody {
@@ -79,7 +79,7 @@ impl StatusBody {
         committee: Option<CommitteeStatus>,
         older_policies: Vec<Name>,
         public_url: Option<String>,
-        deciders: DecidersBody,
+        deciders: Deciders,
     ) -> Self {
         Self {
             cluster_id: genesis.cluster_id(),

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use aegis_answers::agents::{
+    self, Agent, AgentList, AgentRegistered, AgentResult, AgentResults, ReportEntry, ReportRecorded,
+};
 use aegis_ledger::query::SpaceNames;
 use aegis_ledger::{
     AgentId, AgentReceipt, Archive, Command, LogIndex, Ordered, Receipt, Refusal, Registration,
@@ -10,13 +13,9 @@ use aegis_ledger::{
 use http::StatusCode;
 
 use crate::backend::Consistency;
-use crate::dto::agents::{
-    AgentBody, AgentList, KeyRequest, RegisterBatch, RegisterRequest, RegisterResult,
-    RegisterResults, RegisteredBody, ReportBody, ReportRequest, ReportedBody,
-};
 use crate::dto::proposals::OrderBody;
-use crate::dto::text::Text;
 use crate::problem::Problem;
+use crate::requests::agents::{KeyRequest, RegisterBatch, RegisterRequest, ReportRequest};
 use crate::server::call::{Call, parse_json};
 use crate::server::page::ListPage;
 use crate::server::reply::{HandlerResult, Reply};
@@ -28,12 +27,12 @@ use crate::service::batch;
 /// A repeated request with the same `Idempotency-Key` gets the first answer again.
 #[utoipa::path(
     post,
-    path = aegis_answers::agents::REGISTER.template(),
+    path = agents::REGISTER.template(),
     operation_id = "register_agent",
     tag = "agents",
     params(super::parameters::Idempotent),
     request_body = RegisterRequest,
-    responses((status = 201, description = "Registered", body = RegisteredBody)),
+    responses((status = 201, description = "Registered", body = AgentRegistered)),
     security(("token" = [])),
 )]
 pub(crate) async fn register(call: &Call) -> HandlerResult {
@@ -47,8 +46,8 @@ pub(crate) async fn register(call: &Call) -> HandlerResult {
     let command = Command::RegisterAgents(vec![registration]);
     let (index, receipt) = call.carry_out(principal, command).await?;
     let receipt = single_receipt(receipt, index)?;
-    let location = format!("{}/agents/{}", BASES[0], receipt.id);
-    Ok(Reply::json(&RegisteredBody::from(receipt))
+    let location = format!("{}{}", BASES[0], agents::READ.of(&receipt.id).as_str());
+    Ok(Reply::json(&AgentRegistered::from(receipt))
         .created(location)
         .at(index))
 }
@@ -73,12 +72,12 @@ fn single_receipt(receipt: Receipt, index: LogIndex) -> Result<AgentReceipt, Pro
 /// Each agent is registered or refused on its own. The results are in the order of the request.
 #[utoipa::path(
     post,
-    path = aegis_answers::agents::REGISTER_BATCH.template(),
+    path = agents::REGISTER_BATCH.template(),
     operation_id = "register_agents",
     tag = "agents",
     params(super::parameters::Idempotent),
     request_body = RegisterBatch,
-    responses((status = 200, description = "The result of each registration", body = RegisterResults)),
+    responses((status = 200, description = "The result of each registration", body = AgentResults)),
     security(("token" = [])),
 )]
 pub(crate) async fn register_batch(call: &Call) -> HandlerResult {
@@ -103,11 +102,32 @@ pub(crate) async fn register_batch(call: &Call) -> HandlerResult {
         reflected = Some(index);
     }
     let results = positions.fill(registered)?;
-    let mut reply = Reply::json(&RegisterResults {
-        results: results.into_iter().map(RegisterResult::from).collect(),
+    let mut reply = Reply::json(&AgentResults {
+        results: results.into_iter().map(result_of).collect(),
     });
     reply.index = reflected;
     Ok(reply)
+}
+
+fn result_of(registered: Result<AgentReceipt, Problem>) -> AgentResult {
+    match registered {
+        Ok(receipt) => AgentResult {
+            status: 201,
+            agent_id: Some(receipt.id),
+            kid: Some(receipt.kid),
+            attested: Some(receipt.attested),
+            code: None,
+            detail: None,
+        },
+        Err(problem) => AgentResult {
+            status: problem.status().as_u16(),
+            agent_id: None,
+            kid: None,
+            attested: None,
+            code: Some(problem.code().to_owned()),
+            detail: Some(problem.detail().to_owned()),
+        },
+    }
 }
 
 fn parse_batch(
@@ -129,7 +149,7 @@ fn parse_batch(
 /// Sorted by id. The list includes removed agents.
 #[utoipa::path(
     get,
-    path = aegis_answers::agents::LIST.template(),
+    path = agents::LIST.template(),
     operation_id = "list_agents",
     tag = "agents",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -141,9 +161,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let now = query::core(archive)?.time;
         let found = query::agents(archive, page.after.as_ref(), page.limit)?;
-        let list_page = ListPage::render(found.items, found.next, |record| {
+        let list_page = ListPage::fill(found.items, found.next, |record| {
             let conduct = query::conduct(archive, record.no)?;
-            Ok((record.id.clone(), AgentBody::new(record, &conduct, now)))
+            Ok((record.id.clone(), Agent::new(record, &conduct, now)))
         })?;
         Ok(AgentList {
             agents: list_page.items,
@@ -156,11 +176,11 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Read an agent
 #[utoipa::path(
     get,
-    path = aegis_answers::agents::READ.template(),
+    path = agents::READ.template(),
     operation_id = "read_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The agent", body = AgentBody)),
+    responses((status = 200, description = "The agent", body = Agent)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let agent = call.agent()?;
@@ -169,7 +189,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         query::agent(&*view.archive, &agent)?.ok_or_else(|| Refusal::unknown_agent(agent))?;
     let conduct = query::conduct(&*view.archive, record.no)?;
     let now = query::core(&*view.archive)?.time;
-    Ok(Reply::json(&AgentBody::new(record, &conduct, now)).at(view.index))
+    Ok(Reply::json(&Agent::new(record, &conduct, now)).at(view.index))
 }
 
 /// Remove an agent
@@ -178,7 +198,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// command; otherwise the administrator's token is enough.
 #[utoipa::path(
     delete,
-    path = aegis_answers::agents::REMOVE.template(),
+    path = agents::REMOVE.template(),
     operation_id = "remove_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),
@@ -198,12 +218,12 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
 /// attestation of its new key, and other agents need a signed command.
 #[utoipa::path(
     post,
-    path = aegis_answers::agents::REPLACE_KEY.template(),
+    path = agents::REPLACE_KEY.template(),
     operation_id = "replace_key",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),
     request_body = KeyRequest,
-    responses((status = 201, description = "Replaced", body = RegisteredBody)),
+    responses((status = 201, description = "Replaced", body = AgentRegistered)),
 )]
 pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
     let agent = call.agent()?;
@@ -232,7 +252,7 @@ pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
         }
     };
     let receipt = single_receipt(receipt, index)?;
-    let body = RegisteredBody::from(receipt);
+    let body = AgentRegistered::from(receipt);
     Ok(Reply::json(&body).status(StatusCode::CREATED).at(index))
 }
 
@@ -242,20 +262,20 @@ pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
 /// committee, this needs a signed command.
 #[utoipa::path(
     post,
-    path = aegis_answers::agents::REPORT.template(),
+    path = agents::REPORT.template(),
     operation_id = "report_on_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::Idempotent),
     request_body = ReportRequest,
-    responses((status = 201, description = "Recorded", body = ReportedBody)),
+    responses((status = 201, description = "Recorded", body = ReportRecorded)),
 )]
 pub(crate) async fn report(call: &Call) -> HandlerResult {
     let agent = call.agent()?;
     let request: ReportRequest = call.json()?;
     let report = request.report()?;
-    let body = ReportedBody {
-        agent_id: Text(agent.clone()),
-        report: ReportBody::from(report.clone()),
+    let body = ReportRecorded {
+        agent_id: agent.clone(),
+        report: ReportEntry::from(report.clone()),
     };
     let order = Ordered::Report { agent, report };
     let (index, _) = call.order(order, request.signature.as_deref()).await?;

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use aegis_answers::agents::Deciders;
 use aegis_ledger::query;
 use bytes::Bytes;
 use http::StatusCode;
@@ -10,7 +11,6 @@ use tokio::time::timeout;
 use crate::backend::{ClusterReadings, Consistency, HealthPart};
 use crate::dto::cluster::{HealthBody, StatusBody};
 use crate::dto::committee::CommitteeStatus;
-use crate::dto::deciders::DecidersBody;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 
@@ -58,7 +58,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         status.members = members;
     }
     let public_url = call.edge.settings.public_url.clone();
-    let deciders = DecidersBody::read(&*view.archive, &core)?;
+    let deciders = Deciders::read(&*view.archive, &core)?;
     let body = StatusBody::new(
         genesis,
         status,
