@@ -10,7 +10,6 @@ pub(crate) mod committee;
 pub(crate) mod erasures;
 pub(crate) mod governance;
 pub(crate) mod proposals;
-pub(crate) mod spaces;
 pub(crate) mod text;
 pub(crate) mod tokens;
 

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use aegis_answers::spaces::{self, Space, SpaceList};
 use aegis_ledger::{Archive, SpaceId, query};
 
-use crate::dto::spaces::{SpaceBody, SpaceList};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -16,7 +16,7 @@ use crate::service::clock;
 /// Only spaces that you may read.
 #[utoipa::path(
     get,
-    path = aegis_answers::spaces::LIST.template(),
+    path = spaces::LIST.template(),
     operation_id = "list_spaces",
     tag = "spaces",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -33,9 +33,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let found = query::spaces(archive, page.after.as_ref(), page.limit)?;
         let now = clock(archive)?;
-        let list_page = ListPage::render(found.items, found.next, |space| {
+        let list_page = ListPage::fill(found.items, found.next, |space| {
             let open = undecided.get(&space.id).copied().unwrap_or(0);
-            Ok((space.id.clone(), SpaceBody::new(space, open, now)))
+            Ok((space.id.clone(), Space::new(space, open, now)))
         })?;
         Ok(SpaceList {
             spaces: list_page.items,
@@ -48,11 +48,11 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Read a space
 #[utoipa::path(
     get,
-    path = aegis_answers::spaces::READ.template(),
+    path = spaces::READ.template(),
     operation_id = "read_space",
     tag = "spaces",
     params(("id" = String, Path, description = "The name of the space (not its `id`)"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The space", body = SpaceBody)),
+    responses((status = 200, description = "The space", body = Space)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let name = call.named_space()?;
@@ -67,7 +67,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let space = names.find(archive, &name)?;
         let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
         let open = undecided.get(&space.id).copied().unwrap_or(0);
-        Ok(SpaceBody::new(space, open, clock(archive)?))
+        Ok(Space::new(space, open, clock(archive)?))
     };
     call.answer(consistency, read).await
 }
