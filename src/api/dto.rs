@@ -11,6 +11,5 @@ pub(crate) mod erasures;
 pub(crate) mod governance;
 pub(crate) mod proposals;
 pub(crate) mod text;
-pub(crate) mod tokens;
 
 pub(crate) use aegis_answers::schema;

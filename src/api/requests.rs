@@ -2,4 +2,5 @@
 
 pub(crate) mod agents;
 pub(crate) mod proposals;
+pub(crate) mod tokens;
 pub(crate) mod votes;

@@ -1,11 +1,12 @@
 //! Bearer tokens.
 
+use aegis_answers::Text;
+use aegis_answers::tokens::{self, Token, TokenIssued, TokenList, TokenRequest};
 use aegis_ledger::{Archive, TokenNo, query};
 use http::StatusCode;
 use http::header::CACHE_CONTROL;
 
-use crate::dto::text::Text;
-use crate::dto::tokens::{TokenBody, TokenIssuedBody, TokenList, TokenRequest};
+use crate::requests::tokens::grant;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::reply::{HandlerResult, Reply};
@@ -18,20 +19,20 @@ use crate::service::clock;
 /// another token.
 #[utoipa::path(
     post,
-    path = aegis_answers::tokens::ISSUE.template(),
+    path = tokens::ISSUE.template(),
     operation_id = "issue_token",
     tag = "agents",
     request_body = TokenRequest,
-    responses((status = 201, description = "Issued", body = TokenIssuedBody)),
+    responses((status = 201, description = "Issued", body = TokenIssued)),
     security(("token" = [])),
 )]
 pub(crate) async fn issue(call: &Call) -> HandlerResult {
     let principal = call.require_rank().await?;
     let request: TokenRequest = call.json()?;
     let (service, caller) = (call.service(), call.caller());
-    let issued = service.issue_token(&caller, principal, request.grant()?);
+    let issued = service.issue_token(&caller, principal, grant(request)?);
     let (index, no, token) = issued.await?;
-    let body = TokenIssuedBody {
+    let body = TokenIssued {
         token_id: Text(no),
         token,
     };
@@ -47,7 +48,7 @@ pub(crate) async fn issue(call: &Call) -> HandlerResult {
 /// Includes expired and revoked tokens. The secrets are never shown. Only for administrators.
 #[utoipa::path(
     get,
-    path = aegis_answers::tokens::LIST.template(),
+    path = tokens::LIST.template(),
     operation_id = "list_tokens",
     tag = "agents",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -61,8 +62,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let now = clock(archive)?;
         let found = query::tokens(archive, page.after, page.limit)?;
-        let list_page = ListPage::render(found.items, found.next, |(no, record)| {
-            Ok((no, TokenBody::new(no, record, now)))
+        let list_page = ListPage::fill(found.items, found.next, |(no, record)| {
+            Ok((no, Token::new(no, record, now)))
         })?;
         Ok(TokenList {
             tokens: list_page.items,
@@ -77,7 +78,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// Revokes the token. It is no error if the token was revoked before.
 #[utoipa::path(
     delete,
-    path = aegis_answers::tokens::REVOKE.template(),
+    path = tokens::REVOKE.template(),
     operation_id = "revoke_token",
     tag = "agents",
     params(("id" = String, Path, description = "The token's public id", example = "tok_3")),
