@@ -8,7 +8,6 @@ pub(crate) mod audit;
 pub(crate) mod cluster;
 pub(crate) mod committee;
 pub(crate) mod erasures;
-pub(crate) mod governance;
 pub(crate) mod proposals;
 pub(crate) mod text;
 

@@ -1,16 +1,16 @@
 //! Policies, settings, delegations, electorates, evidence and appeals.
 
+use aegis_answers::governance::{
+    self, Appeal, Delegation, DelegationList, Effectiveness, ElectorList, Evidence, EvidenceList,
+    ModuleList, ParameterList, PolicyInForce, PolicyList, ProposalElector, Setting,
+};
+use aegis_answers::schema;
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, Scalar, SettingRecord,
     Standing, key, query,
 };
 use serde::Serialize;
 
-use crate::dto::governance::{
-    AppealBody, DelegationBody, DelegationList, EffectivenessBody, ElectorBody, ElectorList,
-    EvidenceBody, EvidenceList, ModuleList, ParameterList, PolicyBody, PolicyList, SettingBody,
-};
-use crate::dto::schema;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -23,7 +23,7 @@ use crate::service::clock;
 /// The policies in force, with all their rules. When voting on a proposal opens, its policy is fixed for this vote.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::POLICIES.template(),
+    path = governance::POLICIES.template(),
     operation_id = "list_policies",
     tag = "governance",
     params(super::parameters::ConsistencyParameter),
@@ -35,7 +35,7 @@ pub(crate) async fn policies(call: &Call) -> HandlerResult {
     let bodies = policies.iter();
     let list = PolicyList {
         policies: bodies
-            .map(|(record, categories)| PolicyBody::new(record, categories))
+            .map(|(record, categories)| PolicyInForce::new(record, categories))
             .collect(),
     };
     Ok(Reply::json(&list).at(view.index))
@@ -44,11 +44,11 @@ pub(crate) async fn policies(call: &Call) -> HandlerResult {
 /// Read a policy
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::POLICY.template(),
+    path = governance::POLICY.template(),
     operation_id = "read_policy",
     tag = "governance",
     params(("name" = String, Path, description = "The policy's name"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The policy", body = PolicyBody)),
+    responses((status = 200, description = "The policy", body = PolicyInForce)),
 )]
 pub(crate) async fn policy(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
@@ -63,7 +63,7 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
             "there is no policy {name}; GET /policies lists them"
         ))
     })?;
-    Ok(Reply::json(&PolicyBody::new(record, categories)).at(view.index))
+    Ok(Reply::json(&PolicyInForce::new(record, categories)).at(view.index))
 }
 
 /// List parameters
@@ -71,7 +71,7 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
 /// The parameters that decisions have set, sorted by name.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::PARAMETERS.template(),
+    path = governance::PARAMETERS.template(),
     operation_id = "list_parameters",
     tag = "governance",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -90,7 +90,7 @@ pub(crate) async fn parameters(call: &Call) -> HandlerResult {
 /// The modules that decisions have enabled or disabled, sorted by name.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::MODULES.template(),
+    path = governance::MODULES.template(),
     operation_id = "list_modules",
     tag = "governance",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -104,7 +104,7 @@ pub(crate) async fn modules(call: &Call) -> HandlerResult {
     .await
 }
 
-async fn settings<T, L>(call: &Call, list: impl FnOnce(ListPage) -> L) -> HandlerResult
+async fn settings<T, L>(call: &Call, list: impl FnOnce(ListPage<Setting<T>>) -> L) -> HandlerResult
 where
     T: Serialize + 'static,
     SettingRecord<T>: aegis_ledger::Record,
@@ -115,8 +115,8 @@ where
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     let found = query::settings::<T>(&*view.archive, page.after.as_ref(), page.limit)?;
-    let list_page = ListPage::render(found.items, found.next, |(name, record)| {
-        Ok((name.clone(), SettingBody::new(name, record)))
+    let list_page = ListPage::fill(found.items, found.next, |(name, record)| {
+        Ok((name.clone(), Setting::new(name, record)))
     })?;
     Ok(Reply::json(&list(list_page)).at(index))
 }
@@ -126,7 +126,7 @@ where
 /// The delegations in force now. The electorate of a proposal shows those that applied when its voting opened.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::DELEGATIONS.template(),
+    path = governance::DELEGATIONS.template(),
     operation_id = "list_delegations",
     tag = "governance",
     params(
@@ -147,8 +147,8 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
     let now = clock(archive)?;
     let found = query::delegations(archive, from.as_ref(), now, after.as_deref(), page.limit)?;
     let next = found.next.map(DelegationKey);
-    let list_page = ListPage::render(found.items, next, |(key, delegation)| {
-        Ok((DelegationKey(key), DelegationBody::from(delegation)))
+    let list_page = ListPage::fill(found.items, next, |(key, delegation)| {
+        Ok((DelegationKey(key), Delegation::from(delegation)))
     })?;
     let list = DelegationList {
         delegations: list_page.items,
@@ -162,7 +162,7 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
 /// Sorted by agent.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::EVIDENCE.template(),
+    path = governance::EVIDENCE.template(),
     operation_id = "list_evidence",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -181,9 +181,9 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
     let after = page.after.map(|EvidenceKey(key)| key);
     let found = query::evidence(archive, no, after.as_deref(), page.limit)?;
     let next = found.next.map(EvidenceKey);
-    let list_page = ListPage::render(found.items, next, |(agent, piece)| {
+    let list_page = ListPage::fill(found.items, next, |(agent, piece)| {
         let key = key::evidence(no, &agent, piece.round, piece.kind);
-        Ok((EvidenceKey(key), EvidenceBody::new(agent, piece)))
+        Ok((EvidenceKey(key), Evidence::new(agent, piece)))
     })?;
     let list = EvidenceList {
         evidence: list_page.items,
@@ -197,7 +197,7 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
 /// The agents that may vote on the proposal, with their voting power, which was fixed when voting opened. Sorted by id.
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::ELECTORATE.template(),
+    path = governance::ELECTORATE.template(),
     operation_id = "list_electors",
     tag = "governance",
     params(
@@ -220,7 +220,7 @@ pub(crate) async fn electorate(call: &Call) -> HandlerResult {
         let genesis = call.backend().genesis();
         let found = query::elector(&*view.archive, genesis, no, &agent)?;
         let (elector, delegate) = found.map_err(|refusal| Problem::from(refusal).at(index))?;
-        let list_page = ListPage::render([elector], None, |elector| {
+        let list_page = ListPage::fill([elector], None, |elector| {
             Ok((
                 agent.clone(),
                 body_of(&*view.archive, &elector, delegate.clone())?,
@@ -237,7 +237,7 @@ pub(crate) async fn electorate(call: &Call) -> HandlerResult {
     let list_page = call.off_thread(view, move |archive| {
         let after = page.after.as_ref();
         let found = query::electors_after(archive, &proposal.record, after, page.limit)?;
-        Ok(ListPage::render(
+        Ok(ListPage::fill(
             found.items,
             found.next,
             |(elector, delegate)| {
@@ -253,14 +253,14 @@ fn body_of(
     archive: &dyn Archive,
     elector: &Elector,
     delegate: Option<AgentId>,
-) -> Result<ElectorBody, ArchiveError> {
+) -> Result<ProposalElector, ArchiveError> {
     // Guests that were removed may no longer be stored.
     let agent = query::agent(archive, &elector.id)?;
     let standing = agent.map_or(Standing::Removed, |agent| agent.standing);
-    Ok(ElectorBody::new(elector, standing, delegate))
+    Ok(ProposalElector::new(elector, standing, delegate))
 }
 
-fn electors(list_page: ListPage, index: LogIndex) -> Reply {
+fn electors(list_page: ListPage<ProposalElector>, index: LogIndex) -> Reply {
     let list = ElectorList {
         electors: list_page.items,
         next_cursor: list_page.next_cursor,
@@ -271,11 +271,11 @@ fn electors(list_page: ListPage, index: LogIndex) -> Reply {
 /// Read the appeal against a decision
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::APPEAL.template(),
+    path = governance::APPEAL.template(),
     operation_id = "read_appeal",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The appeal, with everyone who has joined it", body = AppealBody)),
+    responses((status = 200, description = "The appeal, with everyone who has joined it", body = Appeal)),
 )]
 pub(crate) async fn appeal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
@@ -283,17 +283,17 @@ pub(crate) async fn appeal(call: &Call) -> HandlerResult {
     let appeal = query::appeal(&*view.archive, no)?;
     let appeal =
         appeal.ok_or_else(|| Problem::not_found(format!("nobody has appealed against {no}")))?;
-    Ok(Reply::json(&AppealBody::from(appeal)).at(view.index))
+    Ok(Reply::json(&Appeal::from(appeal)).at(view.index))
 }
 
 /// Read the report on a decision's effect
 #[utoipa::path(
     get,
-    path = aegis_answers::governance::EFFECTIVENESS.template(),
+    path = governance::EFFECTIVENESS.template(),
     operation_id = "read_effectiveness",
     tag = "governance",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The report", body = EffectivenessBody)),
+    responses((status = 200, description = "The report", body = Effectiveness)),
 )]
 pub(crate) async fn effectiveness(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
@@ -301,5 +301,5 @@ pub(crate) async fn effectiveness(call: &Call) -> HandlerResult {
     let report = query::effectiveness(&*view.archive, no)?;
     let report = report
         .ok_or_else(|| Problem::not_found(format!("there is no report on the effect of {no}")))?;
-    Ok(Reply::json(&EffectivenessBody::from(report)).at(view.index))
+    Ok(Reply::json(&Effectiveness::from(report)).at(view.index))
 }
