@@ -3,7 +3,6 @@
 
 pub(crate) mod analysis;
 pub(crate) mod approval_rules;
-pub(crate) mod approvals;
 pub(crate) mod audit;
 pub(crate) mod cluster;
 pub(crate) mod committee;

@@ -1,5 +1,7 @@
 //! Approvals: proposals in which selected agents permit exactly one action, once.
 
+use aegis_answers::approvals::{self, ApprovalDetails, ApprovalList};
+use aegis_answers::schema;
 use aegis_ledger::query::{self, ApprovalStatus, ApprovalView, ProposalFilter};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, LogIndex, Ordered, ProposalNo, ProposalType, Refusal, Status,
@@ -12,9 +14,7 @@ use super::certified::accepts_media_type;
 use super::long_poll::LongPoll;
 use super::submission;
 use crate::backend::Consistency;
-use crate::dto::approvals::{ApprovalBody, ApprovalList};
 use crate::dto::proposals::{OrderBody, ProposalRequest, SteppedBody, SubmittedBody};
-use crate::dto::schema;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -30,7 +30,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// May be called by an agent or an administrator.
 #[utoipa::path(
     post,
-    path = aegis_answers::approvals::ASK.template(),
+    path = approvals::ASK.template(),
     operation_id = "ask_for_approval",
     tag = "approvals",
     params(super::parameters::Idempotent),
@@ -46,7 +46,7 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
 /// Newest first. Only pending approvals are listed unless `status` is given.
 #[utoipa::path(
     get,
-    path = aegis_answers::approvals::LIST.template(),
+    path = approvals::LIST.template(),
     operation_id = "list_approvals",
     tag = "approvals",
     params(
@@ -79,8 +79,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             })
         });
         let approvals = approvals.collect::<Result<Vec<_>, _>>()?;
-        let list_page = ListPage::render(approvals, found.next, |approval| {
-            Ok((approval.record.no, ApprovalBody::from(approval)))
+        let list_page = ListPage::fill(approvals, found.next, |approval| {
+            Ok((approval.record.no, ApprovalDetails::from(approval)))
         })?;
         Ok(ApprovalList {
             approvals: list_page.items,
@@ -117,7 +117,7 @@ fn statuses(filter: &str) -> Option<Vec<Status>> {
 /// over. Clients that accept `text/html`, like browsers, are redirected to the approval's web page.
 #[utoipa::path(
     get,
-    path = aegis_answers::approvals::READ.template(),
+    path = approvals::READ.template(),
     operation_id = "read_approval",
     tag = "approvals",
     params(
@@ -125,7 +125,7 @@ fn statuses(filter: &str) -> Option<Vec<Status>> {
         ("wait" = inline(Option<schema::Seconds>), Query, description = "How long to wait for a change, at most 60 s"),
         super::parameters::ConsistencyParameter,
     ),
-    responses((status = 200, description = "The approval", body = ApprovalBody)),
+    responses((status = 200, description = "The approval", body = ApprovalDetails)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
@@ -137,7 +137,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             .header(LOCATION, page));
     }
     let (view, index) = read_or_wait(call, no).await?;
-    Ok(Reply::json(&ApprovalBody::from(view))
+    Ok(Reply::json(&ApprovalDetails::from(view))
         .header(VARY, HeaderValue::from_static("accept"))
         .at(index))
 }
@@ -185,7 +185,7 @@ async fn read_approval(
 /// May be called by the requester, an administrator or a manager of the space.
 #[utoipa::path(
     post,
-    path = aegis_answers::approvals::USE_ONCE.template(),
+    path = approvals::USE_ONCE.template(),
     operation_id = "use_approval",
     tag = "approvals",
     params(("id" = String, Path, description = "The approval's id"), super::parameters::Idempotent),
