@@ -2,7 +2,6 @@
 //! change of a record does not change what clients see.
 
 pub(crate) mod analysis;
-pub(crate) mod approval_rules;
 pub(crate) mod audit;
 pub(crate) mod cluster;
 pub(crate) mod committee;

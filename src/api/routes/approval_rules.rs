@@ -1,12 +1,12 @@
 //! Rules for approvals, and overrides of these rules.
 
-use aegis_ledger::{AgentId, Archive, Name, Principal, Refusal, query};
-
-use crate::dto::approval_rules::{
-    ApprovalRuleAnswer, ApprovalRuleBody, ApprovalRuleList, OverrideBody, OverrideList, Overrider,
+use aegis_answers::approval_rules::{
+    self, ApprovalRule, ApprovalRuleAnswer, ApprovalRuleList, Override, OverrideList, Overrider,
     RuledRequest,
 };
-use crate::dto::schema;
+use aegis_answers::schema;
+use aegis_ledger::{AgentId, Archive, Name, Principal, Refusal, query};
+
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -18,7 +18,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// The rules in force, sorted by space and name.
 #[utoipa::path(
     get,
-    path = aegis_answers::approval_rules::LIST.template(),
+    path = approval_rules::LIST.template(),
     operation_id = "list_approval_rules",
     tag = "approvals",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -31,8 +31,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let after = page.after.map(|RuleKey(key)| key);
         let found = query::approval_rules(archive, after.as_deref(), page.limit)?;
         let next = found.next.map(RuleKey);
-        let list_page = ListPage::render(found.items, next, |(key, rule)| {
-            Ok((RuleKey(key), ApprovalRuleBody::read(archive, rule)?))
+        let list_page = ListPage::fill(found.items, next, |(key, rule)| {
+            Ok((RuleKey(key), ApprovalRule::read(archive, rule)?))
         })?;
         Ok(ApprovalRuleList {
             rules: list_page.items,
@@ -48,7 +48,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// says which agents a request must ask.
 #[utoipa::path(
     get,
-    path = aegis_answers::approval_rules::READ.template(),
+    path = approval_rules::READ.template(),
     operation_id = "read_approval_rule",
     tag = "approvals",
     params(
@@ -91,7 +91,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             None => None,
         };
         Ok(ApprovalRuleAnswer {
-            rule: ApprovalRuleBody::read(archive, rule)?,
+            rule: ApprovalRule::read(archive, rule)?,
             overriders: overriders.into_iter().map(Overrider::from).collect(),
             request,
         })
@@ -114,7 +114,7 @@ fn check_requester(archive: &dyn Archive, requester: &AgentId) -> Result<(), Pro
 /// The newest signature comes first.
 #[utoipa::path(
     get,
-    path = aegis_answers::approval_rules::OVERRIDES.template(),
+    path = approval_rules::OVERRIDES.template(),
     operation_id = "list_approval_overrides",
     tag = "approvals",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -127,8 +127,8 @@ pub(crate) async fn overrides(call: &Call) -> HandlerResult {
         let before = page.after.map(|OverrideKey(key)| key);
         let found = query::overrides(archive, before, page.limit)?;
         let next = found.next.map(OverrideKey);
-        let list_page = ListPage::render(found.items, next, |(key, record)| {
-            Ok((OverrideKey(key), OverrideBody::from(record)))
+        let list_page = ListPage::fill(found.items, next, |(key, record)| {
+            Ok((OverrideKey(key), Override::from(record)))
         })?;
         Ok(OverrideList {
             overrides: list_page.items,
