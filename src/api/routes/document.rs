@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use bytes::Bytes;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CONTENT_SECURITY_POLICY, LOCATION};
@@ -19,7 +20,6 @@ use super::{
     committee, erasures, events, governance, node, proposals, results, rounds, search, spaces,
     steps, table, tokens, votes,
 };
-use crate::dto::erasures::ErasureOrderedBody;
 use crate::dto::schema::{NewPolicy, ProposalId, Thumbprint};
 use crate::problem::{Problem, ProblemBody};
 use crate::server::body::BodyRule;
@@ -73,7 +73,7 @@ use crate::server::route::{BASES, PathBase, declared};
     // Operations that always need a token override this. Whether reads need one depends on the node's settings.
     security((), ("token" = [])),
     // Schemas that no handler refers to.
-    components(schemas(ProposalStepped, ErasureOrderedBody, ProblemBody<'_>, NewPolicy, ProposalId, Thumbprint)),
+    components(schemas(ProposalStepped, ErasureOrdered, ProblemBody<'_>, NewPolicy, ProposalId, Thumbprint)),
     modifiers(&BearerToken, &LedgerOperations, &AsServed),
 )]
 struct PublicDocument;

@@ -1,11 +1,11 @@
 //! Orders to erase texts, and retention rules.
 
+use aegis_answers::erasures::{
+    self, Erasure, ErasureList, ErasureReceipt, RetentionRule, RetentionRuleList,
+};
+use aegis_answers::schema;
 use aegis_ledger::{AgentId, Archive, ErasureNo, query};
 
-use crate::dto::erasures::{
-    ErasureBody, ErasureList, ErasureReceiptBody, RetentionRuleBody, RetentionRuleList,
-};
-use crate::dto::schema;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -16,7 +16,7 @@ use crate::server::reply::{HandlerResult, Reply};
 /// The newest order comes first.
 #[utoipa::path(
     get,
-    path = aegis_answers::erasures::LIST.template(),
+    path = erasures::LIST.template(),
     operation_id = "list_erasures",
     tag = "governance",
     params(
@@ -33,8 +33,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let page = parameters.page::<ErasureNo>()?;
     let read = move |archive: &dyn Archive| {
         let found = query::erasures(archive, agent.as_ref(), page.after, page.limit)?;
-        let list_page = ListPage::render(found.items, found.next, |(no, order)| {
-            Ok((no, ErasureBody::new(no, &order)))
+        let list_page = ListPage::fill(found.items, found.next, |(no, order)| {
+            Ok((no, Erasure::new(no, &order)))
         })?;
         Ok(ErasureList {
             erasures: list_page.items,
@@ -50,11 +50,11 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 /// from their files.
 #[utoipa::path(
     get,
-    path = aegis_answers::erasures::READ.template(),
+    path = erasures::READ.template(),
     operation_id = "read_erasure",
     tag = "governance",
     params(("id" = String, Path, description = "The order's id", example = "erasure_12"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The order", body = ErasureReceiptBody)),
+    responses((status = 200, description = "The order", body = ErasureReceipt)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish()?;
@@ -64,7 +64,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let order = query::erasure(archive, no)?;
         let order = order.ok_or_else(|| Problem::unknown_erasure(&no.to_string()))?;
-        Ok(ErasureReceiptBody::read(archive, no, &order, members)?)
+        Ok(ErasureReceipt::read(archive, no, &order, members)?)
     };
     call.answer(consistency, read).await
 }
@@ -72,7 +72,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// List the rules that erase texts automatically
 #[utoipa::path(
     get,
-    path = aegis_answers::erasures::RULES.template(),
+    path = erasures::RULES.template(),
     operation_id = "list_retention_rules",
     tag = "governance",
     params(super::parameters::ConsistencyParameter),
@@ -81,6 +81,6 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 pub(crate) async fn rules(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let rules = query::retention_rules(&*view.archive)?.into_iter();
-    let rules = rules.map(RetentionRuleBody::from).collect();
+    let rules = rules.map(RetentionRule::from).collect();
     Ok(Reply::json(&RetentionRuleList { rules }).at(view.index))
 }

@@ -4,6 +4,7 @@ use std::io;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
+use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_ledger::{LogIndex, Receipt};
 use bytes::Bytes;
@@ -14,7 +15,6 @@ use http::{HeaderName, HeaderValue, StatusCode};
 use hyper::body::{Frame, SizeHint};
 use serde::Serialize;
 
-use crate::dto::erasures::ErasureOrderedBody;
 use crate::dto::text::{Text, Time};
 use crate::edge::Edge;
 use crate::problem::Problem;
@@ -40,7 +40,7 @@ impl Reply {
                 proposal_id: Text(proposal),
                 status: status.into(),
             }),
-            Receipt::ErasureOrdered { erasure, due } => Self::json(&ErasureOrderedBody {
+            Receipt::ErasureOrdered { erasure, due } => Self::json(&ErasureOrdered {
                 erasure_id: Text(erasure),
                 due_at: Time(due),
             }),
