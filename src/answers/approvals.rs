@@ -11,13 +11,14 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::page;
-use crate::path::{ApiPath, Raw, Target};
+use crate::path::{ApiPath, Target};
+use crate::proposals::{ProposalStepped, ProposalSubmitted};
 use crate::values::{Extensible, Text, Time};
 
-pub const ASK: ApiPath<Raw> = ApiPath::new("/approvals");
+pub const ASK: ApiPath<ProposalSubmitted> = ApiPath::new("/approvals");
 pub const LIST: ApiPath<ApprovalList> = ApiPath::new("/approvals");
 pub const READ: ApiPath<ApprovalDetails> = ApiPath::new("/approvals/{id}");
-pub const USE_ONCE: ApiPath<Raw> = ApiPath::new("/approvals/{id}/use");
+pub const USE_ONCE: ApiPath<ProposalStepped> = ApiPath::new("/approvals/{id}/use");
 
 /// Selects the approvals of a list by their status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

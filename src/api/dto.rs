@@ -5,7 +5,6 @@ pub(crate) mod analysis;
 pub(crate) mod audit;
 pub(crate) mod cluster;
 pub(crate) mod committee;
-pub(crate) mod proposals;
 pub(crate) mod text;
 
 pub(crate) use aegis_answers::schema;

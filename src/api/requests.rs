@@ -2,5 +2,6 @@
 
 pub(crate) mod agents;
 pub(crate) mod proposals;
+pub(crate) mod time;
 pub(crate) mod tokens;
 pub(crate) mod votes;

@@ -10,8 +10,8 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-use crate::dto::text::parse_time;
 use crate::problem::Problem;
+use crate::requests::time::parse_time;
 
 /// An agent to register.
 #[derive(Deserialize, ToSchema)]

@@ -11,8 +11,8 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-use crate::dto::text::parse_time;
 use crate::problem::Problem;
+use crate::requests::time::parse_time;
 
 /// A proposal to submit. Its document is this object without `signature`, in canonical form, and has at most 64 KiB.
 /// Instead of `secret`, the document has the setting in `metadata`.

@@ -3,8 +3,8 @@
 use aegis_answers::tokens::TokenRequest;
 use aegis_ledger::{TokenGrant, TokenHolder};
 
-use crate::dto::text::parse_end;
 use crate::problem::Problem;
+use crate::requests::time::parse_end;
 
 /// Converts the request into the ledger's command.
 pub(crate) fn grant(request: TokenRequest) -> Result<TokenGrant, Problem> {

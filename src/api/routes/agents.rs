@@ -13,9 +13,9 @@ use aegis_ledger::{
 use http::StatusCode;
 
 use crate::backend::Consistency;
-use crate::dto::proposals::OrderBody;
 use crate::problem::Problem;
 use crate::requests::agents::{KeyRequest, RegisterBatch, RegisterRequest, ReportRequest};
+use crate::requests::proposals::OrderBody;
 use crate::server::call::{Call, parse_json};
 use crate::server::page::ListPage;
 use crate::server::reply::{HandlerResult, Reply};

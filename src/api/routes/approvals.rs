@@ -1,6 +1,7 @@
 //! Approvals: proposals in which selected agents permit exactly one action, once.
 
 use aegis_answers::approvals::{self, ApprovalDetails, ApprovalList};
+use aegis_answers::proposals::{ProposalStepped, ProposalSubmitted};
 use aegis_answers::schema;
 use aegis_ledger::query::{self, ApprovalStatus, ApprovalView, ProposalFilter};
 use aegis_ledger::{
@@ -14,8 +15,8 @@ use super::certified::accepts_media_type;
 use super::long_poll::LongPoll;
 use super::submission;
 use crate::backend::Consistency;
-use crate::dto::proposals::{OrderBody, ProposalRequest, SteppedBody, SubmittedBody};
 use crate::problem::Problem;
+use crate::requests::proposals::{OrderBody, ProposalRequest};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::reply::{HandlerResult, Reply};
@@ -35,7 +36,7 @@ use crate::server::reply::{HandlerResult, Reply};
     tag = "approvals",
     params(super::parameters::Idempotent),
     request_body = ProposalRequest,
-    responses((status = 201, description = "The request was submitted", body = SubmittedBody)),
+    responses((status = 201, description = "The request was submitted", body = ProposalSubmitted)),
 )]
 pub(crate) async fn ask(call: &Call) -> HandlerResult {
     submission::submit(call, &[("type", r#""approval""#)]).await
@@ -190,7 +191,7 @@ async fn read_approval(
     tag = "approvals",
     params(("id" = String, Path, description = "The approval's id"), super::parameters::Idempotent),
     request_body(content = OrderBody, description = "The signed command. Without a committee, it can be left out."),
-    responses((status = 200, description = "The approval is used now", body = SteppedBody)),
+    responses((status = 200, description = "The approval is used now", body = ProposalStepped)),
 )]
 pub(crate) async fn use_once(call: &Call) -> HandlerResult {
     let (proposal, step) = (call.proposal()?, Step::Execute);

@@ -5,8 +5,8 @@ use aegis_answers::{Text, Time, schema};
 use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{Archive, ArchiveError, Category, Level};
 
-use crate::dto::text::parse_time;
 use crate::problem::Problem;
+use crate::requests::time::parse_time;
 use crate::search::{FoundIn, Search, SearchPattern, SearchPosition, SearchedTexts, TextMatch};
 use crate::server::call::Call;
 use crate::server::page::ListPage;

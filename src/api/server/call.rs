@@ -20,10 +20,10 @@ use super::query::Query;
 use super::reply::{HandlerResult, Reply};
 use super::route::declared;
 use crate::backend::{Backend, Consistency, LedgerView, NodeNumber};
-use crate::dto::proposals::OrderBody;
 use crate::edge::Edge;
 use crate::page_reader::PageReader;
 use crate::problem::Problem;
+use crate::requests::proposals::OrderBody;
 use crate::service::{ApiCaller, CallerIdentity, Service};
 use crate::shares::Holder;
 

@@ -6,6 +6,7 @@ use std::task::{Context, Poll};
 
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
+use aegis_answers::{Text, Time};
 use aegis_ledger::{LogIndex, Receipt};
 use bytes::Bytes;
 use futures::Stream as _;
@@ -15,7 +16,6 @@ use http::{HeaderName, HeaderValue, StatusCode};
 use hyper::body::{Frame, SizeHint};
 use serde::Serialize;
 
-use crate::dto::text::{Text, Time};
 use crate::edge::Edge;
 use crate::problem::Problem;
 
