@@ -195,3 +195,25 @@ fn links_in_documents_have_existing_targets() {
         }
     }
 }
+
+/// A link whose text is the name of an item, such as `Ledger::apply`, must lead to the file that defines the item.
+#[test]
+fn the_tour_of_the_code_links_to_definitions() {
+    let tour = read("docs/architecture.md");
+    let mut checked = 0_u32;
+    for link in tour.split("[`").skip(1) {
+        let (item, rest) = link.split_once("`](").unwrap();
+        let (path, _) = rest.split_once(')').unwrap();
+        let code = read(&format!("docs/{path}"));
+        let words: Vec<_> = code
+            .split(|c: char| !c.is_alphanumeric() && c != '_')
+            .collect();
+        let name = item.rsplit("::").next().unwrap();
+        let is_defined = ["fn", "struct", "enum", "trait", "const"]
+            .into_iter()
+            .any(|kind| words.windows(2).any(|pair| pair == [kind, name]));
+        assert!(is_defined, "{path} does not define {item}");
+        checked += 1;
+    }
+    assert!(checked > 30, "only {checked} links were found");
+}
