@@ -4,12 +4,14 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::{agents, approvals};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::{Act, AgentId, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
 use http::Method;
 use serde_json::{Map, Value, json};
 
+use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::{Client, NodeAnswer, WriteName, segment};
 use crate::numbering::Numbering;
@@ -118,10 +120,10 @@ impl Client {
         proposal: ProposalNo,
         step: Step,
         signer: Option<&CommandSigner<'_>>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<ProposalStepped>, ClientError> {
         let path = format!("/proposals/{proposal}/{}", step.kind());
         let request = CommandRequest::post(&path, Map::new(), Ordered::Step { proposal, step });
-        self.command(&request, signer).await
+        Answer::parse(self.command(&request, signer).await?)
     }
 
     /// Marks an approval as used. A second use is refused.
@@ -129,11 +131,11 @@ impl Client {
         &self,
         proposal: ProposalNo,
         signer: Option<&CommandSigner<'_>>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<ProposalStepped>, ClientError> {
         let (path, step) = (approvals::USE_ONCE.of(proposal), Step::Execute);
         let command = Ordered::Step { proposal, step };
         let request = CommandRequest::post(path.as_str(), Map::new(), command);
-        self.command(&request, signer).await
+        Answer::parse(self.command(&request, signer).await?)
     }
 
     /// Removes an agent for good.

@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{approvals, proposals};
+use aegis_answers::approvals;
+use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_crypto::{Digest, canonicalize};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
+use crate::answer::Answer;
 use crate::error::ClientError;
-use crate::nodes::{Client, NodeAnswer};
+use crate::nodes::Client;
 use crate::statements::{Signer, signed_document};
 
 /// The deepest nesting of a document that the ledger accepts.
@@ -59,9 +61,14 @@ impl<Id: Ord + Serialize, Action: Serialize> ApprovalRequest<'_, Id, Action> {
 
 impl Client {
     /// Submits a proposal without a signature, in the name of the token's owner.
-    pub async fn submit(&self, document: &impl Serialize) -> Result<NodeAnswer, ClientError> {
-        let target = proposals::SUBMIT.target();
-        self.post_once(target.as_str(), document).await
+    pub async fn submit(
+        &self,
+        document: &impl Serialize,
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
+        Answer::parse(
+            self.post_once(proposals::SUBMIT.template(), document)
+                .await?,
+        )
     }
 
     /// Signs and submits a proposal. `document` is the text of a JSON object.
@@ -69,7 +76,7 @@ impl Client {
         &self,
         document: &str,
         author: Signer<'_>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         let document = canonical(document)?;
         self.submit_signed_for(self.cluster_id().await?, &document, author)
             .await
@@ -81,10 +88,9 @@ impl Client {
         cluster_id: Digest,
         document: &str,
         author: Signer<'_>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         let body = signed(cluster_id, document, author)?;
-        self.post_same(proposals::SUBMIT.target().as_str(), &body)
-            .await
+        Answer::parse(self.post_same(proposals::SUBMIT.template(), &body).await?)
     }
 
     /// Signs and submits a request for approval.
@@ -93,10 +99,9 @@ impl Client {
         cluster_id: Digest,
         request: &ApprovalRequest<'_, impl Ord + Serialize, impl Serialize>,
         requester: Signer<'_>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         let body = signed(cluster_id, &request.document()?.to_string(), requester)?;
-        self.post_same(approvals::ASK.target().as_str(), &body)
-            .await
+        Answer::parse(self.post_same(approvals::ASK.template(), &body).await?)
     }
 }
 

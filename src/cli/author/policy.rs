@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use aegis_answers::{ClusterStatus, ProposalReceipt};
+use aegis_answers::ClusterStatus;
 use aegis_client::{Client, segment};
 use aegis_ledger::{Level, Policy};
 use clap::Subcommand;
@@ -105,13 +105,13 @@ async fn upgrade(
     });
     let answer = author.submit(client, &document.to_string()).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    let receipt: ProposalReceipt = answer.read()?;
-    let id = plain(&receipt.proposal_id);
-    context
-        .console
-        .line(format_args!("{id} {}: {names}", plain(&receipt.status)))
+    let id = answer.proposal_id;
+    context.console.line(format_args!(
+        "{id} {}: {names}",
+        plain(&answer.status.to_string())
+    ))
 }
 
 /// Formats a rule of a policy.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::ProposalReceipt;
-use aegis_client::{Client, DOCUMENT_DEPTH_MAX, NodeAnswer, Signer};
+use aegis_answers::proposals::ProposalSubmitted;
+use aegis_client::{Answer, Client, DOCUMENT_DEPTH_MAX, Signer};
 use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
@@ -87,7 +87,11 @@ impl Author {
     }
 
     /// Submits a document as the author.
-    pub(crate) async fn submit(&self, client: &Client, text: &str) -> Result<NodeAnswer, Failure> {
+    pub(crate) async fn submit(
+        &self,
+        client: &Client,
+        text: &str,
+    ) -> Result<Answer<ProposalSubmitted>, Failure> {
         let document = self.document(client, text).await?;
         self.send(client, &document).await
     }
@@ -102,7 +106,7 @@ impl Author {
         &self,
         client: &Client,
         document: &str,
-    ) -> Result<NodeAnswer, Failure> {
+    ) -> Result<Answer<ProposalSubmitted>, Failure> {
         if let (Some(id), Some(path)) = (&self.agent, &self.key) {
             let key = secret::read_key(path).map_err(Failure::failed)?;
             return Ok(client
@@ -259,29 +263,28 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     let client = context.client()?;
     args.settings.check_level(&client).await?;
     let submitted = args.author.submit(&client, &text).await;
-    let answer = submitted.map_err(|failure| {
+    let receipt = submitted.map_err(|failure| {
         let found = canonical(&text).map(|document| check(&text, &document));
         match (failure.refusal(), found) {
             (Some(_), Ok(Err(refusal))) => Failure::new(failure.exit(), refusal),
             _ => failure,
         }
     })?;
-    let receipt: ProposalReceipt = answer.read()?;
+    let id = receipt.proposal_id.to_string();
     if args.settings.is_secret() {
         let console = &mut context.console;
         console.note(format_args!("the vote is {SECRET_VOTE}"))?;
-        steps::warn_of_missing_shares(console, &client, &receipt.proposal_id).await?;
+        steps::warn_of_missing_shares(console, &client, &id).await?;
     }
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&receipt.raw);
     }
-    let id = plain(&receipt.proposal_id);
     if args.quiet {
         return context.console.line(id);
     }
     context.console.line(format_args!(
         "{id} {}\ndigest {}",
-        plain(&receipt.status),
+        plain(&receipt.status.to_string()),
         receipt.digest
     ))?;
     match args.settings.describe_opening() {

@@ -1,7 +1,8 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
-use aegis_answers::{ProposalDetails, SteppedReceipt};
-use aegis_client::{Client, NodeAnswer, segment};
+use aegis_answers::ProposalDetails;
+use aegis_answers::proposals::ProposalStepped;
+use aegis_client::{Answer, Client, segment};
 use aegis_explain::missing_shares;
 use aegis_ledger::{Ordered, ProposalNo, Step};
 use clap::Args;
@@ -27,7 +28,7 @@ pub(crate) async fn take(
     by: &OrderSigner,
     proposal: ProposalNo,
     step: Step,
-) -> Result<NodeAnswer, Failure> {
+) -> Result<Answer<ProposalStepped>, Failure> {
     let (token_file, command) = (
         context.global.token_file.as_deref(),
         Ordered::Step { proposal, step },
@@ -49,13 +50,12 @@ impl StepArgs {
             warn_of_missing_shares(&mut context.console, client, &proposal).await?;
         }
         if context.wants_json() {
-            return context.show_json(&answer);
+            return context.show_json(&answer.raw);
         }
-        let receipt: SteppedReceipt = answer.read()?;
         context.console.line(format_args!(
             "{} {}",
-            plain(&receipt.proposal_id),
-            plain(&receipt.status)
+            answer.proposal_id,
+            plain(&answer.status.to_string())
         ))
     }
 }

@@ -24,12 +24,11 @@ mod ticket;
 use std::env;
 use std::path::PathBuf;
 
-use aegis_answers::ProposalReceipt;
 use aegis_client::{ApprovalRequest, Client};
 use aegis_crypto::Digest;
 use aegis_explain::approval::listed;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{AgentId, IdError, Name, ProposalNo};
+use aegis_ledger::{AgentId, IdError, Name};
 use clap::Args;
 use jiff::Timestamp;
 use serde_json::json;
@@ -214,14 +213,10 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
         ticket::remove(ticket)?;
     }
-    let sent: ProposalReceipt = match sent {
-        Ok(answer) => answer.read()?,
+    let id = match sent {
+        Ok(answer) => *answer.proposal_id,
         Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
     };
-    let id: ProposalNo = sent
-        .proposal_id
-        .parse()
-        .map_err(Failure::context("the node's answer"))?;
     let (need, of) = (asked.need, listed(&asked.approvers));
     context
         .console

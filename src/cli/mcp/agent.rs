@@ -236,7 +236,7 @@ impl ModelAgent {
     async fn submit(&self, document: &str) -> Result<Value, Failure> {
         let document = document_of(&self.client, Some(&self.id), document).await?;
         let answer = self.client.submit_signed(&document, self.signer()).await?;
-        Ok(answer.read()?)
+        Ok(answer.raw.read()?)
     }
 
     /// Returns the approval with this id, or `None` if the id belongs to something else.

@@ -6,9 +6,9 @@ mod keys;
 use std::fmt::{Display, Write as _};
 use std::path::{Path, PathBuf};
 
+use aegis_answers::proposals::ProposalSubmitted;
 use aegis_answers::{
-    ClusterNode, ClusterStatus, CommitteeEvidence, CommitteeOverview, ProposalReceipt,
-    SeatContradiction, SeatStatus,
+    ClusterNode, ClusterStatus, CommitteeEvidence, CommitteeOverview, SeatContradiction, SeatStatus,
 };
 use aegis_client::{Client, segment};
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
@@ -407,7 +407,7 @@ pub(crate) async fn propose_key(
     author: &Author,
     name: &SeatName,
     key: Jwk,
-) -> Result<ProposalReceipt, Failure> {
+) -> Result<ProposalSubmitted, Failure> {
     let change = SeatChange {
         kind: "rotate",
         name,
@@ -417,7 +417,7 @@ pub(crate) async fn propose_key(
     let answer = author
         .submit(client, &change.document().to_string())
         .await?;
-    Ok(answer.read()?)
+    Ok(answer.value)
 }
 
 /// The title of a proposal that gives a seat another key.
@@ -482,15 +482,14 @@ impl<'c> SeatChange<'c> {
             None => failure,
         })?;
         if context.wants_json() {
-            return context.show_json(&answer);
+            return context.show_json(&answer.raw);
         }
-        let receipt: ProposalReceipt = answer.read()?;
-        context.console.line(self.describe_proposal(&receipt))
+        context.console.line(self.describe_proposal(&answer))
     }
 
     /// Describes the proposal, and the steps that follow it.
-    fn describe_proposal(&self, receipt: &ProposalReceipt) -> String {
-        let (id, name) = (plain(&receipt.proposal_id), self.name);
+    fn describe_proposal(&self, receipt: &ProposalSubmitted) -> String {
+        let (id, name) = (receipt.proposal_id, self.name);
         let what = match (self.kind, self.key) {
             ("add", Some(key)) => {
                 format!("adds seat {name} with key {}", key.public_key().kid())
@@ -500,7 +499,7 @@ impl<'c> SeatChange<'c> {
         };
         let mut text = format!(
             "{id} {}: {what}.\nIt takes effect once it is approved and certified, which `aegis results {id}` shows.",
-            plain(&receipt.status)
+            plain(&receipt.status.to_string())
         );
         let from = self.file.map_or_else(
             || "the private key".to_owned(),

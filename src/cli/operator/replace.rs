@@ -307,11 +307,10 @@ async fn give_seat(
         .await?;
     let id = match open.into_iter().find(|proposal| proposal.title == title) {
         Some(proposal) => proposal.proposal_id,
-        None => {
-            propose_key(client, &args.author, name, key)
-                .await?
-                .proposal_id
-        }
+        None => propose_key(client, &args.author, name, key)
+            .await?
+            .proposal_id
+            .to_string(),
     };
     let id = plain(&id);
     context.console.line(format_args!(

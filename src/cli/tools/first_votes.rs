@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{Proposal, ProposalReceipt};
+use aegis_answers::Proposal;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_files::secret;
@@ -47,9 +47,8 @@ impl FirstVotes {
             document["electorate"] = json!(electorate);
             document["voting_period_s"] = json!(OPEN_S);
             document["open"] = json!(true);
-            let receipt = client.submit(&document).await?;
-            let receipt: ProposalReceipt = receipt.read()?;
-            let ballot = CheckedBallotForm::read(&client, &receipt.proposal_id).await?;
+            let id = client.submit(&document).await?.proposal_id.to_string();
+            let ballot = CheckedBallotForm::read(&client, &id).await?;
             for (guest, answer) in guests.iter().zip(answers) {
                 let key = secret::read_key(&guest.key_file).map_err(Failure::failed)?;
                 let signer = Signer {

@@ -3,7 +3,7 @@
 //! They are guests of the first one, so no other proposal asks them or waits for them, even if the command is killed
 //! before it can remove them. Their keys are never stored.
 
-use aegis_answers::{ClusterStatus, ProposalReceipt};
+use aegis_answers::ClusterStatus;
 use aegis_client::{Client, CommandSigner, NewAgent, Signer, SigningRules};
 use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
@@ -128,10 +128,11 @@ impl<'c> TemporaryAgents<'c> {
     /// Submits a proposal in the host's name.
     pub(crate) async fn propose(&self, document: &Value) -> Result<ProposalNo, Failure> {
         let (document, host) = (document.to_string(), self.host()?.signer());
-        let submitted = self.client.submit_signed(&document, host).await?;
-        let receipt: ProposalReceipt = submitted.read()?;
-        let proposal = receipt.proposal_id.parse::<ProposalNo>();
-        proposal.map_err(Failure::context("the node's receipt"))
+        Ok(*self
+            .client
+            .submit_signed(&document, host)
+            .await?
+            .proposal_id)
     }
 
     /// Takes a step of a proposal's lifecycle, such as cancelling it, in the host's name.

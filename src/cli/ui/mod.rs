@@ -306,7 +306,6 @@ impl UiServer {
         };
         let document = document_of(self.client(), Some(&self.agent), &document).await?;
         let answer = self.client().submit_signed(&document, signer).await?;
-        let receipt: aegis_answers::ProposalReceipt = answer.read()?;
-        Ok(format!("/{}", receipt.proposal_id))
+        Ok(format!("/{}", answer.proposal_id))
     }
 }

@@ -3,7 +3,6 @@
 //! One agent sends a request. Two others read and approve it as soon as they know its id. Then the certificate is
 //! verified against the genesis document. The measured time includes all of this, also the signing.
 
-use aegis_answers::ProposalReceipt;
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, VoterInput};
 use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, Choice, Outcome};
@@ -161,9 +160,8 @@ impl ApprovalMeasurement<'_> {
         let asked = self
             .client
             .request_approval(self.cluster, &asking, self.asks.signer());
-        let receipt: ProposalReceipt = asked.await?.read()?;
         Ok(AskedApproval {
-            id: receipt.proposal_id,
+            id: asked.await?.proposal_id.to_string(),
             document: Digest::of(&document),
         })
     }

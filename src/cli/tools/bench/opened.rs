@@ -2,7 +2,6 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use aegis_answers::ProposalReceipt;
 use aegis_client::Client;
 use aegis_ledger::{ProposalNo, Step};
 use serde_json::{Value, json};
@@ -36,9 +35,9 @@ impl OpenedProposals {
         if is_secret {
             document["secret"] = true.into();
         }
-        let receipt: ProposalReceipt = client.submit(&document).await?.read()?;
-        self.add(&receipt.proposal_id)?;
-        Ok(receipt.proposal_id)
+        let id = *client.submit(&document).await?.proposal_id;
+        self.all().push(id);
+        Ok(id.to_string())
     }
 
     /// Adds a proposal that the caller has opened.

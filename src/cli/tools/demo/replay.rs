@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_answers::{AcceptedVote, Proposal, ProposalReceipt, Results};
+use aegis_answers::{AcceptedVote, Proposal, Results};
 use aegis_client::{CheckedBallotForm, Client, VoterInput, certificate};
 use aegis_crypto::Digest;
 use aegis_ledger::{Choice, Genesis, Ordinal};
@@ -80,10 +80,9 @@ impl Replay<'_> {
         }
         let document = self.document(column);
         let submitted = client.submit_signed_for(self.cluster_id, &document, author.signer());
-        let receipt: ProposalReceipt = submitted.await?.read()?;
         Ok(Bill {
             column,
-            proposal_id: receipt.proposal_id,
+            proposal_id: submitted.await?.proposal_id.to_string(),
         })
     }
 
