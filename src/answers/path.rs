@@ -99,6 +99,15 @@ impl<A> Target<A> {
         }
     }
 
+    /// The same request, for a reader that only passes the answer's bytes on.
+    #[must_use]
+    pub fn unparsed(self) -> Target<Raw> {
+        Target {
+            text: self.text,
+            answer: PhantomData,
+        }
+    }
+
     /// Lets the node answer from its own data, without asking the leader.
     #[must_use]
     pub fn stale(self) -> Self {

@@ -5,6 +5,7 @@ mod session;
 
 use std::sync::Arc;
 
+use aegis_answers::{Raw, Target};
 use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage};
 use axum::body::Body;
 use axum::extract::Request;
@@ -155,9 +156,9 @@ struct OwnRoutes {
 }
 
 impl Api for OwnRoutes {
-    fn get<'a>(&'a self, path: &'a str) -> BoxFuture<'a, Result<Bytes, ApiError>> {
+    fn get<'a>(&'a self, target: &'a Target<Raw>) -> BoxFuture<'a, Result<Bytes, ApiError>> {
         async move {
-            let answer = self.routes.get(&self.head, path).await;
+            let answer = self.routes.get(&self.head, target.as_str()).await;
             answer.map_err(|error| ApiError {
                 status: error.status.as_u16(),
                 code: error.code,

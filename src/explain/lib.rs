@@ -10,8 +10,9 @@ mod cluster;
 mod comparison;
 mod decision;
 mod diagnosis;
+mod old_results;
 mod option_count;
-mod results;
+pub mod results;
 mod rules;
 mod secret;
 mod sentence;
@@ -29,11 +30,11 @@ pub use diagnosis::{
     ApiFault, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, new_node,
     read_metrics,
 };
+pub use old_results::{
+    given_keys, hidden, percent, quorum, series_text, support, tie, why_left_out, withheld,
+};
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
-};
-pub use results::{
-    given_keys, hidden, percent, quorum, series_text, support, tie, why_left_out, withheld,
 };
 pub use rules::rules;
 pub use secret::{closed_round, missing_shares, repeated_round};

@@ -1,46 +1,46 @@
 //! Explains the result of a vote: the turnout, the quorum, the threshold and ties.
 
-use aegis_answers::{GivenKeyCounts, Results, SeriesPosition};
-use aegis_ledger::Ppb;
+use aegis_answers::Extensible;
+use aegis_answers::proposals::SeriesPosition;
+use aegis_answers::results::{GivenKeyCounts, ProposalResults};
+use aegis_ledger::{EvidenceKind, Method, Outcome, Ppb, Status};
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
-pub fn why_left_out(kind: &str) -> &'static str {
-    match kind {
-        "equivocation" => "signed two ballots that differ under the same number",
-        "extreme_confidence" => "is completely sure, but gives hardly any reason",
-        "thin_justification" => "gives hardly any reason",
-        "low_reputation" => "has a reputation below the policy's threshold",
-        "analysed" => "an analyser finds the ballot suspicious",
+pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> &'static str {
+    match kind.known() {
+        Some(EvidenceKind::Equivocation) => "signed two ballots that differ under the same number",
+        Some(EvidenceKind::ExtremeConfidence) => "is completely sure, but gives hardly any reason",
+        Some(EvidenceKind::ThinJustification) => "gives hardly any reason",
+        Some(EvidenceKind::LowReputation) => "has a reputation below the policy's threshold",
+        Some(EvidenceKind::Analysed) => "an analyser finds the ballot suspicious",
         _ => "there is evidence against the ballot",
     }
 }
 
 /// Writes a share from 0 to 1 as a percentage, truncated to one decimal.
 #[must_use]
-pub fn percent(share: &str) -> String {
-    let share = Ppb::unit(share).map_or(0, |share| share.0);
+pub fn percent(Ppb(share): Ppb) -> String {
     format!("{}.{} %", share / 10_000_000, share / 1_000_000 % 10)
 }
 
 /// Says how many of the counted votes are `for`, and how many are needed.
 #[must_use]
-pub fn support(results: &Results) -> String {
+pub fn support(results: &ProposalResults) -> String {
     let count = &results.results;
-    let (breakdown, needed) = (&count.breakdown, &results.threshold);
-    match results.method.as_str() {
-        "unanimous" => return "everybody who may vote must vote for it".to_owned(),
-        "k_of_n" => {
+    let (breakdown, needed) = (&count.breakdown, results.threshold.0);
+    match results.method.known() {
+        Some(Method::Unanimous) => return "everybody who may vote must vote for it".to_owned(),
+        Some(Method::KOfN) => {
             let (approved, needed) = (breakdown.r#for, count.quorum_required);
             return format!("{approved} approved; approvals needed: {needed}");
         }
         _ => {}
     }
-    let needed = Ppb::unit(needed.as_str()).unwrap_or_default();
     let needed = match needed.0 {
         500_000_000 => "more than half is needed".to_owned(),
         666_666_666 | 666_666_667 => "two thirds are needed".to_owned(),
-        _ => format!("{} is needed", percent(results.threshold.as_str())),
+        _ => format!("{} is needed", percent(needed)),
     };
     let counts_abstentions = results.abstain_in_threshold;
     let abstained = |abstained| if counts_abstentions { abstained } else { 0 };
@@ -54,27 +54,24 @@ pub fn support(results: &Results) -> String {
         return format!("nobody voted for or against; {needed}");
     }
     let by_heads = Ppb::fraction(breakdown.r#for.into(), all.into());
-    let by_power = count.weighted_results.as_ref().map_or(by_heads, |shares| {
-        let [favour, against, abstain] = [&shares.r#for, &shares.against, &shares.abstain]
-            .map(|share| Ppb::unit(share.as_str()).unwrap_or_default().0);
-        Ppb::fraction(
-            favour.into(),
-            (favour + against + abstained(abstain)).into(),
-        )
-    });
+    let shares = count.weighted_results;
+    let [favour, against, abstain] =
+        [shares.r#for, shares.against, shares.abstain].map(|share| share.0.0);
+    let counted = u128::from(favour) + u128::from(against) + u128::from(abstained(abstain));
+    let by_power = Ppb::fraction(favour.into(), counted);
     // Small differences mean nothing, since the API truncates shares to nine decimals.
     if by_heads.0.abs_diff(by_power.0) < 100 {
         let favour = breakdown.r#for;
         return format!("{favour} of {all} voted for it{who}; {needed}");
     }
-    let share = percent(&by_power.to_string());
+    let share = percent(by_power);
     format!("the votes for it have {share} of the voting power{who}; {needed}")
 }
 
 /// Says how many voted, whether that is a quorum, whether the abstentions made the difference, and whether the author
 /// chose the electors.
 #[must_use]
-pub fn quorum(results: &Results) -> String {
+pub fn quorum(results: &ProposalResults) -> String {
     let count = &results.results;
     let (voted, needed, abstained) = (
         count.total_votes,
@@ -85,7 +82,7 @@ pub fn quorum(results: &Results) -> String {
         0 => String::new(),
         delegated => format!(" ({delegated} through a delegate)"),
     };
-    let made = match (voted >= needed, count.status == "no_quorum") {
+    let made = match (voted >= needed, count.status == Status::NoQuorum) {
         (false, _) => format!("The quorum of {needed} is not reached"),
         (true, true) => {
             format!("The quorum of {needed} is not reached, because abstentions do not count")
@@ -106,15 +103,15 @@ pub fn quorum(results: &Results) -> String {
 
 /// Says what a tie between `for` and `against` means for the outcome.
 #[must_use]
-pub fn tie(results: &Results, outcome: Option<&str>) -> Option<String> {
-    let shares = results.results.weighted_results.as_ref()?;
+pub fn tie(results: &ProposalResults, outcome: Option<Outcome>) -> Option<String> {
+    let shares = results.results.weighted_results;
     let is_tie = results.full_result.is_none()
-        && shares.r#for.as_str() == shares.against.as_str()
+        && shares.r#for == shares.against
         && results.results.breakdown.r#for > 0;
     let rule = match outcome? {
         _ if !is_tie => return None,
-        "rejected" | "no_consensus" => "does not approve",
-        "approved" => "approves under this policy",
+        Outcome::Rejected | Outcome::NoConsensus => "does not approve",
+        Outcome::Approved => "approves under this policy",
         _ => return None,
     };
     Some(format!("`for` and `against` are equal: a tie {rule}."))
@@ -122,28 +119,28 @@ pub fn tie(results: &Results, outcome: Option<&str>) -> Option<String> {
 
 /// Says how long the votes on a proposal with this status stay hidden.
 #[must_use]
-pub fn hidden(status: &str) -> &'static str {
-    match status {
-        "voting" => "hidden until voting has ended",
-        "cancelled" => "hidden for good, because the vote was cancelled",
+pub fn hidden(status: &Extensible<Status>) -> &'static str {
+    match status.known() {
+        Some(Status::Voting) => "hidden until voting has ended",
+        Some(Status::Cancelled) => "hidden for good, because the vote was cancelled",
         _ => "hidden until the result is certified and no other round follows",
     }
 }
 
 /// Says why a result has no numbers of votes. Returns `None` if it has them.
 #[must_use]
-pub fn withheld(results: &Results) -> Option<String> {
+pub fn withheld(results: &ProposalResults) -> Option<String> {
     let status = &results.results.status;
     if results.hidden {
         return Some(format!("The answers are {}.", hidden(status)));
     }
-    let is_encrypted = results.secret && status == "no_quorum";
+    let is_encrypted = results.secret && *status == Status::NoQuorum;
     is_encrypted.then(|| "Not decrypted, since too few voted.".to_owned())
 }
 
 /// Says how many ballots are signed with keys that somebody else added during the vote, if there are any.
 #[must_use]
-pub fn given_keys(results: &Results) -> Option<String> {
+pub fn given_keys(results: &ProposalResults) -> Option<String> {
     let GivenKeyCounts { ballots, replacing } = results.given_keys?;
     Some(format!(
         "Ballots with a key that somebody else added for the voter during the vote: {ballots}, of which {replacing} \

@@ -1,6 +1,8 @@
 //! Explains how a vote is decided.
 
-use aegis_ledger::{Method, Terms};
+use aegis_ledger::{Method, Ppb, Terms};
+
+use crate::results::percent;
 
 /// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
 #[must_use]
@@ -81,7 +83,10 @@ fn share(threshold: &str) -> String {
         "2/3" => "at least two thirds".to_owned(),
         "0.75" | "3/4" => "at least three quarters".to_owned(),
         fraction if fraction.contains('/') => format!("at least {fraction}"),
-        decimal => format!("at least {}", crate::percent(decimal)),
+        decimal => format!(
+            "at least {}",
+            percent(Ppb::unit(decimal).unwrap_or_default())
+        ),
     }
 }
 

@@ -1,17 +1,19 @@
 //! Reads the API's answers.
 
+use aegis_answers::{Page, Raw, Target};
+use aegis_ledger::{Act, ProposalNo};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use serde::de::DeserializeOwned;
 
 /// The source of a page's data.
 pub trait Api: Send + Sync {
-    /// Sends a GET request to a path below the API's base path, with the reader's rights. Returns the answer's body.
-    fn get<'a>(&'a self, path: &'a str) -> BoxFuture<'a, Result<Bytes, ApiError>>;
+    /// Sends a GET request with the reader's rights. Returns the answer's body.
+    fn get<'a>(&'a self, target: &'a Target<Raw>) -> BoxFuture<'a, Result<Bytes, ApiError>>;
 
     /// Verifies a decision with the reader's own genesis document and counts its ballots again. `None` if this server
     /// cannot do that for the reader, because it is a node that the reader need not trust.
-    fn recount<'a>(&'a self, _proposal: &'a str) -> BoxFuture<'a, Option<RecountVerdict>> {
+    fn recount(&self, _proposal: ProposalNo) -> BoxFuture<'_, Option<RecountVerdict>> {
         Box::pin(std::future::ready(None))
     }
 }
@@ -53,35 +55,41 @@ impl ApiError {
 }
 
 /// Reads and parses an answer.
-pub(crate) async fn read<T: DeserializeOwned>(api: &dyn Api, path: &str) -> Result<T, ApiError> {
-    let body = api.get(path).await?;
-    serde_json::from_slice(&body).map_err(|error| ApiError::unreadable(path, &error))
+pub(crate) async fn read<A: DeserializeOwned>(
+    api: &dyn Api,
+    target: Target<A>,
+) -> Result<A, ApiError> {
+    let target = target.unparsed();
+    let body = api.get(&target).await?;
+    serde_json::from_slice(&body).map_err(|error| ApiError::unreadable(target.as_str(), &error))
 }
 
 /// Like `read`, but returns `None` if there is no such object, or the reader may not see it.
-pub(crate) async fn read_if_visible<T: DeserializeOwned>(
+pub(crate) async fn read_if_visible<A: DeserializeOwned>(
     api: &dyn Api,
-    path: &str,
-) -> Result<Option<T>, ApiError> {
-    match read(api, path).await {
+    target: Target<A>,
+) -> Result<Option<A>, ApiError> {
+    match read(api, target).await {
         Ok(found) => Ok(Some(found)),
         Err(error) if error.is_hidden() => Ok(None),
         Err(error) => Err(error),
     }
 }
 
-/// Encodes a text as one segment of a path.
-pub(crate) fn segment(text: &str) -> String {
-    // The form encoding writes a space as `+`, which means a plus sign in a path.
-    let encoded: String = form_urlencoded::byte_serialize(text.as_bytes()).collect();
-    encoded.replace('+', "%20")
+/// Reads the items of one page of a list. A list that the reader may not see has none.
+pub(crate) async fn visible_items<P: Page + DeserializeOwned>(
+    api: &dyn Api,
+    list: Target<P>,
+) -> Result<Vec<P::Item>, ApiError> {
+    let page = read_if_visible(api, list).await?;
+    Ok(page.map(|page| page.into_parts().0).unwrap_or_default())
 }
 
-/// Adds query parameters to a path.
-pub(crate) fn with_query(path: &str, parameters: &[(&str, &str)]) -> String {
-    let mut query = form_urlencoded::Serializer::new(String::new());
-    query.extend_pairs(parameters);
-    format!("{path}?{}", query.finish())
+/// The method and path to which a page's script sends an act.
+pub(crate) fn act_route(name: &str) -> String {
+    let act = Act::ALL.iter().find(|act| act.name == name);
+    let (method, path) = act.expect("templates name only declared acts").route();
+    format!("{method} {path}")
 }
 
 #[cfg(test)]
@@ -89,9 +97,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_cannot_add_segments_or_parameters_to_a_path() {
-        assert_eq!(segment("a/b c?d"), "a%2Fb%20c%3Fd");
-        let path = with_query("/agents", &[("limit", "1"), ("cursor", "a&b=c")]);
-        assert_eq!(path, "/agents?limit=1&cursor=a%26b%3Dc");
+    fn each_form_sends_its_act_to_the_route_of_this_act() {
+        let templates = concat!(
+            include_str!("templates/member.html"),
+            include_str!("templates/members.html")
+        );
+        let forms: Vec<_> = templates.split("data-act=\"").skip(1).collect();
+        assert!(!forms.is_empty());
+        for form in forms {
+            let (name, rest) = form.split_once('"').unwrap();
+            let route = format!(r#" data-route="{{{{ crate::api::act_route("{name}") }}}}""#);
+            assert!(rest.starts_with(&route), "{name}");
+            assert!(act_route(name).contains(" /"), "{name}");
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use aegis_answers::Time;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -9,6 +10,12 @@ use jiff::tz::TimeZone;
 /// A time, like `Friday 8 January, 17:05 UTC`. The year is left out if it is the present one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Moment(pub(crate) Timestamp);
+
+impl From<Time> for Moment {
+    fn from(time: Time) -> Self {
+        Self(time.timestamp())
+    }
+}
 
 impl fmt::Display for Moment {
     /// Writes a `time` element.

@@ -23,3 +23,14 @@ impl BrowserRequest<'_> {
             .map(|(_, value)| value.into_owned())
     }
 }
+
+/// The address of a page with the parameters that have a value, as a browser sends a form.
+pub(crate) fn link(page: &str, parameters: &[(&str, Option<&str>)]) -> String {
+    let mut query = form_urlencoded::Serializer::new(String::new());
+    query.extend_pairs(
+        parameters
+            .iter()
+            .filter_map(|(name, value)| Some((*name, (*value)?))),
+    );
+    format!("{page}?{}", query.finish())
+}

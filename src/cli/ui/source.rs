@@ -5,8 +5,9 @@ use std::io::Cursor;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use aegis_client::{Client, ClientError, segment};
-use aegis_ledger::{Founding, Genesis};
+use aegis_answers::{Raw, Target, results};
+use aegis_client::{Client, ClientError};
+use aegis_ledger::{Founding, Genesis, ProposalNo};
 use aegis_verify::{BundleFile, Check, Checks, Pin, VerifyError};
 use aegis_web::{Api, ApiError, RecountVerdict};
 use bytes::Bytes;
@@ -75,9 +76,9 @@ impl VerifiedNodes {
 }
 
 impl Api for VerifiedNodes {
-    fn get<'a>(&'a self, path: &'a str) -> BoxFuture<'a, Result<Bytes, ApiError>> {
+    fn get<'a>(&'a self, target: &'a Target<Raw>) -> BoxFuture<'a, Result<Bytes, ApiError>> {
         async move {
-            match self.client.get(path).await {
+            match self.client.fetch(target).await {
                 Ok(answer) => Ok(answer.body),
                 Err(ClientError::Refused(problem)) => Err(ApiError {
                     status: problem.status,
@@ -94,10 +95,9 @@ impl Api for VerifiedNodes {
         .boxed()
     }
 
-    fn recount<'a>(&'a self, proposal: &'a str) -> BoxFuture<'a, Option<RecountVerdict>> {
+    fn recount(&self, proposal: ProposalNo) -> BoxFuture<'_, Option<RecountVerdict>> {
         async move {
-            let path = format!("/proposals/{}/bundle", segment(proposal));
-            let bundle = match self.client.get(&path).await {
+            let bundle = match self.client.fetch(&results::BUNDLE.of(proposal)).await {
                 Ok(answer) => answer.body,
                 Err(error) => return Some(RecountVerdict::Impossible(error.to_string())),
             };

@@ -1,13 +1,14 @@
 //! A request for approval, with exactly the action that is to be approved.
 
-use aegis_answers::ApprovalDetails;
-use aegis_ledger::NamedRule;
+use aegis_answers::approvals::{self, ApprovalDetails};
+use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{AgentId, Lapse, NamedRule, ProposalNo};
 use askama::Template;
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
 use super::proposal::{SignedTexts, signed_members};
-use crate::api::{Api, ApiError, read, segment};
+use crate::api::{Api, ApiError, read};
 use crate::moment::{Moment, time_left};
 use crate::page::{HtmlPage, Shell};
 use crate::scripts::Script;
@@ -21,7 +22,7 @@ const LAST: [&str; 2] = ["environment", "PATH"];
 #[template(path = "approval.html")]
 struct ApprovalPage {
     shell: Shell,
-    id: String,
+    id: ProposalNo,
     title: String,
     description: String,
     requester: String,
@@ -56,33 +57,38 @@ struct ApproverRow {
     reason: Option<String>,
 }
 
-pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
-    let approval: ApprovalDetails = read(api, &format!("/approvals/{}", segment(id))).await?;
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    id: ProposalNo,
+) -> Result<HtmlPage, ApiError> {
+    let approval = read(api, approvals::READ.of(id)).await?;
+    let action = approval.action_fields();
+    let action =
+        action.map_err(|error| ApiError::unreadable("the action of an approval", &error))?;
     let now = Timestamp::now();
-    let is_pending = approval.status == "pending";
-    let (mark, state) = match approval.status.as_str() {
-        "pending" => ("is off", "Waits for answers"),
-        "approved" => ("is", "Approved, and not used yet"),
-        "used" => ("is", "Approved and used"),
+    let is_pending = approval.status == ApprovalStatus::Pending;
+    let (mark, state) = match approval.status.known() {
+        Some(ApprovalStatus::Pending) => ("is off", "Waits for answers"),
+        Some(ApprovalStatus::Approved) => ("is", "Approved, and not used yet"),
+        Some(ApprovalStatus::Used) => ("is", "Approved and used"),
         _ if approval.withdrawn => ("is no", "Withdrawn before it was used"),
         _ => ("is no", "Not approved"),
     };
-    let approved = approval
-        .approved_by
-        .len()
-        .saturating_sub(approval.lapsed.len());
+    let approved = approval.valid_approvals();
     let reader = shell.reader.as_deref();
-    let is_among = |ids: &[String]| reader.is_some_and(|reader| ids.iter().any(|id| id == reader));
+    let is_among =
+        |ids: &[AgentId]| reader.is_some_and(|reader| ids.iter().any(|id| id.as_str() == reader));
     let can_approve = is_pending && is_among(&approval.awaits);
     let can_refuse = is_pending && (can_approve || is_among(&approval.approved_by));
-    let voting: Option<SignedTexts> = match can_refuse {
-        true => Some(read(api, &format!("/proposals/{}/voting", segment(id))).await?),
+    let voting = match can_refuse {
+        true => Some(SignedTexts::read(api, id, false).await?),
         false => None,
     };
     let (signed, digest) = match &voting {
         Some(voting) => (
             signed_members(voting, &["title", "description"])?,
-            voting.digest()?,
+            voting.digest(),
         ),
         None => Default::default(),
     };
@@ -91,16 +97,17 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
         false => Script::Reading,
     };
     let own_answer = reader.and_then(|reader| own_answer(&approval, reader));
+    let until = approval.until.timestamp();
     let page = ApprovalPage {
         people: people(&approval),
-        action: fields(&approval.action),
+        action: fields(&action),
         mark,
         state,
         progress: format!("{approved} of {} approvals so far.", approval.need),
-        until: is_pending.then(|| (Moment(approval.until), time_left(approval.until, now))),
-        use_until: approval.use_until.map(Moment),
-        rule: approval.rule,
-        id: approval.approval_id,
+        until: is_pending.then(|| (Moment(until), time_left(until, now))),
+        use_until: approval.use_until.map(Moment::from),
+        rule: approval.rule.map(NamedRule::from),
+        id,
         title: approval.title,
         description: approval.description,
         requester: approval.requester,
@@ -117,11 +124,8 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
 
 /// Says what the reader has answered, and what that means.
 fn own_answer(approval: &ApprovalDetails, reader: &str) -> Option<OwnAnswer> {
-    let is_among = |ids: &[String]| ids.iter().any(|id| id == reader);
-    let approved = approval
-        .approved_by
-        .len()
-        .saturating_sub(approval.lapsed.len());
+    let is_among = |ids: &[AgentId]| ids.iter().any(|id| id.as_str() == reader);
+    let approved = approval.valid_approvals();
     let missing = usize::try_from(approval.need)
         .unwrap_or(usize::MAX)
         .saturating_sub(approved);
@@ -135,7 +139,7 @@ fn own_answer(approval: &ApprovalDetails, reader: &str) -> Option<OwnAnswer> {
         return Some(OwnAnswer {
             heading: "You have approved",
             detail: match missing {
-                _ if approval.status != "pending" => String::new(),
+                _ if approval.status != ApprovalStatus::Pending => String::new(),
                 0 => "Enough people have approved.".to_owned(),
                 1 => "One more person has to approve. Until then you can take it back.".to_owned(),
                 more => {
@@ -144,9 +148,11 @@ fn own_answer(approval: &ApprovalDetails, reader: &str) -> Option<OwnAnswer> {
             },
         });
     }
-    (approval.requester == reader && approval.status == "pending").then(|| OwnAnswer {
-        heading: "You asked for this",
-        detail: "Others decide.".to_owned(),
+    (approval.requester == reader && approval.status == ApprovalStatus::Pending).then(|| {
+        OwnAnswer {
+            heading: "You asked for this",
+            detail: "Others decide.".to_owned(),
+        }
     })
 }
 
@@ -158,11 +164,14 @@ fn people(approval: &ApprovalDetails) -> Vec<ApproverRow> {
     ];
     let people = answers.into_iter().flat_map(|(ids, mark, answer)| {
         ids.iter().map(move |id| ApproverRow {
-            name: id.clone(),
+            name: id.to_string(),
             mark,
-            answer: match approval.lapsed.get(id).map(String::as_str) {
+            answer: match approval.lapsed.get(id) {
                 None => answer.to_owned(),
-                Some(lapse) => format!("{answer}, which does not count: {}", why_lapsed(lapse)),
+                Some(lapse) => format!(
+                    "{answer}, which does not count: {}",
+                    why_lapsed(lapse.known())
+                ),
             },
             reason: approval.reasons.get(id).cloned(),
         })
@@ -171,14 +180,14 @@ fn people(approval: &ApprovalDetails) -> Vec<ApproverRow> {
 }
 
 /// Explains why an approval no longer counts.
-fn why_lapsed(lapse: &str) -> &'static str {
+fn why_lapsed(lapse: Option<Lapse>) -> &'static str {
     match lapse {
-        "removed" => "the agent was removed",
-        "suspended" => "the agent is suspended",
-        "reader" => "the agent is only a reader now",
-        "left_group" => "the agent has left the groups of the rule",
-        "key_ended" => "the key that signed has ended",
-        _ => "its reason has a newer version",
+        Some(Lapse::Removed) => "the agent was removed",
+        Some(Lapse::Suspended) => "the agent is suspended",
+        Some(Lapse::Reader) => "the agent is only a reader now",
+        Some(Lapse::LeftGroup) => "the agent has left the groups of the rule",
+        Some(Lapse::KeyEnded) => "the key that signed has ended",
+        None => "its reason has a newer version",
     }
 }
 

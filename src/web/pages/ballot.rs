@@ -1,6 +1,6 @@
 //! The form with which a voter answers.
 
-use aegis_answers::{DocumentOption, ProposalDetails};
+use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_ledger::{Method, Terms};
 
 use super::text::option_name;
@@ -65,17 +65,12 @@ pub(super) struct BallotView {
 impl BallotView {
     /// Builds the form for a method. `credits` is the number of credits that the voter has. `is_own` says that the voter's
     /// own machine serves the page.
-    pub(super) fn new(
-        proposal: &ProposalDetails,
-        terms: &Terms,
-        credits: u32,
-        is_own: bool,
-    ) -> Self {
+    pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, is_own: bool) -> Self {
         let names = proposal.option_names();
         let method = Method::ALL
             .into_iter()
             .find(|method| method.as_str() == terms.method);
-        let has_options = !proposal.options.is_empty();
+        let has_options = !proposal.options().is_empty();
         let kind = match method {
             Some(Method::Plurality) => BallotKind::One,
             Some(Method::Approval) => BallotKind::Several,
@@ -110,7 +105,7 @@ impl BallotView {
         };
         let options: Vec<BallotOption> = match has_options {
             true => proposal
-                .options
+                .options()
                 .iter()
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
@@ -144,11 +139,11 @@ impl BallotView {
                 .collect::<Vec<_>>()
                 .join(" "),
             options,
-            has_reason: !proposal.secret,
-            is_secret: proposal.secret,
-            visibility: match proposal.hidden {
-                _ if proposal.secret && is_own => ENCRYPTED_HERE,
-                _ if proposal.secret => ENCRYPTED_IN_BROWSER,
+            has_reason: !proposal.state.secret,
+            is_secret: proposal.state.secret,
+            visibility: match proposal.state.hidden {
+                _ if proposal.state.secret && is_own => ENCRYPTED_HERE,
+                _ if proposal.state.secret => ENCRYPTED_IN_BROWSER,
                 true => {
                     "Nobody sees your answer until voting has ended. Then others can see your name, your answer and \
                      your reason."

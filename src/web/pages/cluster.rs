@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::{ApiPath, committee, node};
 use aegis_answers::{ClusterReadings, ClusterStatus, CommitteeOverview};
 use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
 use askama::Template;
@@ -61,10 +62,17 @@ pub(super) async fn page(
     status: ClusterStatus,
 ) -> Result<HtmlPage, ApiError> {
     // Older nodes do not have this route.
-    let readings: Option<ClusterReadings> = read_if_visible(api, "/status/nodes").await?;
+    let readings: Option<ClusterReadings> =
+        read_if_visible(api, ApiPath::new(node::READINGS.template()).target()).await?;
     let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
     let committee: Option<CommitteeOverview> = match status.committee {
-        Some(_) => read_if_visible(api, "/committee?consistency=stale").await?,
+        Some(_) => {
+            read_if_visible(
+                api,
+                ApiPath::new(committee::READ.template()).target().stale(),
+            )
+            .await?
+        }
         None => None,
     };
     let now = Timestamp::now();

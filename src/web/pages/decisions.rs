@@ -1,16 +1,21 @@
 //! The list of proposals and decisions.
 
+use std::fmt::Display;
+
+use aegis_answers::{Extensible, proposals};
 use aegis_explain::capitalised;
 use aegis_ledger::Outcome;
 use askama::Template;
 
-use super::ProposalRows;
 use super::text::result_summary;
-use crate::api::{Api, ApiError, read, with_query};
+use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
-use crate::request::BrowserRequest;
+use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+
+/// The number of proposals on a page.
+const SHOWN: usize = 30;
 
 #[derive(Template)]
 #[template(path = "decisions.html")]
@@ -37,13 +42,13 @@ struct ProposalRow {
 }
 
 /// Whether an outcome approves.
-pub(super) fn is_good(outcome: &str) -> bool {
-    outcome == Outcome::Approved.as_str()
+pub(super) fn is_good(outcome: Option<&Extensible<Outcome>>) -> bool {
+    outcome.is_some_and(|outcome| *outcome == Outcome::Approved)
 }
 
 /// Writes a status like `no_quorum` for people.
-pub(super) fn status_text(status: &str) -> String {
-    capitalised(&status.replace('_', " "))
+pub(super) fn status_text(status: impl Display) -> String {
+    capitalised(&status.to_string().replace('_', " "))
 }
 
 pub(super) async fn page(
@@ -52,35 +57,32 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let only_open = request.parameter("show").as_deref() == Some("open");
-    let status = only_open.then_some(("status", "active"));
-    let cursor = request.parameter("cursor");
-    let cursor = cursor.as_deref().map(|cursor| ("cursor", cursor));
-    let limit = [("limit", "30")].into_iter();
-    let parameters: Vec<_> = limit.chain(status).chain(cursor).collect();
-    let found: ProposalRows = read(api, &with_query("/proposals", &parameters)).await?;
+    let list = proposals::LIST.target().with("limit", SHOWN);
+    let list = list.with_some("status", only_open.then_some("active"));
+    let found = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
     let next = found.next_cursor.map(|cursor| {
-        let show = only_open.then_some(("show", "open"));
-        let parameters: Vec<_> = show
-            .into_iter()
-            .chain([("cursor", cursor.as_str())])
-            .collect();
-        with_query("/decisions", &parameters)
+        let show = only_open.then_some("open");
+        link("/decisions", &[("show", show), ("cursor", Some(&cursor))])
     });
     let rows = found.proposals.into_iter().map(|proposal| ProposalRow {
-        mark: match proposal.outcome.as_deref() {
+        mark: match proposal.state.outcome.as_ref() {
             None => "is off",
-            Some(outcome) if is_good(outcome) => "is",
+            outcome if is_good(outcome) => "is",
             Some(_) => "is no",
         },
         status: status_text(&proposal.status),
-        summary: match proposal.outcome {
+        summary: match proposal.state.outcome {
             Some(_) => result_summary(&proposal),
             None => String::new(),
         },
-        at: proposal.closed_at.or(proposal.voting_deadline).map(Moment),
-        id: proposal.proposal_id,
-        title: proposal.title,
-        author: proposal.author,
+        at: proposal
+            .state
+            .closed_at
+            .or(proposal.state.voting_deadline)
+            .map(Moment::from),
+        id: proposal.proposal_id.to_string(),
+        author: proposal.author.to_string(),
+        title: proposal.core.title,
     });
     let page = DecisionsPage {
         filters: [

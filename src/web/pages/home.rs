@@ -1,15 +1,16 @@
 //! The first page: it lists the votes that wait for the reader, and recent decisions.
 
-use aegis_answers::{OpenVote, OpenVotes, ProposalDetails};
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::votes::{self, OpenVote};
+use aegis_answers::{Time, results};
+use aegis_ledger::{Approval, ProposalNo, ProposalType, Status};
 use askama::Template;
 use futures::future::try_join_all;
 use jiff::{SignedDuration, Timestamp};
-use serde::Deserialize;
 
-use super::ProposalRows;
 use super::decisions::{is_good, status_text};
 use super::text::{author_name, own_answer, result_summary};
-use crate::api::{Api, ApiError, read, read_if_visible, segment};
+use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::{Moment, time_left};
 use crate::page::{HtmlPage, Shell};
 use crate::scripts::Script;
@@ -37,7 +38,7 @@ struct HomePage {
 
 /// An open vote or a pending approval.
 struct WaitingVote {
-    id: String,
+    id: ProposalNo,
     kind: &'static str,
     title: String,
     summary: String,
@@ -47,19 +48,9 @@ struct WaitingVote {
     left: Option<String>,
 }
 
-#[derive(Default, Deserialize)]
-struct Decisions {
-    decisions: Vec<DecidedVote>,
-}
-
-#[derive(Deserialize)]
-struct DecidedVote {
-    proposal_id: String,
-}
-
 /// A past decision in the list.
 struct DecisionRow {
-    id: String,
+    id: ProposalNo,
     title: String,
     outcome: String,
     is_good: bool,
@@ -67,34 +58,31 @@ struct DecisionRow {
     at: Option<Moment>,
 }
 
-impl From<ProposalDetails> for DecisionRow {
-    fn from(proposal: ProposalDetails) -> Self {
-        let outcome = proposal.outcome.as_deref().unwrap_or_default();
+impl From<Proposal> for DecisionRow {
+    fn from(proposal: Proposal) -> Self {
+        let outcome = proposal.state.outcome.as_ref();
         Self {
             is_good: is_good(outcome),
-            outcome: status_text(outcome),
+            outcome: outcome.map(status_text).unwrap_or_default(),
             summary: result_summary(&proposal),
-            at: proposal.closed_at.map(Moment),
-            id: proposal.proposal_id,
-            title: proposal.title,
+            at: proposal.state.closed_at.map(Moment::from),
+            id: *proposal.proposal_id,
+            title: proposal.core.title,
         }
     }
 }
 
 /// The proposals that were decided last.
 async fn decided(api: &dyn Api) -> Result<Vec<DecisionRow>, ApiError> {
-    let path = format!("/decisions?limit={DECIDED}");
-    let found: Decisions = read_if_visible(api, &path).await?.unwrap_or_default();
-    let mut ids: Vec<String> = Vec::new();
-    for decision in found.decisions {
+    let list = results::DECISIONS.target().with("limit", DECIDED);
+    let mut ids = Vec::new();
+    for decision in visible_items(api, list).await? {
         // Each round of a proposal ends with a decision.
         if !ids.contains(&decision.proposal_id) {
             ids.push(decision.proposal_id);
         }
     }
-    let proposals = ids.iter().map(|id| async move {
-        read::<ProposalDetails>(api, &format!("/proposals/{}", segment(id))).await
-    });
+    let proposals = ids.iter().map(|id| read(api, proposals::READ.of(id)));
     let proposals = try_join_all(proposals).await?;
     Ok(proposals.into_iter().map(DecisionRow::from).collect())
 }
@@ -104,19 +92,22 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     let mut has_more = false;
     let mut open: Vec<OpenVote> = match &shell.reader {
         Some(reader) => {
-            let path = format!("/agents/{}/open-votes?limit={OPEN_SHOWN}", segment(reader));
-            let found: OpenVotes = read(api, &path).await?;
+            let list = votes::OPEN_OF_AGENT.of(reader).with("limit", OPEN_SHOWN);
+            let found = read(api, list).await?;
             has_more = found.next_cursor.is_some();
             found.open_votes
         }
         None => {
-            let path = "/proposals?status=voting&limit=20";
-            let found: ProposalRows = read_if_visible(api, path).await?.unwrap_or_default();
-            let proposals = found.proposals.into_iter();
+            let list = proposals::LIST
+                .target()
+                .with("status", Status::Voting.as_str());
+            let proposals = visible_items(api, list.with("limit", 20))
+                .await?
+                .into_iter();
             proposals.map(OpenVote::without_reader).collect()
         }
     };
-    open.sort_by_key(|vote| vote.proposal.voting_deadline);
+    open.sort_by_key(|vote| vote.proposal.state.voting_deadline);
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
     let heading = match (&shell.reader, tasks.len()) {
         (None, 0) => "Nothing is open for voting".to_owned(),
@@ -140,28 +131,28 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
 
 fn task(open: &OpenVote, now: Timestamp) -> WaitingVote {
     let proposal = &open.proposal;
-    let is_approval = proposal.r#type == "approval";
-    let until = proposal.voting_deadline;
+    let is_approval = proposal.r#type == ProposalType::Approval;
+    let until = proposal.state.voting_deadline.map(Time::timestamp);
     let summary = match (&open.vote, &open.delegate) {
         (Some(vote), _) => own_answer(vote, proposal),
         (None, Some(delegate)) => format!("{delegate} votes for you unless you vote yourself."),
         (None, None) if is_approval => {
-            let requester = proposal.content.get("requester");
-            let requester = requester.and_then(serde_json::Value::as_str);
-            format!(
-                "{} asks for your approval.",
-                requester.unwrap_or(&proposal.author)
-            )
+            let approval = serde_json::from_str::<Approval>(proposal.content.get());
+            let requester = approval.map_or_else(
+                |_| proposal.author.to_string(),
+                |approval| approval.requester,
+            );
+            format!("{requester} asks for your approval.")
         }
         (None, None) => format!("{} proposes it.", author_name(&proposal.author)),
     };
-    let voted = proposal.votes.total;
+    let voted = proposal.state.votes.total;
     WaitingVote {
-        id: proposal.proposal_id.clone(),
+        id: *proposal.proposal_id,
         kind: if is_approval { "Approval" } else { "Vote" },
         title: proposal.title.clone(),
         summary,
-        progress: match proposal.electorate_size {
+        progress: match proposal.state.electorate_size {
             Some(size) => format!("{voted} of {size} have voted"),
             None => String::new(),
         },

@@ -1,9 +1,10 @@
 //! Joining with an invitation, and the keys of a member.
 
+use aegis_answers::agents::{self, Agent};
+use aegis_crypto::Kid;
 use askama::Template;
-use serde::Deserialize;
 
-use crate::api::{Api, ApiError, read_if_visible, segment};
+use crate::api::{Api, ApiError, read_if_visible};
 use crate::page::{HtmlPage, Shell};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
@@ -21,17 +22,8 @@ struct JoinPage {
 struct KeysPage {
     shell: Shell,
     registrar: String,
-    member: Option<KeyOwner>,
-    kids: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct KeyOwner {
-    agent_id: String,
-    name: String,
-    kid: String,
-    #[serde(default)]
-    more_kids: Vec<String>,
+    member: Option<Agent>,
+    kids: Vec<Kid>,
 }
 
 /// The page to which the registrar sends people who open an invitation.
@@ -81,17 +73,13 @@ pub(super) async fn keys(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let registrar = RegistrarAddress::named(request);
-    let member: Option<KeyOwner> = match &shell.reader {
-        Some(reader) => read_if_visible(api, &format!("/agents/{}", segment(reader))).await?,
+    let member = match &shell.reader {
+        Some(reader) => read_if_visible(api, agents::READ.of(reader)).await?,
         None => None,
     };
-    let kids = member.iter().flat_map(|member| {
-        let more = member.more_kids.iter();
-        std::iter::once(&member.kid).chain(more).cloned()
-    });
     let page = KeysPage {
         registrar: registrar.address,
-        kids: kids.collect(),
+        kids: member.iter().flat_map(Agent::kids).collect(),
         member,
         shell,
     };

@@ -2,21 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::Agent;
+use aegis_answers::Extensible;
+use aegis_answers::agents::{self, Agent};
+use aegis_answers::erasures::{self, Erasure, ErasureStatus};
+use aegis_answers::governance::{self, Delegation};
+use aegis_ledger::{AgentId, DelegationScope, Name, Role, Standing};
 use askama::Template;
-use jiff::Timestamp;
-use serde::Deserialize;
-use serde_json::Value;
 
-use crate::api::{Api, ApiError, read, read_if_visible, segment, with_query};
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::numbers::listed;
 use crate::page::{HtmlPage, Shell};
-use crate::request::BrowserRequest;
+use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 
 /// The number of members on a page. With more, the page would be too large for a slow connection.
-const MEMBERS_SHOWN: &str = "50";
+const MEMBERS_SHOWN: usize = 50;
 
 #[derive(Template)]
 #[template(path = "members.html")]
@@ -25,49 +26,26 @@ struct MembersPage {
     members: Vec<MemberRow>,
     next: Option<String>,
     /// The reader's own delegations: the scope as the API names it, its name for people, and the delegate.
-    own_delegations: Vec<(String, String, String)>,
+    own_delegations: Vec<(String, String, AgentId)>,
 }
 
 #[derive(Template)]
 #[template(path = "member.html")]
 struct MemberPage {
     shell: Shell,
-    member: MemberDetails,
+    member: Agent,
     /// Whether the reader may change roles and groups.
     is_manager: bool,
     is_owner: bool,
     /// Whether the reader may order that the member's texts are erased.
     may_erase: bool,
     /// The orders to erase the member's texts.
-    erasures: Vec<MemberErasure>,
+    erasures: Vec<Erasure>,
     delegates: Vec<String>,
 }
 
-#[derive(Default, Deserialize)]
-struct ErasureList {
-    erasures: Vec<MemberErasure>,
-}
-
-#[derive(Deserialize)]
-struct MemberErasure {
-    status: String,
-    due_at: Timestamp,
-    texts: u64,
-}
-
-impl MemberErasure {
-    fn due(&self) -> Moment {
-        Moment(self.due_at)
-    }
-}
-
-/// A member, with the scores that the ledger keeps.
-#[derive(Deserialize)]
-struct MemberDetails {
-    #[serde(flatten)]
-    agent: Agent,
-    #[serde(default)]
-    reputation: Value,
+fn due(erasure: &Erasure) -> Moment {
+    erasure.due_at.into()
 }
 
 struct MemberRow {
@@ -78,80 +56,61 @@ struct MemberRow {
     delegates: String,
 }
 
-#[derive(Deserialize)]
-struct MemberList {
-    agents: Vec<Agent>,
-    next_cursor: Option<String>,
-}
-
-#[derive(Default, Deserialize)]
-struct DelegationList {
-    delegations: Vec<DelegationDetails>,
-    next_cursor: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct DelegationDetails {
-    from: String,
-    scope: String,
-    to: String,
-}
-
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
-    let cursor = request.parameter("cursor");
-    let cursor = cursor.as_deref().map(|cursor| ("cursor", cursor));
-    let limit = ("limit", MEMBERS_SHOWN);
-    let parameters: Vec<_> = [limit].into_iter().chain(cursor).collect();
-    let agents: MemberList = read(api, &with_query("/agents", &parameters)).await?;
-    let path = "/delegations?limit=1000&consistency=stale";
-    let found: DelegationList = read_if_visible(api, path).await?.unwrap_or_default();
-    let is_complete = found.next_cursor.is_none();
-    let own: DelegationList = match &shell.reader {
-        Some(reader) => {
-            let path = format!("/delegations?from={}&limit=100", segment(reader));
-            read_if_visible(api, &path).await?.unwrap_or_default()
-        }
-        None => DelegationList::default(),
+    let list = agents::LIST.target().with("limit", MEMBERS_SHOWN);
+    let agents = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
+    let list = governance::DELEGATIONS.target().largest_pages().stale();
+    let found = read_if_visible(api, list).await?;
+    let is_complete = found
+        .as_ref()
+        .is_none_or(|found| found.next_cursor.is_none());
+    let own = match &shell.reader {
+        Some(reader) => delegations_of(api, reader).await?,
+        None => Vec::new(),
     };
-    let own = own.delegations.into_iter();
-    let own = own.map(|DelegationDetails { scope, to, .. }| {
-        let name = scope_name(&scope);
-        (scope, name, to)
-    });
-    let mut delegations: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for DelegationDetails { from, scope, to } in found.delegations {
-        let to = match scope.as_str() {
-            "all" => to,
-            scope => format!("{to} ({})", scope_name(scope)),
+    let own = own.into_iter();
+    let own = own.map(|Delegation { scope, to, .. }| (scope.to_string(), scope_name(&scope), to));
+    let mut delegations: BTreeMap<AgentId, Vec<String>> = BTreeMap::new();
+    for Delegation {
+        from, scope, to, ..
+    } in found.into_iter().flat_map(|found| found.delegations)
+    {
+        let to = match scope.known() {
+            Some(DelegationScope::All) => to.to_string(),
+            _ => format!("{to} ({})", scope_name(&scope)),
         };
         delegations.entry(from).or_default().push(to);
     }
     let present = agents.agents.into_iter();
-    let present =
-        present.filter(|agent| !["removed", "terminated"].contains(&agent.status.as_str()));
+    let present = present.filter(|agent| {
+        !matches!(
+            agent.status.known(),
+            Some(Standing::Removed | Standing::Terminated)
+        )
+    });
     let rows = present.map(|agent| MemberRow {
-        role: match (agent.role.unwrap_or_default(), agent.status.as_str()) {
-            (role, "active") => role,
-            (role, status) => format!("{role}, {status}"),
+        role: match agent.role.map(|role| role.to_string()).unwrap_or_default() {
+            role if agent.status == Standing::Active => role,
+            role => format!("{role}, {}", agent.status),
         },
-        groups: listed(&agent.groups),
+        groups: listed(&agent.groups.iter().map(Name::as_str).collect::<Vec<_>>()),
         delegates: match delegations.get(&agent.agent_id) {
             Some(to) => listed(to),
             None if is_complete => String::new(),
             None => "see their page".to_owned(),
         },
-        id: agent.agent_id,
+        id: agent.agent_id.to_string(),
         name: agent.name,
     });
     let page = MembersPage {
         members: rows.collect(),
         next: agents
             .next_cursor
-            .map(|cursor| with_query("/members", &[("cursor", &cursor)])),
+            .map(|cursor| link("/members", &[("cursor", Some(&cursor))])),
         own_delegations: own.collect(),
         shell,
     };
@@ -162,9 +121,14 @@ pub(super) async fn page(
     Ok(HtmlPage::render(200, &page, script, None))
 }
 
+async fn delegations_of(api: &dyn Api, agent: &str) -> Result<Vec<Delegation>, ApiError> {
+    let list = governance::DELEGATIONS.target().with("from", agent);
+    visible_items(api, list.with("limit", 100)).await
+}
+
 /// Names the proposals to which a delegation applies.
-fn scope_name(scope: &str) -> String {
-    match scope.split_once(':') {
+fn scope_name(scope: &Extensible<DelegationScope>) -> String {
+    match scope.to_string().split_once(':') {
         None => "everything".to_owned(),
         Some((_, name)) => format!("{} proposals", name.replace('_', " ")),
     }
@@ -172,31 +136,26 @@ fn scope_name(scope: &str) -> String {
 
 /// The page of one member.
 pub(super) async fn member(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
-    let member: MemberDetails = read(api, &format!("/agents/{}", segment(id))).await?;
-    let path = format!("/delegations?from={}&limit=100", segment(id));
-    let found: DelegationList = read_if_visible(api, &path).await?.unwrap_or_default();
-    let delegations = found.delegations.into_iter();
-    let delegates = delegations
-        .map(|DelegationDetails { scope, to, .. }| format!("{to} on {}", scope_name(&scope)));
-    let role = match &shell.reader {
-        Some(reader) => {
-            let path = format!("/agents/{}", segment(reader));
-            let reader: Option<Agent> = read_if_visible(api, &path).await?;
-            reader.and_then(|reader| reader.role)
-        }
+    let member = read(api, agents::READ.of(id)).await?;
+    let delegations = delegations_of(api, id).await?.into_iter();
+    let delegates =
+        delegations.map(|Delegation { scope, to, .. }| format!("{to} on {}", scope_name(&scope)));
+    let reader = match &shell.reader {
+        Some(reader) => read_if_visible(api, agents::READ.of(reader)).await?,
         None => None,
     };
-    let is_owner = role.as_deref() == Some("owner");
+    let role = reader.and_then(|reader| reader.role?.known());
+    let is_owner = role == Some(Role::Owner);
     let may_erase = shell.erases_texts && (is_owner || shell.reader.as_deref() == Some(id));
     let erasures = match may_erase {
         true => {
-            let path = format!("/erasures?limit=1000&agent={}", segment(id));
-            read::<ErasureList>(api, &path).await?.erasures
+            let list = erasures::LIST.target().largest_pages().with("agent", id);
+            read(api, list).await?.erasures
         }
         false => Vec::new(),
     };
     let page = MemberPage {
-        is_manager: is_owner || role.as_deref() == Some("manager"),
+        is_manager: is_owner || role == Some(Role::Manager),
         is_owner,
         may_erase,
         erasures,

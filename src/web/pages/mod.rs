@@ -14,24 +14,18 @@ mod result;
 mod search;
 mod text;
 
-use aegis_answers::{ClusterStatus, ProposalDetails};
+use aegis_answers::ClusterStatus;
+use aegis_answers::{ApiPath, node, proposals};
 use aegis_explain::sentence;
+use aegis_ledger::ProposalType;
 use askama::Template;
-use serde::Deserialize;
 
-use crate::api::{Api, ApiError, read, segment};
+use crate::api::{Api, ApiError, read};
 use crate::page::{HtmlPage, MenuPlace, Shell};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
 pub use proposing::{DraftError, draft};
-
-/// A page of the list of proposals.
-#[derive(Default, Deserialize)]
-struct ProposalRows {
-    proposals: Vec<ProposalDetails>,
-    next_cursor: Option<String>,
-}
 
 /// Renders the page at an address. Returns `None` if there is none.
 pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlPage> {
@@ -49,12 +43,13 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (id, None | Some("count.csv")) if is_proposal(id) => MenuPlace::Decisions,
         _ => return None,
     };
-    let status: Option<ClusterStatus> = match read(api, "/status").await {
-        Ok(status) => Some(status),
-        // People must be able to join and to sign in before they may read anything.
-        Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
-        Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
-    };
+    let status: Option<ClusterStatus> =
+        match read(api, ApiPath::new(node::STATUS.template()).target()).await {
+            Ok(status) => Some(status),
+            // People must be able to join and to sign in before they may read anything.
+            Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
+            Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
+        };
     let shell = Shell::new(status.as_ref(), &request, place);
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
@@ -77,7 +72,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
 
 /// Renders the page for something that the cluster or the server has refused to do.
 pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, reason: &str) -> HtmlPage {
-    let status: Option<ClusterStatus> = read(api, "/status").await.ok();
+    let status: Option<ClusterStatus> = read(api, ApiPath::new(node::STATUS.template()).target())
+        .await
+        .ok();
     let shell = Shell::new(status.as_ref(), &request, MenuPlace::Elsewhere);
     let page = ProblemPage {
         shell,
@@ -96,11 +93,11 @@ fn is_proposal(id: &str) -> bool {
 
 /// The page of an approval, of an open proposal, or of a result.
 async fn about_proposal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
-    let proposal: ProposalDetails = read(api, &format!("/proposals/{}", segment(id))).await?;
-    if proposal.r#type == "approval" {
-        return approval::page(api, shell, id).await;
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    if proposal.r#type == ProposalType::Approval {
+        return approval::page(api, shell, *proposal.proposal_id).await;
     }
-    match &proposal.outcome {
+    match &proposal.state.outcome {
         Some(_) => result::page(api, shell, proposal).await,
         None => proposal::page(api, shell, proposal).await,
     }

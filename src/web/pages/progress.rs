@@ -3,13 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{AcceptedVote, ProposalDetails, Results};
+use aegis_answers::governance::{self, ProposalElector};
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::{results, votes};
 use aegis_crypto::Digest;
+use aegis_ledger::{AgentId, ProposalNo, Standing};
 use askama::Template;
 use askama::filters::HtmlSafe;
-use serde::Deserialize;
 
-use crate::api::{Api, ApiError, read, segment};
+use crate::api::{Api, ApiError, read};
 use crate::numbers::listed_up_to;
 use crate::page::HtmlPage;
 
@@ -79,37 +81,21 @@ impl TurnoutChart {
     }
 }
 
-#[derive(Deserialize)]
-struct ElectorRows {
-    electors: Vec<ElectorRow>,
-}
-
-#[derive(Deserialize)]
-struct ElectorRow {
-    agent_id: String,
-    status: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct AcceptedVotes {
-    votes: Vec<AcceptedVote>,
-}
-
 impl VotingProgress {
     /// Reads the turnout of a proposal whose voting has opened.
-    pub(super) async fn read(api: &dyn Api, proposal: &ProposalDetails) -> Result<Self, ApiError> {
-        let path = format!("/proposals/{}", segment(&proposal.proposal_id));
-        let results: Results = read(api, &format!("{path}/results?consistency=stale")).await?;
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
+        let id = *proposal.proposal_id;
+        let results = read(api, results::OF_PROPOSAL.of(id).stale()).await?;
         let (size, count) = (results.electorate_size, &results.results);
         let voted = count.total_votes;
         let awaited = match size {
-            ..=LISTED_MAX => awaited(api, &path, proposal.round).await?,
+            ..=LISTED_MAX => awaited(api, id, proposal.state.round).await?,
             _ => None,
         };
         let breakdown = &count.breakdown;
         let mut progress = Self {
-            id: proposal.proposal_id.clone(),
-            is_open: proposal.outcome.is_none(),
+            id: id.to_string(),
+            is_open: proposal.state.outcome.is_none(),
             version: String::new(),
             turnout: format!("{voted} of {size} have voted"),
             quorum: match count.quorum_required.saturating_sub(voted) {
@@ -120,8 +106,8 @@ impl VotingProgress {
             quorum_required: count.quorum_required,
             chart: TurnoutChart::new(voted, size),
             awaited,
-            is_hidden: proposal.hidden,
-            count: match proposal.options.is_empty() {
+            is_hidden: proposal.state.hidden,
+            count: match proposal.options().is_empty() {
                 true => vec![
                     ("For", breakdown.r#for),
                     ("Against", breakdown.against),
@@ -137,21 +123,25 @@ impl VotingProgress {
 }
 
 /// The electors who have not voted in this round.
-async fn awaited(api: &dyn Api, path: &str, round: u32) -> Result<Option<String>, ApiError> {
-    let electors = format!("{path}/electorate?limit={LISTED_MAX}&consistency=stale");
-    let electors: ElectorRows = read(api, &electors).await?;
-    let votes: AcceptedVotes =
-        read(api, &format!("{path}/votes?limit=1000&consistency=stale")).await?;
+async fn awaited(api: &dyn Api, id: ProposalNo, round: u32) -> Result<Option<String>, ApiError> {
+    let electors = governance::ELECTORATE.of(id).with("limit", LISTED_MAX);
+    let electors = read(api, electors.stale()).await?.electors;
+    let votes = read(api, votes::OF_PROPOSAL.of(id).largest_pages().stale()).await?;
     let votes = votes.votes.into_iter().filter(|vote| vote.round == round);
-    let voters: BTreeSet<String> = votes.map(|vote| vote.voter).collect();
-    let may_vote = |elector: &ElectorRow| {
-        let status = elector.status.as_deref();
-        status.is_none_or(|status| ["active", "restricted"].contains(&status))
+    let voters: BTreeSet<AgentId> = votes.map(|vote| vote.voter).collect();
+    let may_vote = |elector: &ProposalElector| {
+        let status = elector.status.as_ref();
+        status.is_none_or(|status| {
+            matches!(
+                status.known(),
+                Some(Standing::Active | Standing::Restricted)
+            )
+        })
     };
-    let electors = electors.electors.into_iter();
-    let awaited =
-        electors.filter(|elector| may_vote(elector) && !voters.contains(&elector.agent_id));
-    let names: Vec<String> = awaited.map(|elector| elector.agent_id).collect();
+    let awaited = electors
+        .iter()
+        .filter(|elector| may_vote(elector) && !voters.contains(&elector.agent_id));
+    let names: Vec<&str> = awaited.map(|elector| elector.agent_id.as_str()).collect();
     Ok((!names.is_empty()).then(|| listed_up_to(&names, NAMES_SHOWN)))
 }
 
@@ -160,8 +150,7 @@ async fn awaited(api: &dyn Api, path: &str, round: u32) -> Result<Option<String>
 /// # Errors
 /// The API refuses the request, or voting has not opened.
 pub async fn progress(api: &dyn Api, id: &str) -> Result<(String, HtmlPage), ApiError> {
-    let path = format!("/proposals/{}?consistency=stale", segment(id));
-    let proposal: ProposalDetails = read(api, &path).await?;
+    let proposal = read(api, proposals::READ.of(id).stale()).await?;
     let progress = VotingProgress::read(api, &proposal).await?;
     Ok((progress.version.clone(), HtmlPage::part(&progress)))
 }

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{AcceptedVote, ProposalDetails};
+use aegis_answers::proposals::{self, Proposal, SecretVoting, Voting};
+use aegis_answers::votes::{self, VoteEntry};
+use aegis_answers::{Time, governance};
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence, series_text};
-use aegis_ledger::Terms;
+use aegis_explain::results::series_text;
+use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence};
+use aegis_ledger::{ProposalNo, Status, Terms};
 use askama::Template;
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -14,7 +17,7 @@ use serde_json::value::RawValue;
 use super::ballot::{BallotKind, BallotView};
 use super::progress::VotingProgress;
 use super::text::{TextPart, author_name, own_answer, with_links};
-use crate::api::{Api, ApiError, read, read_if_visible, segment};
+use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::{Moment, time_left};
 use crate::page::{HtmlPage, Shell};
 use crate::scripts::Script;
@@ -64,34 +67,35 @@ struct NoBallot {
 }
 
 /// The document and the terms that voters sign.
-#[derive(Deserialize)]
 pub(super) struct SignedTexts {
-    pub(super) document: String,
-    pub(super) terms: Box<RawValue>,
+    document: String,
+    terms: Terms,
 }
 
 impl SignedTexts {
-    /// The voting digest, which every ballot on this text and these terms contains.
-    pub(super) fn digest(&self) -> Result<String, ApiError> {
-        let terms = parse::<Terms>(self.terms.get())?;
-        Ok(terms.voting_digest(Digest::of(&self.document)).to_string())
+    pub(super) async fn read(
+        api: &dyn Api,
+        id: ProposalNo,
+        is_secret: bool,
+    ) -> Result<Self, ApiError> {
+        if is_secret {
+            let SecretVoting {
+                document, terms, ..
+            } = read(api, proposals::SECRET_BALLOT.of(id)).await?;
+            return Ok(Self { document, terms });
+        }
+        let Voting {
+            document, terms, ..
+        } = read(api, proposals::VOTING.of(id)).await?;
+        Ok(Self { document, terms })
     }
-}
 
-#[derive(Deserialize)]
-struct OwnRights {
-    electors: Vec<OwnRight>,
-}
-
-#[derive(Default, Deserialize)]
-struct OwnRight {
-    credits: u32,
-    delegate: Option<String>,
-}
-
-#[derive(Default, Deserialize)]
-struct OwnVotes {
-    votes: Vec<AcceptedVote>,
+    /// The voting digest, which every ballot on this text and these terms contains.
+    pub(super) fn digest(&self) -> String {
+        self.terms
+            .voting_digest(Digest::of(&self.document))
+            .to_string()
+    }
 }
 
 /// The settings of a policy that matter to voters.
@@ -104,30 +108,28 @@ struct PolicySettings {
 pub(super) async fn last_vote(
     api: &dyn Api,
     reader: Option<&str>,
-    proposal: &ProposalDetails,
-) -> Result<Option<AcceptedVote>, ApiError> {
+    proposal: &Proposal,
+) -> Result<Option<VoteEntry>, ApiError> {
     let Some(reader) = reader else {
         return Ok(None);
     };
-    let path = format!(
-        "/agents/{}/votes?proposal={}&limit=1000&consistency=stale",
-        segment(reader),
-        segment(&proposal.proposal_id)
-    );
-    let votes: OwnVotes = read_if_visible(api, &path).await?.unwrap_or_default();
-    let mut votes = votes.votes.into_iter();
-    Ok(votes.rfind(|vote| vote.round == proposal.round))
+    let list = votes::OF_AGENT
+        .of(reader)
+        .with("proposal", proposal.proposal_id);
+    let mut votes = visible_items(api, list.largest_pages().stale())
+        .await?
+        .into_iter();
+    Ok(votes.rfind(|vote| vote.round == proposal.state.round))
 }
 
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
-    proposal: ProposalDetails,
+    proposal: Proposal,
 ) -> Result<HtmlPage, ApiError> {
     let now = Timestamp::now();
-    let path = format!("/proposals/{}", segment(&proposal.proposal_id));
     let mut page = ProposalPage {
-        id: proposal.proposal_id.clone(),
+        id: proposal.proposal_id.to_string(),
         title: proposal.title.clone(),
         author: author_name(&proposal.author),
         until: None,
@@ -144,32 +146,26 @@ pub(super) async fn page(
         digest: String::new(),
         shell,
     };
-    if let Some(closed) = proposal.secret_round.as_ref().and_then(closed_round) {
+    if let Some(closed) = proposal.state.secret_round.as_ref().and_then(closed_round) {
         page.no_ballot = Some(NoBallot {
             heading: "You cannot vote now",
             detail: sentence(&closed),
         });
     }
     if proposal.takes_ballots() {
-        let part = match proposal.secret {
-            true => "secret-ballot",
-            false => "voting",
-        };
-        let voting: SignedTexts = read(api, &format!("{path}/{part}")).await?;
-        let terms = parse::<Terms>(voting.terms.get())?;
+        let voting = SignedTexts::read(api, *proposal.proposal_id, proposal.state.secret).await?;
         let progress = VotingProgress::read(api, &proposal).await?;
-        page.until = proposal
-            .voting_deadline
-            .map(|until| (Moment(until), time_left(until, now)));
-        page.digest = voting.digest()?;
+        let until = proposal.state.voting_deadline.map(Time::timestamp);
+        page.until = until.map(|until| (Moment(until), time_left(until, now)));
+        page.digest = voting.digest();
         page.signed = signed_members(&voting, &SHOWN_ELSEWHERE)?;
-        page.rules = rules(&terms, progress.quorum_required);
+        page.rules = rules(&voting.terms, progress.quorum_required);
         page.progress = Some(progress);
-        page.add_ballot(api, &path, &proposal, &terms).await?;
+        page.add_ballot(api, &proposal, &voting.terms).await?;
     }
     let script = match page.ballot {
         Some(_) if page.shell.signs => Script::Reading,
-        Some(_) if proposal.secret => Script::SecretVoting,
+        Some(_) if proposal.state.secret => Script::SecretVoting,
         Some(_) => Script::Voting,
         None => Script::Reading,
     };
@@ -181,8 +177,7 @@ impl ProposalPage {
     async fn add_ballot(
         &mut self,
         api: &dyn Api,
-        path: &str,
-        proposal: &ProposalDetails,
+        proposal: &Proposal,
         terms: &Terms,
     ) -> Result<(), ApiError> {
         let Some(reader) = self.shell.reader.clone() else {
@@ -194,12 +189,11 @@ impl ProposalPage {
             });
             return Ok(());
         };
-        let asked = format!(
-            "{path}/electorate?agent={}&consistency=stale",
-            segment(&reader)
-        );
-        let elector = match read::<OwnRights>(api, &asked).await {
-            Ok(found) => found.electors.into_iter().next().unwrap_or_default(),
+        let asked = governance::ELECTORATE
+            .of(proposal.proposal_id)
+            .with("agent", &reader);
+        let elector = match read(api, asked.stale()).await {
+            Ok(found) => found.electors.into_iter().next(),
             Err(error) if error.code == NOT_ELIGIBLE || error.is_hidden() => {
                 self.no_ballot = Some(NoBallot {
                     heading: "You can read this, but not vote on it",
@@ -221,12 +215,15 @@ impl ProposalPage {
             },
         });
         if self.own_vote.is_none() {
-            let delegate = elector.delegate.as_ref();
+            let delegate = elector
+                .as_ref()
+                .and_then(|elector| elector.delegate.as_ref());
             self.delegated = delegate
                 .map(|delegate| format!("{delegate} votes for you unless you vote yourself."));
         }
         if !is_final {
-            let view = BallotView::new(proposal, terms, elector.credits, self.shell.signs);
+            let credits = elector.map_or(0, |elector| elector.credits);
+            let view = BallotView::new(proposal, terms, credits, self.shell.signs);
             self.ballot = Some(view);
         }
         Ok(())
@@ -234,29 +231,30 @@ impl ProposalPage {
 }
 
 /// Sentences about a proposal's schedule and settings.
-fn remarks(proposal: &ProposalDetails) -> Vec<String> {
-    let opens = match (proposal.status.as_str(), proposal.opens_at) {
-        ("draft", Some(opens)) => Some(format!(
+fn remarks(proposal: &Proposal) -> Vec<String> {
+    let opens = match (proposal.status.known(), proposal.state.opens_at) {
+        (Some(Status::Draft), Some(opens)) => Some(format!(
             "Voting opens at {}.",
-            opens.strftime("%Y-%m-%d %H:%M UTC")
+            opens.timestamp().strftime("%Y-%m-%d %H:%M UTC")
         )),
-        ("draft", None) => Some("Voting has not opened yet.".to_owned()),
+        (Some(Status::Draft), None) => Some("Voting has not opened yet.".to_owned()),
         _ => None,
     };
-    let unopened = proposal.unopened.as_ref();
+    let unopened = proposal.state.unopened.as_ref();
     let unopened = unopened.map(|reason| format!("Voting could not open: {reason}."));
-    let series = proposal.series.as_ref();
+    let series = proposal.state.series.as_ref();
     let series = series.map(|series| format!("This vote repeats: {}.", series_text(series)));
-    let round = match proposal.secret_round.as_ref().and_then(repeated_round) {
+    let round = match proposal.state.secret_round.as_ref().and_then(repeated_round) {
         Some(why) => Some(sentence(&why)),
-        None => (proposal.round > 1).then(|| {
+        None => (proposal.state.round > 1).then(|| {
             format!(
                 "This is round {}. The last one ended without a decision, so everybody votes again.",
-                proposal.round
+                proposal.state.round
             )
         }),
     };
     let secret = proposal
+        .state
         .secret
         .then(|| format!("This vote is {SECRET_VOTE}."));
     let chosen = proposal.has_chosen_electors();
@@ -276,10 +274,11 @@ pub(super) fn signed_members(
     voting: &SignedTexts,
     shown_elsewhere: &[&str],
 ) -> Result<Vec<(String, String)>, ApiError> {
+    let terms = serde_json::to_string(&voting.terms).expect("terms have only text keys");
     let mut members = Vec::new();
     for (part, object) in [
         ("document", voting.document.as_str()),
-        ("terms", voting.terms.get()),
+        ("terms", terms.as_str()),
     ] {
         for (name, value) in parse::<BTreeMap<String, &RawValue>>(object)? {
             if part == "document" && shown_elsewhere.contains(&name.as_str()) {

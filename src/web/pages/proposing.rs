@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aegis_answers::spaces::{self, Space};
 use aegis_crypto::canonicalize;
 use askama::Template;
-use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::api::{Api, ApiError, read_if_visible};
+use crate::api::{Api, ApiError, visible_items};
 use crate::page::{HtmlPage, Shell};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
@@ -233,28 +233,13 @@ struct CheckPage {
     signed: Vec<(String, String)>,
 }
 
-/// A list of spaces.
-#[derive(Default, Deserialize)]
-struct SpaceRows {
-    spaces: Vec<SpaceRow>,
-}
-
-#[derive(Deserialize)]
-struct SpaceRow {
-    id: String,
-    #[serde(rename = "space")]
-    name: String,
-}
-
 /// The space of the author, if its id begins with one, like `9f2c01d4e8a7b365.ann`.
-async fn space_of(api: &dyn Api, author: Option<&str>) -> Result<Option<SpaceRow>, ApiError> {
+async fn space_of(api: &dyn Api, author: Option<&str>) -> Result<Option<Space>, ApiError> {
     let Some((space, _)) = author.and_then(|author| author.split_once('.')) else {
         return Ok(None);
     };
-    let found: SpaceRows = read_if_visible(api, "/spaces?limit=1000")
-        .await?
-        .unwrap_or_default();
-    Ok(found.spaces.into_iter().find(|found| found.id == space))
+    let found = visible_items(api, spaces::LIST.target().largest_pages()).await?;
+    Ok(found.into_iter().find(|found| found.id.as_str() == space))
 }
 
 pub(super) async fn page(
@@ -306,7 +291,7 @@ pub(super) async fn page(
         },
         signed: signed.collect(),
         document: canonical(&document),
-        space: space.map(|space| space.name),
+        space: space.map(|space| space.space.to_string()),
         form,
         shell,
     };

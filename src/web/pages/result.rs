@@ -2,19 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{Breakdown, ProposalDetails, Results};
-use aegis_explain::{
-    Figure, FigureColumn, FigureTable, OptionCount, SECRET_VOTE, given_keys, outcome_text, percent,
-    quorum, sentence, support, tie, why_left_out, withheld,
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results::{self, Breakdown, ProposalResults};
+use aegis_answers::{Extensible, Raw, Target, governance};
+use aegis_explain::results::{
+    given_keys, percent, quorum, series_text, support, tie, why_left_out, withheld,
 };
-use aegis_ledger::Outcome;
+use aegis_explain::{
+    Figure, FigureColumn, FigureTable, OptionCount, SECRET_VOTE, outcome_text, sentence,
+};
+use aegis_ledger::{AgentId, Status};
 use askama::Template;
-use serde::Deserialize;
 
 use super::decisions::{is_good, status_text};
 use super::proposal::last_vote;
 use super::text::{TextPart, option_name, own_answer, with_links};
-use crate::api::{Api, ApiError, RecountVerdict, read, read_if_visible, segment};
+use crate::api::{Api, ApiError, RecountVerdict, read, visible_items};
 use crate::chart::FlowChart;
 use crate::moment::Moment;
 use crate::numbers::grouped;
@@ -43,9 +46,10 @@ struct ResultPage {
     flow: Option<FlowChart>,
     table: Option<TableView>,
     sentences: Vec<String>,
-    left_out: Vec<(String, &'static str)>,
+    left_out: Vec<(AgentId, &'static str)>,
     left_out_count: u64,
     is_certified: bool,
+    bundle: Target<Raw>,
     /// The result of a recount, if the server verifies decisions for the reader.
     recount: Option<RecountVerdict>,
     own_vote: Option<String>,
@@ -68,19 +72,6 @@ struct RowView {
     cells: Vec<String>,
 }
 
-#[derive(Default, Deserialize)]
-struct EvidenceRows {
-    evidence: Vec<EvidenceRow>,
-}
-
-#[derive(Deserialize)]
-struct EvidenceRow {
-    agent: String,
-    kind: String,
-    round: u32,
-    excludes: bool,
-}
-
 /// The count of a result, with its figures as a table.
 struct CountView {
     table: Option<FigureTable>,
@@ -91,34 +82,37 @@ struct CountView {
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
-    proposal: ProposalDetails,
+    proposal: Proposal,
 ) -> Result<HtmlPage, ApiError> {
-    let path = format!("/proposals/{}", segment(&proposal.proposal_id));
-    let results: Option<Results> = match proposal.electorate_size {
+    let id = *proposal.proposal_id;
+    let results = match proposal.state.electorate_size {
         // Voting never opened.
         None => None,
-        Some(_) => Some(read(api, &format!("{path}/results?consistency=stale")).await?),
+        Some(_) => Some(read(api, results::OF_PROPOSAL.of(id).stale()).await?),
     };
-    let count = results.as_ref().map(|results| count(results, &proposal));
+    let count = results
+        .as_ref()
+        .map(|results| count(results, &proposal))
+        .transpose()?;
     let excluded = results
         .as_ref()
         .map_or(0, |results| results.results.excluded);
-    let evidence: EvidenceRows = match excluded {
-        0 => EvidenceRows::default(),
-        _ => read_if_visible(
-            api,
-            &format!("{path}/evidence?limit=1000&consistency=stale"),
-        )
-        .await?
-        .unwrap_or_default(),
+    let evidence = match excluded {
+        0 => Vec::new(),
+        _ => visible_items(api, governance::EVIDENCE.of(id).largest_pages().stale()).await?,
     };
-    let evidence = evidence.evidence.into_iter();
-    let excluding = evidence.filter(|piece| piece.excludes && piece.round == proposal.round);
-    let left_out: BTreeMap<String, &'static str> = excluding
+    let evidence = evidence.into_iter();
+    let excluding = evidence.filter(|piece| piece.excludes && piece.round == proposal.state.round);
+    let left_out: BTreeMap<AgentId, &'static str> = excluding
         .map(|piece| (piece.agent, why_left_out(&piece.kind)))
         .collect();
     let vote = last_vote(api, shell.reader.as_deref(), &proposal).await?;
-    let code = proposal.outcome.clone().unwrap_or_default();
+    let code = proposal
+        .state
+        .outcome
+        .as_ref()
+        .map(ToString::to_string)
+        .unwrap_or_default();
     let (outcome, how) = headline(&proposal, &code);
     let (table, sentences, flow) = match count {
         None => (
@@ -133,11 +127,11 @@ pub(super) async fn page(
         ),
     };
     let page = ResultPage {
-        id: proposal.proposal_id.clone(),
+        id: id.to_string(),
         title: proposal.title.clone(),
-        author: proposal.author.clone(),
-        closed_at: proposal.closed_at.map(Moment),
-        is_good: is_good(&code),
+        author: proposal.author.to_string(),
+        closed_at: proposal.state.closed_at.map(Moment::from),
+        is_good: is_good(proposal.state.outcome.as_ref()),
         outcome,
         how,
         description: with_links(&proposal.description),
@@ -146,10 +140,11 @@ pub(super) async fn page(
         sentences,
         left_out: left_out.into_iter().take(LEFT_OUT_SHOWN).collect(),
         left_out_count: excluded,
-        is_certified: proposal.certified,
-        recount: api.recount(&proposal.proposal_id).await,
+        bundle: results::BUNDLE.of(id),
+        is_certified: proposal.state.certified,
+        recount: api.recount(id).await,
         own_vote: vote.as_ref().map(|vote| own_answer(vote, &proposal)),
-        own_vote_id: vote.map_or_else(String::new, |vote| vote.vote_id),
+        own_vote_id: vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
         follows: follows(&proposal),
         outcome_code: code,
         shell,
@@ -163,10 +158,9 @@ pub(super) async fn page(
 
 /// The count as a file for spreadsheet programs.
 pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
-    let path = format!("/proposals/{}", segment(id));
-    let proposal: ProposalDetails = read(api, &path).await?;
-    let results: Results = read(api, &format!("{path}/results?consistency=stale")).await?;
-    let table = count(&results, &proposal).table.ok_or_else(|| ApiError {
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    let results = read(api, results::OF_PROPOSAL.of(id).stale()).await?;
+    let table = count(&results, &proposal)?.table.ok_or_else(|| ApiError {
         status: 404,
         code: "hidden".to_owned(),
         detail: "the answers are hidden".to_owned(),
@@ -175,17 +169,15 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
 }
 
 /// The outcome in a few words, and more about it.
-fn headline(proposal: &ProposalDetails, code: &str) -> (String, String) {
-    if let Some(winner) = &proposal.winner {
+fn headline(proposal: &Proposal, code: &str) -> (String, String) {
+    if let Some(winner) = &proposal.state.winner {
         let names = proposal.option_names();
         return (
-            format!("{} wins", option_name(&names, winner)),
+            format!("{} wins", option_name(&names, winner.as_str())),
             String::new(),
         );
     }
-    let outcome = Outcome::ALL
-        .into_iter()
-        .find(|outcome| outcome.as_str() == code);
+    let outcome = proposal.state.outcome.as_ref().and_then(Extensible::known);
     let text = outcome.map_or_else(|| code.replace('_', " "), outcome_text);
     match text.split_once(": ") {
         Some((outcome, why)) => (status_text(outcome), sentence(why)),
@@ -193,8 +185,8 @@ fn headline(proposal: &ProposalDetails, code: &str) -> (String, String) {
     }
 }
 
-fn count(results: &Results, proposal: &ProposalDetails) -> CountView {
-    let outcome = proposal.outcome.as_deref();
+fn count(results: &ProposalResults, proposal: &Proposal) -> Result<CountView, ApiError> {
+    let outcome = proposal.state.outcome.as_ref().and_then(Extensible::known);
     let mut sentences = vec![quorum(results)];
     sentences.extend(tie(results, outcome));
     sentences.extend(
@@ -205,19 +197,21 @@ fn count(results: &Results, proposal: &ProposalDetails) -> CountView {
     sentences.extend(given_keys(results));
     if let Some(why) = withheld(results) {
         sentences.insert(0, why);
-        return CountView {
+        return Ok(CountView {
             table: None,
             sentences,
             flow: None,
-        };
+        });
     }
-    let Some(full) = &results.full_result else {
+    let full = results.options_result();
+    let Some(full) = full.map_err(|error| ApiError::unreadable("the result of a vote", &error))?
+    else {
         sentences.push(sentence(&support(results)));
-        return CountView {
+        return Ok(CountView {
             table: Some(sides(results)),
             sentences,
             flow: None,
-        };
+        });
     };
     let names = proposal.option_names();
     let options = full.rules.options.iter();
@@ -226,16 +220,16 @@ fn count(results: &Results, proposal: &ProposalDetails) -> CountView {
         .collect();
     let Ok(counted) = OptionCount::read(&full.count) else {
         // The node knows a method that this version does not.
-        return CountView {
+        return Ok(CountView {
             table: None,
             sentences,
             flow: None,
-        };
+        });
     };
     let sheet = counted.sheet(&options);
     let abstained = results.results.breakdown.abstain;
     let abstained = (abstained > 0).then(|| format!("{abstained} abstained."));
-    CountView {
+    Ok(CountView {
         table: Some(sheet.table),
         sentences: [sheet.conclusion, sheet.notes, sentences]
             .into_iter()
@@ -246,11 +240,11 @@ fn count(results: &Results, proposal: &ProposalDetails) -> CountView {
             OptionCount::Runoff(runoff) => FlowChart::new(runoff, &options),
             _ => None,
         },
-    }
+    })
 }
 
 /// The votes for and against, and the abstentions.
-fn sides(results: &Results) -> FigureTable {
+fn sides(results: &ProposalResults) -> FigureTable {
     let Breakdown {
         r#for,
         against,
@@ -262,22 +256,22 @@ fn sides(results: &Results) -> FigureTable {
             gained: None,
         })
     };
-    let shares = results.results.weighted_results.as_ref();
-    let shares = shares.map(|shares| [&shares.r#for, &shares.against, &shares.abstain]);
+    let shares = results.results.weighted_results;
+    let shares = [shares.r#for, shares.against, shares.abstain];
     let votes = FigureColumn {
         heading: "Votes".to_owned(),
         cells: [r#for, against, abstain]
             .map(|votes| figure(votes.to_string()))
             .into(),
     };
-    let shares = shares.map(|shares| FigureColumn {
+    let shares = FigureColumn {
         heading: "Share of the voting power".to_owned(),
-        cells: shares.map(|share| figure(percent(share.as_str()))).into(),
-    });
+        cells: shares.map(|share| figure(percent(share.0))).into(),
+    };
     FigureTable {
         heading: "Answer",
         rows: ["For", "Against", "Abstain"].map(str::to_owned).into(),
-        columns: std::iter::once(votes).chain(shares).collect(),
+        columns: vec![votes, shares],
     }
 }
 
@@ -322,14 +316,14 @@ impl From<FigureTable> for TableView {
 }
 
 /// Says what happens next with a closed proposal.
-fn follows(proposal: &ProposalDetails) -> Vec<String> {
-    let next = match proposal.status.as_str() {
-        "escalated" => Some("The policy's arbiter decides."),
-        "halted" => Some("An administrator reviews the vote."),
-        "appealed" => Some("Somebody has appealed. Reviewers decide."),
+fn follows(proposal: &Proposal) -> Vec<String> {
+    let next = match proposal.status.known() {
+        Some(Status::Escalated) => Some("The policy's arbiter decides."),
+        Some(Status::Halted) => Some("An administrator reviews the vote."),
+        Some(Status::Appealed) => Some("Somebody has appealed. Reviewers decide."),
         _ => None,
     };
-    let series = proposal.series.as_ref();
-    let series = series.map(|series| sentence(&aegis_explain::series_text(series)));
+    let series = proposal.state.series.as_ref();
+    let series = series.map(|series| sentence(&series_text(series)));
     next.map(str::to_owned).into_iter().chain(series).collect()
 }

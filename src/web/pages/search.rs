@@ -1,18 +1,19 @@
 //! The results of a search.
 
-use aegis_answers::{FoundAgent, FoundPassage, SearchHit, SearchResults};
+use aegis_answers::Target;
+use aegis_answers::search::{self, FoundAgent, SearchHit, SearchPassage, SearchResults};
 use askama::Template;
 
 use super::decisions::status_text;
-use crate::api::{Api, ApiError, read, with_query};
+use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
-use crate::request::BrowserRequest;
+use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::spreadsheet;
 
 /// How many results a page shows. The file for spreadsheet programs has up to `ROWS_MAX`.
-const SHOWN: &str = "50";
+const SHOWN: usize = 50;
 const ROWS_MAX: usize = 10_000;
 
 #[derive(Template)]
@@ -38,16 +39,15 @@ impl From<SearchHit> for FoundText {
     fn from(hit: SearchHit) -> Self {
         Self {
             status: status_text(&hit.status),
-            submitted: Moment(hit.created_at),
+            submitted: hit.created_at.into(),
             hit,
         }
     }
 }
 
-fn api_path(query: &str, limit: &str, cursor: Option<&str>) -> String {
-    let cursor = cursor.map(|cursor| ("cursor", cursor));
-    let parameters = [("q", query), ("limit", limit)].into_iter().chain(cursor);
-    with_query("/search", &parameters.collect::<Vec<_>>())
+fn target(query: &str, cursor: Option<String>) -> Target<SearchResults> {
+    let target = search::SEARCH.target().with("q", query);
+    target.with_some("cursor", cursor)
 }
 
 pub(super) async fn page(
@@ -56,9 +56,8 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
-    let cursor = request.parameter("cursor");
-    let path = api_path(&query, SHOWN, cursor.as_deref());
-    let (results, refusal) = match read::<SearchResults>(api, &path).await {
+    let search = target(&query, request.parameter("cursor")).with("limit", SHOWN);
+    let (results, refusal) = match read(api, search).await {
         Ok(results) => (Some(results), None),
         Err(error) if error.status == 400 => (None, Some(error.detail)),
         Err(error) => return Err(error),
@@ -68,9 +67,9 @@ pub(super) async fn page(
     });
     let next = next
         .as_deref()
-        .map(|cursor| with_query("/search", &[("q", &query), ("cursor", cursor)]));
+        .map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
     let page = SearchPage {
-        download: with_query("/search/results.csv", &[("q", &query)]),
+        download: link("/search/results.csv", &[("q", Some(&query))]),
         next,
         refusal,
         agents,
@@ -84,12 +83,12 @@ pub(super) async fn page(
 /// The results as a file for spreadsheet programs.
 pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
-    let (mut hits, mut next) = (Vec::new(), Some(api_path(&query, "1000", None)));
-    while let Some(path) = next.take_if(|_| hits.len() < ROWS_MAX) {
-        let page: SearchResults = read(api, &path).await?;
+    let (mut hits, mut next) = (Vec::new(), Some(target(&query, None)));
+    while let Some(search) = next.take_if(|_| hits.len() < ROWS_MAX) {
+        let page = read(api, search.largest_pages()).await?;
         hits.extend(page.hits);
         let cursor = page.next_cursor;
-        next = cursor.map(|cursor| api_path(&query, "1000", Some(&cursor)));
+        next = cursor.map(|cursor| target(&query, Some(cursor)));
     }
     let headings = [
         "proposal",
@@ -100,17 +99,17 @@ pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<H
         "passage",
     ];
     let rows = hits.into_iter().map(|hit| {
-        let FoundPassage {
+        let SearchPassage {
             before,
             found,
             after,
         } = hit.passage;
         [
-            hit.proposal_id,
+            hit.proposal_id.to_string(),
             hit.title,
-            hit.status,
-            hit.created_at.to_string(),
-            hit.agent_id.unwrap_or_default(),
+            hit.status.to_string(),
+            hit.created_at.timestamp().to_string(),
+            hit.agent_id.map(|id| id.to_string()).unwrap_or_default(),
             format!("{before}{found}{after}"),
         ]
     });

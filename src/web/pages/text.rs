@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{AcceptedVote, ProposalDetails};
-use aegis_ledger::Rank;
+use aegis_answers::proposals::Proposal;
+use aegis_answers::votes::VoteEntry;
+use aegis_ledger::{Principal, Rank};
 
 /// A part of a text. A part with an address is a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,23 +49,26 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
 }
 
 /// Names the author of a proposal at the beginning of a sentence.
-pub(super) fn author_name(author: &str) -> String {
+pub(super) fn author_name(author: &Principal) -> String {
     match author {
-        "administrator" => "An administrator".to_owned(),
-        agent => agent.to_owned(),
+        Principal::Administrator => "An administrator".to_owned(),
+        other => other.to_string(),
     }
 }
 
 /// Returns the name of an option, which is its id if it has no other.
-pub(super) fn option_name<'n>(names: &BTreeMap<&'n str, &'n str>, id: &'n str) -> &'n str {
-    names.get(id).copied().unwrap_or(id)
+pub(super) fn option_name<'n>(names: &'n BTreeMap<&str, String>, id: &'n str) -> &'n str {
+    names.get(id).map_or(id, String::as_str)
 }
 
 /// Sums up a result in a sentence.
-pub(super) fn result_summary(proposal: &ProposalDetails) -> String {
-    let votes = &proposal.votes;
-    match &proposal.winner {
-        Some(winner) => format!("{} wins.", option_name(&proposal.option_names(), winner)),
+pub(super) fn result_summary(proposal: &Proposal) -> String {
+    let votes = &proposal.state.votes;
+    match &proposal.state.winner {
+        Some(winner) => format!(
+            "{} wins.",
+            option_name(&proposal.option_names(), winner.as_str())
+        ),
         None if votes.heads.r#for + votes.heads.against > 0 => {
             format!(
                 "{} for, {} against.",
@@ -76,9 +80,9 @@ pub(super) fn result_summary(proposal: &ProposalDetails) -> String {
 }
 
 /// Puts a voter's own answer into words.
-pub(super) fn own_answer(vote: &AcceptedVote, proposal: &ProposalDetails) -> String {
+pub(super) fn own_answer(vote: &VoteEntry, proposal: &Proposal) -> String {
     let names = proposal.option_names();
-    let name = |id: &str| names.get(id).map_or(id, |name| *name).to_owned();
+    let name = |id: &str| option_name(&names, id).to_owned();
     if let Some(ranking) = &vote.ranking {
         let ranks = (1_u32..).zip(ranking).map(|(place, rank)| match rank {
             Rank::One(id) => format!("{place} {}", name(id)),
@@ -104,7 +108,7 @@ pub(super) fn own_answer(vote: &AcceptedVote, proposal: &ProposalDetails) -> Str
         Some("against" | "reject") => "You voted against it.".to_owned(),
         Some("abstain") => "You abstained.".to_owned(),
         Some(option) => name(option),
-        None if proposal.secret => match vote.long_code.as_ref().or(vote.code.as_ref()) {
+        None if proposal.state.secret => match vote.long_code.as_ref().or(vote.code.as_ref()) {
             Some(code) => format!("Your answer is encrypted. Your ballot has the code {code}."),
             None => "Your answer is encrypted.".to_owned(),
         },
