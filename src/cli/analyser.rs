@@ -16,16 +16,15 @@ use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use aegis_answers::Proposal;
-use aegis_client::{Client, FetchedPage, pause_for, segment};
+use aegis_answers::proposals::ProposalQuery;
+use aegis_answers::votes;
+use aegis_client::{Client, pause_for};
 use aegis_ledger::acts::Analyse;
-use aegis_ledger::{Act, AgentId, Ppb, ProposalNo};
+use aegis_ledger::{Act, AgentId, Ppb, ProposalNo, Status};
 use clap::Args;
 use futures::stream::{self, StreamExt as _};
 use reqwest::Url;
-use serde::Deserialize;
 
-use crate::author::proposals::ProposalQuery;
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::waiting;
@@ -69,14 +68,6 @@ pub(crate) struct AnalyserArgs {
     once: bool,
     #[command(flatten)]
     by: OrderSigner,
-}
-
-/// The fields of a ballot that the analyser reads.
-#[derive(Debug, Deserialize)]
-struct ReadBallot {
-    voter: AgentId,
-    round: u32,
-    justification: Option<String>,
 }
 
 /// A voter's reason, for the model to judge.
@@ -164,17 +155,10 @@ impl ReadingProgress {
 
     /// Reads more ballots of all open votes, until the queue is full. Returns true if all ballots were read.
     async fn read(&mut self, context: &mut Context<'_>, client: &Client) -> Result<bool, Failure> {
-        let query = ProposalQuery {
-            status: Some("voting"),
-            ..ProposalQuery::default()
-        };
-        let open = query.all(client).await?;
-        let number = |proposal: &Proposal| proposal.proposal_id.parse();
-        let open: Vec<ProposalNo> = open
-            .iter()
-            .map(number)
-            .collect::<Result<_, _>>()
-            .map_err(Failure::context("the node's answer"))?;
+        let open = client
+            .all_proposals(&ProposalQuery::of_status(Status::Voting))
+            .await?;
+        let open: Vec<ProposalNo> = open.iter().map(|proposal| *proposal.proposal_id).collect();
         self.places.retain(|no, _| open.contains(no));
         let waited = self.waiting.len();
         self.waiting
@@ -198,12 +182,13 @@ impl ReadingProgress {
     async fn read_proposal(&mut self, client: &Client, no: ProposalNo) -> Result<bool, Failure> {
         let place = self.places.entry(no).or_default();
         while self.waiting.len() < PAGE {
-            let after = place.cursor.as_deref().map(segment);
-            let after = after.map_or_else(String::new, |cursor| format!("&cursor={cursor}"));
-            let path = format!("/proposals/{no}/votes?limit={PAGE}{after}");
-            let page: FetchedPage<ReadBallot> = client.get(&path).await?.part("votes")?;
-            let ballots = page.items.len();
-            let fresh = page.items.into_iter().skip(place.ballots);
+            let list = votes::OF_PROPOSAL.of(no).with("limit", PAGE);
+            let page = client
+                .read(&list.with_some("cursor", place.cursor.as_ref()))
+                .await?
+                .value;
+            let ballots = page.votes.len();
+            let fresh = page.votes.into_iter().skip(place.ballots);
             self.waiting.extend(fresh.filter_map(|vote| {
                 Some(VoterReason {
                     proposal: no,

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use aegis_answers::{Page, Target};
 use aegis_client::others::is_loopback;
 use aegis_client::{Client, NodeAnswer};
 use aegis_files::secret;
@@ -174,6 +175,15 @@ pub(crate) async fn show_all(
 ) -> Result<(), Failure> {
     let items = client.all(path, list).await?;
     show_items(context, list, items)
+}
+
+/// Fetches all pages of a list and writes them like one answer of the API.
+pub(crate) async fn show_list<P: Page>(
+    context: &mut Context<'_>,
+    client: &Client,
+    list: &Target<P>,
+) -> Result<(), Failure> {
+    show_items(context, P::ITEMS, client.fetch_all(list).await?)
 }
 
 /// Writes items like an answer of the API that has no next page.

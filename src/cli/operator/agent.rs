@@ -5,19 +5,19 @@ mod export;
 use std::env;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::{Agent, RegisteredAgent};
-use aegis_client::{Client, NewAgent, segment};
+use aegis_answers::agents::{self, Agent, AgentRegistered};
+use aegis_answers::tokens::TokenRequest;
+use aegis_client::{Client, NewAgent};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
 use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
-use aegis_ledger::{AgentId, Ordered, Ppb, Report, WEIGHT_MAX};
+use aegis_ledger::{AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
-use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
-use crate::connection::context::{Context, show_all};
+use crate::connection::context::{Context, show_list};
 use crate::connection::home;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::operator::token;
@@ -28,11 +28,8 @@ use crate::terminal::thumbprint;
 use crate::voter::acts::give;
 use crate::voter::approvals::confirm_touched;
 
-/// The environment variable with the path of the registrar's key.
 /// Fields of an agent that only programs need. `aegis agent show` leaves them out.
 const MEMBERS_NOT_SHOWN: [&str; 3] = ["attestation", "proof", "public_key"];
-/// The number of agents in a page.
-const PAGE: usize = 1_000;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum AgentCommand {
@@ -111,14 +108,6 @@ pub(crate) enum AgentCommand {
     /// Each figure is a number from 0 to 1. They matter only for policies whose `power` is `metrics`, and for the
     /// `awareness_floor` of a policy.
     Report(ReportArgs),
-}
-
-/// What the registrar attests about an agent, besides its key.
-#[derive(Deserialize)]
-struct AgentFacts {
-    name: String,
-    r#type: AgentType,
-    weight: u32,
 }
 
 #[derive(Debug, Args)]
@@ -242,7 +231,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         }
         AgentCommand::Token { id, out } => {
             let id = home::agent(&client, id).await?;
-            let request = json!({"agent_id": id});
+            let request = TokenRequest {
+                agent_id: Some(id.clone()),
+                ..TokenRequest::default()
+            };
             token::issue(context, &client, &request, id.as_str(), out).await
         }
         AgentCommand::Export { id, out } => {
@@ -293,11 +285,20 @@ async fn add_key_order(
     let registrar = registrar.or_else(|| env::var_os(REGISTRAR_KEY).map(PathBuf::from));
     if let Some(registrar) = registrar {
         let registrar = secret::read_key(&registrar).map_err(Failure::failed)?;
-        let agent: AgentFacts = client.get(&path(id, "")).await?.read()?;
+        let agent = client.agent(id).await?.value;
+        let agent_type = agent.r#type.known().ok_or_else(|| {
+            let kind = plain(&agent.r#type.to_string());
+            Failure::say(
+                Exit::Failed,
+                format_args!(
+                    "this version of aegis cannot attest an agent of the type {kind}; upgrade it"
+                ),
+            )
+        })?;
         let claims = NewAgent {
             id: id.clone(),
             name: agent.name,
-            agent_type: agent.r#type,
+            agent_type,
             weight: agent.weight,
         };
         let (attestation, proof) = claims.binding(client.cluster_id().await?, &registrar, &key);
@@ -320,18 +321,11 @@ async fn remove(
 
 /// Returns the guests of an agent that are not removed.
 async fn guests_of(client: &Client, host: &AgentId) -> Result<Vec<AgentId>, Failure> {
-    let agents = all(client).await?.into_iter();
-    let present = agents.filter(|agent| agent.status != "removed");
-    let ids = present.map(|agent| agent.agent_id.parse());
-    let ids: Result<Vec<AgentId>, _> = ids.collect();
-    let ids = ids.map_err(Failure::context("the node's list of agents"))?;
+    let agents = client.agents().await?.into_iter();
+    let present = agents.filter(|agent| agent.status != Standing::Removed);
+    let ids = present.map(|agent| agent.agent_id);
     let is_guest = |id: &AgentId| id != host && id.is_of(host);
-    Ok(ids.into_iter().filter(is_guest).collect())
-}
-
-/// The API path of an agent, followed by `rest`.
-pub(crate) fn path(id: &AgentId, rest: &str) -> String {
-    format!("/agents/{}{rest}", segment(id.as_str()))
+    Ok(ids.filter(is_guest).collect())
 }
 
 /// Prints the node's answer as JSON, or `words` for people.
@@ -371,13 +365,12 @@ async fn register(
         }
         None => agent.unattested(key.public().into()),
     };
-    let answer = client.post_once("/agents", &body).await?;
-    let receipt: RegisteredAgent = answer.read()?;
+    let receipt = client.register(&body).await?;
     if args.registrar_key.is_none() {
         warn_unattested(context, client, &receipt).await?;
     }
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&receipt.raw);
     }
     let attested = if receipt.attested {
         "attested"
@@ -386,8 +379,7 @@ async fn register(
     };
     context.console.line(format_args!(
         "{} {attested}\nkid {}",
-        plain(&receipt.agent_id),
-        plain(&receipt.kid)
+        receipt.agent_id, receipt.kid
     ))
 }
 
@@ -396,12 +388,12 @@ async fn register(
 async fn warn_unattested(
     context: &mut Context<'_>,
     client: &Client,
-    agent: &RegisteredAgent,
+    agent: &AgentRegistered,
 ) -> Result<(), Failure> {
     if !client.has_committee(&client.genesis().await?).await? {
         return Ok(());
     }
-    let (id, kid) = (plain(&agent.agent_id), plain(&agent.kid));
+    let (id, kid) = (&agent.agent_id, agent.kid);
     context.console.note(format_args!(
         "{id} cannot vote yet: in a cluster with a committee, only agents that the registrar has attested vote.\n\
          Add an attested key, and revoke this one:\n  \
@@ -412,11 +404,11 @@ async fn warn_unattested(
 
 pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     if context.wants_json() {
-        return show_all(context, client, &format!("/agents?limit={PAGE}"), "agents").await;
+        return show_list(context, client, &agents::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["AGENT", "TYPE", ">WEIGHT", "STATUS", "ATTESTED", "NAME"]);
-    let agents = all(client).await?.into_iter();
-    let is_gone = |agent: &Agent| agent.status == "removed" && agent.weight == 0;
+    let agents = client.agents().await?.into_iter();
+    let is_gone = |agent: &Agent| agent.status == Standing::Removed && agent.weight == 0;
     for agent in agents.filter(|agent| !is_gone(agent)) {
         let attested = if agent.attested { "yes" } else { "no" };
         table.row(&[
@@ -432,14 +424,13 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
 }
 
 /// Fetches all agents.
-pub(crate) async fn all(client: &Client) -> Result<Vec<Agent>, Failure> {
-    Ok(client
-        .all(&format!("/agents?limit={PAGE}"), "agents")
-        .await?)
+pub(crate) async fn all(client: &Client) -> Result<Vec<aegis_answers::Agent>, Failure> {
+    let list = agents::LIST.target().largest_pages();
+    Ok(client.all(list.as_str(), "agents").await?)
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Result<(), Failure> {
-    let answer = client.get(&path(id, "")).await?;
+    let answer = client.fetch(&agents::READ.of(id)).await?;
     if context.wants_json() {
         return context.show_json(&answer);
     }

@@ -3,15 +3,12 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::{BatchResults, RegistrationBody};
 use aegis_client::{Client, NewAgent};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, BATCH_MAX};
-use serde_json::json;
 
-use crate::operator::agent;
 use crate::terminal::failure::Failure;
 
 /// The number of agents that `aegis dev` and `aegis demo` leave to the user.
@@ -30,13 +27,13 @@ pub(crate) struct Registrar<'r> {
     pub(crate) cluster_id: Digest,
     key: SecretKey,
     /// The ids that are registered already.
-    known: BTreeSet<String>,
+    known: BTreeSet<AgentId>,
 }
 
 impl<'r> Registrar<'r> {
     /// Reads the registrar's key, and fetches the ids of the registered agents.
     pub(crate) async fn new(client: &'r Client, key_file: &Path) -> Result<Self, Failure> {
-        let known = agent::all(client).await?;
+        let known = client.agents().await?;
         Ok(Self {
             client,
             cluster_id: client.cluster_id().await?,
@@ -50,19 +47,13 @@ impl<'r> Registrar<'r> {
         &self,
         agents: &[(NewAgent, &SecretKey)],
     ) -> Result<usize, Failure> {
-        let missing: Vec<RegistrationBody> = agents
+        let missing: Vec<_> = agents
             .iter()
-            .filter(|(agent, _)| !self.known.contains(agent.id.as_str()))
+            .filter(|(agent, _)| !self.known.contains(&agent.id))
             .map(|(agent, key)| agent.attested(self.cluster_id, &self.key, key))
             .collect();
         for batch in missing.chunks(BATCH_MAX) {
-            let body = json!({"agents": batch});
-            let results: BatchResults = self
-                .client
-                .post_once("/agents/batch", &body)
-                .await?
-                .read()?;
-            results.all_succeeded("register agents")?;
+            self.client.register_batch(batch).await?.all_succeeded()?;
         }
         Ok(missing.len())
     }

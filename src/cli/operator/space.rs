@@ -3,29 +3,26 @@
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
-use aegis_answers::Agent;
-use aegis_client::{Client, NodeAnswer};
+use aegis_answers::agents::Agent;
+use aegis_answers::spaces::{self, Space};
+use aegis_client::{Answer, Client};
 use aegis_ledger::acts::{
     ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace,
     RenameSpace,
 };
-use aegis_ledger::{AgentId, Category, Name, Quota, Role, SpaceId};
+use aegis_ledger::{AgentId, Category, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
-use serde::Deserialize;
 
-use crate::connection::context::{Context, show_all};
-use crate::connection::home::{self, path};
+use crate::connection::context::{Context, show_list};
+use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::operator::agent::{self, done};
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
 use crate::voter::acts::{give, parse_category};
 use crate::voter::approvals::{confirm_all_touched, confirm_touched};
 
-/// The number of spaces in a page.
-const PAGE: usize = 1_000;
 /// The longest file with ids, in bytes: enough for a hundred thousand ids.
 const LIST_BYTES_MAX: usize = 8_000_000;
 
@@ -184,28 +181,12 @@ impl SpaceLimits {
     }
 }
 
-/// A space in an answer of the API.
-#[derive(Deserialize)]
-struct SpaceAnswer {
-    space: String,
-    id: SpaceId,
-    public: bool,
-    members: u32,
-    bytes: u64,
-    /// Absent in answers of older nodes, as is `ballots_today`.
-    #[serde(default)]
-    open_proposals: Option<u32>,
-    #[serde(default)]
-    ballots_today: Option<u32>,
-    quota: Quota,
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Result<(), Failure> {
     let client = context.client()?;
     let (by, act, words) = match command {
         SpaceCommand::List => return list(context, &client).await,
         SpaceCommand::Show { name } => {
-            let answer = client.get(&path(name)).await?;
+            let answer = client.space_named(name).await?;
             return show(context, &answer);
         }
         SpaceCommand::Members { name } => {
@@ -278,16 +259,16 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             )
         }
         SpaceCommand::Quota { name, limits, by } => {
-            let answer = client.get(&path(name)).await?;
+            let answer = client.space_named(name).await?;
             if !limits.is_any() {
                 return show(context, &answer);
             }
-            let before = answer.read::<SpaceAnswer>()?.quota;
+            let before = answer.quota.into();
             let words = format!("Changed the limits of the space {name}.");
             (by, limits.into_command(name, before).into(), words)
         }
         SpaceCommand::Close { name, by } => {
-            let before = client.get(&path(name)).await?.read::<SpaceAnswer>()?.quota;
+            let before = client.space_named(name).await?.quota.into();
             let none = Some(OptionalLimit(Some(0)));
             let limits = SpaceLimits {
                 members: none,
@@ -347,19 +328,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
 
 /// Whether an agent is the only owner of its space. The space `default` has no owner at first.
 async fn is_last_owner(client: &Client, agent: &AgentId) -> Result<bool, Failure> {
-    let is_owner = |one: &Agent| one.status != "removed" && one.role.as_deref() == Some("owner");
-    let path = agent::path(agent, "");
-    if !is_owner(&client.get(&path).await?.read()?) {
+    let is_owner = |one: &Agent| one.status != Standing::Removed && one.has_role(Role::Owner);
+    if !is_owner(&client.agent(agent).await?.value) {
         return Ok(false);
     }
-    let space = agent.space();
-    let others = agent::all(client).await?.into_iter();
-    let mut others = others.filter(|one| one.agent_id != agent.as_str() && is_owner(one));
-    Ok(!others.any(|one| {
-        one.agent_id
-            .parse()
-            .is_ok_and(|id: AgentId| id.space() == space)
-    }))
+    let others = client.agents().await?.into_iter();
+    let mut others = others.filter(|one| one.agent_id != *agent && is_owner(one));
+    Ok(!others.any(|one| one.agent_id.space() == agent.space()))
 }
 
 /// Lists the members of the client's space.
@@ -368,12 +343,15 @@ async fn members(context: &mut Context<'_>, client: &Client) -> Result<(), Failu
         return agent::list(context, client).await;
     }
     let mut table = TextTable::new(&["AGENT", "ROLE", "GROUPS", "TYPE", "STATUS", "NAME"]);
-    let members = agent::all(client).await?.into_iter();
-    for member in members.filter(|member| member.status != "removed") {
+    let members = client.agents().await?.into_iter();
+    for member in members.filter(|member| member.status != Standing::Removed) {
+        let groups: Vec<_> = member.groups.iter().map(Name::as_str).collect();
         table.row(&[
             &member.agent_id,
-            &member.role.as_deref().unwrap_or("-"),
-            &member.groups.join(", "),
+            &member
+                .role
+                .map_or_else(|| "-".to_owned(), |role| role.to_string()),
+            &groups.join(", "),
             &member.r#type,
             &member.status,
             &member.name,
@@ -398,31 +376,29 @@ fn listed(file: Option<&Path>) -> Result<Vec<AgentId>, Failure> {
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let path = format!("/spaces?limit={PAGE}");
     if context.wants_json() {
-        return show_all(context, client, &path, "spaces").await;
+        return show_list(context, client, &spaces::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["SPACE", ">MEMBERS", "READ BY", "ID"]);
-    for space in client.all::<SpaceAnswer>(&path, "spaces").await? {
+    for space in client.spaces().await? {
         let readers = if space.public { "all" } else { "members" };
         table.row(&[&space.space, &space.members, &readers, &space.id]);
     }
     context.console.line(table)
 }
 
-fn show(context: &mut Context<'_>, answer: &NodeAnswer) -> Result<(), Failure> {
+fn show(context: &mut Context<'_>, space: &Answer<Space>) -> Result<(), Failure> {
     if context.wants_json() {
-        return context.show_json(answer);
+        return context.show_json(&space.raw);
     }
-    let space: SpaceAnswer = answer.read()?;
-    context.console.line(render(&space))
+    context.console.line(render(space))
 }
 
 /// Renders a space, with the use and the limit of each resource.
-fn render(space: &SpaceAnswer) -> String {
+fn render(space: &Space) -> String {
     let mut text = format!(
         "{} ({}), read by {}",
-        plain(&space.space),
+        space.space,
         space.id,
         if space.public { "all" } else { "members" },
     );
@@ -456,6 +432,7 @@ mod tests {
     fn a_space_is_shown_with_its_usage_and_limits() {
         let space = r#"{"space": "board", "id": "9f2c01d4e8a7b365", "public": false, "members": 12,
             "bytes": 3900000, "open_proposals": 2, "ballots_today": 40,
+            "created_at": "2027-01-01T00:00:00Z", "policies": {},
             "quota": {"members": 50, "open_proposals": null, "ballots_a_day": 100, "megabytes": 4}}"#;
         let expected = "\
 board (9f2c01d4e8a7b365), read by members

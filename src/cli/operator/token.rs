@@ -2,24 +2,19 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_answers::TokenReceipt;
+use aegis_answers::tokens::{self, TokenRequest};
 use aegis_client::Client;
 use aegis_explain::time::{local, parse_moment, parse_seconds};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, TokenNo, TokenRole};
 use clap::{Args, Subcommand, ValueEnum};
 use jiff::Timestamp;
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use crate::connection::context::{Context, show_all};
+use crate::connection::context::{Context, show_list};
 use crate::connection::home;
-use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-
-/// The number of tokens in a page.
-const PAGE: usize = 1_000;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum TokenCommand {
@@ -74,26 +69,13 @@ impl From<UnownedTokenRole> for TokenRole {
     }
 }
 
-/// A token in the list.
-#[derive(Deserialize)]
-struct ListedToken {
-    token_id: String,
-    agent_id: Option<String>,
-    role: Option<String>,
-    name: Option<String>,
-    issued_at: Timestamp,
-    expires_at: Option<Timestamp>,
-    ended_at: Option<Timestamp>,
-    is_good: bool,
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, command: &TokenCommand) -> Result<(), Failure> {
     let client = context.client()?;
     match command {
         TokenCommand::Issue(args) => args.issue(context, &client).await,
         TokenCommand::List => list(context, &client).await,
         TokenCommand::End { token } => {
-            let answer = client.delete(&format!("/tokens/{token}")).await?;
+            let answer = client.revoke_token(*token).await?;
             if context.wants_json() {
                 return context.show_json(&answer);
             }
@@ -113,7 +95,7 @@ impl IssueArgs {
             Some(moment) => Some(moment.map_err(Failure::failed)?),
             None => self.until,
         };
-        let role = self.role.map(|role| TokenRole::from(role).as_str());
+        let role = self.role.map(TokenRole::from);
         let agent = match &self.agent {
             Some(agent) => Some(home::agent(client, agent).await?),
             None => None,
@@ -123,13 +105,14 @@ impl IssueArgs {
                 "note: a token for the role {role} is valid in the whole cluster, not only in the space {space}"
             ))?;
         }
-        let mut request = json!({"agent_id": agent, "role": role, "name": self.name,
-            "expires_at": expires_at.map(|moment| moment.to_string())});
-        if let Value::Object(members) = &mut request {
-            members.retain(|_, value| !value.is_null());
-        }
         let holder = agent.as_ref().map(ToString::to_string);
         let holder = holder.or(role.map(|role| format!("the role {role}")));
+        let request = TokenRequest {
+            agent_id: agent,
+            role,
+            name: self.name.clone(),
+            expires_at: expires_at.map(|moment| moment.to_string()),
+        };
         issue(
             context,
             client,
@@ -145,7 +128,7 @@ impl IssueArgs {
 pub(crate) async fn issue(
     context: &mut Context<'_>,
     client: &Client,
-    request: &Value,
+    request: &TokenRequest,
     holder: &str,
     out: &Path,
 ) -> Result<(), Failure> {
@@ -153,8 +136,7 @@ pub(crate) async fn issue(
         let path = out.to_owned();
         return Err(Failure::failed(secret::SecretError::Exists { path }));
     }
-    let answer = client.post("/tokens", request).await?;
-    let receipt: TokenReceipt = answer.read()?;
+    let receipt = client.issue_token(request).await?;
     secret::create(out, &receipt.token).map_err(|error| {
         Failure::failed(error).advise(format_args!(
             "the token was issued, but could not be saved; revoke it with `aegis token end {}`",
@@ -162,14 +144,12 @@ pub(crate) async fn issue(
         ))
     })?;
     if context.wants_json() {
-        let mut shown = request.clone();
-        if let Value::Object(members) = &mut shown {
-            members.insert("token_id".to_owned(), receipt.token_id.into());
-            members.insert("file".to_owned(), json!(out));
-        }
+        let mut shown = json!(request);
+        shown["token_id"] = json!(receipt.token_id);
+        shown["file"] = json!(out);
         return context.console.json(&shown);
     }
-    let id = plain(&receipt.token_id);
+    let id = receipt.token_id;
     context.console.line(format_args!(
         "Wrote the token {id} for {holder} to {}.",
         out.display()
@@ -177,24 +157,27 @@ pub(crate) async fn issue(
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let path = format!("/tokens?limit={PAGE}");
     if context.wants_json() {
-        return show_all(context, client, &path, "tokens").await;
+        return show_list(context, client, &tokens::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["TOKEN", "FOR", "NAME", "ISSUED", "ENDS"]);
-    for token in client.all::<ListedToken>(&path, "tokens").await? {
+    for token in client.tokens().await? {
         let agent = token.agent_id.map(|agent| format!("agent {agent}"));
         let ends = match (token.ended_at, token.expires_at) {
-            (Some(moment), _) => format!("revoked {}", local(moment)),
-            (None, Some(moment)) if !token.is_good => format!("expired {}", local(moment)),
-            (None, Some(moment)) => local(moment),
+            (Some(moment), _) => format!("revoked {}", local(moment.timestamp())),
+            (None, Some(moment)) if !token.is_good => {
+                format!("expired {}", local(moment.timestamp()))
+            }
+            (None, Some(moment)) => local(moment.timestamp()),
             (None, None) => "-".to_owned(),
         };
         table.row(&[
             &token.token_id,
-            &agent.or(token.role).unwrap_or_default(),
+            &agent
+                .or(token.role.map(|role| role.to_string()))
+                .unwrap_or_default(),
             &token.name.unwrap_or_default(),
-            &local(token.issued_at),
+            &local(token.issued_at.timestamp()),
             &ends,
         ]);
     }

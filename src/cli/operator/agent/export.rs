@@ -1,58 +1,39 @@
 //! `aegis agent export`: writes everything that a cluster has stored about an agent.
 
-use aegis_client::{Client, ClientError, segment};
+use aegis_answers::proposals::ProposalQuery;
+use aegis_answers::{Page, Target, agents, approval_rules, audit, erasures, governance, votes};
+use aegis_client::{Client, ClientError};
 use aegis_ledger::AgentId;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::path;
 use crate::terminal::failure::Failure;
 
-/// Returns a line of JSON for each record. Each has the members `kind` and `record`.
+/// The number of proposals or votes in a page. They can have long texts.
+const PAGE: usize = 100;
+
+/// Returns a line of JSON for each record. Each has the members `kind` and `record`. Records stay untyped, so that the
+/// export also has the fields that this version does not know.
 pub(super) async fn records(client: &Client, id: &AgentId) -> Result<Vec<String>, Failure> {
-    let (agent, own) = (segment(id.as_str()), id.as_str());
-    let mut found = vec![line("agent", &client.get(&path(id, "")).await?.read()?)];
-    let lists = [
-        (
-            "proposal",
-            "proposals",
-            format!("/proposals?limit=100&author={agent}"),
-        ),
-        ("vote", "votes", format!("{}?limit=100", path(id, "/votes"))),
-        (
-            "delegation",
-            "delegations",
-            "/delegations?limit=1000".to_owned(),
-        ),
-        (
-            "override",
-            "overrides",
-            "/approval-overrides?limit=1000".to_owned(),
-        ),
-        (
-            "erasure",
-            "erasures",
-            format!("/erasures?limit=1000&agent={agent}"),
-        ),
-    ];
-    for (kind, list, path) in lists {
-        let records: Vec<Value> = match client.all(&path, list).await {
-            // An older node does not have this list.
-            Err(ClientError::Refused(problem)) if problem.code == "not_found" => Vec::new(),
-            records => records?,
-        };
-        for record in records.iter().filter(|record| names(record, own)) {
-            found.push(line(kind, record));
-        }
-    }
+    let own = id.as_str();
+    let agent = client.fetch(&agents::READ.of(id)).await?.read()?;
+    let mut found = vec![line("agent", &agent)];
+    let written = ProposalQuery {
+        author: Some(own),
+        ..ProposalQuery::default()
+    };
+    found.extend(listed(client, own, "proposal", written.target(PAGE)).await?);
+    let votes = votes::OF_AGENT.of(id).with("limit", PAGE);
+    found.extend(listed(client, own, "vote", votes).await?);
+    let delegations = governance::DELEGATIONS.target().largest_pages();
+    found.extend(listed(client, own, "delegation", delegations).await?);
+    let overrides = approval_rules::OVERRIDES.target().largest_pages();
+    found.extend(listed(client, own, "override", overrides).await?);
+    let erasures = erasures::LIST.target().largest_pages().with("agent", id);
+    found.extend(listed(client, own, "erasure", erasures).await?);
     // Electors can appeal without a vote of their own.
-    let proposals: Vec<ListedProposal> = client.all("/proposals?limit=1000", "proposals").await?;
-    for ListedProposal {
-        proposal_id: proposal,
-    } in proposals
-    {
-        let path = format!("/proposals/{}/appeals", segment(&proposal));
-        match client.get(&path).await {
+    for proposal in client.all_proposals(&ProposalQuery::default()).await? {
+        let proposal = proposal.proposal_id;
+        match client.fetch(&governance::APPEAL.of(proposal)).await {
             Ok(appeal) => {
                 let appeal: Value = appeal.read()?;
                 if names(&appeal, own) {
@@ -70,9 +51,27 @@ pub(super) async fn records(client: &Client, id: &AgentId) -> Result<Vec<String>
     Ok(found)
 }
 
-#[derive(Deserialize)]
-struct ListedProposal {
-    proposal_id: String,
+/// Returns a line for each record of a list that names the agent.
+async fn listed<P: Page>(
+    client: &Client,
+    id: &str,
+    kind: &str,
+    list: Target<P>,
+) -> Result<Vec<String>, Failure> {
+    let records = match client.fetch_all(&list).await {
+        // An older node does not have this list.
+        Err(ClientError::Refused(problem)) if problem.code == "not_found" => Vec::new(),
+        records => records?,
+    };
+    let mut found = Vec::new();
+    for record in records {
+        let record =
+            serde_json::from_str(record.get()).map_err(Failure::context("the node's answer"))?;
+        if names(&record, id) {
+            found.push(line(kind, &record));
+        }
+    }
+    Ok(found)
 }
 
 fn line(kind: &str, record: &Value) -> String {
@@ -91,7 +90,7 @@ fn names(record: &Value, id: &str) -> bool {
 
 /// Returns the entries of the audit log that name the agent as the author of a command.
 async fn audit_entries(client: &Client, id: &str) -> Result<Vec<String>, Failure> {
-    let mut stream = client.stream("/audit/export").await?;
+    let mut stream = client.stream(audit::EXPORT.template()).await?;
     let (mut found, mut rest) = (Vec::new(), Vec::new());
     loop {
         let piece = stream.next().await?;
