@@ -1,6 +1,6 @@
 //! Proposals, and what voters read before they sign a ballot.
 
-mod secret;
+pub(crate) mod secret;
 
 use std::collections::BTreeMap;
 use std::ops::Deref;

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::page;
 use crate::path::{ApiPath, Raw};
-use crate::proposals::SECRET_VOTE;
+use crate::proposals::secret::SECRET_VOTE;
 use crate::values::{Decimal, Extensible, Text, Time};
 
 pub const OF_PROPOSAL: ApiPath<ProposalResults> = ApiPath::new("/proposals/{id}/results");

@@ -2,12 +2,12 @@
 
 use std::ops::Deref;
 
-use aegis_answers::{Page, Target};
+use aegis_answers::{Page, Raw, Target};
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use crate::error::ClientError;
-use crate::nodes::{Client, NodeAnswer};
+use crate::nodes::{AnswerStream, Client, NodeAnswer};
 
 type ItemsAndCursor<T> = (Vec<T>, Option<String>);
 
@@ -46,6 +46,11 @@ impl Client {
     /// Sends a `GET` request, and does not parse the answer.
     pub async fn fetch<A>(&self, target: &Target<A>) -> Result<NodeAnswer, ClientError> {
         self.get(target.as_str()).await
+    }
+
+    /// Sends a `GET` request, and returns the answer piece by piece.
+    pub async fn download(&self, target: &Target<Raw>) -> Result<AnswerStream, ClientError> {
+        self.stream(target.as_str()).await
     }
 
     /// Reads all pages of a list.

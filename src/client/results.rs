@@ -53,6 +53,6 @@ impl Client {
     ) -> Result<AnswerStream, ClientError> {
         let target = results::BUNDLE.of(proposal).with_some("round", round);
         let target = target.with_some("justifications", with_justifications.then_some(true));
-        self.stream(target.as_str()).await
+        self.download(&target).await
     }
 }

@@ -10,7 +10,6 @@ mod cluster;
 mod comparison;
 mod decision;
 mod diagnosis;
-mod old_results;
 mod option_count;
 pub mod results;
 mod rules;
@@ -29,9 +28,6 @@ pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
     ApiFault, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, new_node,
     read_metrics,
-};
-pub use old_results::{
-    given_keys, hidden, percent, quorum, series_text, support, tie, why_left_out, withheld,
 };
 pub use option_count::{
     CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,

@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 
 use aegis_answers::ClusterStatus;
-use aegis_client::{Client, segment};
+use aegis_answers::governance::{POLICY, PolicyInForce};
+use aegis_client::Client;
 use aegis_ledger::{Level, Policy};
 use clap::Subcommand;
-use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::author::propose::Author;
@@ -34,29 +34,40 @@ pub(crate) enum PolicyCommand {
     },
 }
 
-#[derive(Deserialize)]
-struct PoliciesAnswer {
-    policies: Vec<Map<String, Value>>,
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, command: &PolicyCommand) -> Result<(), Failure> {
     let client = context.client()?;
-    let path = match command {
-        PolicyCommand::List => "/policies".to_owned(),
-        PolicyCommand::Show { name } => format!("/policies/{}", segment(name)),
+    let text = match command {
+        PolicyCommand::List => {
+            let answer = client.policies().await?;
+            if context.wants_json() {
+                return context.show_json(&answer.raw);
+            }
+            list(
+                &answer
+                    .policies
+                    .iter()
+                    .map(rules_by_name)
+                    .collect::<Vec<_>>(),
+            )
+            .to_string()
+        }
+        PolicyCommand::Show { name } => {
+            let answer = client.read(&POLICY.of(name)).await?;
+            if context.wants_json() {
+                return context.show_json(&answer.raw);
+            }
+            show(&rules_by_name(&answer))
+        }
         PolicyCommand::Upgrade { author, open } => {
             return upgrade(context, &client, author, *open).await;
         }
     };
-    let answer = client.get(&path).await?;
-    if context.wants_json() {
-        return context.show_json(&answer);
-    }
-    let text = match command {
-        PolicyCommand::List => list(&answer.read::<PoliciesAnswer>()?.policies).to_string(),
-        _ => show(&answer.read()?),
-    };
     context.console.line(text)
+}
+
+/// The rules of a policy, under the names that authors write.
+fn rules_by_name(policy: &PolicyInForce) -> Map<String, Value> {
+    serde_json::from_value(json!(policy)).expect("a policy is a JSON object")
 }
 
 /// Proposes the newer default policies as one decision. The proposal contains them in full, so that voters see all

@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::{Proposal, Rounds};
-use aegis_client::{Client, ClientError, FetchedPage, NodeAnswer, certificate, segment};
+use aegis_answers::Time;
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results::CERTIFICATE;
+use aegis_client::{AnswerStream, Client, ClientError, NodeAnswer, certificate, segment};
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Step};
+use aegis_ledger::{AgentId, Status, Step};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use serde_json::json;
@@ -17,7 +19,7 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::steps::StepArgs;
-use crate::terminal::console::{bar, plain};
+use crate::terminal::console::bar;
 use crate::terminal::failure::Failure;
 use crate::terminal::shell::quoted;
 use crate::terminal::table::TextTable;
@@ -103,22 +105,6 @@ struct RoundArg {
     round: Option<u32>,
 }
 
-impl RoundArg {
-    /// Builds the query string of a request from the round and other parameters.
-    fn query(self, others: &[&str]) -> String {
-        let round = self.round.map(|round| format!("round={round}"));
-        let all: Vec<_> = round
-            .iter()
-            .map(String::as_str)
-            .chain(others.iter().copied())
-            .collect();
-        match all.is_empty() {
-            true => String::new(),
-            false => format!("?{}", all.join("&")),
-        }
-    }
-}
-
 /// Where to write a download, and whether to wait for it.
 #[derive(Debug, Args)]
 struct Destination {
@@ -139,8 +125,8 @@ impl Destination {
         proposal: &str,
     ) -> Result<(), Failure> {
         if self.wait {
-            let patience = Duration::from_secs(context.global.timeout);
-            certificate(client, proposal, patience).await?;
+            let timeout = Duration::from_secs(context.global.timeout);
+            certificate(client, proposal, timeout).await?;
         }
         Ok(())
     }
@@ -190,7 +176,10 @@ impl ProposalQuery<'_> {
     }
 
     /// Fetches all matching proposals.
-    pub(crate) async fn all(&self, client: &Client) -> Result<Vec<Proposal>, Failure> {
+    pub(crate) async fn all(
+        &self,
+        client: &Client,
+    ) -> Result<Vec<aegis_answers::Proposal>, Failure> {
         Ok(client.all(&self.path(PAGE, None), "proposals").await?)
     }
 }
@@ -216,18 +205,19 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
             accept_founding,
             destination,
         }) => {
-            let query = round.query(&[]);
+            destination
+                .await_certificate(context, &client, proposal)
+                .await?;
             if *with_result {
-                let path = format!("/proposals/{}/bundle{query}", segment(proposal));
-                let what = (proposal.as_str(), path.as_str());
-                let foundings = accept_founding.as_slice();
-                return save_decision_file(context, &client, what, foundings, destination).await;
+                let bundle = client.bundle(proposal, round.round, false).await?;
+                return save_decision_file(context, bundle, accept_founding, destination).await;
             }
-            let path = format!("/proposals/{}/certificate{query}", segment(proposal));
+            let target = CERTIFICATE.of(proposal).with_some("round", round.round);
+            let stream = client.download(&target).await?;
             let hint = |file: &str| {
                 format!("Wrote {file}. Verify it offline:\n  aegis verify {file} --genesis GENESIS")
             };
-            save(context, &client, (proposal, &path), destination, hint).await
+            save(context, stream, destination, hint).await
         }
         Some(ProposalsCommand::Bundle {
             proposal,
@@ -235,22 +225,18 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
             destination,
             justifications,
         }) => {
-            let texts: &[&str] = if *justifications {
-                &["justifications=true"]
-            } else {
-                &[]
-            };
-            let path = format!(
-                "/proposals/{}/bundle{}",
-                segment(proposal),
-                round.query(texts)
-            );
+            destination
+                .await_certificate(context, &client, proposal)
+                .await?;
+            let stream = client
+                .bundle(proposal, round.round, *justifications)
+                .await?;
             let hint = |file: &str| {
                 format!(
                     "Wrote {file}. Recount the decision offline:\n  aegis verify --bundle {file} --genesis GENESIS"
                 )
             };
-            save(context, &client, (proposal, &path), destination, hint).await
+            save(context, stream, destination, hint).await
         }
     }
 }
@@ -260,10 +246,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
 pub(crate) async fn certificate_at(
     client: &Client,
     path: &str,
-    patience: Duration,
+    timeout: Duration,
     poll: Duration,
 ) -> Result<NodeAnswer, ClientError> {
-    let deadline = Instant::now() + patience;
+    let deadline = Instant::now() + timeout;
     loop {
         match client.get(path).await {
             Err(error) if error.refusal() == Some(NOT_CERTIFIED) && Instant::now() < deadline => {
@@ -277,15 +263,10 @@ pub(crate) async fn certificate_at(
 /// Downloads an answer unchanged, to a file or to standard output.
 async fn save(
     context: &mut Context<'_>,
-    client: &Client,
-    (proposal, path): (&str, &str),
+    mut stream: AnswerStream,
     destination: &Destination,
     hint: impl FnOnce(&str) -> String,
 ) -> Result<(), Failure> {
-    destination
-        .await_certificate(context, client, proposal)
-        .await?;
-    let mut stream = client.stream(path).await?;
     let Some(out) = destination.out.as_deref() else {
         while let Some(piece) = stream.next().await? {
             context.console.raw(&piece)?;
@@ -302,17 +283,13 @@ async fn save(
 /// before the texts are taken from it.
 async fn save_decision_file(
     context: &mut Context<'_>,
-    client: &Client,
-    (proposal, path): (&str, &str),
+    mut stream: AnswerStream,
     foundings: &[PathBuf],
     destination: &Destination,
 ) -> Result<(), Failure> {
-    destination
-        .await_certificate(context, client, proposal)
-        .await?;
     let folder = tempfile::tempdir().map_err(Failure::context("cannot make a folder"))?;
     let bundle = folder.path().join("bundle");
-    download::save(&mut client.stream(path).await?, &bundle).await?;
+    download::save(&mut stream, &bundle).await?;
     let text = verify::decision_file(&mut context.console, &bundle, foundings)?.to_text();
     let Some(out) = destination.out.as_deref() else {
         return context.console.raw(text.as_bytes());
@@ -346,24 +323,27 @@ async fn list(
     client: &Client,
     args: &ProposalListArgs,
 ) -> Result<(), Failure> {
-    let query = ProposalQuery {
+    let query = proposals::ProposalQuery {
         status: args.status.as_deref(),
-        kind: args.kind.as_deref(),
+        r#type: args.kind.as_deref(),
         author: args.author.as_deref(),
     };
     let answer = client
-        .get(&query.path(args.limit, args.cursor.as_deref()))
+        .proposals(&query, args.limit, args.cursor.as_deref())
         .await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    let page: FetchedPage<Proposal> = answer.part("proposals")?;
+    let page = answer.value;
     context
         .console
-        .line(render(&page.items, Timestamp::now()))?;
-    let secret = page.items.iter().filter(|proposal| proposal.secret);
+        .line(render(&page.proposals, Timestamp::now()))?;
+    let secret = page
+        .proposals
+        .iter()
+        .filter(|proposal| proposal.state.secret);
     let secret: Vec<_> = secret
-        .map(|proposal| plain(&proposal.proposal_id))
+        .map(|proposal| proposal.proposal_id.to_string())
         .collect();
     if !secret.is_empty() {
         let ids = secret.join(", ");
@@ -380,16 +360,10 @@ async fn list(
 }
 
 async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> Result<(), Failure> {
-    let answer = client
-        .get(&format!(
-            "/proposals/{}/rounds?limit=1000",
-            segment(proposal)
-        ))
-        .await?;
+    let answer = client.rounds(proposal).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    let page: Rounds = answer.read()?;
     let mut table = TextTable::new(&[
         ">ROUND",
         "OUTCOME",
@@ -401,7 +375,7 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
         "CERTIFIED",
         "OMITTED BALLOTS OF",
     ]);
-    for round in &page.rounds {
+    for round in &answer.rounds {
         let voters: BTreeSet<_> = round
             .omitted
             .iter()
@@ -423,7 +397,7 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
             &favour,
             &against,
             &abstain,
-            &local(round.closed_at),
+            &local(round.closed_at.timestamp()),
             &if round.certified { "yes" } else { "no" },
             &voters.join(", "),
         ]);
@@ -436,30 +410,34 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
         "PROPOSAL", "STATUS", ">FOR", ">AGAINST", ">ABSTAIN", "VOTED", "UNTIL", "AUTHOR", "TITLE",
     ]);
     for proposal in proposals {
-        let votes = &proposal.votes;
+        let votes = &proposal.state.votes;
         let deadline = proposal
+            .state
             .voting_deadline
-            .filter(|_| proposal.outcome.is_none());
-        let until = match (proposal.opens_at, deadline) {
-            (Some(opens_at), _) => format!("opens {}", local(opens_at)),
+            .map(Time::timestamp)
+            .filter(|_| proposal.state.outcome.is_none());
+        let until = match (proposal.state.opens_at, deadline) {
+            (Some(opens_at), _) => format!("opens {}", local(opens_at.timestamp())),
             (None, Some(deadline)) => format!("{}, {}", local(deadline), left(deadline, now)),
             (None, None) => String::new(),
         };
         let sides = [votes.heads.r#for, votes.heads.against, votes.heads.abstain];
-        let is_encrypted = proposal.secret && proposal.status == "no_quorum";
-        let [favour, against, abstain] = sides.map(|votes| match proposal.hidden || is_encrypted {
-            true => "-".to_owned(),
-            false => votes.to_string(),
-        });
+        let is_encrypted = proposal.state.secret && proposal.status == Status::NoQuorum;
+        let [favour, against, abstain] =
+            sides.map(|votes| match proposal.state.hidden || is_encrypted {
+                true => "-".to_owned(),
+                false => votes.to_string(),
+            });
         let voted = format!(
             "{} {}/{}",
             bar(
                 votes.total,
-                proposal.electorate_size.unwrap_or(0),
+                proposal.state.electorate_size.unwrap_or(0),
                 BAR_CHARS
             ),
             votes.total,
             proposal
+                .state
                 .electorate_size
                 .map_or("-".to_owned(), |size| size.to_string()),
         );

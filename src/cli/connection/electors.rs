@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use aegis_answers::governance::ProposalElector;
+use aegis_answers::proposals::Proposal;
 use aegis_client::Client;
-use serde::Deserialize;
+use aegis_ledger::{AgentId, Standing, Status};
 
-use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 
 /// The electors of a larger electorate are not fetched.
@@ -13,68 +14,49 @@ const ELECTORS_MAX: u64 = 10_000;
 /// The number of names that a list shows.
 const NAMES_SHOWN: usize = 10;
 
-#[derive(Clone, Debug, Deserialize)]
-pub(crate) struct ListedElector {
-    pub(crate) agent_id: String,
-    /// The delegate, whose vote counts for this agent until the agent votes itself.
-    pub(crate) delegate: Option<String>,
-    /// The agent's current status. Absent in answers of older nodes.
-    status: Option<String>,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-struct CastVoter {
-    voter: String,
-    round: u32,
-}
-
 /// The electors of a proposal, and who has voted. Empty if the electorate is too large to fetch.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Electors {
-    all: Vec<ListedElector>,
-    voters: BTreeSet<String>,
+    all: Vec<ProposalElector>,
+    voters: BTreeSet<AgentId>,
 }
 
 impl Electors {
-    /// Fetches the electors of the proposal at `path`, and who has voted in a round.
-    pub(crate) async fn fetch(
-        client: &Client,
-        path: &str,
-        size: Option<u64>,
-        round: u32,
-    ) -> Result<Self, Failure> {
-        if size.is_none_or(|size| size > ELECTORS_MAX) {
+    /// Fetches the electors of a proposal, and who has voted in its current round. Empty unless voting is open.
+    pub(crate) async fn fetch(client: &Client, proposal: &Proposal) -> Result<Self, Failure> {
+        let (id, state) = (*proposal.proposal_id, &proposal.state);
+        let is_small = state
+            .electorate_size
+            .is_some_and(|size| size <= ELECTORS_MAX);
+        if proposal.status != Status::Voting || !is_small {
             return Ok(Self::default());
         }
-        let votes: Vec<CastVoter> = client
-            .all(&format!("{path}/votes?limit=1000"), "votes")
-            .await?;
-        let votes = votes.into_iter().filter(|vote| vote.round == round);
+        let votes = client.votes(id).await?.into_iter();
+        let votes = votes.filter(|vote| vote.round == state.round);
         Ok(Self {
-            all: client
-                .all(&format!("{path}/electorate?limit=1000"), "electors")
-                .await?,
+            all: client.electorate(id).await?,
             voters: votes.map(|vote| vote.voter).collect(),
         })
     }
 
     /// Lists the electors, if they were fetched.
     pub(crate) fn names(&self) -> Option<String> {
-        shown(self.all.iter().map(|elector| plain(&elector.agent_id)))
+        shown(self.all.iter().map(|elector| elector.agent_id.to_string()))
     }
 
     /// Lists the electors who can still vote, each with its delegate.
     pub(crate) fn awaited(&self) -> Option<String> {
-        let votes = |elector: &&ListedElector| {
-            let status = elector.status.as_deref();
-            let may = status.is_none_or(|status| ["active", "restricted"].contains(&status));
+        let votes = |elector: &&ProposalElector| {
+            let status = elector.status.as_ref();
+            let may =
+                status.is_none_or(|it| *it == Standing::Active || *it == Standing::Restricted);
             may && !self.voters.contains(&elector.agent_id)
         };
         let names = self.all.iter().filter(votes).map(|elector| {
-            let id = plain(&elector.agent_id);
+            let id = &elector.agent_id;
             match &elector.delegate {
-                Some(delegate) => format!("{id} (delegates to {})", plain(delegate)),
-                None => id,
+                Some(delegate) => format!("{id} (delegates to {delegate})"),
+                None => id.to_string(),
             }
         });
         shown(names)
@@ -99,9 +81,10 @@ pub(crate) mod tests {
 
     /// Creates electors, of whom `voters` have voted.
     pub(crate) fn electors(json: &str, voters: &[&str]) -> Electors {
+        let json = json.replace('}', r#", "power": 1, "credits": 0}"#);
         Electors {
-            all: serde_json::from_str(json).unwrap(),
-            voters: voters.iter().map(|voter| (*voter).to_owned()).collect(),
+            all: serde_json::from_str(&json).unwrap(),
+            voters: voters.iter().map(|voter| voter.parse().unwrap()).collect(),
         }
     }
 

@@ -100,13 +100,11 @@ impl Trust<'_> {
         document: Digest,
         patience: Duration,
     ) -> Result<(), Failure> {
-        let name = id.to_string();
-        certificate(client, &name, patience).await?;
+        certificate(client, id, patience).await?;
         let folder =
             tempfile::tempdir().map_err(Failure::context("cannot create a temporary folder"))?;
         let bundle = folder.path().join("bundle");
-        let path = format!("/proposals/{name}/bundle");
-        download::save(&mut client.stream(&path).await?, &bundle).await?;
+        download::save(&mut client.bundle(id, None, false).await?, &bundle).await?;
         let statement = verify::proven(console, &bundle, self.genesis, self.foundings)?;
         let is_this = statement.proposal_digest == document && statement.proposal == id;
         match statement.outcome {

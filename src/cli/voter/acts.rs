@@ -6,22 +6,22 @@ mod typed;
 
 use std::collections::BTreeMap;
 
-use aegis_answers::SteppedReceipt;
-use aegis_client::{Client, NodeAnswer, segment};
+use aegis_answers::Time;
+use aegis_answers::erasures::ErasureOrdered;
+use aegis_answers::governance::{DELEGATIONS, Delegation};
+use aegis_answers::proposals::ProposalStepped;
+use aegis_client::{Client, NodeAnswer};
 use aegis_explain::time::local;
 use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime};
 use clap::{Args, Subcommand};
-use jiff::Timestamp;
-use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::connection::context::{Context, show_all};
+use crate::connection::context::{Context, show_list};
 use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use erasures::ErasureReceipt;
 use typed::TypedAct;
 
 #[derive(Debug, Args)]
@@ -113,43 +113,22 @@ pub(crate) async fn give(
         .await
 }
 
-/// A delegation that is in force.
-#[derive(Clone, Debug, Deserialize)]
-struct DelegationAnswer {
-    from: String,
-    scope: String,
-    to: String,
-    since: Timestamp,
-    /// Absent in answers of older nodes.
-    #[serde(default)]
-    until: Option<Timestamp>,
-}
-
-/// Returns the API path that lists all delegations, or the delegations of one agent.
-fn delegations_path(from: Option<&AgentId>) -> String {
-    let from = from.map_or_else(String::new, |id| format!("&from={}", segment(id.as_str())));
-    format!("/delegations?limit=1000{from}")
-}
-
-async fn fetch_delegations(
-    client: &Client,
-    from: Option<&AgentId>,
-) -> Result<Vec<DelegationAnswer>, Failure> {
-    Ok(client.all(&delegations_path(from), "delegations").await?)
-}
-
 async fn delegations(
     context: &mut Context<'_>,
     client: &Client,
     from: Option<&AgentId>,
 ) -> Result<(), Failure> {
     if context.wants_json() {
-        return show_all(context, client, &delegations_path(from), "delegations").await;
+        let list = DELEGATIONS.target().with_some("from", from);
+        return show_list(context, client, &list.largest_pages()).await;
     }
     let mut table = TextTable::new(&["FROM", "SCOPE", "TO", "SINCE", "UNTIL"]);
-    for delegation in fetch_delegations(client, from).await? {
-        let since = local(delegation.since);
-        let until = delegation.until.map_or_else(String::new, local);
+    for delegation in client.delegations(from).await? {
+        let since = local(delegation.since.timestamp());
+        let until = delegation
+            .until
+            .map(Time::timestamp)
+            .map_or_else(String::new, local);
         table.row(&[
             &delegation.from,
             &delegation.scope,
@@ -166,10 +145,9 @@ const OPEN_VOTES: &str =
     "In votes that are already open, your delegate still votes for you, unless you vote yourself.";
 
 /// Describes the result of revoking a delegation. `standing` has the agent's delegations before the revocation.
-fn revoked(scope: DelegationScope, standing: &[DelegationAnswer]) -> String {
-    let scope = scope.to_string();
+fn revoked(scope: DelegationScope, standing: &[Delegation]) -> String {
     if let Some(delegation) = standing.iter().find(|delegation| delegation.scope == scope) {
-        let delegate = plain(&delegation.to);
+        let delegate = &delegation.to;
         return format!(
             "{scope}: {delegate} no longer votes for you on new proposals. {OPEN_VOTES}"
         );
@@ -186,9 +164,9 @@ fn revoked(scope: DelegationScope, standing: &[DelegationAnswer]) -> String {
     }
 }
 
-fn all_revoked(standing: &[DelegationAnswer]) -> String {
+fn all_revoked(standing: &[Delegation]) -> String {
     let delegates = standing.iter();
-    let delegates = delegates.map(|one| format!("{}: {}", plain(&one.scope), plain(&one.to)));
+    let delegates = delegates.map(|one| plain(&format!("{}: {}", one.scope, one.to)));
     let delegates: Vec<_> = delegates.collect();
     match delegates.is_empty() {
         true => "you have no delegations".to_owned(),
@@ -216,7 +194,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
     let agent = home::agent_if_any(&client, args.by.agent()).await?;
     let standing = match (&act, agent) {
         (Act::Revoke(_) | Act::RevokeAll(_), Some(agent)) => {
-            Some(fetch_delegations(&client, Some(&agent)).await?)
+            Some(client.delegations(Some(&agent)).await?)
         }
         _ => None,
     };
@@ -249,14 +227,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         return context.console.line(message);
     }
     if orders_erasure {
-        let receipt: ErasureReceipt = answer.read()?;
-        return context.console.line(receipt.describe());
+        let ordered: ErasureOrdered = answer.read()?;
+        return context.console.line(erasures::describe_ordered(&ordered));
     }
-    let receipt: SteppedReceipt = answer.read()?;
+    let receipt: ProposalStepped = answer.read()?;
     context.console.line(format_args!(
         "{} {}",
-        plain(&receipt.proposal_id),
-        plain(&receipt.status)
+        receipt.proposal_id,
+        plain(&receipt.status.to_string())
     ))
 }
 
@@ -266,7 +244,7 @@ mod tests {
 
     #[test]
     fn revoking_a_missing_delegation_lists_the_existing_ones() {
-        let standing: Vec<DelegationAnswer> = serde_json::from_str(
+        let standing: Vec<Delegation> = serde_json::from_str(
             r#"[{"from": "ann", "scope": "category:critical", "to": "ben",
                  "since": "2027-01-01T00:00:00Z"}]"#,
         )

@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_answers::ProposalDetails;
-use aegis_client::{CheckedBallotForm, Client, segment};
+use aegis_answers::proposals::ProposalQuery;
+use aegis_client::{CheckedBallotForm, Client};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Certificate, Committee};
 use aegis_explain::SECRET_VOTE;
-use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis, Statement};
+use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis, ProposalType, Statement};
 use aegis_verify::Epochs;
 use clap::Args;
 
@@ -114,12 +114,15 @@ impl CommitteeSource {
 
 /// Fetches the certificates that decided on later committees, in the order of their epochs.
 async fn committee_changes(client: &Client) -> Result<Vec<Vec<u8>>, Failure> {
-    let path = "/proposals?type=configuration_change&limit=100";
-    let changes: Vec<ProposalDetails> = client.all(path, "proposals").await?;
+    let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
+    let changes = client.all_proposals(&query).await?;
     let mut found = Vec::new();
-    for change in changes.iter().filter(|change| change.certified) {
-        let path = format!("/proposals/{}/certificate", segment(&change.proposal_id));
-        let envelope = client.get(&path).await?.body.to_vec();
+    for change in changes.iter().filter(|change| change.state.certified) {
+        let envelope = client
+            .certificate(change.proposal_id, None)
+            .await?
+            .body
+            .to_vec();
         let certificate = Certificate::parse(&envelope).map_err(Failure::failed)?;
         let statement = Statement::parse(certificate.statement()).map_err(Failure::failed)?;
         if statement.next_committee.is_some() {

@@ -6,6 +6,8 @@ pub(crate) mod ballot;
 pub(crate) mod encryption;
 pub(crate) mod policy_file;
 pub(crate) mod results;
+#[cfg(test)]
+mod samples;
 pub(crate) mod search;
 pub(crate) mod sheet;
 pub(crate) mod show;

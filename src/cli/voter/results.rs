@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{Count, OptionsResult, ProposalDetails, Results};
-use aegis_client::{Client, segment};
+use aegis_answers::Extensible;
+use aegis_answers::proposals::Proposal;
+use aegis_answers::results::{OptionsResult, ProposalResults, ResultFigures};
+use aegis_client::Client;
+use aegis_explain::results::{given_keys, percent, quorum, support, tie, why_left_out, withheld};
 use aegis_explain::time::{left, local};
-use aegis_explain::{
-    OptionCount, SECRET_VOTE, closed_round, given_keys, percent, quorum, repeated_round, sentence,
-    support, tie, why_left_out, withheld,
-};
+use aegis_explain::{OptionCount, SECRET_VOTE, closed_round, repeated_round, sentence};
+use aegis_ledger::Status;
 use clap::Args;
 use jiff::Timestamp;
-use serde::Deserialize;
 
 use crate::connection::context::Context;
 use crate::connection::electors::Electors;
@@ -31,19 +31,12 @@ pub(crate) struct ResultsArgs {
     proposals: Vec<String>,
 }
 
-/// A piece of evidence.
-#[derive(Clone, Debug, Deserialize)]
-struct EvidenceAnswer {
-    agent: String,
-    kind: String,
-    round: u32,
-    excludes: bool,
-}
-
 /// The data of a result sheet.
 struct ResultSheetData {
-    results: Results,
-    text: ProposalDetails,
+    results: ProposalResults,
+    /// The full result, if the vote has options.
+    options: Option<OptionsResult>,
+    text: Proposal,
     electors: Electors,
     /// The voters whose ballots are left out, each with the reason.
     left_out: Vec<(String, &'static str)>,
@@ -52,43 +45,39 @@ struct ResultSheetData {
 pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result<(), Failure> {
     let client = context.client()?;
     for (position, proposal) in args.proposals.iter().enumerate() {
-        let path = format!("/proposals/{}", segment(proposal));
-        let answer = client.get(&format!("{path}/results")).await?;
+        let answer = client.results(proposal).await?;
         if context.wants_json() {
-            context.show_json(&answer)?;
+            context.show_json(&answer.raw)?;
             continue;
         }
         if position > 0 {
             context.console.line("")?;
         }
-        let counted = ResultSheetData::fetch(&client, &path, answer.read()?).await?;
+        let counted = ResultSheetData::fetch(&client, answer.value).await?;
         context.console.line(counted.render(Timestamp::now()))?;
     }
     Ok(())
 }
 
 impl ResultSheetData {
-    async fn fetch(client: &Client, path: &str, results: Results) -> Result<Self, Failure> {
-        let text: ProposalDetails = client.get(path).await?.read()?;
-        let electors = if text.status == "voting" {
-            Electors::fetch(client, path, text.electorate_size, text.round).await?
-        } else {
-            Electors::default()
-        };
-        let evidence: Vec<EvidenceAnswer> = if results.results.excluded > 0 {
-            client
-                .all(&format!("{path}/evidence?limit=1000"), "evidence")
-                .await?
-        } else {
-            Vec::new()
+    async fn fetch(client: &Client, results: ProposalResults) -> Result<Self, Failure> {
+        let id = *results.proposal_id;
+        let options = results.options_result();
+        let options = options.map_err(Failure::context("the node's answer"))?;
+        let text = client.proposal(id).await?.value;
+        let electors = Electors::fetch(client, &text).await?;
+        let evidence = match results.results.excluded {
+            0 => Vec::new(),
+            _ => client.evidence(id).await?,
         };
         let evidence = evidence.into_iter();
-        let excluding = evidence.filter(|piece| piece.excludes && piece.round == text.round);
+        let excluding = evidence.filter(|piece| piece.excludes && piece.round == text.state.round);
         let left_out: BTreeMap<_, _> = excluding
-            .map(|piece| (piece.agent, why_left_out(&piece.kind)))
+            .map(|piece| (piece.agent.to_string(), why_left_out(&piece.kind)))
             .collect();
         Ok(Self {
             results,
+            options,
             text,
             electors,
             left_out: left_out.into_iter().collect(),
@@ -100,26 +89,26 @@ impl ResultSheetData {
         let count = &results.results;
         let head = format!(
             "{}  {}\n{}",
-            plain(&results.proposal_id),
-            plain(&count.status),
+            results.proposal_id,
+            plain(&count.status.to_string()),
             plain(&text.title)
         );
-        let counted = withheld(results).unwrap_or_else(|| match &results.full_result {
+        let counted = withheld(results).unwrap_or_else(|| match &self.options {
             Some(full) => between_options(full, text, count.breakdown.abstain),
             None => sides(count).to_string(),
         });
-        let repeated = text.secret_round.as_ref().and_then(repeated_round);
+        let repeated = text.state.secret_round.as_ref().and_then(repeated_round);
         let winner = results.winner.as_ref().map(|id| {
-            let name = text
-                .option_names()
-                .get(id.as_str())
-                .map_or(id.as_str(), |name| *name);
-            format!("Winner: {}", plain(name))
+            let name = text.option_names().remove(id.as_str());
+            format!("Winner: {}", plain(&name.unwrap_or_else(|| id.to_string())))
         });
         let details = [
             winner,
             Some(quorum(results)),
-            tie(results, text.outcome.as_deref()),
+            tie(
+                results,
+                text.state.outcome.as_ref().and_then(Extensible::known),
+            ),
             self.told_left_out(),
             given_keys(results),
             Some(self.rules()),
@@ -141,7 +130,7 @@ impl ResultSheetData {
         } else {
             "not certified"
         };
-        let method = plain(&results.method);
+        let method = plain(&results.method.to_string());
         match results.full_result {
             _ if results.hidden => format!("Decided by {method}."),
             // A vote between options has no threshold.
@@ -155,24 +144,27 @@ impl ResultSheetData {
     /// Says for whose votes a proposal waits and until when, or when it was closed.
     fn waits(&self, now: Timestamp) -> Option<String> {
         let text = &self.text;
-        if let Some(closed) = text.secret_round.as_ref().and_then(closed_round) {
+        if let Some(closed) = text.state.secret_round.as_ref().and_then(closed_round) {
             return Some(sentence(&plain(&closed)));
         }
-        let act = match text.status.as_str() {
-            "voting" => {
-                let deadline = text.voting_deadline?;
+        let act = match text.status.known() {
+            Some(Status::Voting) => {
+                let deadline = text.state.voting_deadline?.timestamp();
                 let until = format!("until {}, {}", local(deadline), left(deadline, now));
                 return Some(match self.electors.awaited() {
                     Some(awaited) => format!("Waits for {awaited}, {until}."),
                     None => format!("Voting is open {until}."),
                 });
             }
-            "escalated" => "; it waits for the policy's arbiter (`aegis act rule`)",
-            "halted" => "; it waits for an administrator (`aegis act resume`)",
-            "appealed" => "; it waits for its reviewers (`aegis act decide`)",
+            Some(Status::Escalated) => "; it waits for the policy's arbiter (`aegis act rule`)",
+            Some(Status::Halted) => "; it waits for an administrator (`aegis act resume`)",
+            Some(Status::Appealed) => "; it waits for its reviewers (`aegis act decide`)",
             _ => "",
         };
-        Some(format!("Closed {}{act}.", local(text.closed_at?)))
+        Some(format!(
+            "Closed {}{act}.",
+            local(text.state.closed_at?.timestamp())
+        ))
     }
 
     fn told_left_out(&self) -> Option<String> {
@@ -193,10 +185,10 @@ impl ResultSheetData {
     }
 }
 
-fn between_options(full: &OptionsResult, text: &ProposalDetails, abstained: u64) -> String {
+fn between_options(full: &OptionsResult, text: &Proposal, abstained: u64) -> String {
     let names = text.option_names();
     let options = full.rules.options.iter().map(|option| option.id.as_str());
-    let options = options.map(|id| names.get(id).map_or(id, |name| *name).to_owned());
+    let options = options.map(|id| names.get(id).map_or(id, String::as_str).to_owned());
     let options: Vec<String> = options.collect();
     let sheet = match OptionCount::read(&full.count) {
         Ok(count) => sheet::render(&count, &options),
@@ -210,16 +202,12 @@ fn between_options(full: &OptionsResult, text: &ProposalDetails, abstained: u64)
 }
 
 /// A table of the votes for and against, and of the abstentions.
-fn sides(count: &Count) -> TextTable {
+fn sides(count: &ResultFigures) -> TextTable {
     let (breakdown, shares) = (&count.breakdown, &count.weighted_results);
     let heads = [breakdown.r#for, breakdown.against, breakdown.abstain];
     let total = heads.iter().sum();
     let mut table = TextTable::new(&["", "", ">VOTES", ">SHARE"]);
-    let shares = shares.as_ref().map(|shares| {
-        let shares = [&shares.r#for, &shares.against, &shares.abstain];
-        shares.map(|share| percent(share.as_str()))
-    });
-    let shares = shares.unwrap_or_default();
+    let shares = [shares.r#for, shares.against, shares.abstain].map(|share| percent(share.0));
     for ((name, votes), share) in ["for", "against", "abstain"].iter().zip(heads).zip(shares) {
         table.row(&[name, &bar(votes, total, BAR_CHARS), &votes, &share]);
     }

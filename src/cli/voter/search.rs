@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{FoundAgent, FoundPassage, SearchHit, SearchResults};
-use aegis_client::{Client, segment};
+use aegis_answers::Page;
+use aegis_answers::proposals::ProposalQuery;
+use aegis_answers::search::{FoundAgent, SearchHit, SearchPassage, SearchQuery, SearchResults};
 use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 use clap::Args;
@@ -52,32 +53,46 @@ pub(crate) struct SearchArgs {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<(), Failure> {
     let client = context.client()?;
-    let path = path(&client, args).await?;
+    let voter = home::agent_if_any(&client, args.voter.as_ref()).await?;
+    let (words, kinds) = (args.words.join(" "), args.kinds.join(","));
+    let query = SearchQuery {
+        words: &words,
+        kinds: Some(kinds.as_str()).filter(|kinds| !kinds.is_empty()),
+        proposals: ProposalQuery {
+            status: args.status.as_deref(),
+            author: args.author.as_deref(),
+            r#type: None,
+        },
+        category: args.category.as_deref(),
+        voter: voter.as_ref(),
+        since: args.since,
+        until: args.until,
+    };
     let limit = usize::try_from(args.limit).unwrap_or(usize::MAX);
-    let (mut hits, mut agents, mut next) = (Vec::new(), Vec::new(), Some(path.clone()));
-    while let Some(path_of_page) = next.take_if(|_| hits.len() < limit) {
-        let page: SearchResults<Box<RawValue>> = client.get(&path_of_page).await?.read()?;
-        hits.extend(page.hits);
-        agents.extend(page.agents);
-        next = page
-            .next_cursor
-            .map(|cursor| format!("{path}&cursor={}", segment(&cursor)));
+    let (mut hits, mut raw_hits, mut agents) = (Vec::new(), Vec::new(), Vec::new());
+    let mut cursor = None;
+    loop {
+        let page = client.search(&query, cursor.as_deref()).await?;
+        raw_hits.extend(page.raw.part::<Box<RawValue>>(SearchResults::ITEMS)?.items);
+        hits.extend(page.value.hits);
+        agents.extend(page.value.agents);
+        cursor = page.value.next_cursor;
+        if cursor.is_none() || hits.len() >= limit {
+            break;
+        }
     }
-    let is_complete = next.is_none() && hits.len() <= limit;
+    let is_complete = cursor.is_none() && hits.len() <= limit;
     hits.truncate(limit);
+    raw_hits.truncate(limit);
     if context.wants_json() {
         let agents =
             serde_json::value::to_raw_value(&agents).map_err(Failure::context("agents"))?;
-        let hits = serde_json::value::to_raw_value(&hits).map_err(Failure::context("results"))?;
+        let hits =
+            serde_json::value::to_raw_value(&raw_hits).map_err(Failure::context("results"))?;
         return context
             .console
             .json(&BTreeMap::from([("agents", agents), ("hits", hits)]));
     }
-    let hits: Result<Vec<SearchHit>, _> = hits
-        .iter()
-        .map(|hit| serde_json::from_str(hit.get()))
-        .collect();
-    let hits = hits.map_err(Failure::context("the node's answer"))?;
     context.console.line(render(&agents, &hits))?;
     if !is_complete {
         context.console.note(format_args!(
@@ -87,45 +102,24 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
     Ok(())
 }
 
-async fn path(client: &Client, args: &SearchArgs) -> Result<String, Failure> {
-    let voter = home::agent_if_any(client, args.voter.as_ref()).await?;
-    let kinds = Some(args.kinds.join(",")).filter(|kinds| !kinds.is_empty());
-    let filters = [
-        ("in", kinds),
-        ("status", args.status.clone()),
-        ("category", args.category.clone()),
-        ("author", args.author.clone()),
-        ("voter", voter.map(|id| id.to_string())),
-        ("since", args.since.map(|time| time.to_string())),
-        ("until", args.until.map(|time| time.to_string())),
-    ];
-    let mut path = format!("/search?q={}", segment(&args.words.join(" ")));
-    for (name, value) in filters {
-        if let Some(value) = value {
-            path.push_str(&format!("&{name}={}", segment(&value)));
-        }
-    }
-    Ok(path)
-}
-
 fn render(agents: &[FoundAgent], hits: &[SearchHit]) -> String {
     let mut lines: Vec<String> = agents
         .iter()
-        .map(|agent| format!("{}  {}", plain(&agent.agent_id), plain(&agent.name)))
+        .map(|agent| format!("{}  {}", agent.agent_id, plain(&agent.name)))
         .collect();
     let mut last = None;
     for hit in hits {
         if last != Some(&hit.proposal_id) {
             lines.push(format!(
                 "{}  {}  ({}, {})",
-                plain(&hit.proposal_id),
+                hit.proposal_id,
                 plain(&hit.title),
-                plain(&hit.status),
-                local(hit.created_at)
+                plain(&hit.status.to_string()),
+                local(hit.created_at.timestamp())
             ));
             last = Some(&hit.proposal_id);
         }
-        let FoundPassage {
+        let SearchPassage {
             before,
             found,
             after,
@@ -135,7 +129,7 @@ fn render(agents: &[FoundAgent], hits: &[SearchHit]) -> String {
             continue;
         }
         lines.push(match &hit.agent_id {
-            Some(agent) => format!("    {}: {}", plain(agent), plain(&passage)),
+            Some(agent) => format!("    {agent}: {}", plain(&passage)),
             None => format!("    {}", plain(&passage)),
         });
     }
@@ -153,7 +147,7 @@ mod tests {
     fn results_are_grouped_by_proposal() {
         let hit = |agent: &str, found: &str| {
             let text = format!(
-                r#"{{"proposal_id":"prop_1","title":"Benches","status":"approved","created_at":"2027-01-31T00:00:00Z","agent_id":{agent},"passage":{{"before":"","found":"{found}","after":""}}}}"#
+                r#"{{"proposal_id":"prop_1","title":"Benches","status":"approved","created_at":"2027-01-31T00:00:00Z","found_in":"text","agent_id":{agent},"passage":{{"before":"","found":"{found}","after":""}}}}"#
             );
             serde_json::from_str::<SearchHit>(&text).unwrap()
         };

@@ -2,16 +2,16 @@
 
 use std::fmt::Write as _;
 
-use aegis_answers::{DocumentOption, ProposalDetails};
-use aegis_client::{Client, ClientError, segment};
+use aegis_answers::Time;
+use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_client::{Client, ClientError};
+use aegis_explain::results::{hidden, series_text};
 use aegis_explain::time::{left, local};
-use aegis_explain::{
-    SECRET_VOTE, closed_round, hidden, missing_shares, repeated_round, series_text,
-};
-use aegis_ledger::AgentId;
+use aegis_explain::{SECRET_VOTE, closed_round, missing_shares, repeated_round};
+use aegis_ledger::{AgentId, Method, ProposalNo, Status};
 use jiff::Timestamp;
-use serde::Deserialize;
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use crate::connection::context::Context;
 use crate::connection::electors::Electors;
@@ -35,34 +35,25 @@ pub(crate) async fn run(
     proposal: &str,
     agent: Option<&AgentId>,
 ) -> Result<(), Failure> {
-    let path = format!("/proposals/{}", segment(proposal));
-    let answer = client.get(&path).await?;
+    let answer = client.proposal(proposal).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    let text: ProposalDetails = answer.read()?;
-    let (mut electors, mut reader) = (Electors::default(), None);
-    if text.status == "voting" {
-        electors = Electors::fetch(client, &path, text.electorate_size, text.round).await?;
-        if let Some(id) = agent {
-            reader = Some(ReadingAgent::ask(client, &path, id).await?);
-        }
-    }
+    let text = answer.value;
+    let electors = Electors::fetch(client, &text).await?;
+    let reader = match agent.filter(|_| text.status == Status::Voting) {
+        Some(id) => Some(ReadingAgent::ask(client, *text.proposal_id, id).await?),
+        None => None,
+    };
     let shown = render(&text, &electors, reader.as_ref(), Timestamp::now());
     context.console.line(shown.trim_end())
 }
 
 impl<'a> ReadingAgent<'a> {
-    /// Asks whether an agent can vote on the proposal at `path`. If not, the reason is the error that its ballot would get.
-    async fn ask(client: &Client, path: &str, id: &'a AgentId) -> Result<Self, Failure> {
-        #[derive(Deserialize)]
-        struct OwnVote {
-            power: Value,
-            delegate: Option<String>,
-        }
-        let asked = format!("{path}/electorate?agent={}", segment(id.as_str()));
-        let own: Vec<OwnVote> = match client.get(&asked).await {
-            Ok(answer) => answer.part("electors")?.items,
+    /// Asks whether an agent can vote on a proposal. If not, the reason is the error that its ballot would get.
+    async fn ask(client: &Client, proposal: ProposalNo, id: &'a AgentId) -> Result<Self, Failure> {
+        let own = match client.elector(proposal, id).await {
+            Ok(answer) => answer.value.electors,
             Err(ClientError::Refused(problem)) if problem.code == NOT_ELIGIBLE => {
                 return Ok(Self {
                     id,
@@ -89,12 +80,12 @@ impl<'a> ReadingAgent<'a> {
 }
 
 fn render(
-    text: &ProposalDetails,
+    text: &Proposal,
     electors: &Electors,
     reader: Option<&ReadingAgent<'_>>,
     now: Timestamp,
 ) -> String {
-    let mut out = format!("{}  {}\n", plain(&text.proposal_id), plain(&text.title));
+    let mut out = format!("{}  {}\n", text.proposal_id, plain(&text.title));
     let mut put = |name: &str, value: &str| {
         // Indents the further lines of a text.
         let value = value.lines().map(plain).collect::<Vec<_>>();
@@ -105,68 +96,69 @@ fn render(
     if !description.is_empty() && description != text.title {
         put("text", text.description.trim());
     }
-    if text.content != Value::Object(serde_json::Map::new()) {
-        put("content", &text.content.to_string());
+    if text.content.get() != "{}" {
+        put("content", &normalized(&text.content));
     }
-    for option in &text.options {
+    for option in text.options() {
         match option {
-            DocumentOption::Named(id) => put("option", id),
+            DocumentOption::Named(id) => put("option", id.as_str()),
             DocumentOption::Costly { id, cost } => put("option", &format!("{id}, costs {cost}")),
         }
     }
     if let Some(why) = &text.justification {
         put("why", why);
     }
-    put("by", &text.author);
+    put("by", &text.author.to_string());
     let rules = format!(
         "{}, {}, decided by {}",
         text.r#type, text.category, text.method
     );
     put("kind", &rules);
-    let round = text.secret_round.as_ref();
+    let round = text.state.secret_round.as_ref();
     let closed = round.and_then(closed_round);
-    let status = closed.as_ref().unwrap_or(&text.status);
-    put("status", &format!("{status}, round {}", text.round));
+    let status = closed.clone().unwrap_or_else(|| text.status.to_string());
+    put("status", &format!("{status}, round {}", text.state.round));
     if let Some(why) = round.and_then(repeated_round) {
         put("repeated", &why);
     }
     if let Some(warning) = round.and_then(missing_shares) {
         put("warning", &warning);
     }
-    if let Some(outcome) = &text.outcome {
-        let winner = text.winner.as_ref();
+    if let Some(outcome) = &text.state.outcome {
+        let winner = text.state.winner.as_ref();
         let winner = winner.map_or_else(String::new, |winner| format!(": {winner}"));
-        let closed = text.closed_at.map(local);
+        let closed = text.state.closed_at.map(Time::timestamp).map(local);
         let closed = closed.map_or_else(String::new, |closed| format!(", {closed}"));
         put("outcome", &format!("{outcome}{winner}{closed}"));
     }
-    if let Some(reason) = &text.unopened {
+    if let Some(reason) = &text.state.unopened {
         put("reason", &format!("voting could not open: {reason}"));
     }
-    if let Some(opens_at) = text.opens_at {
+    if let Some(opens_at) = text.state.opens_at.map(Time::timestamp) {
         put(
             "opens",
             &format!("{}, {}", local(opens_at), left(opens_at, now)),
         );
     }
-    if let Some(series) = &text.series {
+    if let Some(series) = &text.state.series {
         put("series", &series_text(series));
     }
-    if text.secret {
+    if text.state.secret {
         put("ballots", SECRET_VOTE);
     }
-    if text.hidden {
+    if text.state.hidden {
         put("answers", hidden(&text.status));
     }
-    let has_ended = text.outcome.is_some() || closed.is_some();
-    if let Some(deadline) = text.voting_deadline.filter(|_| !has_ended) {
+    let has_ended = text.state.outcome.is_some() || closed.is_some();
+    let deadline = text.state.voting_deadline.map(Time::timestamp);
+    if let Some(deadline) = deadline.filter(|_| !has_ended) {
         put(
             "until",
             &format!("{}, {}", local(deadline), left(deadline, now)),
         );
     }
-    match text.electorate_size {
-        None => put("electors", &asked(text.electorate.as_ref())),
+    match text.state.electorate_size {
+        None => put("electors", &asked(text.electorate.as_deref())),
         Some(size) => match electors.names() {
             None => put("electors", &size.to_string()),
             Some(names) => put("electors", &format!("{size}: {names}")),
@@ -178,14 +170,14 @@ fn render(
     if let Some(quorum) = &text.quorum {
         put(
             "quorum",
-            &format!("{} of them", plain(quorum.to_string().trim_matches('"'))),
+            &format!("{} of them", plain(normalized(quorum).trim_matches('"'))),
         );
     }
-    if text.status != "voting" {
+    if text.status != Status::Voting {
         return out;
     }
-    let size = text.electorate_size.unwrap_or(0);
-    put("voted", &format!("{} of {size}", text.votes.total));
+    let size = text.state.electorate_size.unwrap_or(0);
+    put("voted", &format!("{} of {size}", text.state.votes.total));
     if has_ended {
         return out;
     }
@@ -199,7 +191,7 @@ fn render(
         }
     }
     let voter = reader.map_or("ID", |reader| reader.id.as_str());
-    let (id, words) = (plain(&text.proposal_id), words(text));
+    let (id, words) = (text.proposal_id, words(text));
     write!(
         out,
         "\nTo vote, or to change your vote if the policy allows it, run:\n  \
@@ -210,31 +202,34 @@ fn render(
 }
 
 /// Describes the electorate of a proposal that is not open yet.
-fn asked(electorate: Option<&Value>) -> String {
-    match electorate {
-        None => "everybody who can vote when voting opens".to_owned(),
-        Some(Value::Array(ids)) => {
-            let ids: Vec<&str> = ids.iter().filter_map(Value::as_str).collect();
-            ids.join(", ")
-        }
-        Some(filter) => format!("agents that match {filter} when voting opens"),
+fn asked(electorate: Option<&RawValue>) -> String {
+    let Some(electorate) = electorate else {
+        return "everybody who can vote when voting opens".to_owned();
+    };
+    match serde_json::from_str::<Vec<&str>>(electorate.get()) {
+        Ok(ids) => ids.join(", "),
+        Err(_) => format!("agents that match {electorate} when voting opens"),
     }
 }
 
+/// Writes the numbers in an author's JSON in their shortest form, unless one is too large for a float.
+fn normalized(json: &RawValue) -> String {
+    let value = serde_json::from_str::<Value>(json.get());
+    value.map_or_else(|_| json.to_string(), |value| value.to_string())
+}
+
 /// Returns an example answer for the proposal's method, quoted for a shell.
-fn words(text: &ProposalDetails) -> String {
-    let ids: Vec<String> = text
-        .options
-        .iter()
-        .map(|option| plain(option.id()))
-        .collect();
-    match (text.method.as_str(), ids.as_slice()) {
-        (_, []) if text.method == "quadratic" => "for:25".to_owned(),
+fn words(text: &Proposal) -> String {
+    let ids: Vec<&str> = text.options().iter().map(DocumentOption::id).collect();
+    match (text.method.known(), ids.as_slice()) {
+        (Some(Method::Quadratic), []) => "for:25".to_owned(),
         (_, []) => "for".to_owned(),
-        ("approval" | "budget", [first, second, ..]) => format!("{first},{second}"),
-        ("ranked_choice" | "condorcet", ids) => format!("'{}'", ids.join(">")),
-        ("quadratic", [first, second, ..]) => format!("{first}:9,{second}:1"),
-        (_, [first, ..]) => first.clone(),
+        (Some(Method::Approval | Method::Budget), [first, second, ..]) => {
+            format!("{first},{second}")
+        }
+        (Some(Method::RankedChoice | Method::Condorcet), ids) => format!("'{}'", ids.join(">")),
+        (Some(Method::Quadratic), [first, second, ..]) => format!("{first}:9,{second}:1"),
+        (_, [first, ..]) => (*first).to_owned(),
     }
 }
 
@@ -242,17 +237,14 @@ fn words(text: &ProposalDetails) -> String {
 mod tests {
     use super::*;
     use crate::connection::electors::tests::electors;
+    use crate::voter::samples;
 
-    fn text(method: &str, options: &str) -> ProposalDetails {
-        let text = format!(
-            r#"{{"proposal_id": "prop_7", "title": "Tea\u001b[2J", "description": "First\nSecond",
-                "type": "decision", "category": "standard", "method": "{method}", "author": "ann",
-                "status": "voting", "round": 1, "content": {{}}, "options": {options},
-                "electorate_size": 12, "voting_deadline": "2027-01-02T00:00:00Z",
-                "votes": {{"for": 0, "against": 0, "abstain": 0, "total": 0}}, "outcome": null,
-                "winner": null}}"#
-        );
-        serde_json::from_str(&text).unwrap()
+    fn text(method: &str, options: &str) -> Proposal {
+        let options: Value = serde_json::from_str(options).unwrap();
+        samples::proposal(&serde_json::json!({
+            "title": "Tea\u{1b}[2J", "description": "First\nSecond", "method": method, "options": options,
+            "electorate_size": 12,
+        }))
     }
 
     #[test]
@@ -271,7 +263,7 @@ mod tests {
             "  text      First\n            Second\n",
             &format!(
                 "until     {}, in 24 hours\n",
-                local(text.voting_deadline.unwrap())
+                local(text.state.voting_deadline.unwrap().timestamp())
             ),
             "electors  12: ann, ben\n",
             "waits for ben\n",
@@ -287,13 +279,16 @@ mod tests {
     fn a_proposal_shows_when_voting_opens_or_why_it_could_not() {
         let now: Timestamp = "2027-01-01T00:00:00Z".parse().unwrap();
         let mut text = text("simple_majority", "[]");
-        text.status = "draft".to_owned();
-        text.opens_at = Some("2027-01-04T09:00:00Z".parse().unwrap());
+        text.core.status = Status::Draft.into();
+        text.state.opens_at = serde_json::from_str(r#""2027-01-04T09:00:00Z""#).unwrap();
         let shown = render(&text, &Electors::default(), None, now);
-        let expected = format!("  opens     {}, in 3 days\n", local(text.opens_at.unwrap()));
+        let expected = format!(
+            "  opens     {}, in 3 days\n",
+            local(text.state.opens_at.unwrap().timestamp())
+        );
         assert!(shown.contains(&expected), "{shown}");
-        text.opens_at = None;
-        text.unopened = Some("agent ann was removed".to_owned());
+        text.state.opens_at = None;
+        text.state.unopened = Some("agent ann was removed".to_owned());
         let shown = render(&text, &Electors::default(), None, now);
         let expected = "  reason    voting could not open: agent ann was removed\n";
         assert!(shown.contains(expected), "{shown}");
@@ -306,7 +301,7 @@ mod tests {
             let round = serde_json::json!({"stage": stage, "waits_for": ["node-3"], "without_share": ["node-4"],
                 "repeated": "restore"});
             let mut text = text("simple_majority", "[]");
-            text.secret_round = serde_json::from_value(round).unwrap();
+            text.state.secret_round = serde_json::from_value(round).unwrap();
             render(&text, &Electors::default(), None, now)
         };
         let open = shown("open");

@@ -1,143 +1,90 @@
 //! `aegis act erasures`: lists the orders to erase texts, and shows which nodes have removed the texts from their files.
 
-use aegis_client::{Client, segment};
+use aegis_answers::erasures::{
+    self, Erasure, ErasureOrdered, ErasureReceipt, ErasureStatus, UndecidedProposal,
+};
+use aegis_client::Client;
 use aegis_explain::time::local;
-use aegis_ledger::ErasureNo;
-use jiff::Timestamp;
-use serde::Deserialize;
+use aegis_ledger::{ErasureNo, Status};
 
-use crate::connection::context::{Context, show_all};
+use crate::connection::context::{Context, show_list};
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
 pub(crate) const ALL_ERASURES: &str = "/erasures?limit=1000";
 
-/// An order that was just given.
-#[derive(Deserialize)]
-pub(super) struct ErasureReceipt {
-    erasure_id: String,
-    due_at: Timestamp,
+/// Describes an erasure that was just ordered.
+pub(super) fn describe_ordered(ordered: &ErasureOrdered) -> String {
+    let (id, due) = (ordered.erasure_id, local(ordered.due_at.timestamp()));
+    format!(
+        "{id}: the texts are erased on {due}, but not before the decisions about them are final. \
+         `aegis act erasures {id}` shows what stays, and which nodes have done it"
+    )
 }
 
-impl ErasureReceipt {
-    pub(super) fn describe(&self) -> String {
-        let (id, due) = (plain(&self.erasure_id), local(self.due_at));
-        format!(
-            "{id}: the texts are erased on {due}, but not before the decisions about them are final. \
-             `aegis act erasures {id}` shows what stays, and which nodes have done it"
-        )
+fn waits_for(proposal: &UndecidedProposal) -> String {
+    let (id, status) = (proposal.proposal_id, plain(&proposal.status.to_string()));
+    match proposal.status.known() {
+        Some(Status::Draft | Status::Review) => format!(
+            "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposals cancel {id}"
+        ),
+        _ => format!("waits    until the decision on {id} is final (now: {status})"),
     }
 }
 
-#[derive(Deserialize)]
-struct ErasureAnswer {
-    erasure_id: String,
-    agent_id: Option<String>,
-    proposal_id: Option<String>,
-    ground: String,
-    ordered_by: String,
-    due_at: Timestamp,
-    suspended_until: Option<Timestamp>,
-    status: String,
-    ended_at: Option<Timestamp>,
-    texts: u64,
-    /// This and the following fields are only present if one order is read.
-    #[serde(default)]
-    nodes: Vec<CleanedNode>,
-    #[serde(default)]
-    waits_for: Vec<UndecidedProposal>,
-    #[serde(default)]
-    kept_proposals: Vec<String>,
-    #[serde(default)]
-    keeps_overrides: bool,
-    #[serde(default)]
-    truncated: bool,
+fn subject(erasure: &Erasure) -> String {
+    let agent = erasure.agent_id.as_ref().map(ToString::to_string);
+    let proposal = erasure.proposal_id.as_ref().map(ToString::to_string);
+    let subjects: Vec<_> = agent.into_iter().chain(proposal).collect();
+    subjects.join(" on ")
 }
 
-#[derive(Deserialize)]
-struct UndecidedProposal {
-    proposal_id: String,
-    status: String,
-}
-
-impl UndecidedProposal {
-    fn describe(&self) -> String {
-        let (id, status) = (plain(&self.proposal_id), plain(&self.status));
-        match self.status.as_str() {
-            "draft" | "review" => format!(
-                "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposals cancel {id}"
-            ),
-            _ => format!("waits    until the decision on {id} is final (now: {status})"),
-        }
+fn state(erasure: &Erasure) -> String {
+    let status = plain(&erasure.status.to_string());
+    match (erasure.ended_at, erasure.suspended_until) {
+        (Some(ended), _) => format!("{status} {}", local(ended.timestamp())),
+        (None, Some(until)) => format!("suspended until {}", local(until.timestamp())),
+        (None, None) => format!("{status}, due {}", local(erasure.due_at.timestamp())),
     }
 }
 
-#[derive(Deserialize)]
-struct CleanedNode {
-    name: String,
-    clean_since: Option<Timestamp>,
-}
-
-impl ErasureAnswer {
-    fn subject(&self) -> String {
-        let subjects = [&self.agent_id, &self.proposal_id];
-        let subjects: Vec<_> = subjects.into_iter().flatten().map(|id| plain(id)).collect();
-        subjects.join(" on ")
+/// Says what an erasure waits for, which texts it leaves, and how to erase those.
+fn remains(receipt: &ErasureReceipt) -> Vec<String> {
+    let mut lines: Vec<_> = receipt.waits_for.iter().map(waits_for).collect();
+    let Some(agent) = &receipt.erasure.agent_id else {
+        lines.push("stays    the ids of the proposal's options, in results and events too".into());
+        return lines;
+    };
+    lines.extend(receipt.kept_proposals.iter().map(|id| {
+        format!("stays    {id}, which {agent} wrote; to erase it: aegis act erase-proposal {id}")
+    }));
+    if receipt.keeps_overrides {
+        lines.push(format!(
+            "stays    the reasons for overrides; to erase them, from level 6 on: aegis act erase-texts {agent}"
+        ));
     }
-
-    fn state(&self) -> String {
-        match (self.ended_at, self.suspended_until) {
-            (Some(ended), _) => format!("{} {}", plain(&self.status), local(ended)),
-            (None, Some(until)) => format!("suspended until {}", local(until)),
-            (None, None) => format!("{}, due {}", plain(&self.status), local(self.due_at)),
-        }
+    if receipt.truncated {
+        lines.push(format!(
+            "There may be more proposals; `aegis agent export {agent}` lists all."
+        ));
     }
-
-    /// Says what the order waits for, which texts it leaves, and how to erase those.
-    fn remains(&self) -> Vec<String> {
-        let undecided = self.waits_for.iter();
-        let mut lines: Vec<_> = undecided.map(UndecidedProposal::describe).collect();
-        let Some(agent) = self.agent_id.as_deref().map(plain) else {
-            lines.push(
-                "stays    the ids of the proposal's options, in results and events too".into(),
-            );
-            return lines;
-        };
-        lines.extend(self.kept_proposals.iter().map(|id| {
-            let id = plain(id);
-            format!(
-                "stays    {id}, which {agent} wrote; to erase it: aegis act erase-proposal {id}"
-            )
-        }));
-        if self.keeps_overrides {
-            lines.push(format!(
-                "stays    the reasons for overrides; to erase them, from level 6 on: aegis act erase-texts {agent}"
-            ));
-        }
-        if self.truncated {
-            lines.push(format!(
-                "There may be more proposals; `aegis agent export {agent}` lists all."
-            ));
-        }
-        lines
-    }
+    lines
 }
 
 pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     if context.wants_json() {
-        return show_all(context, client, ALL_ERASURES, "erasures").await;
+        return show_list(context, client, &erasures::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["ID", "TEXTS OF", "STATE", "ERASED", "GROUND", "ORDERED BY"]);
-    let orders: Vec<ErasureAnswer> = client.all(ALL_ERASURES, "erasures").await?;
-    for order in orders {
+    for erasure in client.erasures(None).await? {
         table.row(&[
-            &order.erasure_id,
-            &order.subject(),
-            &order.state(),
-            &order.texts.to_string(),
-            &order.ground,
-            &order.ordered_by,
+            &erasure.erasure_id,
+            &subject(&erasure),
+            &state(&erasure),
+            &erasure.texts,
+            &erasure.ground,
+            &erasure.ordered_by,
         ]);
     }
     context.console.line(table)
@@ -148,34 +95,36 @@ pub(super) async fn show(
     client: &Client,
     no: ErasureNo,
 ) -> Result<(), Failure> {
-    let answer = client
-        .get(&format!("/erasures/{}", segment(&no.to_string())))
-        .await?;
+    let answer = client.erasure(no).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    context.console.line(describe(&answer.read()?))
+    context.console.line(describe(&answer))
 }
 
-fn describe(order: &ErasureAnswer) -> String {
+fn describe(receipt: &ErasureReceipt) -> String {
+    let erasure = &receipt.erasure;
     let mut text = format!(
         "{}: texts of {}\nstate    {}\nerased   {} texts\nordered  by {}, ground: {}",
-        plain(&order.erasure_id),
-        order.subject(),
-        order.state(),
-        order.texts,
-        plain(&order.ordered_by),
-        plain(&order.ground)
+        erasure.erasure_id,
+        subject(erasure),
+        state(erasure),
+        erasure.texts,
+        erasure.ordered_by,
+        plain(&erasure.ground.to_string())
     );
-    if order.status != "withdrawn" {
-        for line in order.remains() {
+    if erasure.status != ErasureStatus::Withdrawn {
+        for line in remains(receipt) {
             text.push_str(&format!("\n{line}"));
         }
     }
-    if order.ended_at.is_some() && order.texts > 0 {
-        for node in &order.nodes {
+    if erasure.ended_at.is_some() && erasure.texts > 0 {
+        for node in &receipt.nodes {
             let state = match node.clean_since {
-                Some(at) => format!("reports that its files are clean since {}", local(at)),
+                Some(at) => format!(
+                    "reports that its files are clean since {}",
+                    local(at.timestamp())
+                ),
                 None => "still has the texts in its files".to_owned(),
             };
             text.push_str(&format!("\n{}: {state}", plain(&node.name)));
@@ -208,7 +157,7 @@ mod tests {
 
     #[test]
     fn a_receipt_says_what_to_order_next() {
-        let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"kept_proposals":["prop_4"],"keeps_overrides":true,"truncated":true}"#;
+        let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[],"kept_proposals":["prop_4"],"keeps_overrides":true,"truncated":true}"#;
         let text = describe(&serde_json::from_str(answer).unwrap());
         for next in [
             "aegis act erase-proposal prop_4",

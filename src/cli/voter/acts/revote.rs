@@ -1,6 +1,5 @@
 //! Warns a reviewer before a secret vote is repeated after an appeal.
 
-use aegis_answers::ProposalDetails;
 use aegis_client::Client;
 use aegis_ledger::Act;
 
@@ -21,9 +20,8 @@ pub(super) async fn confirm(
         _ => return Ok(()),
     };
     // A reviewer who may not read the proposal can still decide.
-    let answer = client.get(&format!("/proposals/{proposal}")).await;
-    let details = answer.and_then(|answer| answer.read::<ProposalDetails>());
-    match !details.is_ok_and(|details| details.secret) || console.goes_on(TWO_RESULTS)? {
+    let answer = client.proposal(proposal).await;
+    match !answer.is_ok_and(|proposal| proposal.state.secret) || console.goes_on(TWO_RESULTS)? {
         true => Ok(()),
         false => Err(Failure::say(Exit::Failed, "nothing was signed")),
     }

@@ -3,21 +3,19 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use aegis_answers::approval_rules::OVERRIDES;
 use aegis_client::Client;
 use aegis_explain::time::local;
 use aegis_files::secret;
 use aegis_ledger::acts::RecordOverride;
 use clap::Args;
-use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::connection::context::{Context, show_all};
+use crate::connection::context::{Context, show_list};
 use crate::connection::orders::OrderSigner;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 use crate::voter::acts::give;
-
-const OVERRIDES: &str = "/approval-overrides?limit=1000";
 
 #[derive(Debug, Args)]
 pub(super) struct RecordArgs {
@@ -35,14 +33,6 @@ pub(crate) struct KeptOverride {
     pub(crate) statement: String,
     /// The request for approval that was not sent, because the rule was overridden.
     pub(crate) document: String,
-}
-
-#[derive(Debug, Deserialize)]
-struct Override {
-    agent_id: String,
-    rule: String,
-    reason: String,
-    signed_at: Timestamp,
 }
 
 impl KeptOverride {
@@ -90,11 +80,16 @@ pub(super) async fn record(
 
 pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     if context.wants_json() {
-        return show_all(context, client, OVERRIDES, "overrides").await;
+        return show_list(context, client, &OVERRIDES.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["SIGNED", "BY", "RULE", "REASON"]);
-    for one in client.all::<Override>(OVERRIDES, "overrides").await? {
-        table.row(&[&local(one.signed_at), &one.agent_id, &one.rule, &one.reason]);
+    for one in client.overrides().await? {
+        table.row(&[
+            &local(one.signed_at.timestamp()),
+            &one.agent_id,
+            &one.rule,
+            &one.reason,
+        ]);
     }
     context.console.line(table)
 }

@@ -5,15 +5,15 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::{ClusterStatus, ProposalDetails, SecretRoundStage};
-use aegis_client::{Client, ClientError, segment};
+use aegis_answers::ClusterStatus;
+use aegis_answers::proposals::{Proposal, SecretRoundStage};
+use aegis_client::{Client, ClientError};
 use aegis_crypto::SeatCount;
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_explain::repeated_round;
-use aegis_ledger::{AgentId, BallotAnswer, Outcome, ProposalNo};
+use aegis_ledger::{AgentId, BallotAnswer, Outcome, ProposalNo, Status};
 use clap::Args;
 use futures::future::join_all;
-use serde::Deserialize;
 use serde_json::json;
 
 use super::has_code;
@@ -25,7 +25,7 @@ use crate::terminal::table::TextTable;
 use crate::voter::encryption::CommitteeArgs;
 
 /// The timeout for a request to a node.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 /// The smallest committee that holds secret votes tolerates this many dishonest nodes.
 const LIARS_MIN: usize = 1;
 
@@ -129,7 +129,7 @@ struct Nodes {
 impl Nodes {
     async fn find(client: &Client) -> Result<Self, Failure> {
         let asked = client.endpoints().map(|endpoint| async move {
-            let answer = client.only(endpoint, PATIENCE)?.get("/status").await?;
+            let answer = client.only(endpoint, TIMEOUT)?.get("/status").await?;
             Ok::<_, ClientError>((endpoint, answer.read::<ClusterStatus>()?))
         });
         let (mut answered, mut errors) = (Vec::new(), Vec::new());
@@ -185,41 +185,32 @@ impl Nodes {
     }
 }
 
-#[derive(Deserialize)]
-struct StoredVote {
-    round: u32,
-    encrypted: Option<EncryptedBallot>,
-}
-
 async fn on_node(
     client: &Client,
     endpoint: &str,
     proposal: ProposalNo,
     voter: &AgentId,
 ) -> Result<Finding, ClientError> {
-    let node = client.only(endpoint, PATIENCE)?.reading_stale();
-    let path = format!(
-        "/agents/{}/votes?proposal={proposal}",
-        segment(voter.as_str())
-    );
-    let mut votes: Vec<StoredVote> = node.all(&path, "votes").await?;
-    let details = node.get(&format!("/proposals/{proposal}")).await?.read()?;
-    Ok(finding(votes.pop(), &details))
+    let node = client.only(endpoint, TIMEOUT)?.reading_stale();
+    let last = node.votes_of(voter, Some(proposal)).await?.pop();
+    let last = last.and_then(|vote| Some((vote.round, vote.encrypted?)));
+    Ok(finding(last, &node.proposal(proposal).await?.value))
 }
 
-/// Returns whether the voter's last ballot counts in the proposal's present round.
-fn finding(last: Option<StoredVote>, proposal: &ProposalDetails) -> Finding {
-    let Some((round, ballot)) = last.and_then(|vote| Some((vote.round, vote.encrypted?))) else {
+/// Returns whether the voter's last ballot, given with its round, counts in the proposal's present round.
+fn finding(last: Option<(u32, EncryptedBallot)>, proposal: &Proposal) -> Finding {
+    let Some((round, ballot)) = last else {
         return Finding::Missing(NO_BALLOT.to_owned());
     };
-    let secret = proposal.secret_round.as_ref();
-    if round != proposal.round || secret.is_some_and(|it| it.stage == SecretRoundStage::Void) {
+    let secret = proposal.state.secret_round.as_ref();
+    if round != proposal.state.round || secret.is_some_and(|it| it.stage == SecretRoundStage::Void)
+    {
         let why = secret.and_then(repeated_round);
         let why =
             why.unwrap_or_else(|| format!("the ballot is of round {round}, which was repeated"));
         return Finding::Missing(why);
     }
-    match proposal.status == "cancelled" {
+    match proposal.status == Status::Cancelled {
         true => Finding::Missing("the vote was cancelled".to_owned()),
         false => Finding::Counts(ballot),
     }
@@ -284,6 +275,7 @@ fn judge(findings: &[Finding], needed: usize, expected: Option<&str>) -> Result<
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::voter::samples;
 
     fn ballot(text: &str) -> EncryptedBallot {
         EncryptedBallot::from_bytes(text.into())
@@ -319,17 +311,11 @@ mod tests {
     #[test]
     fn only_a_ballot_of_the_present_round_counts() {
         let counts = |status: &str, round: u32, stage: &str| {
-            let proposal = json!({
-                "proposal_id": "prop_5", "title": "", "description": "", "type": "decision", "category": "standard",
-                "method": "simple_majority", "author": "ann", "status": status, "round": round, "content": {},
-                "votes": {"for": 0, "against": 0, "abstain": 0, "total": 0},
+            let proposal = samples::proposal(&json!({
+                "status": status, "round": round,
                 "secret_round": {"stage": stage, "without_share": [], "waits_for": [], "repeated": null},
-            });
-            let vote = StoredVote {
-                round: 1,
-                encrypted: Some(ballot("a")),
-            };
-            let found = finding(Some(vote), &serde_json::from_value(proposal).unwrap());
+            }));
+            let found = finding(Some((1, ballot("a"))), &proposal);
             matches!(found, Finding::Counts(_))
         };
         assert!(counts("voting", 1, "open") && counts("voting", 1, "sealed"));

@@ -1,49 +1,34 @@
+use aegis_ledger::{EvidenceKind, Outcome};
 use serde_json::{Value, json};
 
 use super::*;
 use crate::connection::electors::tests::electors;
+use crate::voter::samples;
 
 /// Returns an answer of the API with some fields changed.
-fn results(changes: &Value) -> Results {
-    let mut body = json!({
+fn results(changes: &Value) -> ProposalResults {
+    let body = json!({
         "proposal_id": "prop_7",
         "results": {"total_votes": 4, "quorum_required": 4,
             "breakdown": {"for": 1, "against": 0, "abstain": 3},
             "weighted_results": {"for": 0.25, "against": 0, "abstain": 0.75},
-            "status": "approved", "excluded": 0, "delegated": 0},
+            "status": "approved", "excluded": 0, "delegated": 0, "flagged": 0, "needs_recalibration": false},
         "participation": 0.4, "threshold": 0.5, "method": "simple_majority",
         "electorate_size": 10, "certified": true,
     });
-    merge(&mut body, changes);
-    serde_json::from_str(&body.to_string()).unwrap()
+    samples::changed(body, changes)
 }
 
-fn merge(into: &mut Value, changes: &Value) {
-    match (into, changes) {
-        (Value::Object(into), Value::Object(changes)) => {
-            for (name, change) in changes {
-                merge(into.entry(name).or_insert(Value::Null), change);
-            }
-        }
-        (into, change) => *into = change.clone(),
-    }
+/// Returns an approved proposal with some fields changed.
+fn text(changes: &Value) -> Proposal {
+    let approved =
+        json!({"status": "approved", "outcome": "approved", "closed_at": "2027-01-01T00:00:00Z"});
+    samples::proposal(&samples::changed(approved, changes))
 }
 
-fn text(changes: &Value) -> ProposalDetails {
-    let mut body = json!({
-        "proposal_id": "prop_7", "title": "Tea", "description": "", "type": "decision",
-        "category": "standard", "method": "simple_majority", "author": "ann", "status": "approved",
-        "round": 1, "content": {}, "electorate_size": 10, "voting_deadline": "2027-01-02T00:00:00Z",
-        "closed_at": "2027-01-01T00:00:00Z",
-        "votes": {"for": 0, "against": 0, "abstain": 0, "total": 0},
-        "outcome": "approved", "winner": null,
-    });
-    merge(&mut body, changes);
-    serde_json::from_value(body).unwrap()
-}
-
-fn counted(results: Results, text: ProposalDetails) -> ResultSheetData {
+fn counted(results: ProposalResults, text: Proposal) -> ResultSheetData {
     ResultSheetData {
+        options: results.options_result().unwrap(),
         results,
         text,
         electors: Electors::default(),
@@ -166,7 +151,10 @@ fn excluded_voters_are_listed_with_the_reason() {
         results(&json!({"results": {"excluded": 1}})),
         text(&json!({})),
     );
-    counted.left_out = vec![("eve\u{1b}".to_owned(), why_left_out("equivocation"))];
+    counted.left_out = vec![(
+        "eve\u{1b}".to_owned(),
+        why_left_out(&EvidenceKind::Equivocation.into()),
+    )];
     let shown = counted.render(now());
     let expected =
         "Ballots that count only for the quorum: 1\n  eve\u{fffd}: signed two ballots that differ";
@@ -175,21 +163,21 @@ fn excluded_voters_are_listed_with_the_reason() {
 
 #[test]
 fn a_tie_and_its_rule_are_explained() {
-    let tied = |outcome: Option<&str>| {
+    let tied = |outcome: Option<Outcome>| {
         let shares = json!({"for": 0.5, "against": 0.5, "abstain": 0});
         let breakdown = json!({"for": 2, "against": 2, "abstain": 0});
         let changes = json!({"weighted_results": shares, "breakdown": breakdown});
         tie(&results(&json!({"results": changes})), outcome)
     };
-    let told = tied(Some("rejected")).unwrap();
+    let told = tied(Some(Outcome::Rejected)).unwrap();
     assert!(told.ends_with("equal: a tie does not approve."), "{told}");
-    let told = tied(Some("approved")).unwrap();
+    let told = tied(Some(Outcome::Approved)).unwrap();
     assert!(
         told.ends_with("a tie approves under this policy."),
         "{told}"
     );
-    assert_eq!((tied(None), tied(Some("no_quorum"))), (None, None));
-    assert_eq!(tie(&results(&json!({})), Some("approved")), None);
+    assert_eq!((tied(None), tied(Some(Outcome::NoQuorum))), (None, None));
+    assert_eq!(tie(&results(&json!({})), Some(Outcome::Approved)), None);
 }
 
 #[test]
