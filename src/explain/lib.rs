@@ -20,7 +20,7 @@ mod tests;
 mod texts;
 pub mod time;
 
-pub use aegis_answers::SECRET_VOTE;
+pub use aegis_answers::proposals::SECRET_VOTE;
 pub use bottleneck::bottleneck;
 pub use cluster::{ClusterHealth, cluster_health};
 pub use comparison::{named_nodes, tables_differ};

@@ -1,6 +1,6 @@
 //! Explains what a secret vote waits for, and why it is repeated.
 
-use aegis_answers::{SecretRound, SecretRoundStage};
+use aegis_answers::proposals::{SecretRound, SecretRoundStage};
 
 /// Says why the round takes no ballots. Returns `None` while it is open.
 #[must_use]

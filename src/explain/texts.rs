@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::num::ParseIntError;
 
-use aegis_answers::SECRET_VOTE;
+use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_ledger::{Approval, Document, Method, NamedRule, Outcome, Ppb, SECRET_TALLY_VERSION};
 use serde::Deserialize;

@@ -1,7 +1,7 @@
 //! Checks the decryption of a secret vote.
 
 use aegis_answers::bundle::Bundle;
-use aegis_answers::{BundleDecryption, SECRET_VOTE};
+use aegis_answers::proposals::{BundleDecryption, SECRET_VOTE};
 use aegis_crypto::Signatures;
 use aegis_ledger::{Decryption, Outcome, Recounted, Statement};
 

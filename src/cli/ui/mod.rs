@@ -286,7 +286,7 @@ impl UiServer {
         let name = members.remove("act");
         let name = name.as_ref().and_then(Value::as_str).unwrap_or_default();
         let page = match members.get("agent").and_then(Value::as_str) {
-            Some(agent) => format!("/members/{}", aegis_client::segment(agent)),
+            Some(agent) => format!("/members/{agent}"),
             None => "/members".to_owned(),
         };
         let document = Map::from_iter([(name.to_owned(), members.into())]);
