@@ -62,6 +62,7 @@ mod packages;
 mod packaging;
 mod pages;
 mod partitions;
+mod paths;
 mod pipelines;
 mod reading;
 mod receipts;
