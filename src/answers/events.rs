@@ -1,5 +1,200 @@
-//! Events.
+//! The events that subscribers receive, as server-sent events or over a WebSocket.
+
+use aegis_crypto::{Digest, Kid};
+use aegis_ledger::{
+    AgentId, ErasureNo, EvidenceKind, Name, Outcome, Principal, ProposalNo, Status, VoteId,
+};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use serde_json::value::RawValue;
 
 use crate::path::{ApiPath, Raw};
+use crate::proposals::ProposalCore;
+use crate::values::{Extensible, Text, Time};
 
 pub const FOLLOW: ApiPath<Raw> = ApiPath::new("/events");
+
+/// An event. In JSON, its `type`, its position, its time and its details are the fields of one object.
+#[derive(Clone, Debug)]
+pub struct PublishedEvent {
+    /// The index of the log entry that caused the event.
+    pub index: u64,
+    /// The event's number among those of its log entry.
+    pub ordinal: u32,
+    pub time: Time,
+    pub details: EventDetails,
+}
+
+/// Declares each type of event with its name in JSON and its fields.
+macro_rules! events {
+    ($($(#[$doc:meta])+ $variant:ident = $name:literal { $($field:ident: $type:ty,)+ })+) => {
+        /// What has happened.
+        #[derive(Clone, Debug, Serialize)]
+        #[serde(untagged)]
+        pub enum EventDetails {
+            $($(#[$doc])+ $variant { $($field: $type,)+ },)+
+            /// An event of a newer node, with a type that this version does not know.
+            Unknown {
+                #[serde(skip)]
+                name: String,
+            },
+        }
+
+        impl EventDetails {
+            /// The event's `type` in JSON.
+            #[must_use]
+            pub fn name(&self) -> &str {
+                match self {
+                    $(Self::$variant { .. } => $name,)+
+                    Self::Unknown { name } => name,
+                }
+            }
+
+            fn parse(name: &str, event: &str) -> serde_json::Result<Self> {
+                match name {
+                    $($name => {
+                        #[derive(Deserialize)]
+                        struct Fields {
+                            $($field: $type,)+
+                        }
+                        let Fields { $($field,)+ } = serde_json::from_str(event)?;
+                        Ok(Self::$variant { $($field,)+ })
+                    })+
+                    name => Ok(Self::Unknown { name: name.to_owned() }),
+                }
+            }
+        }
+    };
+}
+
+events! {
+    /// A proposal was submitted.
+    ProposalCreated = "proposal_created" {
+        proposal: Box<ProposalCore>,
+    }
+    /// A ballot was recorded.
+    VoteCast = "vote_cast" {
+        proposal_id: Text<ProposalNo>,
+        vote_id: Text<VoteId>,
+        voter: AgentId,
+    }
+    /// A proposal has a new status.
+    ProposalUpdated = "proposal_updated" {
+        proposal_id: Text<ProposalNo>,
+        status: Extensible<Status>,
+    }
+    /// A vote has an outcome.
+    ConsensusReached = "consensus_reached" {
+        proposal_id: Text<ProposalNo>,
+        outcome: Extensible<Outcome>,
+        certified: bool,
+    }
+    /// There is new evidence against an agent.
+    EvidenceFound = "evidence_found" {
+        proposal_id: Text<ProposalNo>,
+        agent_id: AgentId,
+        kind: Extensible<EvidenceKind>,
+    }
+    /// There is new evidence of one kind against a number of agents.
+    HabitsFound = "habits_found" {
+        proposal_id: Text<ProposalNo>,
+        kind: Extensible<EvidenceKind>,
+        agents: u64,
+    }
+    /// An agent has acted without the approvals that a rule asks for.
+    ApprovalOverridden = "approval_overridden" {
+        agent_id: AgentId,
+        rule: Name,
+        digest: Digest,
+        reason: String,
+    }
+    /// An agent has a new key.
+    KeyAdded = "key_added" {
+        agent_id: AgentId,
+        kid: Kid,
+        by: Text<Principal>,
+    }
+    /// Texts will be erased at `due_at`.
+    ErasureOrdered = "erasure_ordered" {
+        erasure_id: Text<ErasureNo>,
+        due_at: Time,
+    }
+    /// An erasure was carried out.
+    TextsErased = "texts_erased" {
+        erasure_id: Text<ErasureNo>,
+        texts: u64,
+    }
+    /// The administrators have appointed a committee.
+    CommitteeFounded = "committee_founded" {
+        epoch: u64,
+    }
+}
+
+/// The JSON form of an event.
+#[derive(Serialize, Deserialize)]
+struct Envelope<N, D> {
+    r#type: N,
+    index: u64,
+    ordinal: u32,
+    time: Time,
+    #[serde(flatten, skip_deserializing)]
+    details: D,
+}
+
+impl Serialize for PublishedEvent {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let envelope = Envelope {
+            r#type: self.details.name(),
+            index: self.index,
+            ordinal: self.ordinal,
+            time: self.time,
+            details: &self.details,
+        };
+        envelope.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for PublishedEvent {
+    /// Parses the object twice, because serde cannot read a proposal's raw JSON inside of a tagged enum.
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let event = Box::<RawValue>::deserialize(deserializer)?;
+        let envelope: Envelope<String, ()> =
+            serde_json::from_str(event.get()).map_err(de::Error::custom)?;
+        Ok(Self {
+            index: envelope.index,
+            ordinal: envelope.ordinal,
+            time: envelope.time,
+            details: EventDetails::parse(&envelope.r#type, event.get())
+                .map_err(de::Error::custom)?,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn events_are_read_as_they_are_written() {
+        let place = r#""index":7,"ordinal":1,"time":"2027-01-01T00:00:00.000Z""#;
+        let proposal = format!(
+            r#","proposal":{{"proposal_id":"prop_1","status":"draft","author":"ada","created_at":"2027-01-01T00:00:00.000Z","digest":"{}","title":"t","description":"d","type":"decision","content":{{"price":1.50}},"category":"standard","method":"simple_majority"}}"#,
+            Digest::ZERO
+        );
+        for (name, details) in [
+            ("proposal_created", proposal.as_str()),
+            (
+                "vote_cast",
+                r#","proposal_id":"prop_1","vote_id":"vote_1_1","voter":"ada""#,
+            ),
+            (
+                "proposal_updated",
+                r#","proposal_id":"prop_1","status":"paused""#,
+            ),
+            ("of_a_newer_node", ""),
+        ] {
+            let json = format!(r#"{{"type":"{name}",{place}{details}}}"#);
+            let event: PublishedEvent = serde_json::from_str(&json).unwrap();
+            assert_eq!(serde_json::to_string(&event).unwrap(), json);
+        }
+    }
+}

@@ -14,7 +14,6 @@ mod batch;
 pub mod bundle;
 pub mod cluster;
 pub mod committee;
-mod comparison;
 pub mod erasures;
 pub mod events;
 pub mod governance;
@@ -23,7 +22,6 @@ mod old;
 mod path;
 mod problem;
 pub mod proposals;
-mod readings;
 mod remedy;
 pub mod results;
 pub mod schema;
@@ -35,11 +33,12 @@ mod values;
 pub mod votes;
 
 pub use agents::AgentRegistration as RegistrationBody;
+pub use audit::{AuditVerification as AuditVerdictBody, ConsistencyProof, InclusionProof};
 pub use batch::{BatchResult, BatchResults, ItemRefused};
-pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
+pub use cluster::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
+pub use cluster::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
+pub use node::{ClusterReadings, NodeReading};
 pub use old::agents::{Agent, RegisteredAgent, TokenReceipt};
-pub use old::audit::{AuditVerdictBody, ConsistencyProof, InclusionProof};
-pub use old::autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
 pub use old::cluster::{
     Absence, Alarm, AnnouncedDeciders, ClusterNode, ClusterStatus, Deciders, Hindrance, KeptBack,
     LevelStatus, LevelUnknown, NewKeyOfDecider, NodeNumber,
@@ -60,7 +59,6 @@ pub use problem::ProblemDocument;
 pub use proposals::{
     BallotForm, BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
 };
-pub use readings::{ClusterReadings, NodeReading};
 pub use remedy::{RemedyCommand, quoted};
 pub use text::plain;
 pub use values::{Decimal, Extensible, Text, Time};

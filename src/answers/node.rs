@@ -1,15 +1,232 @@
-//! Node.
+//! A node's status and health, and the documents that it serves about itself.
 
+use std::collections::BTreeMap;
+
+use aegis_crypto::Digest;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::agents::Deciders;
+use crate::cluster::{LevelStatus, LevelUnknown, Member, NodeNumber};
+use crate::committee::CommitteeStatus;
 use crate::path::{ApiPath, Raw};
+use crate::values::{Extensible, Time};
 
-pub const STATUS: ApiPath<Raw> = ApiPath::new("/status");
-pub const READINGS: ApiPath<Raw> = ApiPath::new("/status/nodes");
+pub const STATUS: ApiPath<ClusterStatus> = ApiPath::new("/status");
+pub const READINGS: ApiPath<ClusterReadings> = ApiPath::new("/status/nodes");
 pub const GENESIS: ApiPath<Raw> = ApiPath::new("/genesis");
-pub const HEALTH: ApiPath<Raw> = ApiPath::new("/health");
-pub const LIVEZ: ApiPath<Raw> = ApiPath::new("/livez");
-pub const READYZ: ApiPath<Raw> = ApiPath::new("/readyz");
+pub const HEALTH: ApiPath<NodeHealth> = ApiPath::new("/health");
+pub const LIVEZ: ApiPath<NodeHealth> = ApiPath::new("/livez");
+pub const READYZ: ApiPath<NodeHealth> = ApiPath::new("/readyz");
 pub const METRICS: ApiPath<Raw> = ApiPath::new("/metrics");
 pub const OPENAPI: ApiPath<Raw> = ApiPath::new("/openapi.json");
 pub const DOCS: ApiPath<Raw> = ApiPath::new("/docs");
 pub const DOCS_INDEX: ApiPath<Raw> = ApiPath::new("/docs/");
 pub const DOCS_FILE: ApiPath<Raw> = ApiPath::new("/docs/{file}");
+
+/// The state of a node and its cluster, as far as the node knows.
+// Older nodes do not send `ledger_time`, `disk_encryption`, `level` and `deciders`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Status)]
+pub struct ClusterStatus {
+    /// The cluster's id: SHA-256 of its genesis document.
+    #[schema(value_type = String)]
+    pub cluster_id: Digest,
+    /// The cluster's name.
+    pub cluster_name: String,
+    /// The cluster's incarnation. It changes when the cluster is restored from a snapshot.
+    pub incarnation: u64,
+    /// The URL at which clients reach the cluster, or null if its operator has not set one.
+    pub public_url: Option<String>,
+    /// The node's number.
+    pub node_id: NodeNumber,
+    /// The node's name.
+    pub node_name: String,
+    /// The node's role.
+    #[schema(value_type = NodeRole)]
+    pub role: Extensible<NodeRole>,
+    /// The number of the leader, or null if the node knows none.
+    pub leader: Option<NodeNumber>,
+    /// The time since which no leader has answered the node, or null while there is a leader. The alarm `no_leader`
+    /// names the voting nodes that must run again.
+    #[schema(value_type = Option<String>)]
+    pub leaderless_since: Option<Time>,
+    /// The Raft term.
+    pub term: u64,
+    /// The index of the last entry in the node's log.
+    pub last_index: u64,
+    /// The index of the last entry that the node knows to be committed.
+    pub committed_index: u64,
+    /// The index of the last entry that the node has applied.
+    pub applied_index: u64,
+    /// The ledger time, which decides whether a deadline has passed: the latest time at which a log entry was written.
+    #[schema(value_type = String, required = true)]
+    pub ledger_time: Option<Time>,
+    /// The members of the cluster.
+    pub members: Vec<Member>,
+    /// The number of proposals in each status.
+    pub proposals: BTreeMap<String, u64>,
+    /// The committee that certifies decisions, or null if the cluster has none.
+    pub committee: Option<CommitteeStatus>,
+    /// The free space on the file system of the node's data folder, in bytes.
+    pub free_bytes: u64,
+    /// Whether the node's data folder is encrypted: by the kernel (`disk`), by the file system (`folder`), as the operator
+    /// declares (`declared`), or not (`none`). `unknown` if the node cannot find out.
+    #[schema(value_type = String, required = true)]
+    pub disk_encryption: Option<String>,
+    /// Problems that an operator should look at.
+    pub alarms: Vec<Alarm>,
+    /// The version of the node's program.
+    pub version: String,
+    /// The cluster's level, which determines its rules and formats.
+    #[schema(value_type = LevelStatus, required = true)]
+    pub level: Option<LevelStatus>,
+    /// The agents that vote on decisions that affect all spaces.
+    #[schema(value_type = Deciders, required = true)]
+    pub deciders: Option<Deciders>,
+}
+
+impl ClusterStatus {
+    /// Returns the cluster's level. Fails if the node is too old to report it.
+    pub fn level(&self) -> Result<&LevelStatus, LevelUnknown> {
+        self.level.as_ref().ok_or(LevelUnknown)
+    }
+
+    pub fn member(&self, id: NodeNumber) -> Option<&Member> {
+        self.members.iter().find(|member| member.id == id)
+    }
+
+    /// Returns the reading of the node that gave this status, without metrics.
+    pub fn reading(&self) -> NodeReading {
+        let own = self.member(self.node_id);
+        NodeReading {
+            id: self.node_id.0,
+            name: own.map_or_else(|| format!("node {}", self.node_id), |own| own.name.clone()),
+            version: self.version.clone(),
+            disk_encryption: self.disk_encryption.clone(),
+            alarms: self.alarms.clone(),
+            ..NodeReading::default()
+        }
+    }
+}
+
+/// A node's current role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = Role)]
+pub enum NodeRole {
+    /// The node leads.
+    Leader,
+    /// The node votes and follows the leader.
+    Follower,
+    /// The node is a candidate in an election, or is a leader that has lost its majority.
+    Candidate,
+    /// The node receives the log but does not vote.
+    Learner,
+    /// The node has stopped.
+    Stopped,
+}
+
+/// A problem that an operator should look at.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Alarm {
+    /// A stable name, like `low_space`.
+    pub code: String,
+    /// What is wrong and what to do.
+    pub detail: String,
+    /// The remedy, with which `detail` ends. Null if it has no separate remedy. Absent in answers of older nodes.
+    #[serde(default)]
+    pub remedy: Option<String>,
+    /// Since when the alarm has been raised. Absent in answers of older nodes.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub since: Option<Timestamp>,
+}
+
+impl Alarm {
+    pub fn new(code: impl Into<String>, detail: impl Into<String>) -> Self {
+        Self {
+            code: code.into(),
+            detail: detail.into(),
+            remedy: None,
+            since: None,
+        }
+    }
+
+    /// Adds what to do about the problem.
+    #[must_use]
+    pub fn with_remedy(self, remedy: impl Into<String>) -> Self {
+        let remedy = remedy.into();
+        Self {
+            detail: format!("{}: {remedy}", self.detail),
+            remedy: Some(remedy),
+            ..self
+        }
+    }
+
+    /// Returns what is wrong, without the remedy.
+    pub fn problem(&self) -> &str {
+        let remedy = self.remedy.as_deref();
+        let problem =
+            remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
+        problem.unwrap_or(&self.detail)
+    }
+}
+
+/// The health of all members of a cluster.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct ClusterReadings {
+    /// The members that answered.
+    pub nodes: Vec<NodeReading>,
+}
+
+/// The health report of one node.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct NodeReading {
+    /// The node's number.
+    pub id: u64,
+    /// The node's name.
+    pub name: String,
+    /// The version of the node's program.
+    pub version: String,
+    /// Whether the node's data folder is encrypted, as in its status. Null for older nodes.
+    pub disk_encryption: Option<String>,
+    /// The alarms that the node has raised.
+    pub alarms: Vec<Alarm>,
+    /// The node's metrics about its machine and its settings, by name and labels.
+    pub metrics: BTreeMap<String, f64>,
+    /// The time on the node's clock. Null for older nodes.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub time: Option<Timestamp>,
+    /// The numbers of the members that do not answer the node.
+    #[serde(default)]
+    pub silent_peers: Vec<u64>,
+    /// The number of the first member that has the same administrator's token as this one. Null for older nodes.
+    #[serde(default)]
+    pub same_token_as: Option<u64>,
+}
+
+/// The health of a node.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Health)]
+pub struct NodeHealth {
+    /// `ok` or `failing`.
+    pub status: String,
+    /// The checks on which the status depends.
+    pub parts: Vec<HealthPart>,
+    /// Problems that an operator should look at.
+    pub alarms: Vec<Alarm>,
+}
+
+/// One of the checks that a node's health depends on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct HealthPart {
+    /// A stable name, like `leader`.
+    pub name: String,
+    /// Whether the check passed.
+    pub ok: bool,
+    /// What the check found.
+    pub detail: String,
+}

@@ -7,19 +7,17 @@
 use std::io;
 use std::time::Duration;
 
-pub use aegis_answers::{
-    Absence, Alarm, AutopilotStatus, ClusterReadings, Hindrance, KeptBack, NodeNumber,
-    TablesComparison,
+pub use aegis_answers::cluster::{
+    Absence, AutopilotStatus, Hindrance, KeptBack, Leadership, Member, MemberRole, MemberState,
+    NewLearner, NodeAddresses, NodeNumber, TablesComparison,
 };
+pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
-use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
-use utoipa::ToSchema;
 
 /// The node and the cluster behind the API.
 pub trait Backend: Send + Sync + 'static {
@@ -235,81 +233,6 @@ pub enum ReadError {
     Stopping,
 }
 
-/// A node's current role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = Role)]
-pub enum NodeRole {
-    /// The node leads.
-    Leader,
-    /// The node votes and follows the leader.
-    Follower,
-    /// The node is a candidate in an election, or is a leader that has lost its majority.
-    Candidate,
-    /// The node receives the log but does not vote.
-    Learner,
-    /// The node has stopped.
-    Stopped,
-}
-
-/// A member's role in the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum MemberRole {
-    /// The member counts towards the quorum and may lead.
-    Voter,
-    /// The member receives the log and neither votes nor leads.
-    Learner,
-}
-
-/// A member's state, as far as this node knows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum MemberState {
-    /// The node leads.
-    Leading,
-    /// The member has answered the leader recently.
-    Following,
-    /// The member has not answered the leader recently.
-    Silent,
-    /// The state is unknown: only the leader knows it, and it did not answer this node.
-    Unknown,
-}
-
-/// A member of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
-pub struct Member {
-    /// The node's number.
-    pub id: NodeNumber,
-    /// A name for people.
-    pub name: String,
-    /// The node's role.
-    pub role: MemberRole,
-    /// The address at which other nodes reach the member, `host:port`.
-    pub peer_address: String,
-    /// The address at which clients reach the member, `host:port`.
-    pub api_address: String,
-    /// Whether the member is a witness: a permanent learner with a seat in the committee.
-    pub witness: bool,
-    /// The member's state, as far as the node that was asked knows.
-    pub state: MemberState,
-    /// The number of entries that are missing from the member's log. Null if unknown: only the leader knows it.
-    pub lag: Option<u64>,
-    /// The time since the member last answered the leader, in milliseconds. Null if unknown: only the leader knows it.
-    pub last_contact_ms: Option<u64>,
-    /// Whether the member is a standby: a learner that can get the vote of a dead node.
-    pub standby: bool,
-    /// The member's zone. Null if it has none, or has not answered the node that was asked since that node started.
-    pub zone: Option<String>,
-    /// The time since which the member has not answered the node that was asked. Null if it answers, and during the
-    /// first seconds of its silence.
-    #[schema(value_type = Option<String>)]
-    pub silent_since: Option<Timestamp>,
-    /// The last time during which the member did not answer the node that was asked for ten seconds or more. Null if
-    /// there was none since that node started.
-    pub last_absence: Option<Absence>,
-}
-
 /// The state of a node and its cluster, as far as the node knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeStatus {
@@ -403,40 +326,6 @@ pub struct Contradiction {
     pub second: Digest,
     /// Both messages with their signatures, encoded.
     pub encoded: Bytes,
-}
-
-/// The leader, and the term in which it was elected.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
-pub struct Leadership {
-    /// The number of the leader.
-    pub leader: NodeNumber,
-    /// The Raft term in which the leader was elected.
-    pub term: u64,
-}
-
-/// A node's addresses.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = Place)]
-pub struct NodeAddresses {
-    /// The address at which other nodes reach the node, `host:port`.
-    pub peer_address: String,
-    /// The address at which clients reach the node, `host:port`.
-    pub api_address: String,
-}
-
-/// A node that joins the cluster as a learner.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NewLearner {
-    /// The node's number.
-    pub id: NodeNumber,
-    /// A name for people.
-    pub name: String,
-    /// The address at which other nodes reach the node, `host:port`.
-    pub peer_address: String,
-    /// The address at which clients reach the node, `host:port`.
-    pub api_address: String,
 }
 
 /// Why a change of leadership, membership or level failed.
@@ -554,15 +443,4 @@ pub enum SnapshotError {
         /// The error message.
         reason: String,
     },
-}
-
-/// One of the checks that a node's health depends on.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
-pub struct HealthPart {
-    /// A stable name, like `leader`.
-    pub name: &'static str,
-    /// Whether the check passed.
-    pub ok: bool,
-    /// What the check found.
-    pub detail: String,
 }

@@ -5,7 +5,6 @@ mod api_document;
 pub mod backend;
 mod checkpoint;
 mod documents;
-mod dto;
 mod edge;
 mod events;
 mod fair_queue;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use aegis_crypto::{SeatCount, SeatNo};
 
-use crate::backend::{Member, MemberRole, MemberState, NodeNumber};
+use crate::backend::{Member, NodeNumber};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoterChange {
@@ -39,21 +39,20 @@ pub struct Quorum {
 /// known to be silent.
 #[must_use]
 pub fn outlook(members: &[Member], change: VoterChange) -> QuorumOutlook {
-    let is_voter = |member: &Member| member.role == MemberRole::Voter;
     let will_vote = |member: &Member| match change {
-        VoterChange::Promote(node) => is_voter(member) || member.id == node,
-        VoterChange::Remove(node) => is_voter(member) && member.id != node,
+        VoterChange::Promote(node) => member.votes() || member.id == node,
+        VoterChange::Remove(node) => member.votes() && member.id != node,
     };
     if members
         .iter()
-        .all(|member| is_voter(member) == will_vote(member))
+        .all(|member| member.votes() == will_vote(member))
     {
         return QuorumOutlook::Safe;
     }
     let voters = members.iter().filter(|member| will_vote(member));
     let quorum = {
         let (voters, answering) = voters.fold((0_usize, 0_usize), |(voters, answering), member| {
-            let answers = member.state != MemberState::Silent;
+            let answers = !member.is_silent();
             (voters + 1, answering + usize::from(answers))
         });
         Quorum {
@@ -92,6 +91,7 @@ pub(crate) fn seats_left_without(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::backend::{MemberRole, MemberState};
 
     #[test]
     fn removal_is_risky_if_the_committee_loses_its_quorum() {
@@ -133,10 +133,10 @@ mod tests {
                 witness: false,
                 id: NodeNumber(id),
                 name: format!("n{id}"),
-                role: *role,
+                role: (*role).into(),
                 peer_address: String::new(),
                 api_address: String::new(),
-                state: *state,
+                state: (*state).into(),
                 lag: None,
                 last_contact_ms: None,
                 standby: false,

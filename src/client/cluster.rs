@@ -1,31 +1,124 @@
-//! The identity of a cluster.
+//! The operations for a cluster's operators. They need a token with the role `operator`.
 
-use aegis_answers::ClusterStatus;
-use aegis_crypto::Digest;
-use aegis_ledger::Genesis;
+use aegis_answers::cluster::{
+    self, AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MembershipChanged,
+    NewLearner, NodeAddresses, NodeNumber, PromoteRequest, RaiseLevelRequest, TablesComparison,
+    TransferRequest,
+};
+use serde_json::json;
 
+use crate::answer::Answer;
 use crate::error::ClientError;
-use crate::nodes::Client;
+use crate::nodes::{AnswerStream, Client, NodeAnswer};
 
 impl Client {
-    /// Returns the cluster's id, which every signed statement contains: the digest of the genesis document.
-    pub async fn cluster_id(&self) -> Result<Digest, ClientError> {
-        let genesis = self.get("/genesis").await?;
-        Ok(Digest::of(&genesis.body))
+    /// Makes another voting node the leader, and returns once it leads.
+    pub async fn transfer_leader(&self, to: NodeNumber) -> Result<Answer<Leadership>, ClientError> {
+        let request = TransferRequest {
+            to,
+            timeout_ms: None,
+        };
+        Answer::parse(
+            self.post(cluster::TRANSFER_LEADER.template(), &request)
+                .await?,
+        )
     }
 
-    /// Fetches the cluster's genesis document.
-    pub async fn genesis(&self) -> Result<Genesis, ClientError> {
-        let genesis = self.get("/genesis").await?;
-        Genesis::parse(genesis.body.to_vec()).map_err(ClientError::Genesis)
+    /// Adds a node that receives the log but does not vote.
+    pub async fn add_learner(
+        &self,
+        learner: &NewLearner,
+    ) -> Result<Answer<MembershipChanged>, ClientError> {
+        Answer::parse(self.post(cluster::ADD_LEARNER.template(), learner).await?)
     }
 
-    /// Whether the cluster has a committee, from the beginning or appointed later.
-    pub async fn has_committee(&self, genesis: &Genesis) -> Result<bool, ClientError> {
-        if genesis.committee().is_some() {
-            return Ok(true);
-        }
-        let status: ClusterStatus = self.get("/status").await?.read()?;
-        Ok(status.committee.is_some())
+    /// Makes a learner a voter. Without `force`, it is refused if the next failure would then stop the cluster.
+    pub async fn promote_member(
+        &self,
+        id: NodeNumber,
+        force: bool,
+    ) -> Result<Answer<MembershipChanged>, ClientError> {
+        let target = cluster::PROMOTE
+            .target()
+            .with_some("force", force.then_some(true));
+        Answer::parse(self.post(target.as_str(), &PromoteRequest { id }).await?)
+    }
+
+    /// Removes a node for good. Without `force`, it is refused if the next failure would then stop the cluster.
+    pub async fn remove_member(
+        &self,
+        id: NodeNumber,
+        force: bool,
+    ) -> Result<NodeAnswer, ClientError> {
+        let target = cluster::REMOVE
+            .of(id)
+            .with_some("force", force.then_some(true));
+        self.delete(target.as_str()).await
+    }
+
+    /// Tells the cluster a member's new addresses.
+    pub async fn relocate_member(
+        &self,
+        id: NodeNumber,
+        addresses: &NodeAddresses,
+    ) -> Result<NodeAnswer, ClientError> {
+        self.post(cluster::RELOCATE.of(id).as_str(), addresses)
+            .await
+    }
+
+    /// Tells the node that answers to accept another node as its leader again.
+    pub async fn trust_node(&self, id: NodeNumber) -> Result<NodeAnswer, ClientError> {
+        self.delete(cluster::TRUST.of(id).as_str()).await
+    }
+
+    /// Raises the level now. Members in `without` that do not support it stop until they are upgraded.
+    pub async fn raise_level(&self, without: Vec<NodeNumber>) -> Result<NodeAnswer, ClientError> {
+        self.post(
+            cluster::RAISE_LEVEL.template(),
+            &RaiseLevelRequest { without },
+        )
+        .await
+    }
+
+    /// Keeps the level from rising, or lets it rise again.
+    pub async fn hold_level(&self, hold: bool) -> Result<NodeAnswer, ClientError> {
+        self.post(cluster::HOLD_LEVEL.template(), &HoldLevelRequest { hold })
+            .await
+    }
+
+    /// Has every node compute the digest of its tables. [`Client::comparison`] reads the digests.
+    pub async fn compare_tables(&self) -> Result<Answer<ComparisonReceipt>, ClientError> {
+        Answer::parse(
+            self.post_once(cluster::COMPARE.template(), &json!({}))
+                .await?,
+        )
+    }
+
+    /// Reads the digests that the nodes have so far for the comparison at a log index.
+    pub async fn comparison(&self, index: u64) -> Result<Answer<TablesComparison>, ClientError> {
+        self.read(&cluster::COMPARISON.of(index)).await
+    }
+
+    /// Reads which voting nodes are dead, and what replaces them.
+    pub async fn autopilot(&self) -> Result<Answer<AutopilotStatus>, ClientError> {
+        self.read(&cluster::AUTOPILOT.target()).await
+    }
+
+    /// Streams a snapshot. Unless `allows_stale` is set, a leader must confirm that it has every acknowledged write.
+    /// Older nodes do not ask the leader, so compare the stream's index with that of a linearizable read.
+    pub async fn snapshot(&self, allows_stale: bool) -> Result<AnswerStream, ClientError> {
+        let consistency = if allows_stale {
+            "stale"
+        } else {
+            "linearizable"
+        };
+        let target = cluster::SNAPSHOT.target().with("consistency", consistency);
+        self.stream(target.as_str()).await
+    }
+
+    /// Tells the node that answers that a snapshot is checked and stored.
+    pub async fn report_backup(&self) -> Result<NodeAnswer, ClientError> {
+        self.post(cluster::REPORT_BACKUP.template(), &json!({}))
+            .await
     }
 }

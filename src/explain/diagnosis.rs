@@ -205,6 +205,7 @@ impl Examination<'_> {
                     let release = RemedyCommand::ReleaseLevel;
                     format!("run {release} when the upgrade is complete")
                 }
+                Hindrance::Unknown => "ask again with the version that the nodes run".to_owned(),
             };
             let problem = format!("it cannot rise to the next level: {kept}");
             let answers = self

@@ -1,37 +1,14 @@
 //! The cluster and its nodes.
 
 use std::collections::BTreeMap;
-use std::fmt;
-use std::num::ParseIntError;
-use std::str::FromStr;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
+pub use crate::cluster::{Absence, Hindrance, KeptBack, LevelUnknown, NodeNumber};
+pub use crate::node::Alarm;
+use crate::node::NodeReading;
 use crate::old::committee::CommitteeSummary;
-
-/// A node's number in its cluster, from 1.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema,
-)]
-#[serde(transparent)]
-#[schema(as = NodeId)]
-pub struct NodeNumber(pub u64);
-
-impl fmt::Display for NodeNumber {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&self.0, f)
-    }
-}
-
-impl FromStr for NodeNumber {
-    type Err = ParseIntError;
-
-    fn from_str(text: &str) -> Result<Self, ParseIntError> {
-        text.parse().map(Self)
-    }
-}
 
 /// The state of a node, and of the cluster as the node sees it.
 #[derive(Clone, Debug, Deserialize)]
@@ -77,11 +54,6 @@ impl ClusterStatus {
     }
 }
 
-/// The answer of a node that is too old to report the cluster's level.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the node runs an older version, which does not report the cluster's level")]
-pub struct LevelUnknown;
-
 /// The cluster's level, and the nodes that keep it from rising.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct LevelStatus {
@@ -121,15 +93,6 @@ pub struct ClusterNode {
     pub zone: Option<String>,
 }
 
-/// A time during which a node did not answer another node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Absence {
-    #[schema(value_type = String)]
-    pub from: Timestamp,
-    #[schema(value_type = String)]
-    pub until: Timestamp,
-}
-
 impl ClusterNode {
     /// Returns the role to show. The API calls witnesses and standbys learners.
     pub fn shown_role(&self) -> &str {
@@ -146,84 +109,6 @@ impl ClusterNode {
 
     pub fn is_silent(&self) -> bool {
         self.state == "silent"
-    }
-}
-
-/// A problem that an operator should look at.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Alarm {
-    /// A stable name, like `low_space`.
-    pub code: String,
-    /// What is wrong and what to do.
-    pub detail: String,
-    /// The remedy, with which `detail` ends. Null if it has no separate remedy. Absent in answers of older nodes.
-    #[serde(default)]
-    pub remedy: Option<String>,
-    /// Since when the alarm has been raised. Absent in answers of older nodes.
-    #[serde(default)]
-    #[schema(value_type = Option<String>)]
-    pub since: Option<Timestamp>,
-}
-
-impl Alarm {
-    pub fn new(code: impl Into<String>, detail: impl Into<String>) -> Self {
-        Self {
-            code: code.into(),
-            detail: detail.into(),
-            remedy: None,
-            since: None,
-        }
-    }
-
-    /// Adds what to do about the problem.
-    #[must_use]
-    pub fn with_remedy(self, remedy: impl Into<String>) -> Self {
-        let remedy = remedy.into();
-        Self {
-            detail: format!("{}: {remedy}", self.detail),
-            remedy: Some(remedy),
-            ..self
-        }
-    }
-
-    /// Returns what is wrong, without the remedy.
-    pub fn problem(&self) -> &str {
-        let remedy = self.remedy.as_deref();
-        let problem =
-            remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
-        problem.unwrap_or(&self.detail)
-    }
-}
-
-/// A node that keeps the cluster from rising to the next level.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct KeptBack {
-    /// The node's number.
-    pub node: NodeNumber,
-    /// Why the node keeps the cluster from rising to the next level.
-    pub reason: Hindrance,
-}
-
-/// Why a node keeps the cluster from rising to the next level.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum Hindrance {
-    /// The node's version does not know the next level.
-    Older,
-    /// The node does not answer.
-    Silent,
-    /// An operator has told the node not to let the level rise.
-    Holds,
-}
-
-impl fmt::Display for KeptBack {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let reason = match self.reason {
-            Hindrance::Older => "has an older version",
-            Hindrance::Silent => "does not answer",
-            Hindrance::Holds => "is set to hold the level",
-        };
-        write!(f, "node {} {reason}", self.node)
     }
 }
 
@@ -250,4 +135,19 @@ pub struct NewKeyOfDecider {
     pub agent_id: String,
     pub kid: String,
     pub counts_from: Timestamp,
+}
+
+impl ClusterStatus {
+    /// Returns the reading of the node that gave this status, without metrics.
+    pub fn reading(&self) -> NodeReading {
+        let own = self.members.iter().find(|member| member.id == self.node_id);
+        NodeReading {
+            id: self.node_id,
+            name: own.map_or_else(|| format!("node {}", self.node_id), |own| own.name.clone()),
+            version: self.version.clone(),
+            disk_encryption: self.disk_encryption.clone(),
+            alarms: self.alarms.clone(),
+            ..NodeReading::default()
+        }
+    }
 }

@@ -1,8 +1,9 @@
 //! The committee that certifies decisions.
 
 use aegis_crypto::{Digest, Jwk};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use serde::Deserialize;
+
+pub use crate::committee::{JointKeyCounts, Watermarks};
 
 /// A summary of the committee's state.
 #[derive(Clone, Debug, Deserialize)]
@@ -42,17 +43,6 @@ pub struct CommitteeOverview {
     pub joint_keys: Option<JointKeyCounts>,
 }
 
-/// The numbers of joint keys for secret votes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct JointKeyCounts {
-    /// The keys that the next secret votes can use.
-    pub ready: usize,
-    /// The keys of secret votes that have no result yet.
-    pub in_use: usize,
-    /// The keys in use of which a seat of the present committee has no share yet.
-    pub lacking_shares: usize,
-}
-
 /// A seat of the committee.
 #[derive(Clone, Debug, Deserialize)]
 pub struct SeatStatus {
@@ -64,13 +54,6 @@ pub struct SeatStatus {
     /// The node that signs for the seat. Absent in answers of older nodes.
     #[serde(default)]
     pub node: Option<u64>,
-}
-
-/// Validators agree at the same time on closings with an ordinal above `low` and up to `high`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Watermarks {
-    pub low: u64,
-    pub high: u64,
 }
 
 /// A node's evidence of validators that contradicted themselves.

@@ -1,8 +1,6 @@
 //! Readers' types that the types of the resources replace.
 
 pub(crate) mod agents;
-pub(crate) mod audit;
-pub(crate) mod autopilot;
 pub(crate) mod cluster;
 pub(crate) mod committee;
 pub(crate) mod proposals;

@@ -8,6 +8,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use aegis_answers::schema::one_of;
 use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_ledger::{
@@ -19,7 +20,6 @@ use serde_json::{Map, Value, json};
 use utoipa::openapi::path::Operation;
 
 use super::describe::{component, describe, text};
-use crate::dto::schema::one_of;
 use crate::problem::Problem;
 use crate::server::body::{BODY_BYTES_MAX, BodyRule};
 use crate::server::call::{Call, JSON_DEPTH_MAX};

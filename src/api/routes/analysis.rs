@@ -3,6 +3,11 @@
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 
+use aegis_answers::analysis::{
+    AgreementMatrix, AgreementRow, AnalysisSummary, ConflictFigures, DeadlockFigures,
+    LatenessFigures, NetworkHealth, OfAgent, OfProposal, ParticipationReport, TimelinessReport,
+    TurnoutFigures, VoterBlocs, VoterClusters, VoterSample, VotingDuration,
+};
 use aegis_ledger::analysis::{
     History, Panel, PanelCriteria, SummaryThresholds, TooDense, VOTERS_MAX,
 };
@@ -10,11 +15,6 @@ use aegis_ledger::{AgentId, Archive, ArchiveError, Ratio, query};
 use http::StatusCode;
 use serde::Serialize;
 
-use crate::dto::analysis::{
-    AgreementBody, AgreementRow, BlocsBody, ClustersBody, ConflictsBody, DeadlocksBody,
-    DurationBody, LatenessBody, NetworkHealthBody, OfAgent, OfProposal, ParticipationBody,
-    SampleBody, SummaryBody, TimelinessBody, TurnoutBody,
-};
 use crate::problem::{Problem, ProblemBody};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -130,12 +130,12 @@ fn draw(parameters: &mut Query<'_>) -> Result<PanelCriteria, Problem> {
 fn list_page<B: Serialize>(
     agents: impl Iterator<Item = (AgentId, B)>,
     page: &PageRequest<AgentId>,
-) -> Result<ListPage, ArchiveError> {
+) -> Result<ListPage<OfAgent<B>>, ArchiveError> {
     let mut rest = agents.filter(|(id, _)| page.after.as_ref().is_none_or(|after| id > after));
     let shown: Vec<_> = rest.by_ref().take(page.limit).collect();
     let last = shown.last().map(|(id, _)| id.clone());
     let next = last.filter(|_| rest.next().is_some());
-    ListPage::render(shown, next, |(id, body)| {
+    ListPage::fill(shown, next, |(id, body)| {
         Ok((id.clone(), OfAgent::new(id, body)))
     })
 }
@@ -149,7 +149,7 @@ fn list_page<B: Serialize>(
     operation_id = "analyse_participation",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, super::parameters::Paged),
-    responses((status = 200, description = "The turnout", body = ParticipationBody)),
+    responses((status = 200, description = "The turnout", body = ParticipationReport)),
 )]
 pub(crate) async fn participation(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -157,9 +157,9 @@ pub(crate) async fn participation(call: &Call) -> HandlerResult {
     analyse(call, parameters, move |newest| {
         let found = newest.history()?.participation();
         let agents = found.voters.into_iter();
-        let list_page = list_page(agents.map(|(id, of)| (id, TurnoutBody::from(of))), &page)?;
+        let list_page = list_page(agents.map(|(id, of)| (id, TurnoutFigures::from(of))), &page)?;
         let proposals = found.proposals.into_iter();
-        Ok(ParticipationBody {
+        Ok(ParticipationReport {
             all: found.all.into(),
             proposals: proposals
                 .map(|(no, turnout)| OfProposal::new(no, turnout.into()))
@@ -181,7 +181,7 @@ pub(crate) async fn participation(call: &Call) -> HandlerResult {
     operation_id = "analyse_agreement",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery, super::parameters::Paged),
-    responses((status = 200, description = "A page of the matrix", body = AgreementBody)),
+    responses((status = 200, description = "A page of the matrix", body = AgreementMatrix)),
 )]
 pub(crate) async fn agreement(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -192,11 +192,11 @@ pub(crate) async fn agreement(call: &Call) -> HandlerResult {
         let found = panel.agreement();
         let rows = found.voters().iter().cloned().zip(found.rows());
         let list_page = list_page(rows.map(|(id, row)| (id, AgreementRow::new(row))), &page)?;
-        Ok(AgreementBody {
+        Ok(AgreementMatrix {
             agents: found.voters().to_vec(),
             rows: list_page.items,
             next_cursor: list_page.next_cursor,
-            sample: panel.sample.map(SampleBody::from),
+            sample: panel.sample.map(VoterSample::from),
         })
     })
     .await
@@ -218,7 +218,7 @@ pub(crate) async fn agreement(call: &Call) -> HandlerResult {
         ("threshold" = Option<f64>, Query, minimum = 0, maximum = 1, description = "The share of shared proposals on which the agents of a bloc must agree, from 0 to 1; 0.9 if absent"),
     ),
     responses(
-        (status = 200, description = "The blocs", body = BlocsBody),
+        (status = 200, description = "The blocs", body = VoterBlocs),
         (status = "default", description = "A problem; `too_dense` if there are too many blocs to list", body = ProblemBody, content_type = "application/problem+json"),
     ),
 )]
@@ -236,9 +236,9 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
             let detail = format!("{error}; raise `threshold` or `min_answers`, or lower `voters`");
             Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "too_dense", detail)
         })?;
-        Ok(BlocsBody {
+        Ok(VoterBlocs {
             blocs,
-            sample: panel.sample.map(SampleBody::from),
+            sample: panel.sample.map(VoterSample::from),
         })
     })
     .await
@@ -258,7 +258,7 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
         ComparisonQuery,
         ("groups" = Option<u32>, Query, minimum = 1, maximum = 1000, description = "The number of groups; 2 if absent"),
     ),
-    responses((status = 200, description = "The groups", body = ClustersBody)),
+    responses((status = 200, description = "The groups", body = VoterClusters)),
 )]
 pub(crate) async fn clusters(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -269,7 +269,7 @@ pub(crate) async fn clusters(call: &Call) -> HandlerResult {
     analyse(call, parameters, move |newest| {
         let panel = newest.panel(&draw)?;
         let found = panel.agreement().clusters(groups, draw.answers_min);
-        Ok(ClustersBody::new(found, panel.sample))
+        Ok(VoterClusters::new(found, panel.sample))
     })
     .await
 }
@@ -283,7 +283,7 @@ pub(crate) async fn clusters(call: &Call) -> HandlerResult {
     operation_id = "analyse_timeliness",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, super::parameters::Paged),
-    responses((status = 200, description = "The figures", body = TimelinessBody)),
+    responses((status = 200, description = "The figures", body = TimelinessReport)),
 )]
 pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -291,13 +291,16 @@ pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
     analyse(call, parameters, move |newest| {
         let found = newest.history()?.timeliness();
         let agents = found.voters.into_iter();
-        let list_page = list_page(agents.map(|(id, of)| (id, LatenessBody::from(of))), &page)?;
+        let list_page = list_page(
+            agents.map(|(id, of)| (id, LatenessFigures::from(of))),
+            &page,
+        )?;
         let proposals = found.open_ms.into_iter();
-        Ok(TimelinessBody {
-            all: found.all.map(LatenessBody::from),
+        Ok(TimelinessReport {
+            all: found.all.map(LatenessFigures::from),
             open_ms_median: found.open_ms_median,
             proposals: proposals
-                .map(|(no, open_ms)| OfProposal::new(no, DurationBody { open_ms }))
+                .map(|(no, open_ms)| OfProposal::new(no, VotingDuration { open_ms }))
                 .collect(),
             agents: list_page.items,
             next_cursor: list_page.next_cursor,
@@ -315,14 +318,14 @@ pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
     operation_id = "analyse_conflicts",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The figures", body = ConflictsBody)),
+    responses((status = 200, description = "The figures", body = ConflictFigures)),
 )]
 pub(crate) async fn conflicts(call: &Call) -> HandlerResult {
     analyse(call, call.query()?, |newest| {
         let found = newest
             .history()?
             .conflicts(SummaryThresholds::default().minority);
-        Ok(ConflictsBody::from(found))
+        Ok(ConflictFigures::from(found))
     })
     .await
 }
@@ -337,7 +340,7 @@ pub(crate) async fn conflicts(call: &Call) -> HandlerResult {
     operation_id = "analyse_deadlocks",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery),
-    responses((status = 200, description = "The figures", body = DeadlocksBody)),
+    responses((status = 200, description = "The figures", body = DeadlockFigures)),
 )]
 pub(crate) async fn deadlocks(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -345,7 +348,7 @@ pub(crate) async fn deadlocks(call: &Call) -> HandlerResult {
     analyse(call, parameters, move |newest| {
         let panel = newest.panel(&draw)?;
         let found = newest.history()?.deadlocks(&panel);
-        Ok(DeadlocksBody::new(found, panel.sample))
+        Ok(DeadlockFigures::new(found, panel.sample))
     })
     .await
 }
@@ -359,12 +362,12 @@ pub(crate) async fn deadlocks(call: &Call) -> HandlerResult {
     operation_id = "analyse_health",
     tag = "analysis",
     params(super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "Totals and reputations", body = NetworkHealthBody)),
+    responses((status = 200, description = "Totals and reputations", body = NetworkHealth)),
 )]
 pub(crate) async fn health(call: &Call) -> HandlerResult {
     let read = |archive: &dyn Archive| {
         let (health, detected) = (query::health(archive)?, query::detected(archive)?);
-        Ok(NetworkHealthBody::new(health, detected))
+        Ok(NetworkHealth::new(health, detected))
     };
     call.answer(call.query()?.finish()?, read).await
 }
@@ -376,7 +379,7 @@ pub(crate) async fn health(call: &Call) -> HandlerResult {
     operation_id = "analyse_summary",
     tag = "analysis",
     params(AnalysisScope, super::parameters::ConsistencyParameter, ComparisonQuery),
-    responses((status = 200, description = "The summary, as figures and as text", body = SummaryBody)),
+    responses((status = 200, description = "The summary, as figures and as text", body = AnalysisSummary)),
 )]
 pub(crate) async fn summary(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
@@ -390,7 +393,7 @@ pub(crate) async fn summary(call: &Call) -> HandlerResult {
         let detected = query::detected(newest.archive)?;
         let panel = newest.panel(&draw)?;
         let found = newest.history()?.summary(&panel, &terms, health);
-        Ok(SummaryBody::new(found, detected))
+        Ok(AnalysisSummary::new(found, detected))
     })
     .await
 }

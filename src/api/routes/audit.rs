@@ -3,14 +3,15 @@
 use std::io;
 use std::sync::Arc;
 
-use aegis_answers::{AuditVerdictBody, ConsistencyProof, InclusionProof};
+use aegis_answers::audit::{
+    AuditList, AuditLogEntry, AuditVerification, ConsistencyProof, InclusionProof,
+};
 use aegis_crypto::merkle;
 use aegis_ledger::{Archive, ArchiveError, AuditEntry, query};
 use bytes::Bytes;
 use futures::stream::{self, BoxStream, StreamExt as _};
 
 use crate::backend::LedgerView;
-use crate::dto::audit::{AuditBody, AuditList};
 use crate::problem::{Problem, ProblemBody};
 use crate::server::call::Call;
 use crate::server::query::{AuditSeq, Query, encode};
@@ -58,7 +59,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let found = query::audit(archive, first, page.limit)?;
         let body = |entry: AuditEntry| {
             Ok(match query::is_withheld(archive, entry.seq)? {
-                true => AuditBody::withheld(entry),
+                true => AuditLogEntry::withheld(entry),
                 false => entry.into(),
             })
         };
@@ -80,7 +81,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     operation_id = "verify_audit",
     tag = "audit",
     params(super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The result", body = AuditVerdictBody)),
+    responses((status = 200, description = "The result", body = AuditVerification)),
 )]
 pub(crate) async fn verify(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish()?;
@@ -96,7 +97,7 @@ pub(crate) async fn verify(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let verdict = query::verify_audit(archive);
         drop(turn);
-        Ok(AuditVerdictBody::from(verdict?))
+        Ok(AuditVerification::from(verdict?))
     };
     call.answer(consistency, read).await
 }
@@ -110,7 +111,7 @@ pub(crate) async fn verify(call: &Call) -> HandlerResult {
     operation_id = "export_audit",
     tag = "audit",
     params(super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "All entries", body = AuditBody, content_type = "application/x-ndjson")),
+    responses((status = 200, description = "All entries", body = AuditLogEntry, content_type = "application/x-ndjson")),
     security(("token" = [])),
 )]
 pub(crate) async fn export(call: &Call) -> HandlerResult {
@@ -160,7 +161,7 @@ fn export_stream(call: &Call, view: LedgerView) -> BoxStream<'static, io::Result
         });
         let mut lines = Vec::new();
         for entry in page.items {
-            serde_json::to_writer(&mut lines, &AuditBody::from(entry))?;
+            serde_json::to_writer(&mut lines, &AuditLogEntry::from(entry))?;
             lines.push(b'\n');
         }
         Ok(Some((Bytes::from(lines), next)))

@@ -2,13 +2,13 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use aegis_answers::schema;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use futures::{StreamExt as _, TryStreamExt as _};
 use http::{HeaderName, HeaderValue};
 
 use crate::backend::Consistency;
-use crate::dto::schema;
 use crate::metrics;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};

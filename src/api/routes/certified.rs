@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use aegis_answers::bundle::Bundle;
+use aegis_answers::schema;
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
@@ -12,7 +13,6 @@ use super::bundle::{self, BundleRequest};
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
 use crate::documents::stored_document;
-use crate::dto::schema;
 use crate::problem::{NO_COMMITTEE, NOT_CERTIFIED, Problem, ProblemBody};
 use crate::server::call::Call;
 use crate::server::query::Query;

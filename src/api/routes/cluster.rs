@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ComparisonReceipt, TablesComparison};
+use aegis_answers::cluster::{
+    AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MemberRole,
+    MembershipChanged, NewLearner, NodeAddresses, PromoteRequest, RaiseLevelRequest,
+    TablesComparison, TransferRequest,
+};
 use aegis_ledger::{Command, Principal};
 use http::StatusCode;
 
-use crate::backend::{AutopilotStatus, Leadership, MemberRole, NewLearner, NodeAddresses};
-use crate::dto::cluster::{
-    ChangedBody, HoldLevelRequest, PromoteRequest, RaiseLevelRequest, TransferRequest,
-};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
@@ -56,12 +56,12 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
     operation_id = "add_learner",
     tag = "cluster",
     request_body = NewLearner,
-    responses((status = 201, description = "Added", body = ChangedBody)),
+    responses((status = 201, description = "Added", body = MembershipChanged)),
     security(("token" = [])),
 )]
 pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
     let learner: NewLearner = call.json()?;
-    let body = ChangedBody {
+    let body = MembershipChanged {
         id: learner.id,
         role: MemberRole::Learner,
     };
@@ -79,13 +79,13 @@ pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
     tag = "cluster",
     params(super::parameters::ForceParameter),
     request_body = PromoteRequest,
-    responses((status = 200, description = "The node votes now", body = ChangedBody)),
+    responses((status = 200, description = "The node votes now", body = MembershipChanged)),
     security(("token" = [])),
 )]
 pub(crate) async fn promote(call: &Call) -> HandlerResult {
     let PromoteRequest { id } = call.json()?;
     call.service().promote(id, is_forced(call)?).await?;
-    Ok(Reply::json(&ChangedBody {
+    Ok(Reply::json(&MembershipChanged {
         id,
         role: MemberRole::Voter,
     }))

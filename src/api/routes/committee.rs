@@ -1,16 +1,22 @@
 //! The committee: its seats, its checkpoints, and the evidence against its validators.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use aegis_answers::JointKeyCounts;
-use aegis_crypto::Digest;
-use aegis_ledger::{
-    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, query,
+use aegis_answers::committee::{
+    CommitteeEvidence, CommitteeEvidenceList, CommitteeOverview, FoundingDraft, JointKeyCounts,
+    SeatStatus, Watermarks,
 };
+use aegis_answers::schema::FoundingRequest;
+use aegis_crypto::{Digest, SeatCount, SeatNo};
+use aegis_ledger::{
+    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, Ordinal, query,
+};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 
-use crate::backend::{Consistency, Contradiction, SeatStanding};
-use crate::dto::committee::{CommitteeBody, CommitteeEvidenceBody, DraftBody, EvidenceList};
-use crate::dto::schema::FoundingRequest;
+use crate::backend::{Consistency, Contradiction, NodeNumber, SeatStanding};
+use crate::checkpoint::PublishedCheckpoint;
 use crate::problem::{NO_COMMITTEE, Problem, ProblemBody};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -32,7 +38,7 @@ use crate::server::reply::{HandlerResult, Reply};
     ),
     responses(
         (
-            status = 200, description = "The committee", body = CommitteeBody,
+            status = 200, description = "The committee", body = CommitteeOverview,
             example = json!({
                 "epoch": 0, "since": 1, "n": 4, "tolerates": 1, "quorum": 3,
                 "members": [
@@ -80,9 +86,69 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         true => backend.seats_by_node(),
         false => Vec::new(),
     };
-    let mut body = CommitteeBody::new(record, committee.seats(), standing.as_ref(), &seated);
+    let mut body = overview(record, committee.seats(), standing.as_ref(), &seated);
     body.joint_keys = joint_keys.filter(|_| is_newest);
     Ok(Reply::json(&body).at(view.index))
+}
+
+fn overview(
+    record: CommitteeRecord,
+    seats: SeatCount,
+    standing: Option<&SeatStanding>,
+    seated: &[(NodeNumber, SeatNo)],
+) -> CommitteeOverview {
+    let holder = |seat: SeatNo| {
+        let held = seated.iter().find(|(_, held)| *held == seat);
+        held.map(|(node, _)| *node)
+    };
+    let standing = standing.filter(|standing| standing.epoch == record.epoch);
+    let committed: BTreeMap<SeatNo, Ordinal> = standing
+        .map(|standing| standing.committed.iter().copied().collect())
+        .unwrap_or_default();
+    let members = seats
+        .iter()
+        .zip(record.seats)
+        .map(|(seat, member)| SeatStatus {
+            seat: seat.0,
+            name: member.name,
+            kid: member.public_key.public_key().kid(),
+            public_key: member.public_key,
+            committed: committed.get(&seat).map(|ordinal| ordinal.0),
+            node: holder(seat),
+        });
+    CommitteeOverview {
+        epoch: record.epoch,
+        since: record.since.0,
+        n: seats.count(),
+        tolerates: seats.faults_max(),
+        quorum: seats.quorum(),
+        joint_keys: None,
+        warning: warning(seats),
+        members: members.collect(),
+        seat: standing.map(|standing| standing.seat.0),
+        view: standing.map(|standing| standing.view),
+        primary: standing.map(|standing| standing.primary.0),
+        changing_view: standing.map(|standing| standing.changing_view),
+        watermarks: standing.map(|standing| Watermarks {
+            low: standing.low.0,
+            high: standing.high.0,
+        }),
+        certified_through: standing.map(|standing| standing.certified_through.0),
+        stable_checkpoint: standing
+            .and_then(PublishedCheckpoint::newest)
+            .map(|published| published.ordinal.0),
+    }
+}
+
+/// A warning for people if the committee is too small to tolerate a dishonest validator.
+fn warning(seats: SeatCount) -> Option<String> {
+    (seats.faults_max() == 0).then(|| {
+        format!(
+            "the committee has {} seats, but needs 4 to tolerate a dishonest validator: \
+             its certificates are only reliable while all validators are honest",
+            seats.count()
+        )
+    })
 }
 
 fn joint_key_counts(
@@ -117,7 +183,7 @@ fn joint_key_counts(
     operation_id = "draft_founding",
     tag = "committee",
     params(super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The present values", body = DraftBody)),
+    responses((status = 200, description = "The present values", body = FoundingDraft)),
 )]
 pub(crate) async fn draft(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
@@ -125,7 +191,7 @@ pub(crate) async fn draft(call: &Call) -> HandlerResult {
     let newest = query::newest_committee(archive, genesis)?;
     let core = query::core(archive)?;
     call.service().check_restore_is_recorded(&core)?;
-    let body = DraftBody {
+    let body = FoundingDraft {
         incarnation: core.incarnation,
         epoch: newest.map_or(0, |newest| newest.epoch).saturating_add(1),
         since: query::founded_since(archive, genesis)?.0,
@@ -177,7 +243,7 @@ pub(crate) async fn found(call: &Call) -> HandlerResult {
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
     responses(
         (
-            status = 200, description = "A page of the evidence", body = EvidenceList,
+            status = 200, description = "A page of the evidence", body = CommitteeEvidenceList,
             example = json!({
                 "evidence": [{
                     "id": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
@@ -202,16 +268,30 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
         }
         let contradictions = backend.contradictions()?;
         let (contradictions, next) = page_of(contradictions, page.after, page.limit);
-        let list_page = ListPage::render(contradictions, next, |(id, evidence)| {
-            Ok((EvidenceId(id), CommitteeEvidenceBody::new(id, &evidence)))
+        let list_page = ListPage::fill(contradictions, next, |(id, evidence)| {
+            Ok((EvidenceId(id), render_evidence(id, &evidence)))
         })?;
-        Ok(EvidenceList {
+        Ok(CommitteeEvidenceList {
             evidence: list_page.items,
             next_cursor: list_page.next_cursor,
         })
     };
     let consistency = parameters.finish_or(Consistency::Stale)?;
     call.answer(consistency, read).await
+}
+
+fn render_evidence(id: Digest, evidence: &Contradiction) -> CommitteeEvidence {
+    CommitteeEvidence {
+        id,
+        seat: evidence.seat.0,
+        epoch: evidence.epoch,
+        kind: evidence.kind.to_owned(),
+        view: evidence.view,
+        sequence: evidence.sequence.0,
+        first: evidence.first,
+        second: evidence.second,
+        encoded: STANDARD.encode(&evidence.encoded),
+    }
 }
 
 /// The page of evidence that follows `after`, sorted by id, and the cursor of the next page.

@@ -5,6 +5,7 @@ use std::sync::{Arc, LazyLock};
 
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
+use aegis_answers::schema::{NewPolicy, ProposalId, Thumbprint};
 use bytes::Bytes;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CONTENT_SECURITY_POLICY, LOCATION};
 use http::{HeaderValue, Method, StatusCode};
@@ -20,7 +21,6 @@ use super::{
     committee, erasures, events, governance, node, proposals, results, rounds, search, spaces,
     steps, table, tokens, votes,
 };
-use crate::dto::schema::{NewPolicy, ProposalId, Thumbprint};
 use crate::problem::{Problem, ProblemBody};
 use crate::server::body::BodyRule;
 use crate::server::call::Call;

@@ -1,10 +1,10 @@
 //! Events as a stream of server-sent events.
 
+use aegis_answers::schema;
 use aegis_ledger::EventPosition;
 use http::HeaderName;
 
 use crate::backend::Consistency;
-use crate::dto::schema;
 use crate::events::{self, EventFilter};
 use crate::problem::Problem;
 use crate::server::call::{Call, bearer_token};

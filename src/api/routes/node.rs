@@ -1,16 +1,20 @@
 //! The node: status, health, metrics, genesis and documentation.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use aegis_answers::Time;
 use aegis_answers::agents::Deciders;
-use aegis_ledger::query;
+use aegis_answers::cluster::LevelStatus;
+use aegis_answers::committee::CommitteeStatus;
+use aegis_answers::node::{ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
+use aegis_crypto::SeatNo;
+use aegis_ledger::{CommitteeRecord, CoreRecord, Ordinal, Status, query};
 use bytes::Bytes;
 use http::StatusCode;
 use tokio::time::timeout;
 
-use crate::backend::{ClusterReadings, Consistency, HealthPart};
-use crate::dto::cluster::{HealthBody, StatusBody};
-use crate::dto::committee::CommitteeStatus;
+use crate::backend::{Consistency, SeatStanding};
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 
@@ -27,7 +31,7 @@ const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
     operation_id = "read_status",
     tag = "cluster",
     params(super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The status", body = StatusBody)),
+    responses((status = 200, description = "The status", body = ClusterStatus)),
 )]
 pub(crate) async fn status(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
@@ -44,7 +48,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
             .map(|(_, seat)| seat)
             .collect();
         let seat = backend.seat();
-        CommitteeStatus::new(&record, seat.as_ref(), &core, certified_from, &held_seats)
+        committee_status(&record, seat.as_ref(), &core, certified_from, &held_seats)
     });
     let older_policies = query::policies(&*view.archive)?.upgrade(core.level);
     let older_policies = older_policies
@@ -57,18 +61,60 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
     {
         status.members = members;
     }
-    let public_url = call.edge.settings.public_url.clone();
-    let deciders = Deciders::read(&*view.archive, &core)?;
-    let body = StatusBody::new(
-        genesis,
-        status,
-        &core,
+    let statuses = Status::ALL.map(|status| status.as_str().to_owned());
+    let body = ClusterStatus {
+        cluster_id: genesis.cluster_id(),
+        cluster_name: genesis.name().to_owned(),
+        incarnation: status.incarnation,
+        public_url: call.edge.settings.public_url.clone(),
+        node_id: status.id,
+        node_name: status.name,
+        role: status.role.into(),
+        leader: status.leader,
+        leaderless_since: status.leaderless_since.map(Time),
+        term: status.term,
+        last_index: status.last_index.0,
+        committed_index: status.committed_index.0,
+        applied_index: status.applied_index.0,
+        ledger_time: Some(Time(core.time)),
+        members: status.members,
+        proposals: statuses.into_iter().zip(core.statuses).collect(),
         committee,
-        older_policies,
-        public_url,
-        deciders,
-    );
+        free_bytes: status.free_bytes,
+        disk_encryption: Some(status.disk_encryption.to_owned()),
+        alarms: status.alarms,
+        version: status.version,
+        level: Some(LevelStatus {
+            number: status.level.number,
+            known: status.level.known,
+            kept_back: status.level.kept_back,
+            rises_in_s: status.level.rises_in.map(|left| left.as_secs()),
+            older_policies,
+        }),
+        deciders: Some(Deciders::read(&*view.archive, &core)?),
+    };
     Ok(Reply::json(&body).at(view.index))
+}
+
+fn committee_status(
+    record: &CommitteeRecord,
+    standing: Option<&SeatStanding>,
+    core: &CoreRecord,
+    certified_from: Ordinal,
+    held: &BTreeSet<SeatNo>,
+) -> CommitteeStatus {
+    let standing = standing.filter(|standing| standing.epoch == record.epoch);
+    let seats = (0..).map(SeatNo).zip(&record.seats);
+    let silent = seats.filter(|(seat, _)| !held.contains(seat));
+    CommitteeStatus {
+        silent_seats: silent.map(|(_, seat)| seat.name.clone()).collect(),
+        seats: Some(record.seats.len()),
+        epoch: record.epoch,
+        view: standing.map(|standing| standing.view),
+        primary: standing.map(|standing| standing.primary.0),
+        certified: core.certified,
+        uncertified: core.uncertified(certified_from),
+    }
 }
 
 /// Read the health of all nodes
@@ -117,8 +163,8 @@ pub(crate) async fn genesis(call: &Call) -> HandlerResult {
     operation_id = "is_alive",
     tag = "health",
     responses(
-        (status = 200, description = "The process works", body = HealthBody),
-        (status = 503, description = "The process does not work", body = HealthBody),
+        (status = 200, description = "The process works", body = NodeHealth),
+        (status = 503, description = "The process does not work", body = NodeHealth),
     ),
 )]
 pub(crate) async fn livez(call: &Call) -> HandlerResult {
@@ -135,8 +181,8 @@ pub(crate) async fn livez(call: &Call) -> HandlerResult {
     operation_id = "is_ready",
     tag = "health",
     responses(
-        (status = 200, description = "The node is ready", body = HealthBody),
-        (status = 503, description = "The node is not ready", body = HealthBody),
+        (status = 200, description = "The node is ready", body = NodeHealth),
+        (status = 503, description = "The node is not ready", body = NodeHealth),
     ),
 )]
 pub(crate) async fn readyz(call: &Call) -> HandlerResult {
@@ -151,8 +197,8 @@ pub(crate) async fn readyz(call: &Call) -> HandlerResult {
     operation_id = "read_health",
     tag = "health",
     responses(
-        (status = 200, description = "All checks passed", body = HealthBody),
-        (status = 503, description = "A check failed", body = HealthBody),
+        (status = 200, description = "All checks passed", body = NodeHealth),
+        (status = 503, description = "A check failed", body = NodeHealth),
     ),
 )]
 pub(crate) async fn health(call: &Call) -> HandlerResult {
@@ -167,8 +213,8 @@ fn health_reply(call: &Call, parts: Vec<HealthPart>) -> Reply {
     } else {
         ("failing", StatusCode::SERVICE_UNAVAILABLE)
     };
-    let body = HealthBody {
-        status,
+    let body = NodeHealth {
+        status: status.to_owned(),
         parts,
         alarms: call.backend().status().alarms,
     };

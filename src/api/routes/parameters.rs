@@ -1,8 +1,7 @@
 //! Parameters that many operations have in common, as the OpenAPI document describes them.
 
+use aegis_answers::schema;
 use utoipa::IntoParams;
-
-use crate::dto::schema;
 
 /// The consistency and the space of a read.
 #[derive(IntoParams)]

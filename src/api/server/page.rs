@@ -2,7 +2,6 @@
 
 use aegis_ledger::ArchiveError;
 use serde::Serialize;
-use serde_json::value::{RawValue, to_raw_value};
 
 use super::query::{Cursor, encode};
 
@@ -10,24 +9,9 @@ use super::query::{Cursor, encode};
 const PAGE_BYTES_MAX: usize = 1024 * 1024;
 
 /// A page of a list.
-pub(crate) struct ListPage<B = Box<RawValue>> {
+pub(crate) struct ListPage<B> {
     pub(crate) items: Vec<B>,
     pub(crate) next_cursor: Option<String>,
-}
-
-impl ListPage {
-    pub(crate) fn render<T, C: Cursor, B: Serialize>(
-        found: impl IntoIterator<Item = T>,
-        next: Option<C>,
-        render: impl FnMut(T) -> Result<(C, B), ArchiveError>,
-    ) -> Result<Self, ArchiveError> {
-        let page = ListPage::fill(found, next, render)?;
-        let json = |item| to_raw_value(item).expect("answers have only text keys");
-        Ok(Self {
-            items: page.items.iter().map(json).collect(),
-            next_cursor: page.next_cursor,
-        })
-    }
 }
 
 impl<B: Serialize> ListPage<B> {

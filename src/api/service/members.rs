@@ -5,9 +5,7 @@ use aegis_ledger::query;
 use http::StatusCode;
 
 use super::Service;
-use crate::backend::{
-    ChangeError, Consistency, Member, MemberState, NewLearner, NodeAddresses, NodeNumber,
-};
+use crate::backend::{ChangeError, Consistency, Member, NewLearner, NodeAddresses, NodeNumber};
 use crate::problem::Problem;
 use crate::quorum::{QuorumOutlook, VoterChange, outlook, seats_left_without};
 
@@ -20,10 +18,7 @@ fn quorum_risk(detail: String) -> Problem {
 fn check_addresses(others: &[Member], peer: &str, api: &str) -> Result<(), ChangeError> {
     let has_api = |member: &Member| member.api_address.eq_ignore_ascii_case(api);
     let is_shared = others.iter().filter(|member| has_api(member)).count() > 1;
-    for member in others
-        .iter()
-        .filter(|member| member.state != MemberState::Silent)
-    {
+    for member in others.iter().filter(|member| !member.is_silent()) {
         let mut addresses = [peer, api].into_iter();
         let in_use = addresses.find(|address| {
             member.peer_address.eq_ignore_ascii_case(address)

@@ -452,7 +452,7 @@ fn learner(id: u64) -> Value {
 async fn a_member_cannot_get_the_name_or_an_address_of_another() {
     let world = ApiWorld::new().await;
     let mut members = [1, 2, 3].map(|id| member(id, MemberRole::Voter));
-    members[2].state = MemberState::Silent;
+    members[2].state = MemberState::Silent.into();
     *world.node.members.lock().unwrap() = members.to_vec();
     let add = async |field: &str, value: &str| {
         let mut learner = learner(4);
@@ -537,7 +537,7 @@ async fn membership_changes_that_risk_the_quorum_need_force() {
     remove("?force=false").await.problem(409, "quorum_risk");
     remove("?force=yes").await.problem(400, "invalid_query");
     assert_eq!(remove("?force=true").await.status, 204);
-    world.node.members.lock().unwrap()[1].state = MemberState::Silent;
+    world.node.members.lock().unwrap()[1].state = MemberState::Silent.into();
     remove("").await.problem(409, "quorum_lost");
     remove("?force=true").await.problem(409, "quorum_lost");
     assert_eq!(

@@ -208,13 +208,13 @@ pub fn member(id: u64, role: MemberRole) -> Member {
     Member {
         id: NodeNumber(id),
         name: format!("n{id}"),
-        role,
+        role: role.into(),
         peer_address: format!("127.0.0.1:{}", 8_004 + 10 * (id - 1)),
         api_address: format!("127.0.0.1:{}", 8_003 + 10 * (id - 1)),
         state: if id == 1 {
-            MemberState::Leading
+            MemberState::Leading.into()
         } else {
-            MemberState::Following
+            MemberState::Following.into()
         },
         witness: false,
         lag: Some(0),
@@ -453,7 +453,7 @@ impl Backend for TestNode {
 
     fn liveness(&self) -> Vec<HealthPart> {
         vec![HealthPart {
-            name: "process",
+            name: "process".to_owned(),
             ok: true,
             detail: "it serves".to_owned(),
         }]
@@ -462,7 +462,7 @@ impl Backend for TestNode {
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
         Box::pin(async move {
             vec![HealthPart {
-                name: "leader",
+                name: "leader".to_owned(),
                 ok: !self.faults.lock().unwrap().unready,
                 detail: "node 1".to_owned(),
             }]

@@ -9,7 +9,7 @@ use crate::node::leaderless::leader;
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     let fatal = raft.status().fatal;
     vec![HealthPart {
-        name: "process",
+        name: "process".to_owned(),
         ok: fatal.is_none(),
         detail: fatal.unwrap_or_else(|| "running".to_owned()),
     }]
@@ -19,13 +19,13 @@ pub(super) async fn readiness(raft: &RaftNode, levels: &Levels) -> Vec<HealthPar
     let status = raft.status();
     let leader = leader(&status);
     let leader = HealthPart {
-        name: "leader",
+        name: "leader".to_owned(),
         ok: leader.is_ok(),
         detail: leader.map_or_else(|reason| reason, |leader| format!("node {leader}")),
     };
     let barrier = raft.read_barrier().await;
     let read = HealthPart {
-        name: "linearizable_read",
+        name: "linearizable_read".to_owned(),
         ok: barrier.is_ok(),
         detail: barrier.map_or_else(
             |error| error.to_string(),
@@ -37,14 +37,14 @@ pub(super) async fn readiness(raft: &RaftNode, levels: &Levels) -> Vec<HealthPar
         .unwrap_or(0)
         .saturating_sub(status.applied_index.unwrap_or(0));
     let caught_up = HealthPart {
-        name: "caught_up",
+        name: "caught_up".to_owned(),
         ok: read.ok,
         detail: format!("{behind} committed entries were not yet applied when the check began"),
     };
     let mut parts = vec![leader, read, caught_up];
     if levels.is_being_founded() {
         parts.push(HealthPart {
-            name: "level",
+            name: "level".to_owned(),
             ok: false,
             detail: "the cluster is being founded".to_owned(),
         });

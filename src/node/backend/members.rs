@@ -47,10 +47,10 @@ impl MemberDirectory {
             Member {
                 id,
                 name: member.node.name.clone(),
-                role: role(member.role),
+                role: role(member.role).into(),
                 peer_address: member.node.peer_addr.clone(),
                 api_address: member.node.api_addr.clone(),
-                state: state(member.state),
+                state: state(member.state).into(),
                 witness: learns && !standby && (self.is_witness(id) || is_seated),
                 lag: member.lag,
                 last_contact_ms: member

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::old::cluster::NodeNumber;
+use super::members::NodeNumber;
 
 /// The state of the autopilot, which replaces dead voting nodes by standbys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -63,6 +63,9 @@ pub enum ReplacementObstacle {
     ZoneRisk,
     /// The same could happen, depending on the zones of nodes that have not told theirs.
     ZoneUnknown,
+    /// A newer node has sent an obstacle that this version does not know.
+    #[serde(other, skip_serializing)]
+    Unknown,
 }
 
 impl fmt::Display for ReplacementObstacle {
@@ -72,6 +75,7 @@ impl fmt::Display for ReplacementObstacle {
             Self::ZoneUnknown => {
                 "the zone of some nodes is unknown, so the loss of one zone might stop the cluster afterwards"
             }
+            Self::Unknown => "this version does not know the reason",
             Self::NoStandby => "no standby is ready",
             Self::ZoneRisk => {
                 "with any of the standbys, the loss of one zone could stop the cluster"
