@@ -52,6 +52,14 @@ fn operator_only(route: Route) -> Route {
     }
 }
 
+/// Lets operators read the data of all spaces on a route.
+fn open_to_operators(route: Route) -> Route {
+    Route {
+        operators_read_all: true,
+        ..route
+    }
+}
+
 /// Returns all routes of the API.
 pub(crate) fn table() -> Vec<Route> {
     let json = BodyRule::Json(BODY_BYTES_MAX);
@@ -148,8 +156,6 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(governance::delegations),
         ),
         get_all(answers::search::SEARCH, handler!(search::search)),
-        get(answers::erasures::LIST, handler!(erasures::list)),
-        get(answers::erasures::READ, handler!(erasures::read)),
         get(answers::erasures::RULES, handler!(erasures::rules)),
         get_all(
             answers::analysis::PARTICIPATION,
@@ -189,8 +195,6 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(agents::replace_key),
         ),
         post(answers::agents::REPORT, json, handler!(agents::report)),
-        get(answers::spaces::LIST, handler!(spaces::list)),
-        get(answers::spaces::READ, handler!(spaces::read)),
         get(answers::tokens::LIST, handler!(tokens::list)),
         post(answers::tokens::ISSUE, json, handler!(tokens::issue)),
         delete(answers::tokens::REVOKE, handler!(tokens::revoke)),
@@ -220,6 +224,14 @@ pub(crate) fn table() -> Vec<Route> {
         root(answers::node::DOCS_INDEX, handler!(document::first_page)),
         root(answers::node::DOCS_FILE, handler!(document::file)),
     ];
+    // Operators may see all spaces and all erasures, but not the texts in them.
+    let open_to_operators = [
+        get(answers::spaces::LIST, handler!(spaces::list)),
+        get(answers::spaces::READ, handler!(spaces::read)),
+        get(answers::erasures::LIST, handler!(erasures::list)),
+        get(answers::erasures::READ, handler!(erasures::read)),
+    ]
+    .map(open_to_operators);
     let operator_only = [
         post(
             answers::cluster::TRANSFER_LEADER,
@@ -267,6 +279,7 @@ pub(crate) fn table() -> Vec<Route> {
     let declared = steps::routes().chain(acts::routes());
     routes
         .into_iter()
+        .chain(open_to_operators)
         .chain(operator_only)
         .chain(declared)
         .collect()

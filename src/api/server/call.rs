@@ -40,6 +40,7 @@ pub(crate) struct Call {
     param: Option<String>,
     /// The operation's path, which is the same for all base paths.
     path: &'static str,
+    operators_read_all: bool,
     body: Bytes,
     /// The caller's address and identity.
     pub(crate) identity: CallerIdentity,
@@ -54,6 +55,7 @@ impl Call {
         client: Holder,
         head: Parts,
         path: &'static str,
+        operators_read_all: bool,
         param: Option<String>,
         body: Bytes,
     ) -> Self {
@@ -62,6 +64,7 @@ impl Call {
             head,
             param,
             path,
+            operators_read_all,
             body,
             identity: CallerIdentity::of(client),
             space: OnceLock::new(),
@@ -173,11 +176,7 @@ impl Call {
                 self.service().read_access(&self.identity, token, &view)?
             }
         };
-        // Operators may see all spaces and all orders to erase texts, but not the texts.
-        let is_for_operators = ["/spaces", "/erasures"]
-            .iter()
-            .any(|list| self.path.starts_with(list));
-        if read_access.is_operator && is_for_operators {
+        if read_access.is_operator && self.operators_read_all {
             read_access = ReadAccess::everything();
         }
         if let Some(name) = self.space.get() {

@@ -137,7 +137,15 @@ async fn run(
         RouteTimeout::Request => limits.request_timeout,
         RouteTimeout::WholeState => limits.request_timeout.max(WHOLE_STATE_TIMEOUT),
     };
-    let call = Call::new(Arc::clone(edge), client, head, route.path, param, body);
+    let call = Call::new(
+        Arc::clone(edge),
+        client,
+        head,
+        route.path,
+        route.operators_read_all,
+        param,
+        body,
+    );
     let handled = async {
         if let Some(role) = route.role {
             call.service().require_role(&call.caller(), role).await?;

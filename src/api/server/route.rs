@@ -28,6 +28,8 @@ pub(crate) struct Route {
     pub(crate) time_limit: RouteTimeout,
     /// The role that the request's token must have. `None` if the handler checks the caller itself.
     pub(crate) role: Option<TokenRole>,
+    /// Whether an operator's token reads the data of all spaces here, and not only what it may read elsewhere.
+    pub(crate) operators_read_all: bool,
     pub(crate) handler: Handler,
 }
 
@@ -66,6 +68,7 @@ pub(crate) fn get<A>(path: ApiPath<A>, handler: Handler) -> Route {
         body: BodyRule::Nothing,
         time_limit: RouteTimeout::Request,
         role: None,
+        operators_read_all: false,
         handler,
     }
 }
