@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use aegis_answers::events::FOLLOW;
 use aegis_ledger::EventPosition;
 use bytes::{Buf as _, BytesMut};
-use serde::Deserialize;
 
 use crate::error::ClientError;
-use crate::nodes::{AnswerStream, Client, segment};
+use crate::nodes::{AnswerStream, Client};
 use crate::pause::pause_after;
 
 /// The longest pause before a new connection.
@@ -29,8 +29,8 @@ pub struct FollowedEvent {
 /// Reads events in order. If a connection fails, it continues at the same position with any node that answers.
 pub struct EventFollower<'c> {
     client: &'c Client,
-    /// The query parameter that selects the events of one proposal; empty for all events.
-    about: String,
+    /// The proposal to which the events are limited, if any.
+    about: Option<String>,
     /// The position of the next event to read.
     next: EventPosition,
     stream: Option<AnswerStream>,
@@ -45,7 +45,7 @@ impl<'c> EventFollower<'c> {
     pub fn new(client: &'c Client, from: EventPosition) -> Self {
         Self {
             client,
-            about: String::new(),
+            about: None,
             next: from,
             stream: None,
             rest: BytesMut::new(),
@@ -55,7 +55,7 @@ impl<'c> EventFollower<'c> {
 
     /// Selects the events of one proposal.
     pub fn about(mut self, proposal: &str) -> Self {
-        self.about = format!("&proposal={}", segment(proposal));
+        self.about = Some(proposal.to_owned());
         self
     }
 
@@ -88,11 +88,10 @@ impl<'c> EventFollower<'c> {
     /// Receives the next bytes. Returns false if the stream has ended, or if an event is too long.
     async fn read(&mut self) -> Result<bool, ClientError> {
         if self.stream.is_none() {
-            let space = self.client.space();
-            let space = space.map(|space| format!("&space={}", segment(space.as_str())));
-            let (about, space) = (&self.about, space.unwrap_or_default());
-            let path = format!("/events?from={}{about}{space}", self.next);
-            self.stream = Some(self.client.stream(&path).await?);
+            let target = FOLLOW.target().with("from", self.next);
+            let target = target.with_some("proposal", self.about.as_ref());
+            let target = target.with_some("space", self.client.space());
+            self.stream = Some(self.client.download(&target).await?);
         }
         let Some(stream) = &mut self.stream else {
             return Ok(false);
@@ -128,15 +127,9 @@ fn read(lines: &str) -> Option<FollowedEvent> {
     })
 }
 
-/// The log index of the newest entry that a node has applied.
-#[derive(Deserialize)]
-struct AppliedIndex {
-    applied_index: u64,
-}
-
 /// Returns the position of the next event.
 pub async fn now(client: &Client) -> Result<EventPosition, ClientError> {
-    let AppliedIndex { applied_index } = client.get("/status").await?.read()?;
+    let applied_index = client.status().await?.applied_index;
     Ok(EventPosition {
         index: aegis_ledger::LogIndex(applied_index + 1),
         ordinal: 0,

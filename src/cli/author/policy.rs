@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use aegis_answers::ClusterStatus;
 use aegis_answers::governance::{POLICY, PolicyInForce};
 use aegis_client::Client;
 use aegis_ledger::{Level, Policy};
@@ -78,11 +77,8 @@ async fn upgrade(
     author: &Author,
     open: bool,
 ) -> Result<(), Failure> {
-    let level = client
-        .get("/status")
-        .await?
-        .read::<ClusterStatus>()?
-        .level()?;
+    let status = client.status().await?;
+    let level = status.level()?;
     let Some(known) = Level::from_number(level.number) else {
         return Err(Failure::say(
             Exit::Failed,
@@ -93,12 +89,7 @@ async fn upgrade(
         ));
     };
     let mut newer = Policy::all_first(known);
-    newer.retain(|policy| {
-        level
-            .older_policies
-            .iter()
-            .any(|name| name == policy.name.as_str())
-    });
+    newer.retain(|policy| level.older_policies.contains(&policy.name));
     if newer.is_empty() {
         return context.console.line(format_args!(
             "All default policies belong to the cluster's level, which is {}.",

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use aegis_answers::ClusterStatus;
 use aegis_client::Client;
 use futures::future::join_all;
 
@@ -14,8 +13,7 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 pub(super) async fn different_nodes(client: &Client) -> Vec<String> {
     let node_at = async |endpoint: &str| {
         let node = client.only(endpoint, ANSWERS_WITHIN).ok()?;
-        let status: ClusterStatus = node.get("/status").await.ok()?.read().ok()?;
-        Some(status.node_id)
+        Some(node.status().await.ok()?.node_id)
     };
     let endpoints: Vec<_> = client.endpoints().collect();
     let nodes = join_all(endpoints.iter().map(|endpoint| node_at(endpoint))).await;

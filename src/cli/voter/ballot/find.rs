@@ -5,7 +5,6 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::ClusterStatus;
 use aegis_answers::proposals::{Proposal, SecretRoundStage};
 use aegis_client::{Client, ClientError};
 use aegis_crypto::SeatCount;
@@ -129,8 +128,8 @@ struct Nodes {
 impl Nodes {
     async fn find(client: &Client) -> Result<Self, Failure> {
         let asked = client.endpoints().map(|endpoint| async move {
-            let answer = client.only(endpoint, TIMEOUT)?.get("/status").await?;
-            Ok::<_, ClientError>((endpoint, answer.read::<ClusterStatus>()?))
+            let status = client.only(endpoint, TIMEOUT)?.status().await?;
+            Ok::<_, ClientError>((endpoint, status.value))
         });
         let (mut answered, mut errors) = (Vec::new(), Vec::new());
         for status in join_all(asked).await {
@@ -159,7 +158,7 @@ impl Nodes {
         }
         endpoints.sort();
         let liars = answered.iter().filter_map(|(_, status)| {
-            let seats = SeatCount::new(status.committee.as_ref()?.seats?.into())?;
+            let seats = SeatCount::new(status.committee.as_ref()?.seats?)?;
             Some(usize::from(seats.faults_max()))
         });
         Ok(Self {
