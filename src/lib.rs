@@ -19,13 +19,15 @@ mod offline;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use aegis_api::{HttpLimits, serve_standalone};
 use aegis_cli::{
-    AfterSnapshot, Credential, Exit, Failure, Local, ReadyCallback, RestoreResult, SeenBy,
-    SnapshotSummary, StartOutlook,
+    AfterSnapshot, Credential, Exit, Failure, HttpService, Local, ReadyCallback, RestoreResult,
+    SeenBy, ServeHttp, SnapshotSummary, StartOutlook, ToolRequest,
 };
 use aegis_config::{Config, ConfigError};
 use aegis_crypto::{Committee, Digest, SeatNo};
 use aegis_pbft::Evidence;
+use futures::future::BoxFuture;
 
 use crate::offline::{authority, new_store, restore, snapshot_status, start_check};
 
@@ -78,6 +80,14 @@ impl Local for NodeCommands {
         Ok(evidence.convicts(&Arc::new(committee.clone())))
     }
 
+    fn http_server(&self) -> ServeHttp {
+        serve_registrar
+    }
+
+    fn tool_requests(&self) -> ToolRequest {
+        aegis_api::mcp::tool_request
+    }
+
     fn snapshot_status(&self, file: &Path) -> Result<SnapshotSummary, Failure> {
         snapshot_status::summary(file)
     }
@@ -102,4 +112,21 @@ fn load(path: &Path) -> Result<Config, Failure> {
         };
         Failure::new(exit, error)
     })
+}
+
+fn serve_registrar(service: HttpService) -> BoxFuture<'static, ()> {
+    let limits = HttpLimits {
+        connections_max: service.connections_max,
+        header_timeout: service.request_timeout,
+        body_timeout: service.request_timeout,
+        ..HttpLimits::default()
+    };
+    let (routes, listener, stop) = (service.routes, service.listener, service.stop);
+    Box::pin(serve_standalone(
+        "registrar",
+        routes,
+        limits,
+        listener,
+        stop,
+    ))
 }

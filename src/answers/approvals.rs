@@ -104,8 +104,8 @@ pub struct ApprovalDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub use_until: Option<Time>,
     /// SHA-256 of the proposal's document. The certificate contains it, too.
-    #[schema(value_type = String)]
-    pub digest: Digest,
+    #[schema(required = true, value_type = String)]
+    pub digest: Option<Digest>,
     /// The receipt: the exact text of the certificate. Absent until the committee has certified the outcome.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<String>,
@@ -183,7 +183,7 @@ impl From<ApprovalView> for ApprovalDetails {
             reasons: view.reasons,
             until: Time(until),
             use_until: view.use_until.map(Time),
-            digest: view.record.digest,
+            digest: Some(view.record.digest),
             certificate: view.certificate,
         }
     }

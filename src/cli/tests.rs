@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_crypto::{Committee, Digest, SeatNo};
+use aegis_files::secret;
 use clap::CommandFactory as _;
 use serde_json::Value;
 

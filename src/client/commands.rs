@@ -4,11 +4,14 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::agents::{self, AgentRegistered};
+use aegis_answers::approvals;
+use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
-use aegis_answers::{agents, approvals};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::{Act, AgentId, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
 use http::Method;
+use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::answer::Answer;
@@ -54,6 +57,17 @@ impl CommandSigner<'_> {
     fn sign(&self, command: &Ordered, seq: Option<u64>) -> String {
         sign_order(self.rules.cluster_id, &self.by, self.key, command, seq)
     }
+}
+
+/// The answer to an act.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(untagged)]
+pub enum ActReceipt {
+    /// The act has changed the status of a proposal.
+    Stepped(ProposalStepped),
+    ErasureOrdered(ErasureOrdered),
+    /// Most acts are answered without a body.
+    Done,
 }
 
 /// A command, and the HTTP request that sends it.
@@ -110,8 +124,11 @@ impl Client {
         &self,
         act: Act,
         signer: Option<&CommandSigner<'_>>,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.command(&CommandRequest::of_act(act), signer).await
+    ) -> Result<Answer<ActReceipt>, ClientError> {
+        let raw = self.command(&CommandRequest::of_act(act), signer).await?;
+        // The act has taken effect, even if its answer is empty or of a kind that this version does not know.
+        let value = raw.read().unwrap_or(ActReceipt::Done);
+        Ok(Answer { value, raw })
     }
 
     /// Takes a step in a proposal's life cycle, such as opening or cancelling it.
@@ -126,19 +143,20 @@ impl Client {
         Answer::parse(self.command(&request, signer).await?)
     }
 
-    /// Marks an approval as used. A second use is refused.
+    /// Marks an approval as used. A second use is refused. The answer is not parsed: once the approval is used, one
+    /// faulty node must not keep its action from being carried out.
     pub async fn use_approval(
         &self,
         proposal: ProposalNo,
         signer: Option<&CommandSigner<'_>>,
-    ) -> Result<Answer<ProposalStepped>, ClientError> {
+    ) -> Result<NodeAnswer, ClientError> {
         let (path, step) = (approvals::USE_ONCE.of(proposal), Step::Execute);
         let command = Ordered::Step { proposal, step };
         let request = CommandRequest::post(path.as_str(), Map::new(), command);
-        Answer::parse(self.command(&request, signer).await?)
+        self.command(&request, signer).await
     }
 
-    /// Removes an agent for good.
+    /// Removes an agent for good. The answer has no body.
     pub async fn remove_agent(
         &self,
         id: &AgentId,
@@ -159,14 +177,14 @@ impl Client {
         id: &AgentId,
         key: Jwk,
         signer: Option<&CommandSigner<'_>>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<AgentRegistered>, ClientError> {
         let (path, agent) = (agents::REPLACE_KEY.of(id), id.clone());
         let body = Map::from_iter([("public_key".to_owned(), json!(key))]);
         let request = CommandRequest::post(path.as_str(), body, Ordered::ReplaceKey { agent, key });
-        self.command(&request, signer).await
+        Answer::parse(self.command(&request, signer).await?)
     }
 
-    /// Reports an oracle's measurements of an agent.
+    /// Reports an oracle's measurements of an agent. The answer has no body.
     pub async fn report(
         &self,
         id: &AgentId,

@@ -37,7 +37,7 @@ mod votes;
 pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
 pub use certificate::certificate;
-pub use commands::{CommandSigner, SigningRules};
+pub use commands::{ActReceipt, CommandSigner, SigningRules};
 pub use error::ClientError;
 pub use nodes::{AnswerStream, BASE, Client, FetchedPage, NodeAnswer, segment};
 pub use pause::{pause_for, until_answered};

@@ -6,8 +6,11 @@
 
 mod ending;
 
-use aegis_answers::{ApprovalDetails, plain};
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::plain;
 use aegis_crypto::Digest;
+use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{AgentId, NamedRule};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 use unicode_width::UnicodeWidthChar as _;
@@ -41,33 +44,38 @@ const PATH: &str = "PATH";
 
 /// Formats an approval: its status, the requested action, and the answers so far.
 pub fn shown(approval: &ApprovalDetails) -> String {
-    let status = match approval.status.as_str() {
+    let status = match approval.status.known() {
         // Nodes report this status for every approval that was not given, also if it was withdrawn or has expired.
-        "refused" => "ended without approval".to_owned(),
-        status => plain(status),
+        Some(ApprovalStatus::Refused) => "ended without approval".to_owned(),
+        _ => plain(&approval.status.to_string()),
     };
     let mut text = format!(
         "{}  {status}: {} of {} approved\n",
-        plain(&approval.approval_id),
-        approval
-            .approved_by
-            .len()
-            .saturating_sub(approval.lapsed.len()),
+        approval.approval_id,
+        approval.valid_approvals(),
         approval.need,
     );
     let says = format!("{} says: ", plain(&approval.requester));
     let title = folded(&approval.title, width(&says)).join("\n  | ");
     text.push_str(&format!("{says}{title}\n"));
     text.push_str(&quoted(&approval.description));
-    let is_over = !["pending", "approved"].contains(&approval.status.as_str());
-    let headings = match approval.use_until.map(local) {
+    let is_over = !matches!(
+        approval.status.known(),
+        Some(ApprovalStatus::Pending | ApprovalStatus::Approved)
+    );
+    let headings = match approval.use_until.map(|until| local(until.timestamp())) {
         _ if is_over => ["the command:", "the requested action:"].map(str::to_owned),
         None => ["this command will run:", "the requested action:"].map(str::to_owned),
         Some(until) => ["this command may run later", "the requested action"]
             .map(|heading| format!("{heading}, once, until {until}:")),
     };
-    text.push_str(&action(&approval.action, &headings));
+    text.push_str(&match approval.action_fields() {
+        Ok(fields) => action(&fields, &headings),
+        // A number can be too large to parse. The approvers then see the exact text.
+        Err(_) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
+    });
     if let Some(rule) = &approval.rule {
+        let rule = NamedRule::from(rule.clone());
         text.push_str(&format!("under the rule {rule}\n"));
     }
     for (did, ids) in [
@@ -80,7 +88,8 @@ pub fn shown(approval: &ApprovalDetails) -> String {
     }
     if !approval.lapsed.is_empty() {
         let lapsed = approval.lapsed.iter();
-        let lapsed = lapsed.map(|(id, why)| format!("{id} ({})", why.replace('_', " ")));
+        let lapsed =
+            lapsed.map(|(id, why)| format!("{id} ({})", why.to_string().replace('_', " ")));
         let lapsed: Vec<_> = lapsed.collect();
         text.push_str(&format!("no longer counts: {}\n", listed(&lapsed)));
     }
@@ -89,7 +98,8 @@ pub fn shown(approval: &ApprovalDetails) -> String {
 
 /// Formats the deadline of an approval, and the approvers who have not answered yet.
 pub fn awaited(approval: &ApprovalDetails) -> String {
-    let (until, left) = (approval.until, left(approval.until, Timestamp::now()));
+    let until = approval.until.timestamp();
+    let left = left(until, Timestamp::now());
     format!(
         "waits for {} until {} ({left})",
         listed(&approval.awaits),
@@ -99,10 +109,7 @@ pub fn awaited(approval: &ApprovalDetails) -> String {
 
 /// Returns true if enough approvers have approved. Then only the committee's certificate is missing.
 pub fn has_enough(approval: &ApprovalDetails) -> bool {
-    let valid = approval
-        .approved_by
-        .len()
-        .saturating_sub(approval.lapsed.len());
+    let valid = approval.valid_approvals();
     u64::try_from(valid).is_ok_and(|valid| valid >= approval.need)
 }
 
@@ -113,11 +120,11 @@ pub fn listed(ids: &[impl ToString]) -> String {
 }
 
 /// Lists approvers with their reasons, on one line if they fit.
-pub fn with_reasons(approval: &ApprovalDetails, ids: &[String]) -> String {
-    let reason = |id: &String| approval.reasons.get(id).map(|reason| reason.trim());
-    let with_reason = |id: &String| match reason(id) {
+pub fn with_reasons(approval: &ApprovalDetails, ids: &[AgentId]) -> String {
+    let reason = |id: &AgentId| approval.reasons.get(id).map(|reason| reason.trim());
+    let with_reason = |id: &AgentId| match reason(id) {
         Some(reason) => format!("{id} ({reason})"),
-        None => id.clone(),
+        None => id.to_string(),
     };
     let brief = ids.iter().map(with_reason).collect::<Vec<_>>().join(", ");
     if let [brief] = folded(&brief, "approved by ".len()).as_slice() {
@@ -127,7 +134,7 @@ pub fn with_reasons(approval: &ApprovalDetails, ids: &[String]) -> String {
     for id in ids {
         if let Some(reason) = reason(id) {
             let reason = quoted(reason);
-            text.push_str(&format!("\n  {}:\n{}", plain(id), reason.trim_end()));
+            text.push_str(&format!("\n  {}:\n{}", id, reason.trim_end()));
         }
     }
     text
@@ -274,7 +281,9 @@ fn end_of_line(line: &str, room: usize) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
+    use aegis_ledger::Lapse;
     use serde_json::json;
+    use serde_json::value::RawValue;
 
     use super::*;
 
@@ -282,7 +291,7 @@ mod tests {
         serde_json::from_value(json!({
             "approval_id": "prop_7", "status": "pending", "title": "Deploy 4f2a", "description": "",
             "requester": "a", "action": action, "need": 2, "approved_by": ["b"], "refused_by": [], "awaits": ["c"],
-            "until": "2027-01-01T00:00:00Z",
+            "until": "2027-01-01T00:00:00Z", "reasons": {}, "run_sha256": Digest::ZERO,
         }))
         .unwrap()
     }
@@ -325,7 +334,7 @@ mod tests {
         let mut approval = approval(json!({"deploy": "4f2a"}));
         approval
             .lapsed
-            .insert("b".to_owned(), "key_ended".to_owned());
+            .insert("b".parse().unwrap(), Lapse::KeyEnded.into());
         let text = shown(&approval);
         assert!(text.contains("0 of 2 approved"), "{text}");
         assert!(
@@ -335,9 +344,17 @@ mod tests {
     }
 
     #[test]
+    fn an_action_with_a_huge_number_is_shown_as_it_was_written() {
+        let mut approval = approval(json!({}));
+        approval.action = RawValue::from_string(r#"{"pay":1e999}"#.to_owned()).unwrap();
+        let text = shown(&approval);
+        assert!(text.contains("action:\n  | {\"pay\":1e999}\n"), "{text}");
+    }
+
+    #[test]
     fn approvers_see_that_a_command_may_run_later() {
         let mut approval = approval(json!({"program": "./deploy.sh", "arguments": []}));
-        approval.use_until = Some("2027-01-02T00:00:00Z".parse().unwrap());
+        approval.use_until = serde_json::from_value(json!("2027-01-02T00:00:00Z")).unwrap();
         let text = shown(&approval);
         assert!(
             text.contains("this command may run later, once, until 2027-01-0"),
@@ -354,7 +371,7 @@ mod tests {
             approval(json!({"program": "./deploy.sh", "arguments": [words], (line): words}));
         approval.description = words.clone();
         approval.title = words.clone();
-        approval.reasons.insert("b".to_owned(), words);
+        approval.reasons.insert("b".parse().unwrap(), words);
         let text = shown(&approval);
         let ours = text
             .lines()
@@ -368,12 +385,14 @@ mod tests {
     #[test]
     fn a_reason_keeps_its_line_breaks() {
         let mut approval = approval(json!({"deploy": "4f2a"}));
-        let by = ["b".to_owned()];
-        approval.reasons.insert("b".to_owned(), "LGTM\n".to_owned());
+        let by = ["b".parse().unwrap()];
+        approval
+            .reasons
+            .insert("b".parse().unwrap(), "LGTM\n".to_owned());
         assert_eq!(with_reasons(&approval, &by), "b (LGTM)");
         approval
             .reasons
-            .insert("b".to_owned(), "Not yet:\n- tests\n- docs".to_owned());
+            .insert("b".parse().unwrap(), "Not yet:\n- tests\n- docs".to_owned());
         assert_eq!(
             with_reasons(&approval, &by),
             "b\n  b:\n  | Not yet:\n  | - tests\n  | - docs"

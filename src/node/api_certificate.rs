@@ -13,8 +13,8 @@ use std::time::{Duration, SystemTime};
 
 use aegis_answers::RemedyCommand;
 use aegis_api::Alarm;
-use aegis_cli::secret;
 use aegis_config::Config;
+use aegis_files::secret;
 use anyhow::{Context, Result, ensure};
 use rustls::ServerConfig;
 use rustls::crypto::{CryptoProvider, aws_lc_rs};

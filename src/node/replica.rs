@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_cli::secret;
 use aegis_committee::DistrustedNodes;
 use aegis_config::RaftConfig;
+use aegis_files::secret;
 use aegis_ledger::query;
 use aegis_peers::Peers;
 use aegis_raft::{Admission, Clock, RaftNode, RaftParts, RaftSettings, SystemClock};

@@ -4,11 +4,11 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_cli::secret;
 use aegis_committee::{
     CommitteeSeat, DistrustedNodes, InProcess, Network, PbftSettings, SeatHandle, ValidatorObserver,
 };
 use aegis_crypto::SecretKey;
+use aegis_files::secret;
 use anyhow::{Context as _, Result, bail};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;

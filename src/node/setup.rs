@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_api::metrics::Exporter;
-use aegis_cli::secret;
 use aegis_config::Config;
+use aegis_files::secret;
 use aegis_ledger::Genesis;
 use aegis_peers::Credentials;
 use anyhow::{Context, Result, ensure};

@@ -9,13 +9,14 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_answers::ApprovalDetails;
-use aegis_answers::plain;
+use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
+use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
-use aegis_client::{Client, ClientError, segment, until_answered};
+use aegis_client::{Client, ClientError, until_answered};
 use aegis_crypto::{Digest, Hasher};
 use aegis_files::{secret, state};
 use aegis_ledger::EventPosition;
+use aegis_ledger::query::ApprovalStatus;
 use jiff::Timestamp;
 use lettre::message::Mailbox;
 use serde::Deserialize;
@@ -143,8 +144,8 @@ fn involved(approval: &ApprovalDetails) -> Vec<String> {
         &approval.refused_by,
         &approval.awaits,
     ];
-    let asked = asked.into_iter().flatten();
-    asked.chain([&approval.requester]).cloned().collect()
+    let asked = asked.into_iter().flatten().map(ToString::to_string);
+    asked.chain([approval.requester.clone()]).collect()
 }
 
 /// The fields of an event that show whether it is about an approval.
@@ -227,9 +228,8 @@ impl ApprovalNotifier {
             None => until_answered(|| follow::now(client)).await?,
         };
         let mut follower = EventFollower::new(client, from);
-        let open = || client.all::<ApprovalDetails>("/approvals?limit=100", "approvals");
-        let open = until_answered(open).await?.into_iter();
-        let open = open.map(|approval| approval.approval_id);
+        let open = until_answered(|| client.approvals(ApprovalSelection::Pending, None)).await?;
+        let open = open.iter().map(|approval| approval.approval_id.to_string());
         let mut schedule = Schedule::new(open.chain(self.told.keys().cloned()));
         let mut others = 0;
         loop {
@@ -273,35 +273,27 @@ impl ApprovalNotifier {
         if let Some(place) = id.strip_prefix(OVERRIDE) {
             return self.check_override(client, id, place).await;
         }
-        let found = client.get(&format!("/approvals/{}", segment(id))).await;
-        let approval: ApprovalDetails = match found {
-            Ok(answer) => answer.read()?,
+        let approval = match client.approval(id).await {
+            Ok(answer) => answer.value,
             // The node answers 404 if the token may not read the approval.
             Err(ClientError::Refused(problem)) if problem.status == 404 => return self.forget(id),
-            Err(ClientError::Refused(problem)) => {
-                return Err(ClientError::Refused(problem).into());
-            }
+            Err(error @ ClientError::Refused(_)) => return Err(error.into()),
             Err(_) => return Ok(Some(Timestamp::now() + PAUSES.0)),
         };
-        let now = Timestamp::now();
-        if now > approval.use_until.unwrap_or(approval.until) + FOLLOWED_FOR {
+        let (now, until) = (Timestamp::now(), approval.until.timestamp());
+        if now > approval.use_until.map_or(until, Time::timestamp) + FOLLOWED_FOR {
             return self.forget(id);
         }
         let later = now + PAUSES.1;
-        if approval.status == "pending" {
-            if approval.until <= now {
+        if approval.status == ApprovalStatus::Pending {
+            if until <= now {
                 // The answers are being counted.
                 return Ok(Some(later));
             }
+            let awaited: Vec<_> = approval.awaits.iter().map(ToString::to_string).collect();
             let notice = Notice::of(&approval, &self.cluster);
-            let next = self.tell(
-                id,
-                Some(approval.until),
-                &approval.awaits,
-                Topic::Question,
-                notice,
-            );
-            return Ok(Some(next.unwrap_or(later).min(approval.until)));
+            let next = self.tell(id, Some(until), &awaited, Topic::Question, notice);
+            return Ok(Some(next.unwrap_or(later).min(until)));
         }
         let ended = match EndedRequest::read(client, &approval).await {
             Ok(ended) => ended,

@@ -1,8 +1,8 @@
 //! The cluster that notifications come from.
 
 use aegis_answers::ClusterStatus;
-use aegis_client::segment;
 use aegis_crypto::Digest;
+use aegis_ledger::ProposalNo;
 
 use crate::error::NotifyError;
 
@@ -34,13 +34,9 @@ impl NotifyingCluster {
     }
 
     /// The URL of the page on which people answer, or `None` if the cluster has no public address (`api.public_url`).
-    pub(crate) fn page_of(&self, proposal: &str) -> Option<String> {
+    pub(crate) fn page_of(&self, proposal: ProposalNo) -> Option<String> {
         let url = self.public_url.as_ref()?;
-        Some(format!(
-            "{}/{}",
-            url.trim_end_matches('/'),
-            segment(proposal)
-        ))
+        Some(format!("{}/{proposal}", url.trim_end_matches('/')))
     }
 }
 
@@ -61,10 +57,10 @@ pub(crate) mod tests {
         let mut cluster = cluster("prod");
         assert_eq!(cluster.short_id().len(), ID_DIGITS);
         assert_eq!(
-            cluster.page_of("prop_7").as_deref(),
+            cluster.page_of(ProposalNo(7)).as_deref(),
             Some("https://prod.example.org/prop_7")
         );
         cluster.public_url = None;
-        assert_eq!(cluster.page_of("prop_7"), None);
+        assert_eq!(cluster.page_of(ProposalNo(7)), None);
     }
 }

@@ -1,10 +1,12 @@
 //! Messages that say how a request for approval ended.
 
-use aegis_answers::{ApprovalDetails, Proposal, plain};
-use aegis_client::{Client, ClientError, segment};
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::governance::Effectiveness;
+use aegis_answers::plain;
+use aegis_client::{Client, ClientError};
 use aegis_explain::approval::{ApprovalEnding, listed};
 use aegis_explain::time::local;
-use serde::Deserialize;
+use aegis_ledger::query::ApprovalStatus;
 
 use crate::cluster::NotifyingCluster;
 use crate::notice::Notice;
@@ -17,14 +19,7 @@ pub(crate) enum EndedRequest {
     /// The request was not approved.
     Without(ApprovalEnding),
     /// The approval was used, and the requester has reported the result of the action.
-    Ran(UseReport),
-}
-
-/// A requester's report on an approval that was used.
-#[derive(Debug, Deserialize)]
-pub(crate) struct UseReport {
-    effective: bool,
-    report: String,
+    Ran(Effectiveness),
 }
 
 impl EndedRequest {
@@ -33,25 +28,17 @@ impl EndedRequest {
         client: &Client,
         approval: &ApprovalDetails,
     ) -> Result<Self, ClientError> {
-        match approval.status.as_str() {
-            "approved" => Ok(Self::Approved),
-            "used" => {
-                let id = segment(&approval.approval_id);
-                match client.get(&format!("/proposals/{id}/effectiveness")).await {
-                    Ok(report) => Ok(Self::Ran(report.read()?)),
-                    Err(ClientError::Refused(problem)) if problem.status == 404 => {
-                        Ok(Self::Approved)
-                    }
-                    Err(error) => Err(error),
-                }
-            }
+        let id = *approval.approval_id;
+        match approval.status.known() {
+            Some(ApprovalStatus::Approved) => Ok(Self::Approved),
+            Some(ApprovalStatus::Used) => match client.effectiveness(id).await {
+                Ok(report) => Ok(Self::Ran(report.value)),
+                Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(Self::Approved),
+                Err(error) => Err(error),
+            },
             _ => {
-                let path = format!("/proposals/{}", segment(&approval.approval_id));
-                let proposal: Proposal = client.get(&path).await?.read()?;
-                Ok(Self::Without(ApprovalEnding::of(
-                    approval,
-                    &proposal.status,
-                )))
+                let status = client.proposal(id).await?.status.known();
+                Ok(Self::Without(ApprovalEnding::of(approval, status)))
             }
         }
     }
@@ -63,12 +50,12 @@ impl EndedRequest {
 
     /// The message that says how the request ended.
     pub(crate) fn notice(&self, approval: &ApprovalDetails, cluster: &NotifyingCluster) -> Notice {
-        let until = approval.use_until.map(local);
+        let until = approval.use_until.map(|until| local(until.timestamp()));
         let (ending, details) = match self {
             Self::Approved => (
                 "was approved",
                 match until {
-                    _ if approval.status == "used" => "The action has begun.".to_owned(),
+                    _ if approval.status == ApprovalStatus::Used => "The action has begun.".to_owned(),
                     Some(until) => format!("The action may happen once, until {until}."),
                     None => "The action may happen now, once.".to_owned(),
                 },
@@ -94,7 +81,7 @@ impl EndedRequest {
                  found that an answer was left out. The action will not happen."
                     .to_owned(),
             ),
-            Self::Ran(UseReport { effective, report }) => (
+            Self::Ran(Effectiveness { effective, report, .. }) => (
                 if *effective { "has run" } else { "has failed" },
                 format!("The requester reports: {}", plain(report)),
             ),
@@ -105,6 +92,9 @@ impl EndedRequest {
 
 #[cfg(test)]
 mod tests {
+    use aegis_answers::Text;
+    use aegis_crypto::Digest;
+    use aegis_ledger::Principal;
     use serde_json::json;
 
     use super::*;
@@ -116,11 +106,14 @@ mod tests {
             "approval_id": "prop_7", "status": "approved", "title": "Deploy", "description": "", "requester": "deployer",
             "action": {"deploy": "4f2a"}, "need": 1, "approved_by": ["b"], "refused_by": [], "awaits": ["c"],
             "until": "2027-01-01T00:00:00Z", "use_until": "2027-01-02T00:00:00Z",
+            "reasons": {}, "run_sha256": Digest::ZERO,
         }))
         .unwrap();
-        let report = UseReport {
+        let report = Effectiveness {
             effective: false,
             report: "the command ended with exit code 7".to_owned(),
+            by: Text(Principal::Administrator),
+            time: approval.until,
         };
         for (ended, subject, details) in [
             (

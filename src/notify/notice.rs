@@ -1,8 +1,10 @@
 //! Messages to approvers, by email or in a chat.
 
-use aegis_answers::{ApprovalDetails, plain};
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::plain;
 use aegis_explain::approval::shown;
 use aegis_explain::time::local;
+use serde_json::value::to_raw_value;
 use serde_json::{Map, Value};
 
 use crate::cluster::NotifyingCluster;
@@ -50,21 +52,21 @@ impl Notice {
 
     /// Asks for an answer to an approval.
     pub(crate) fn of(approval: &ApprovalDetails, cluster: &NotifyingCluster) -> Self {
-        let id = plain(&approval.approval_id);
+        let id = approval.approval_id;
         let subject = format!(
             "[{}] {} asks for your approval ({id})",
             plain(&cluster.name),
             plain(&approval.requester),
         );
         let text = summary(approval);
-        let until = local(approval.until);
+        let until = local(approval.until.timestamp());
         let answer = format!(
             "You can answer until {until}. Without enough approvals the action will not happen.\n\
              Approve:    aegis approvals approve {id}\n\
              Refuse:     aegis approvals refuse {id} --reason '...'\n\
              Details:    aegis approvals show {id}"
         );
-        Self::new(&subject, &text, &answer).linked(cluster.page_of(&approval.approval_id))
+        Self::new(&subject, &text, &answer).linked(cluster.page_of(*id))
     }
 
     /// Says how a request ended, for example that it "was refused", and more in `details`.
@@ -74,7 +76,7 @@ impl Notice {
         ending: &str,
         details: &str,
     ) -> Self {
-        let id = plain(&approval.approval_id);
+        let id = approval.approval_id;
         let subject = format!(
             "[{}] the request of {} {ending} ({id})",
             plain(&cluster.name),
@@ -82,7 +84,7 @@ impl Notice {
         );
         let text = format!("{id} {ending}. {details}\n\n{}", summary(approval));
         let answer = format!("You do not need to do anything. Details: aegis approvals show {id}");
-        Self::new(&subject, &text, &answer).linked(cluster.page_of(&approval.approval_id))
+        Self::new(&subject, &text, &answer).linked(cluster.page_of(*id))
     }
 
     /// Says that somebody has acted without the approvals that a rule asks for.
@@ -127,10 +129,12 @@ impl Notice {
 /// An approval as text, with its long parts shortened.
 fn summary(approval: &ApprovalDetails) -> String {
     let (chars, lines) = WORDS_MAX;
+    let action = approval.action_fields();
+    let action = action.and_then(|fields| to_raw_value(&brief(&fields)));
     shown(&ApprovalDetails {
         title: shortened(&approval.title, chars, lines),
         description: shortened(&approval.description, chars, lines),
-        action: brief(&approval.action),
+        action: action.unwrap_or_else(|_| approval.action.clone()),
         ..approval.clone()
     })
 }
@@ -207,6 +211,7 @@ fn shortened(text: &str, chars_max: usize, lines_max: usize) -> String {
 
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::Digest;
     use serde_json::json;
 
     use super::*;
@@ -217,6 +222,7 @@ mod tests {
             "approval_id": "prop_7", "status": "pending", "title": title, "description": description,
             "requester": "deployer", "action": action, "need": 1, "approved_by": [],
             "refused_by": [], "awaits": ["alice"], "until": "2027-01-01T00:00:00Z",
+            "reasons": {}, "run_sha256": Digest::ZERO,
         }))
         .unwrap()
     }

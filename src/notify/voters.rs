@@ -7,13 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use aegis_answers::{SecretRound, SecretRoundStage, plain};
+use aegis_answers::proposals::{Proposal, ProposalCore, ProposalQuery, SecretRoundStage};
+use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
-use aegis_client::{Client, ClientError, segment, until_answered};
+use aegis_client::{Client, ClientError, until_answered};
 use aegis_crypto::Hasher;
 use aegis_explain::time::local;
 use aegis_explain::{repeated_round, sentence};
 use aegis_files::state;
+use aegis_ledger::{AgentId, ProposalType, Status};
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use tokio::task::JoinSet;
@@ -34,38 +36,28 @@ const SENDING_MAX: usize = 16;
 /// address, like `1 alice 0`.
 type SentReminders = BTreeMap<String, BTreeSet<String>>;
 
-/// The fields of a proposal that a reminder needs.
-#[derive(Clone, Debug, Deserialize)]
-struct RemindedVote {
-    proposal_id: String,
-    title: String,
-    description: String,
-    author: String,
-    r#type: String,
-    status: String,
-    round: u32,
-    voting_opened_at: Option<Timestamp>,
-    voting_deadline: Option<Timestamp>,
-    secret_round: Option<SecretRound>,
-}
+/// A proposal that people may be reminded of.
+#[derive(Clone, Debug)]
+struct RemindedVote(Proposal);
 
 impl RemindedVote {
     /// Why people who have voted in a secret vote must vote again.
     fn repeated(&self) -> Option<String> {
-        self.secret_round.as_ref().and_then(repeated_round)
+        self.0.state.secret_round.as_ref().and_then(repeated_round)
     }
 
     /// The time when voting ends; `None` if nobody can vote now. It is also `None` for approvals, whose approvers get
     /// other messages.
     fn until(&self, now: Timestamp) -> Option<Timestamp> {
-        let is_open = self.status == "voting" && self.r#type != "approval";
-        self.voting_deadline.filter(|until| is_open && *until > now)
+        let is_open = self.0.status == Status::Voting && self.0.r#type != ProposalType::Approval;
+        let deadline = self.0.state.voting_deadline.map(Time::timestamp);
+        deadline.filter(|until| is_open && *until > now)
     }
 
     /// The time of the reminder: `before` is how long before the end of voting it is sent, but never in the first half
     /// of the voting period, unless the vote is repeated.
     fn remind_at(&self, until: Timestamp, before: SignedDuration) -> Timestamp {
-        let opened_at = self.voting_opened_at.unwrap_or(until);
+        let opened_at = self.0.state.voting_opened_at.map_or(until, Time::timestamp);
         if self.repeated().is_some() {
             return opened_at;
         }
@@ -74,16 +66,21 @@ impl RemindedVote {
     }
 
     fn notice(&self, until: Timestamp, cluster: &NotifyingCluster) -> Notice {
-        let id = plain(&self.proposal_id);
+        let ProposalCore {
+            proposal_id: id,
+            title,
+            description,
+            author,
+            ..
+        } = &self.0.core;
         let subject = format!("[{}] Your vote on {id} is missing", plain(&cluster.name));
         // Without a description by the author, `aegis propose` repeats the title as the description.
-        let more = Some(&self.description).filter(|more| **more != self.title);
-        let words = [Some(&self.title), more];
+        let more = Some(description).filter(|more| *more != title);
+        let words = [Some(title), more];
         let words: Vec<_> = words.into_iter().flatten().map(String::as_str).collect();
         let words: Vec<_> = words.join("\n\n").lines().map(plain).collect();
         let text = format!(
-            "{} has proposed this:\n\n{}\n",
-            plain(&self.author),
+            "{author} has proposed this:\n\n{}\n",
             words.join("\n").trim()
         );
         let repeated = self.repeated().map(|why| sentence(&why) + "\n");
@@ -92,7 +89,7 @@ impl RemindedVote {
             repeated.unwrap_or_default(),
             local(until)
         );
-        Notice::new(&subject, &text, &answer).linked(cluster.page_of(&self.proposal_id))
+        Notice::new(&subject, &text, &answer).linked(cluster.page_of(id.0))
     }
 }
 
@@ -128,7 +125,7 @@ struct SentReminder {
 
 /// Reminds voters, and keeps track of the messages that were sent.
 pub(crate) struct VoteReminder {
-    addresses: Vec<(String, Vec<Arc<Address>>)>,
+    addresses: Vec<(AgentId, Vec<Arc<Address>>)>,
     before: SignedDuration,
     cluster: NotifyingCluster,
     file: PathBuf,
@@ -148,7 +145,7 @@ impl VoteReminder {
         let mailer = config.mailer()?;
         let addresses = config.voter.iter().map(|voter| {
             let found = Address::all_of(voter, mailer.as_ref())?.into_iter();
-            Ok((voter.agent.to_string(), found.map(Arc::new).collect()))
+            Ok((voter.agent.clone(), found.map(Arc::new).collect()))
         });
         Ok(Self {
             addresses: addresses.collect::<Result<_, NotifyError>>()?,
@@ -167,9 +164,9 @@ impl VoteReminder {
         // The position in the events is read before the list, so that no vote that opens in between is missed.
         let from = until_answered(|| follow::now(client)).await?;
         let mut follower = EventFollower::new(client, from);
-        let open = || client.all::<RemindedVote>("/proposals?status=voting&limit=100", "proposals");
-        let open = until_answered(open).await?.into_iter();
-        let open = open.map(|vote| vote.proposal_id);
+        let query = ProposalQuery::of_status(Status::Voting);
+        let open = until_answered(|| client.all_proposals(&query)).await?;
+        let open = open.iter().map(|vote| vote.proposal_id.to_string());
         let mut schedule = Schedule::new(open.chain(self.reminded.keys().cloned()));
         loop {
             tokio::select! {
@@ -200,19 +197,16 @@ impl VoteReminder {
         client: &Client,
         id: &str,
     ) -> Result<Option<Timestamp>, NotifyError> {
-        let found = client.get(&format!("/proposals/{}", segment(id))).await;
-        let vote: RemindedVote = match found {
-            Ok(answer) => answer.read()?,
+        let vote = match client.proposal(id).await {
+            Ok(answer) => RemindedVote(answer.value),
             // The node answers 404 if the token may not read the proposal.
             Err(ClientError::Refused(problem)) if problem.status == 404 => return self.forget(id),
-            Err(ClientError::Refused(problem)) => {
-                return Err(ClientError::Refused(problem).into());
-            }
+            Err(error @ ClientError::Refused(_)) => return Err(error.into()),
             Err(_) => return Ok(Some(Timestamp::now() + PAUSES.0)),
         };
         let now = Timestamp::now();
         // No event says when a secret vote that has closed begins again.
-        let round = vote.secret_round.as_ref();
+        let round = vote.0.state.secret_round.as_ref();
         if round.is_some_and(|round| round.stage != SecretRoundStage::Open) {
             return Ok(Some(now + PAUSES.0));
         }
@@ -227,7 +221,10 @@ impl VoteReminder {
         for (who, addresses) in self.addresses.clone() {
             let mut waiting = Vec::new();
             for (number, address) in addresses.into_iter().enumerate() {
-                let message = (id.to_owned(), format!("{} {who} {number}", vote.round));
+                let message = (
+                    id.to_owned(),
+                    format!("{} {who} {number}", vote.0.state.round),
+                );
                 match self.due(&message) {
                     Some(at) if at > now => next = next.min(at),
                     Some(_) => waiting.push((message, address)),
@@ -237,7 +234,7 @@ impl VoteReminder {
             if waiting.is_empty() {
                 continue;
             }
-            match is_awaited(client, &vote, &who).await {
+            match is_awaited(client, &vote.0, &who).await {
                 Ok(false) => {}
                 Ok(true) if self.tasks.len() < SENDING_MAX => {
                     for (message, address) in waiting {
@@ -320,42 +317,38 @@ impl VoteReminder {
 }
 
 /// Returns true if an agent may vote in this round, has not voted, and has not delegated the vote.
-async fn is_awaited(client: &Client, vote: &RemindedVote, who: &str) -> Result<bool, ClientError> {
-    #[derive(Deserialize)]
-    struct Elector {
-        delegate: Option<String>,
-    }
-    #[derive(Deserialize)]
-    struct Cast {
-        round: u32,
-    }
-    let (id, who) = (segment(&vote.proposal_id), segment(who));
-    let path = format!("/proposals/{id}/electorate?agent={who}");
-    let electors: Vec<Elector> = match client.all(&path, "electors").await {
+async fn is_awaited(client: &Client, vote: &Proposal, who: &AgentId) -> Result<bool, ClientError> {
+    let id = *vote.proposal_id;
+    let electors = match client.elector(id, who).await {
         // The agent may not vote in this round.
         Err(ClientError::Refused(_)) => return Ok(false),
-        electors => electors?,
+        found => found?.value.electors,
     };
     if electors.iter().any(|elector| elector.delegate.is_some()) {
         return Ok(false);
     }
-    let path = format!("/agents/{who}/votes?proposal={id}&limit=1000");
-    let cast: Vec<Cast> = client.all(&path, "votes").await?;
-    Ok(cast.iter().all(|cast| cast.round != vote.round))
+    let cast = client.votes_of(who, Some(id)).await?;
+    Ok(cast.iter().all(|cast| cast.round != vote.state.round))
 }
 
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::Digest;
+
     use super::*;
+
+    const DEADLINE: &str = "2027-01-08T09:00:00Z";
     use crate::cluster::tests::cluster;
 
     fn vote(opened_at: &str) -> RemindedVote {
-        serde_json::from_value(serde_json::json!({
+        let proposal = serde_json::json!({
             "proposal_id": "prop_7", "title": "Benches\u{1b}[2J", "description": "New ones", "author": "ann",
             "type": "decision", "status": "voting", "round": 1, "voting_opened_at": opened_at,
-            "voting_deadline": "2027-01-08T09:00:00Z",
-        }))
-        .unwrap()
+            "voting_deadline": DEADLINE, "created_at": opened_at, "digest": Digest::ZERO, "content": {},
+            "category": "standard", "method": "simple_majority", "policy": {"name": "standard", "version": 1},
+            "votes": {"for": 0, "against": 0, "abstain": 0, "total": 0}, "certified": false,
+        });
+        RemindedVote(serde_json::from_value(proposal).unwrap())
     }
 
     fn time(text: &str) -> Timestamp {
@@ -377,13 +370,11 @@ mod tests {
     #[test]
     fn voters_are_told_at_once_why_a_secret_vote_is_repeated() {
         let round = serde_json::json!({"stage": "open", "without_share": [], "waits_for": [], "repeated": "restore"});
-        let vote = RemindedVote {
-            secret_round: serde_json::from_value(round).unwrap(),
-            ..vote("2027-01-01T09:00:00Z")
-        };
-        let until = vote.voting_deadline.unwrap();
+        let mut vote = vote("2027-01-01T09:00:00Z");
+        vote.0.state.secret_round = serde_json::from_value(round).unwrap();
+        let until = time(DEADLINE);
         let at = vote.remind_at(until, SignedDuration::from_hours(24));
-        assert_eq!(Some(at), vote.voting_opened_at);
+        assert_eq!(at, time("2027-01-01T09:00:00Z"));
         let text = vote.notice(until, &cluster("prod")).text(4_000);
         assert!(text.contains("restored from a backup"), "{text}");
     }
@@ -392,18 +383,14 @@ mod tests {
     fn reminders_are_sent_only_for_open_votes() {
         let now = time("2027-01-02T00:00:00Z");
         let open = vote("2027-01-01T09:00:00Z");
-        let until = open.voting_deadline;
-        assert_eq!(open.until(now), until);
-        assert_eq!(open.until(until.unwrap()), None);
-        let closed = RemindedVote {
-            status: "approved".to_owned(),
-            ..open.clone()
-        };
+        let until = time(DEADLINE);
+        assert_eq!(open.until(now), Some(until));
+        assert_eq!(open.until(until), None);
+        let mut closed = open.clone();
+        closed.0.core.status = Status::Approved.into();
         assert_eq!(closed.until(now), None);
-        let approval = RemindedVote {
-            r#type: "approval".to_owned(),
-            ..open
-        };
+        let mut approval = open;
+        approval.0.core.r#type = ProposalType::Approval.into();
         assert_eq!(approval.until(now), None);
     }
 
@@ -427,7 +414,7 @@ mod tests {
     #[test]
     fn a_reminder_says_how_to_vote() {
         let vote = vote("2027-01-01T09:00:00Z");
-        let notice = vote.notice(vote.voting_deadline.unwrap(), &cluster("prod"));
+        let notice = vote.notice(time(DEADLINE), &cluster("prod"));
         assert_eq!(notice.subject, "[prod] Your vote on prop_7 is missing");
         let text = notice.text(4_000);
         for part in [

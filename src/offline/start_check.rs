@@ -3,8 +3,9 @@
 use std::net::TcpListener;
 use std::os::unix::fs::MetadataExt as _;
 
-use aegis_cli::{StartOutlook, secret};
+use aegis_cli::StartOutlook;
 use aegis_config::Config;
+use aegis_files::secret;
 use aegis_storage::OpenError;
 use anyhow::{Context as _, Result, ensure};
 use rustix::fs::statvfs;

@@ -147,11 +147,15 @@ impl RegistrarServer {
     ) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
         let registered = self.registered(&device.agent).await?;
         let registered = registered.ok_or_else(|| not_signed("the agent was removed"))?;
+        let unknown = || {
+            let detail = "this version of the registrar does not know the agent's type";
+            refusal(StatusCode::BAD_GATEWAY, "cluster", detail)
+        };
         let invitation = Invitation {
             aud: self.cluster_id,
             agent_id: device.agent.clone(),
-            name: registered.name.clone(),
-            r#type: registered.r#type,
+            name: registered.name().to_owned(),
+            r#type: registered.agent_type().ok_or_else(unknown)?,
             exp: Invitation::until(WAIT),
             kid: None,
             keys: Some(registered.keys()),

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use aegis_answers::TokenReceipt;
+use aegis_answers::agents::AgentRegistration;
+use aegis_answers::tokens::TokenRequest;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, SecretKey, Typ, jws};
@@ -10,7 +11,6 @@ use aegis_ledger::acts::AddKey;
 use aegis_ledger::{AgentId, Principal, SpaceId};
 use http::{HeaderValue, Method, StatusCode, header};
 use reqwest::Url;
-use serde_json::json;
 use tokio::sync::Mutex;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
@@ -127,9 +127,13 @@ impl RegistrarServer {
 
     /// Issues a token for an agent, if the registrar may do so.
     pub(crate) async fn token_for(&self, agent: &AgentId) -> Result<Option<String>, ClientError> {
-        let request = json!({"agent_id": agent, "name": "enrolled"});
-        match self.client.post("/tokens", &request).await {
-            Ok(answer) => Ok(Some(answer.read::<TokenReceipt>()?.token)),
+        let request = TokenRequest {
+            agent_id: Some(agent.clone()),
+            name: Some("enrolled".to_owned()),
+            ..TokenRequest::default()
+        };
+        match self.client.issue_token(&request).await {
+            Ok(answer) => Ok(Some(answer.value.token)),
             Err(ClientError::Refused(_)) => Ok(None),
             Err(error) => Err(error),
         }
@@ -154,11 +158,16 @@ impl RegistrarServer {
         let attestation = jws::sign(Typ::REGISTRATION, &self.key, claims);
         let attestation = attestation.expect("claims have only members that serialize");
         let id = &invitation.agent_id;
-        let body = json!({
-            "agent_id": id, "name": invitation.name, "type": invitation.r#type, "public_key": claims.jwk,
-            "weight": 1, "attestation": attestation, "proof": proof,
-        });
-        match self.client.post_once("/agents", &body).await {
+        let registration = AgentRegistration {
+            agent_id: id.clone(),
+            name: invitation.name.clone(),
+            r#type: invitation.r#type,
+            public_key: claims.jwk,
+            weight: 1,
+            attestation: Some(attestation),
+            proof: Some(proof),
+        };
+        match self.client.register(&registration).await {
             Ok(_) => return Ok(true),
             Err(error) if error.refusal() == Some("agent_exists") => {}
             Err(error) => return Err(error.into()),
@@ -174,8 +183,8 @@ impl RegistrarServer {
         let act = AddKey {
             agent: id.clone(),
             key: claims.jwk,
-            attestation: Some(attestation),
-            proof: Some(proof),
+            attestation: registration.attestation,
+            proof: registration.proof,
         };
         self.add_key(act).await?;
         Ok(true)

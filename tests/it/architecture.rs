@@ -104,7 +104,6 @@ const LAYERS: &[(&str, &[&str])] = &[
         "aegis-cli",
         &[
             "aegis-answers",
-            "aegis-api",
             "aegis-client",
             "aegis-config",
             "aegis-crypto",
@@ -130,6 +129,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-config",
             "aegis-crypto",
             "aegis-explain",
+            "aegis-files",
             "aegis-ledger",
             "aegis-pbft",
             "aegis-peers",

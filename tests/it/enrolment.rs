@@ -7,7 +7,7 @@ use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Output, Stdio};
 
-use aegis_cli::secret;
+use aegis_files::secret;
 use serde_json::Value;
 
 use crate::cluster::{BIN, Cluster};

@@ -91,7 +91,7 @@ impl OrderSigner {
     ) -> Result<NodeAnswer, Failure> {
         let command = Ordered::Act(act.clone());
         let key = self.key_for(token_file, client, &command).await?;
-        Ok(client.act(act, key.signer().as_ref()).await?)
+        Ok(client.act(act, key.signer().as_ref()).await?.raw)
     }
 
     /// Reads the key that signs a command, if it needs one. An administrator's key may be in the same folder as

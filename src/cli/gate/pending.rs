@@ -3,12 +3,13 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::approvals::ApprovalDetails;
 use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, with_reasons};
 use aegis_explain::time::local;
 use aegis_ledger::acts::ReportEffect;
+use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{Ordered, ProposalNo, Step};
 use jiff::Timestamp;
 
@@ -105,15 +106,15 @@ impl PendingApproval {
         context
             .console
             .note(format_args!("approved by {approved_by}"))?;
-        let patience = Duration::from_secs(context.global.timeout);
+        let timeout = Duration::from_secs(context.global.timeout);
         if let Some(trust) = trust {
             let console = &mut context.console;
-            let receipt = trust.check(console, client, self.id, self.document, patience);
+            let receipt = trust.check(console, client, self.id, self.document, timeout);
             receipt.await.map_err(in_doubt)?;
         }
         // This machine may have been suspended in the meantime.
-        let until = self.use_until.unwrap_or(approval.until);
-        if Timestamp::now() > until + patience {
+        let until = self.use_until.unwrap_or(approval.until.timestamp());
+        if Timestamp::now() > until + timeout {
             let until = local(until);
             let what = format!(
                 "the command could start only until {until}, and this machine's clock is past that"
@@ -153,21 +154,21 @@ impl PendingApproval {
         // The client divides its timeout among the nodes, and a node has to answer within its share.
         let shares = client.endpoints().fold(1, |shares, _| shares + 1);
         let wait_s = (context.global.timeout / shares).clamp(1, WAIT_MAX_S);
-        let path = match self.waits {
-            true => format!("/approvals/{}?wait={wait_s}s", self.id),
-            false => format!("/approvals/{}", self.id),
-        };
-        let patience = Duration::from_secs(context.global.timeout);
+        let wait = Duration::from_secs(wait_s);
+        let timeout = Duration::from_secs(context.global.timeout);
         let mut late_since = None;
         let mut shown = None;
         loop {
-            let answer = client.get(&path).await;
+            let answer = match self.waits {
+                true => client.approval_on_change(self.id, wait).await,
+                false => client.approval(self.id).await,
+            };
             // After the approvers' deadline the committee needs some time to count. That time starts when this machine
             // notices the deadline: it may have been suspended until then.
             let is_late = Timestamp::now() >= self.answer_until
-                && late_since.get_or_insert_with(Instant::now).elapsed() >= patience;
-            let approval: ApprovalDetails = match answer.map_err(Failure::from) {
-                Ok(answer) => answer.read()?,
+                && late_since.get_or_insert_with(Instant::now).elapsed() >= timeout;
+            let approval = match answer.map_err(Failure::from) {
+                Ok(answer) => answer.value,
                 Err(failure) if failure.exit() == Exit::Unreachable && !is_late => {
                     tokio::time::sleep(PAUSE).await;
                     continue;
@@ -181,22 +182,22 @@ impl PendingApproval {
                 let what = format!("these nodes have another request as {}", self.id);
                 return Err(in_doubt(Failure::say(Exit::InDoubt, what)));
             }
-            match approval.status.as_str() {
-                "approved" => return Ok(approval),
-                "pending" if !self.waits => {
+            match approval.status.known() {
+                Some(ApprovalStatus::Approved) => return Ok(approval),
+                Some(ApprovalStatus::Pending) if !self.waits => {
                     let undecided = Failure::say(Exit::Undecided, standing(&approval));
                     return Err(undecided.advise("the command did not run; try again later"));
                 }
-                "pending" if !is_late => {}
+                Some(ApprovalStatus::Pending) if !is_late => {}
                 // The committee may be unreachable, for example, and cannot count the answers.
-                "pending" => {
+                Some(ApprovalStatus::Pending) => {
                     let what = format!(
                         "the time to answer {} is over, but there is no result",
                         self.id
                     );
                     return Err(in_doubt(Failure::say(Exit::InDoubt, what)));
                 }
-                "used" => {
+                Some(ApprovalStatus::Used) => {
                     let what = format!("{} has already been used", self.id);
                     return Err(in_doubt(Failure::say(Exit::InDoubt, what)));
                 }

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::approvals::ApprovalDetails;
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput, segment};
 use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::SECRET_VOTE;
+use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, BallotAnswer, Choice, ProposalNo};
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
@@ -76,7 +77,7 @@ pub(super) struct ModelAgent {
     /// Set once a node has confirmed that a model may act as this agent.
     pub(super) admitted: OnceCell<()>,
     /// The approvals that the model has read: a digest of their content for each id.
-    pub(super) shown: Mutex<BTreeMap<String, Digest>>,
+    pub(super) shown: Mutex<BTreeMap<ProposalNo, Digest>>,
 }
 
 /// The fields that are needed from a node's answer about an agent.
@@ -244,12 +245,8 @@ impl ModelAgent {
         if !id.starts_with("prop_") {
             return Ok(None);
         }
-        let answer = self
-            .client
-            .get(&format!("/approvals/{}", segment(id)))
-            .await;
-        match answer.map_err(Failure::from) {
-            Ok(answer) => Ok(Some(answer.read()?)),
+        match self.client.approval(id).await.map_err(Failure::from) {
+            Ok(answer) => Ok(Some(answer.value)),
             Err(failure) if failure.refusal().is_some() => Ok(None),
             Err(failure) => Err(failure),
         }
@@ -258,7 +255,7 @@ impl ModelAgent {
     /// Formats an approval for the model, and records that the model has read it. Only then may the model answer it.
     fn show(&self, approval: &ApprovalDetails) -> Value {
         let mut shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
-        shown.insert(approval.approval_id.clone(), question(approval));
+        shown.insert(*approval.approval_id, question(approval));
         views::approval(approval)
     }
 
@@ -318,8 +315,11 @@ impl ModelAgent {
         if let Some(approval) = self.approval(&awaited.id).await? {
             let approval = self.wait_for_approval(approval, end).await?;
             let mut answer = self.show(&approval);
-            answer["decided"] = json!(approval.status != "pending");
-            answer["approved"] = json!(["approved", "used"].contains(&approval.status.as_str()));
+            answer["decided"] = json!(approval.status != ApprovalStatus::Pending);
+            answer["approved"] = json!(matches!(
+                approval.status.known(),
+                Some(ApprovalStatus::Approved | ApprovalStatus::Used)
+            ));
             answer["results"] = self.client.get(&path).await?.read()?;
             return Ok(answer);
         }
@@ -348,17 +348,16 @@ impl ModelAgent {
         mut approval: ApprovalDetails,
         end: Instant,
     ) -> Result<ApprovalDetails, Failure> {
-        while approval.status == "pending" {
+        while approval.status == ApprovalStatus::Pending {
             let left = end.saturating_duration_since(Instant::now()).as_secs();
             if left == 0 {
                 break;
             }
-            let wait_s = self.wait_s.min(left);
-            let path = format!(
-                "/approvals/{}?wait={wait_s}s",
-                segment(&approval.approval_id)
+            let (id, wait) = (
+                approval.approval_id,
+                Duration::from_secs(self.wait_s.min(left)),
             );
-            approval = self.client.get(&path).await?.read()?;
+            approval = self.client.approval_on_change(id, wait).await?.value;
         }
         Ok(approval)
     }
@@ -422,9 +421,8 @@ impl ModelAgent {
                 "you have not requested {id} with request_approval, so you cannot use it"
             )));
         }
-        let approval: ApprovalDetails =
-            self.client.get(&format!("/approvals/{id}")).await?.read()?;
-        if approval.status != "approved" {
+        let approval = self.client.approval(id).await?;
+        if approval.status != ApprovalStatus::Approved {
             return Err(wrong(format!(
                 "{id} is {}; do not carry out its action",
                 approval.status
@@ -475,7 +473,7 @@ impl ModelAgent {
         let (ballot, approval) = approvals::read(&self.client, &given.id).await?;
         let shown = {
             let shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
-            shown.get(&approval.approval_id).copied()
+            shown.get(&approval.approval_id.0).copied()
         };
         if shown != Some(question(&approval)) {
             return Err(wrong(format!(
@@ -507,10 +505,10 @@ fn question(approval: &ApprovalDetails) -> Digest {
         title,
         description,
         requester,
-        action,
         use_until,
         ..
     } = approval;
+    let action = views::action(approval);
     Digest::of(json!([title, description, requester, action, use_until]).to_string())
 }
 

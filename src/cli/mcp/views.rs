@@ -1,7 +1,10 @@
 //! The parts of the API's answers that a model reads, without signatures, keys or digests.
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::Time;
+use aegis_answers::approvals::ApprovalDetails;
 use aegis_explain::SECRET_VOTE;
+use aegis_ledger::AgentId;
+use aegis_ledger::query::ApprovalStatus;
 use serde_json::{Map, Value, json};
 
 /// Copies the named fields of an object, except those that are empty. The name `id=agent_id` renames `agent_id` to
@@ -126,9 +129,15 @@ fn vote(vote: &Value) -> Value {
     Value::Object(pick(vote, &names))
 }
 
+/// The action of an approval. It is a string with the exact text if a number in it is too large to parse.
+pub(super) fn action(approval: &ApprovalDetails) -> Value {
+    let fields = approval.action_fields();
+    fields.map_or_else(|_| approval.action.get().into(), Value::Object)
+}
+
 /// An approval, with who has answered and why.
 pub(super) fn approval(approval: &ApprovalDetails) -> Value {
-    let answered = |ids: &[String]| -> Vec<Value> {
+    let answered = |ids: &[AgentId]| -> Vec<Value> {
         let ids = ids.iter();
         ids.map(|id| {
             Value::Object(pick(
@@ -144,19 +153,19 @@ pub(super) fn approval(approval: &ApprovalDetails) -> Value {
         "title": approval.title,
         "reason": approval.description,
         "requester": approval.requester,
-        "action": approval.action,
+        "action": action(approval),
         "need": approval.need,
         "approved_by": answered(&approval.approved_by),
         "refused_by": answered(&approval.refused_by),
         "awaits": approval.awaits,
-        "until": approval.until,
-        "use_until": approval.use_until,
+        "until": approval.until.timestamp(),
+        "use_until": approval.use_until.map(Time::timestamp),
     });
     let Value::Object(mut shown) = shown else {
         return Value::Null;
     };
     // The action is shown even if it is empty.
-    let is_pending = approval.status == "pending";
+    let is_pending = approval.status == ApprovalStatus::Pending;
     shown.retain(|name, value| match name.as_str() {
         "awaits" | "until" => is_pending,
         "use_until" => !value.is_null(),

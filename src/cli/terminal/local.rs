@@ -111,29 +111,10 @@ pub trait Local: Sync {
     fn convict(&self, committee: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure>;
 
     /// The HTTP server of a node, on which the registrar runs too.
-    fn http_server(&self) -> ServeHttp {
-        |service| {
-            let limits = aegis_api::HttpLimits {
-                connections_max: service.connections_max,
-                header_timeout: service.request_timeout,
-                body_timeout: service.request_timeout,
-                ..aegis_api::HttpLimits::default()
-            };
-            let (routes, listener) = (service.routes, service.listener);
-            Box::pin(aegis_api::serve_standalone(
-                "registrar",
-                routes,
-                limits,
-                listener,
-                service.stop,
-            ))
-        }
-    }
+    fn http_server(&self) -> ServeHttp;
 
     /// How a node converts the calls of its tools for language models. `aegis mcp` accepts them too.
-    fn tool_requests(&self) -> ToolRequest {
-        aegis_api::mcp::tool_request
-    }
+    fn tool_requests(&self) -> ToolRequest;
 }
 
 /// The peers that check a certificate.

@@ -6,12 +6,15 @@ mod touched;
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{ApprovalDetails, Proposal};
-use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput, segment};
+use aegis_answers::Time;
+use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection, RuleVersion};
+use aegis_answers::proposals::ProposalQuery;
+use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Choice, NamedRule};
+use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{AgentId, Choice, NamedRule, ProposalType};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -23,13 +26,11 @@ use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
+use crate::voter::acts::ledger_time;
 pub(crate) use overrides::{KeptOverride, remove as remove_override};
 pub(crate) use rules::{KnownRule, request_under};
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
-
-/// The number of approvals on a page.
-const PAGE: usize = 100;
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -90,13 +91,6 @@ struct AnswerArgs {
     yes: bool,
 }
 
-/// The status of the proposal behind an approval.
-#[derive(Debug, Deserialize)]
-struct ProposalStatus {
-    proposal_id: String,
-    status: String,
-}
-
 /// The document that an answer signs.
 #[derive(Debug, Deserialize)]
 struct SignedDocument {
@@ -116,18 +110,22 @@ impl SignedDocument {
     fn is_shown_by(&self, approval: &ApprovalDetails) -> bool {
         let SignedContent { requester, action } = &self.content;
         let shown = (&approval.title, &approval.description, &approval.requester);
-        shown == (&self.title, &self.description, requester) && approval.action == *action
+        let is_same_action = approval.action_fields().is_ok_and(|shown| shown == *action);
+        shown == (&self.title, &self.description, requester) && is_same_action
     }
 
     /// The latest time at which the approval can be used, if the requester has set one.
-    fn use_until(&self) -> Option<Timestamp> {
+    fn use_until(&self) -> Option<Time> {
         let settings = self.metadata.as_ref()?.get("aegis")?;
-        settings.get("use_until")?.as_str()?.parse().ok()
+        let until = settings.get("use_until")?.as_str()?.parse().ok()?;
+        ledger_time(until).ok().map(Time)
     }
 
-    fn rule(&self) -> Option<NamedRule> {
+    fn rule(&self) -> Option<RuleVersion> {
         let settings = self.metadata.as_ref()?.get("aegis")?;
-        NamedRule::deserialize(settings.get("rule")?).ok()
+        NamedRule::deserialize(settings.get("rule")?)
+            .ok()
+            .map(RuleVersion::from)
     }
 }
 
@@ -137,18 +135,23 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
         None => list(context, &client, &args.list).await,
         Some(ApprovalsCommand::List(args)) => list(context, &client, args).await,
         Some(ApprovalsCommand::Show { approval }) => {
-            let path = format!("/approvals/{}", segment(approval));
-            let answer = client.get(&path).await?;
+            let approval = client.approval(approval).await?;
             if context.wants_json() {
-                return context.show_json(&answer);
+                return context.show_json(&approval.raw);
             }
-            let approval: ApprovalDetails = answer.read()?;
             let mut text = shown(&approval);
-            text.push_str(&match approval.status.as_str() {
-                "pending" if has_enough(&approval) => "the answers are being counted".to_owned(),
-                "pending" => awaited(&approval),
-                "refused" => read_ending(&client, &approval).await?.describe(&approval),
-                _ => format!("approvers could answer until {}", local(approval.until)),
+            text.push_str(&match approval.status.known() {
+                Some(ApprovalStatus::Pending) if has_enough(&approval) => {
+                    "the answers are being counted".to_owned()
+                }
+                Some(ApprovalStatus::Pending) => awaited(&approval),
+                Some(ApprovalStatus::Refused) => {
+                    read_ending(&client, &approval).await?.describe(&approval)
+                }
+                _ => format!(
+                    "approvers could answer until {}",
+                    local(approval.until.timestamp())
+                ),
             });
             context.console.line(text)
         }
@@ -172,17 +175,18 @@ pub(crate) async fn pending(
     client: &Client,
     me: Option<&AgentId>,
 ) -> Result<Vec<ApprovalWithJson>, Failure> {
-    let mut pending = read_all(client, "").await?;
-    pending.retain(|(_, approval)| {
-        me.is_none_or(|me| approval.awaits.iter().any(|id| id == me.as_str()))
-    });
+    let mut pending = read_all(client, ApprovalSelection::Pending).await?;
+    pending.retain(|(_, approval)| me.is_none_or(|me| approval.awaits.contains(me)));
     Ok(pending)
 }
 
-/// Lists approvals. `filter` adds query parameters, like `&status=all`.
-async fn read_all(client: &Client, filter: &str) -> Result<Vec<ApprovalWithJson>, Failure> {
-    let path = format!("/approvals?limit={PAGE}{filter}");
-    let json: Vec<Box<RawValue>> = client.all(&path, "approvals").await?;
+async fn read_all(
+    client: &Client,
+    selection: ApprovalSelection,
+) -> Result<Vec<ApprovalWithJson>, Failure> {
+    let json = client
+        .fetch_all(&selection.target().largest_pages())
+        .await?;
     let json = json.into_iter().map(|json| {
         let approval = serde_json::from_str(json.get());
         let approval = approval.map_err(Failure::context("the node's answer"))?;
@@ -197,16 +201,16 @@ async fn list_all(
     client: &Client,
     me: Option<&AgentId>,
 ) -> Result<(), Failure> {
-    let mut all = read_all(client, "&status=all").await?;
+    let mut all = read_all(client, ApprovalSelection::All).await?;
     all.retain(|(_, approval)| me.is_none_or(|me| part(approval, me).is_some()));
     if context.wants_json() {
         let json = all.into_iter().map(|(json, _)| json).collect();
         return show_items(context, "approvals", json);
     }
-    let path = "/proposals?type=approval&limit=1000";
-    let statuses: Vec<ProposalStatus> = client.all(path, "proposals").await?;
-    let statuses = statuses.into_iter();
-    let statuses: BTreeMap<_, _> = statuses.map(|one| (one.proposal_id, one.status)).collect();
+    let query = ProposalQuery::of_type(ProposalType::Approval);
+    let statuses = client.all_proposals(&query).await?.into_iter();
+    let statuses = statuses.filter_map(|one| Some((one.proposal_id, one.status.known()?)));
+    let statuses: BTreeMap<_, _> = statuses.collect();
     let mut table = TextTable::new(&[
         "APPROVAL",
         "RESULT",
@@ -215,13 +219,13 @@ async fn list_all(
         "TITLE (BY THE REQUESTER)",
     ]);
     for (_, approval) in &all {
-        let result = match approval.status.as_str() {
-            "refused" => {
-                let status = statuses.get(&approval.approval_id);
-                ApprovalEnding::of(approval, status.map_or("", String::as_str)).name()
+        let result = match approval.status.known() {
+            Some(ApprovalStatus::Refused) => {
+                let status = statuses.get(&approval.approval_id).copied();
+                ApprovalEnding::of(approval, status).name().to_owned()
             }
-            "pending" => "-",
-            status => status,
+            Some(ApprovalStatus::Pending) => "-".to_owned(),
+            _ => approval.status.to_string(),
         };
         let approved = format!("{} of {}", approval.approved_by.len(), approval.need);
         let row = (&approval.approval_id, &approval.requester, &approval.title);
@@ -261,7 +265,7 @@ async fn list(
     }
     for (_, approval) in &pending {
         let approved = format!("{} of {}", approval.approved_by.len(), approval.need);
-        let left = left(approval.until, Timestamp::now());
+        let left = left(approval.until.timestamp(), Timestamp::now());
         let row = (&approval.approval_id, &approval.requester, &approval.title);
         table.row(&[row.0, &approved, row.1, &left, row.2]);
     }
@@ -274,8 +278,7 @@ pub(crate) async fn read(
     id: &str,
 ) -> Result<(CheckedBallotForm, ApprovalDetails), Failure> {
     let ballot = CheckedBallotForm::read(client, id).await?;
-    let path = format!("/approvals/{}", segment(id));
-    let mut approval: ApprovalDetails = client.get(&path).await?.read()?;
+    let mut approval = client.approval(id).await?.value;
     let text: SignedDocument = ballot.document.read()?;
     // The signed document always has these settings; answers of older nodes lack them.
     (approval.use_until, approval.rule) = (text.use_until(), text.rule());
@@ -293,9 +296,8 @@ pub(crate) async fn read_ending(
     client: &Client,
     approval: &ApprovalDetails,
 ) -> Result<ApprovalEnding, Failure> {
-    let path = format!("/proposals/{}", segment(&approval.approval_id));
-    let proposal: Proposal = client.get(&path).await?.read()?;
-    Ok(ApprovalEnding::of(approval, &proposal.status))
+    let proposal = client.proposal(approval.approval_id).await?;
+    Ok(ApprovalEnding::of(approval, proposal.status.known()))
 }
 
 /// Signs an answer to the approval that was shown.
@@ -318,13 +320,13 @@ async fn answer(
         read => read?,
     };
     context.console.note(shown(&approval).trim_end())?;
-    if approval.status == "refused" {
+    if approval.status == ApprovalStatus::Refused {
         let ending = read_ending(client, &approval).await?.describe(&approval);
         let message = format!("{ending}; nothing was signed");
         return Err(Failure::say(Exit::Failed, message));
     }
     let is_approval = choice == Choice::For;
-    if is_approval && approval.refused_by.iter().any(|id| id == who.as_str()) {
+    if is_approval && approval.refused_by.contains(who) {
         let requester = plain(&approval.requester);
         let message =
             format!("{who} has already refused this, and a refusal is final; nothing was signed");

@@ -1,6 +1,7 @@
 //! Finds out why an approval was not given. The API reports `refused` in every case.
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_ledger::Status;
 
 use super::{listed, with_reasons};
 
@@ -19,16 +20,16 @@ pub enum ApprovalEnding {
 }
 
 impl ApprovalEnding {
-    /// `status` is that of the proposal behind the approval.
-    pub fn of(approval: &ApprovalDetails, status: &str) -> Self {
+    /// `status` is that of the proposal behind the approval, if it is known.
+    pub fn of(approval: &ApprovalDetails, status: Option<Status>) -> Self {
         let most = approval.approved_by.len() + approval.awaits.len();
         let can_succeed = u64::try_from(most).is_ok_and(|most| most >= approval.need);
         match status {
             _ if approval.withdrawn => Self::Withdrawn,
             _ if has_all_signed(approval) => Self::Void,
             // A rule can let one refusal end a request.
-            "cancelled" if !approval.refused_by.is_empty() => Self::Refused,
-            "cancelled" => Self::Withdrawn,
+            Some(Status::Cancelled) if !approval.refused_by.is_empty() => Self::Refused,
+            Some(Status::Cancelled) => Self::Withdrawn,
             _ if can_succeed => Self::TooLate,
             _ => Self::Refused,
         }
@@ -72,6 +73,7 @@ fn has_all_signed(approval: &ApprovalDetails) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::Digest;
     use serde_json::json;
 
     use super::*;
@@ -83,31 +85,32 @@ mod tests {
                 "approval_id": "prop_7", "status": "refused", "title": "Deploy", "description": "",
                 "requester": "a", "action": {}, "need": 2, "approved_by": approved, "refused_by": refused,
                 "awaits": awaits, "reasons": {"c": "Not on a Friday"}, "until": "2027-01-01T00:00:00Z",
+                "run_sha256": Digest::ZERO,
             }))
             .unwrap()
         };
         for (approval, status, expected, told) in [
             (
                 approval(&["b"], &["c"], &[]),
-                "rejected",
+                Some(Status::Rejected),
                 ApprovalEnding::Refused,
                 "refused by c (Not on a Friday)",
             ),
             (
                 approval(&[], &["c"], &["b", "d"]),
-                "rejected",
+                Some(Status::Rejected),
                 ApprovalEnding::TooLate,
                 "too few answered in time; there was no answer from b, d\nrefused by c (Not on a Friday)",
             ),
             (
                 approval(&["b"], &["c"], &["d"]),
-                "cancelled",
+                Some(Status::Cancelled),
                 ApprovalEnding::Refused,
                 "refused by c (Not on a Friday)",
             ),
             (
                 approval(&["b"], &[], &["c"]),
-                "cancelled",
+                Some(Status::Cancelled),
                 ApprovalEnding::Withdrawn,
                 "the request was withdrawn",
             ),
@@ -118,7 +121,7 @@ mod tests {
                 (expected, told)
             );
         }
-        let void = ApprovalEnding::of(&approval(&["b", "d"], &[], &["c"]), "cancelled");
+        let void = ApprovalEnding::of(&approval(&["b", "d"], &[], &["c"]), Some(Status::Cancelled));
         assert_eq!(void, ApprovalEnding::Void);
     }
 }

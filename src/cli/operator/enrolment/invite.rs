@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::{DEFAULT_URL, RegistrarKey, id_of, serve};
 use crate::connection::context::Context;
-use crate::operator::agent::{self, AgentKind};
+use crate::operator::agent::AgentKind;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
@@ -186,16 +186,15 @@ fn parse_people(text: &str) -> Result<Vec<ListedPerson>, csv::Error> {
 /// Lists everybody who was invited, and whether they have joined.
 pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
     let invitees = JoinQueue::open(dir)?.invitees()?;
-    let agents = agent::all(&context.client()?).await?;
+    let agents = context.client()?.agents().await?;
     let agents: BTreeMap<_, _> = agents
         .into_iter()
         .map(|agent| (agent.agent_id, agent.registered_at))
         .collect();
     let rows = invitees.into_iter().map(|(id, invitee)| {
-        let joined = agents.get(id.as_str()).copied();
+        let joined = agents.get(&id).copied();
         let state = match joined {
-            Some(Some(at)) => format!("joined {}", local(at)),
-            Some(None) => "joined".to_owned(),
+            Some(at) => format!("joined {}", local(at.timestamp())),
             None if invitee.has_expired() => "not joined; the invitation has expired".to_owned(),
             None => "not joined yet".to_owned(),
         };

@@ -133,7 +133,7 @@ impl EnrolmentServeArgs {
         let status = waiting::for_cluster(&mut context.console, &client).await?;
         // A cluster that has just started may have no leader yet. Nobody can join before it has one.
         let genesis = until_answered(|| async {
-            client.get("/policies").await?;
+            client.policies().await?;
             client.get("/genesis").await
         });
         let genesis = genesis.await?;

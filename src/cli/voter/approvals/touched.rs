@@ -1,6 +1,6 @@
 //! Lists the open approvals that are affected when an agent is removed, leaves a group, or loses a role or a key.
 
-use aegis_answers::ApprovalDetails;
+use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
 use aegis_client::Client;
 use aegis_ledger::AgentId;
 
@@ -25,7 +25,7 @@ pub(crate) async fn confirm_all_touched(
     client: &Client,
     agents: &[AgentId],
 ) -> Result<(), Failure> {
-    let open = match read_all(client, "&status=open").await {
+    let open = match read_all(client, ApprovalSelection::Open).await {
         Ok(open) => open,
         // The user may be allowed to remove an agent, but not to read approvals.
         Err(failure) => {
@@ -36,7 +36,7 @@ pub(crate) async fn confirm_all_touched(
     let touched = agents.iter().filter_map(|agent| {
         let parts = open.iter().filter_map(|(_, approval)| {
             let part = part(approval, agent)?;
-            let (id, title) = (plain(&approval.approval_id), plain(&approval.title));
+            let (id, title) = (approval.approval_id, plain(&approval.title));
             Some(format!("  {id} ({title}): {part}\n"))
         });
         let parts = Some(parts.collect::<String>()).filter(|parts| !parts.is_empty())?;
@@ -60,12 +60,11 @@ pub(crate) async fn confirm_all_touched(
 
 /// Describes an agent's part in an approval; `None` if it does not take part.
 pub(super) fn part(approval: &ApprovalDetails, agent: &AgentId) -> Option<&'static str> {
-    let has = |ids: &[String]| ids.iter().any(|id| id == agent.as_str());
-    if has(&approval.approved_by) {
+    if approval.approved_by.contains(agent) {
         Some("it has approved")
-    } else if has(&approval.refused_by) {
+    } else if approval.refused_by.contains(agent) {
         Some("it has refused")
-    } else if has(&approval.awaits) {
+    } else if approval.awaits.contains(agent) {
         Some("it has not answered")
     } else if approval.requester == agent.as_str() {
         Some("it is the requester")
