@@ -1,6 +1,6 @@
 //! Names what limited a cluster during a measurement.
 
-use aegis_answers::NodeReading;
+use aegis_answers::node::NodeReading;
 
 /// A part that was busy for a smaller share of the time did not limit the others.
 const BUSY: f64 = 0.75;

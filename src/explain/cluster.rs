@@ -1,6 +1,7 @@
 //! Says in one sentence how a cluster is doing.
 
-use aegis_answers::{ClusterNode, ClusterStatus};
+use aegis_answers::cluster::Member;
+use aegis_answers::node::ClusterStatus;
 use aegis_crypto::SeatCount;
 
 /// Whether a cluster can decide, and how many more failures it survives.
@@ -18,7 +19,7 @@ pub struct ClusterHealth {
 pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth {
     let voters = status.members.iter().filter(|member| member.votes());
     let silent = voters.clone().filter(|member| member.is_silent());
-    let silent: Vec<&ClusterNode> = silent.collect();
+    let silent: Vec<&Member> = silent.collect();
     let voters = voters.count();
     let answering = voters - silent.len();
     let spare = answering.checked_sub(voters / 2 + 1);
@@ -83,10 +84,9 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
 /// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.
 pub(crate) fn spare_seats(status: &ClusterStatus) -> Option<isize> {
     let committee = status.committee.as_ref()?;
-    let seats = committee.seats?;
-    let quorum = SeatCount::new(seats.into())?.quorum();
+    let seats = SeatCount::new(committee.seats?)?;
     let silent = isize::try_from(committee.silent_seats.len()).ok()?;
-    Some(isize::from(seats) - isize::from(quorum) - silent)
+    Some(isize::from(seats.count()) - isize::from(seats.quorum()) - silent)
 }
 
 #[cfg(test)]
@@ -100,16 +100,16 @@ mod tests {
         let members = (1..).zip(states.chars()).map(|(id, state)| {
             let state = if state == 's' { "silent" } else { "following" };
             json!({"id": id, "name": format!("node-{id}"), "role": "voter", "state": state,
-                "api_address": "h:1", "lag": null})
+                "peer_address": "h:2", "api_address": "h:1", "lag": null})
         });
         let committee = silent_seats.map(|silent| {
             json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": vec!["x"; silent]})
         });
         let body = json!({
-            "cluster_id": "c", "cluster_name": "demo", "incarnation": 0, "node_id": 1, "role": "leader",
+            "cluster_id": aegis_crypto::Digest::ZERO, "cluster_name": "demo", "incarnation": 0, "node_id": 1, "role": "leader",
             "leader": states.contains('L').then_some(1), "term": 1, "last_index": 1, "applied_index": 1,
             "members": members.collect::<Vec<_>>(), "proposals": {}, "committee": committee, "version": "1",
-            "alarms": [],
+            "alarms": [], "node_name": "node-1", "committed_index": 1, "free_bytes": 1,
         });
         serde_json::from_value(body).unwrap()
     }

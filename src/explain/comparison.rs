@@ -1,6 +1,7 @@
 //! Describes a comparison of the nodes' tables.
 
-use aegis_answers::{Alarm, TablesComparison};
+use aegis_answers::cluster::TablesComparison;
+use aegis_answers::node::Alarm;
 
 /// Names nodes, like `nodes 1, 2 and 4`.
 #[must_use]
@@ -46,7 +47,7 @@ pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
 
 #[cfg(test)]
 mod tests {
-    use aegis_answers::{ComparedNode, ComparisonState};
+    use aegis_answers::cluster::{ComparedNode, ComparisonState};
     use aegis_crypto::Digest;
 
     use super::*;

@@ -9,9 +9,10 @@ mod settings;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::{
-    ClusterNode, ClusterStatus, CommitteeOverview, Hindrance, NodeReading, RemedyCommand,
-};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::Hindrance;
+use aegis_answers::committee::CommitteeOverview;
+use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::{SignedDuration, Timestamp, Unit};
 use serde::Serialize;
 
@@ -140,10 +141,6 @@ impl Examination<'_> {
         findings
     }
 
-    fn member(&self, id: u64) -> Option<&ClusterNode> {
-        self.status.members.iter().find(|member| member.id == id)
-    }
-
     /// Returns the command that creates a node on a new machine.
     fn new_node(&self, standby: bool) -> RemedyCommand<'_> {
         new_node(self.status, self.unused_id, standby)
@@ -209,7 +206,8 @@ impl Examination<'_> {
             };
             let problem = format!("it cannot rise to the next level: {kept}");
             let answers = self
-                .member(node.0)
+                .status
+                .member(node)
                 .is_some_and(|member| !member.is_silent());
             Finding::new("level_kept_back", problem, remedy)
                 .provisional(kept.reason == Hindrance::Silent && answers)

@@ -5,7 +5,8 @@
 
 use std::sync::LazyLock;
 
-use aegis_answers::ClusterStatus;
+use aegis_answers::cluster::NodeNumber;
+use aegis_answers::node::ClusterStatus;
 use aegis_ledger::Level;
 use askama::Template;
 
@@ -50,7 +51,7 @@ pub(crate) struct Shell {
     /// The cluster's name.
     pub(crate) cluster: String,
     /// The number of the node that serves the page. `None` if the reader may not see the cluster's status.
-    pub(crate) node: Option<u64>,
+    pub(crate) node: Option<NodeNumber>,
     /// Whether a committee certifies decisions.
     pub(crate) has_committee: bool,
     /// Whether the cluster's level allows to erase texts.

@@ -4,14 +4,12 @@ use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
-use aegis_answers::{AuditVerdictBody, ConsistencyProof, InclusionProof};
+use aegis_answers::audit::AuditLogEntry;
 use aegis_client::Client;
 use aegis_crypto::{Digest, merkle};
 use aegis_files::secret;
 use aegis_ledger::{AuditEntry, ChainError, ChainVerifier, LedgerTime, LogIndex};
 use clap::Subcommand;
-use jiff::Timestamp;
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::connection::context::Context;
@@ -65,27 +63,6 @@ pub(crate) enum AuditCommand {
     },
 }
 
-/// An entry in an export.
-#[derive(Deserialize)]
-struct ExportedEntry {
-    seq: u64,
-    index: u64,
-    time: Timestamp,
-    principal: String,
-    kind: String,
-    payload: Digest,
-    outcome: String,
-    previous: Digest,
-    hash: Digest,
-}
-
-/// A page of the audit log.
-#[derive(Deserialize)]
-struct AuditPage {
-    entries: Vec<ExportedEntry>,
-    next_cursor: Option<String>,
-}
-
 #[derive(Debug, thiserror::Error)]
 enum ExportError {
     #[error("line {line} is not an audit entry")]
@@ -99,22 +76,19 @@ enum ExportError {
     Chain { line: u64, source: ChainError },
 }
 
-impl ExportedEntry {
-    fn entry(self, line: u64) -> Result<AuditEntry, ExportError> {
-        let time =
-            u64::try_from(self.time.as_millisecond()).map_err(|_| ExportError::Time { line })?;
-        Ok(AuditEntry {
-            seq: self.seq,
-            index: LogIndex(self.index),
-            time: LedgerTime(time),
-            principal: self.principal,
-            kind: self.kind,
-            payload: self.payload,
-            outcome: self.outcome,
-            previous: self.previous,
-            hash: self.hash,
-        })
-    }
+fn ledger_entry(read: AuditLogEntry, line: u64) -> Result<AuditEntry, ExportError> {
+    let time = u64::try_from(read.time.as_millisecond()).map_err(|_| ExportError::Time { line })?;
+    Ok(AuditEntry {
+        seq: read.seq,
+        index: LogIndex(read.index),
+        time: LedgerTime(time),
+        principal: read.principal,
+        kind: read.kind,
+        payload: read.payload,
+        outcome: read.outcome,
+        previous: read.previous,
+        hash: read.hash,
+    })
 }
 
 /// Verifies an audit log, entry by entry.
@@ -136,10 +110,10 @@ impl AuditVerifier {
         self.push(read)
     }
 
-    fn push(&mut self, read: ExportedEntry) -> Result<AuditEntry, ExportError> {
+    fn push(&mut self, read: AuditLogEntry) -> Result<AuditEntry, ExportError> {
         self.lines = self.lines.saturating_add(1);
         let line = self.lines;
-        let entry = read.entry(line)?;
+        let entry = ledger_entry(read, line)?;
         self.chain
             .push(&entry)
             .map_err(|source| ExportError::Chain { line, source })?;
@@ -232,15 +206,8 @@ async fn prove_entry(
     (entry, size): (u64, Option<u64>),
     root: Option<Digest>,
 ) -> Result<(), Failure> {
-    let size = size.map_or_else(String::new, |size| format!("&size={size}"));
-    let answer = client
-        .get(&format!("/audit/proof?entry={entry}{size}"))
-        .await?;
-    let found: InclusionProof = answer.read()?;
-    let page: AuditPage = client
-        .get(&format!("/audit?from={entry}&limit=1"))
-        .await?
-        .read()?;
+    let found = client.inclusion_proof(entry, size).await?;
+    let page = client.audit_entries(entry, 1).await?.value;
     let line = page.entries.into_iter().next();
     let line = line.filter(|line| line.seq == entry).ok_or_else(|| {
         Failure::say(
@@ -248,7 +215,7 @@ async fn prove_entry(
             format_args!("the node sent a proof of entry {entry}, but not the entry"),
         )
     })?;
-    let shown = line.entry(1).map_err(negative)?;
+    let shown = ledger_entry(line, 1).map_err(negative)?;
     let computed = shown.computed_hash();
     if shown.hash != computed {
         return Err(Failure::say(
@@ -264,7 +231,7 @@ async fn prove_entry(
     let proof = &found.proof;
     merkle::verify_inclusion(&leaf, entry, found.size, proof, &found.root).map_err(negative)?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&found.raw);
     }
     context.console.line(format_args!(
         "entry {entry} ({}) with hash {} is in the audit log of {} entries with the root {}",
@@ -282,17 +249,13 @@ async fn prove_growth(
     (from, to): (u64, Option<u64>),
     (from_root, to_root): (Option<Digest>, Option<Digest>),
 ) -> Result<(), Failure> {
-    let to = to.map_or_else(String::new, |to| format!("&to={to}"));
-    let answer = client
-        .get(&format!("/audit/consistency?from={from}{to}"))
-        .await?;
-    let found: ConsistencyProof = answer.read()?;
+    let found = client.consistency_proof(from, to).await?;
     expect_root("the older root", found.from_root, from_root)?;
     expect_root("the newer root", found.to_root, to_root)?;
     let (older, newer) = (&found.from_root, &found.to_root);
     merkle::verify_consistency(from, older, found.to, newer, &found.proof).map_err(negative)?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&found.raw);
     }
     context.console.line(format_args!(
         "the audit log of {} entries with the root {newer}\nbegins with the {from} entries of the root {older}",
@@ -360,7 +323,7 @@ fn verify_file(path: &Path, published: Option<Digest>) -> Result<Chain, Failure>
 /// Compares the node's own verdict with its entries. The chain may have grown in the meantime, so the head in the
 /// verdict can be an earlier one.
 async fn verify_online(client: &Client, published: Option<Digest>) -> Result<Chain, Failure> {
-    let verdict: AuditVerdictBody = client.get("/audit/verify").await?.read()?;
+    let verdict = client.verify_audit().await?;
     if !verdict.valid {
         let fault = plain(verdict.fault.as_deref().unwrap_or("no reason given"));
         return Err(Failure::say(
@@ -375,10 +338,7 @@ async fn verify_online(client: &Client, published: Option<Digest>) -> Result<Cha
     let mut agrees = verdict.entries == 0;
     loop {
         let from = verifier.chain.entries();
-        let page: AuditPage = client
-            .get(&format!("/audit?from={from}&limit={PAGE}"))
-            .await?
-            .read()?;
+        let page = client.audit_entries(from, PAGE).await?.value;
         for line in page.entries {
             verifier.push(line).map_err(negative)?;
             if verifier.chain.entries() == verdict.entries {
@@ -413,7 +373,7 @@ async fn export(
     client: &Client,
     out: Option<&Path>,
 ) -> Result<(), Failure> {
-    let mut stream = client.stream("/audit/export").await?;
+    let mut stream = client.export_audit().await?;
     let Some(path) = out else {
         while let Some(piece) = stream.next().await? {
             context.console.raw(&piece)?;

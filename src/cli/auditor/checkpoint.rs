@@ -38,7 +38,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &CheckpointArgs) -> Res
             context.console.raw(note.as_bytes())
         };
     }
-    let note = client.get("/checkpoint").await?.body;
+    let note = client.checkpoint().await?;
     let text = String::from_utf8_lossy(&note).into_owned();
     let Some(epochs) = epochs else {
         return if context.wants_json() {

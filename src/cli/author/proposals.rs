@@ -7,7 +7,7 @@ use std::time::Duration;
 use aegis_answers::Time;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
-use aegis_client::{AnswerStream, Client, ClientError, NodeAnswer, certificate, segment};
+use aegis_client::{AnswerStream, Client, certificate};
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
@@ -15,7 +15,6 @@ use aegis_ledger::{AgentId, Status, Step};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use serde_json::json;
-use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::steps::StepArgs;
@@ -26,10 +25,6 @@ use crate::terminal::table::TextTable;
 use crate::{auditor::verify, connection::download, voter::show};
 
 const BAR_CHARS: usize = 10;
-/// The number of proposals in a page.
-const PAGE: usize = 100;
-/// The API's error code for a decision that has no certificate yet.
-const NOT_CERTIFIED: &str = "not_certified";
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -151,39 +146,6 @@ struct ProposalListArgs {
     cursor: Option<String>,
 }
 
-/// A filter for proposals.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ProposalQuery<'q> {
-    pub(crate) status: Option<&'q str>,
-    pub(crate) kind: Option<&'q str>,
-    pub(crate) author: Option<&'q str>,
-}
-
-impl ProposalQuery<'_> {
-    fn path(&self, limit: usize, cursor: Option<&str>) -> String {
-        let mut path = format!("/proposals?limit={limit}");
-        for (name, value) in [
-            ("status", self.status),
-            ("type", self.kind),
-            ("author", self.author),
-            ("cursor", cursor),
-        ] {
-            if let Some(value) = value {
-                path.push_str(&format!("&{name}={}", segment(value)));
-            }
-        }
-        path
-    }
-
-    /// Fetches all matching proposals.
-    pub(crate) async fn all(
-        &self,
-        client: &Client,
-    ) -> Result<Vec<aegis_answers::Proposal>, Failure> {
-        Ok(client.all(&self.path(PAGE, None), "proposals").await?)
-    }
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Result<(), Failure> {
     let client = context.client()?;
     match &args.command {
@@ -237,25 +199,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
                 )
             };
             save(context, stream, destination, hint).await
-        }
-    }
-}
-
-/// Fetches a certificate, and repeats the request every `poll` until it exists. Measurements need these regular
-/// requests.
-pub(crate) async fn certificate_at(
-    client: &Client,
-    path: &str,
-    timeout: Duration,
-    poll: Duration,
-) -> Result<NodeAnswer, ClientError> {
-    let deadline = Instant::now() + timeout;
-    loop {
-        match client.get(path).await {
-            Err(error) if error.refusal() == Some(NOT_CERTIFIED) && Instant::now() < deadline => {
-                tokio::time::sleep(poll).await;
-            }
-            answer => return answer,
         }
     }
 }

@@ -1,6 +1,5 @@
 //! The keys of a committee.
 
-use aegis_answers::CommitteeOverview;
 use aegis_client::Client;
 use aegis_crypto::Committee;
 use aegis_verify::Epochs;
@@ -17,10 +16,7 @@ pub(crate) async fn committee_of(
         let known = epochs.committee(epoch).map_err(Failure::failed)?;
         return Ok(known.committee.clone());
     }
-    let committee: CommitteeOverview = client
-        .get(&format!("/committee?epoch={epoch}"))
-        .await?
-        .read()?;
+    let committee = client.committee_of_epoch(epoch).await?;
     let keys = committee.members.iter();
     let keys = keys.map(|seat| *seat.public_key.public_key()).collect();
     Committee::new(epoch, keys).map_err(Failure::failed)

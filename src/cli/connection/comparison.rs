@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ComparisonReceipt, ComparisonState, TablesComparison};
+use aegis_answers::cluster::{ComparisonState, TablesComparison};
 use aegis_client::{Client, ClientError};
-use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 /// The pause between two requests for the digests.
@@ -15,12 +14,10 @@ pub(crate) async fn compare(
     client: &Client,
     timeout: Duration,
 ) -> Result<TablesComparison, ClientError> {
-    let begun = client.post_once("/cluster/comparisons", &json!({})).await?;
-    let ComparisonReceipt { index } = begun.read()?;
-    let path = format!("/cluster/comparisons/{index}");
+    let index = client.compare_tables().await?.index;
     let deadline = Instant::now() + timeout;
     loop {
-        let comparison: TablesComparison = client.get(&path).await?.read()?;
+        let comparison = client.comparison(index).await?.value;
         let is_waiting = comparison.nodes.iter().any(|node| match node.state {
             ComparisonState::Hashing => true,
             ComparisonState::Behind => Instant::now() < deadline,

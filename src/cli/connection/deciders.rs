@@ -2,21 +2,20 @@
 
 use std::fmt::Write as _;
 
-use aegis_answers::Deciders;
+use aegis_answers::agents::{DecidedBy, Deciders};
 use aegis_explain::time::local;
+use aegis_ledger::AgentId;
 
-use crate::terminal::console::plain;
-
-fn listed(names: &[String]) -> String {
-    let names: Vec<_> = names.iter().map(|name| plain(name)).collect();
+fn listed(names: &[AgentId]) -> String {
+    let names: Vec<_> = names.iter().map(AgentId::as_str).collect();
     names.join(", ")
 }
 
 /// Renders the lines for `aegis status`.
 pub(crate) fn render(deciders: &Deciders) -> String {
-    let decides = match (deciders.decided_by.as_str(), deciders.restricted_from_level) {
-        ("deciders", _) => listed(&deciders.deciders),
-        ("residents", _) => {
+    let decides = match (deciders.decided_by.known(), deciders.restricted_from_level) {
+        (Some(DecidedBy::Deciders), _) => listed(&deciders.deciders),
+        (Some(DecidedBy::Residents), _) => {
             "the agents that were members of the space default before there were other spaces"
                 .to_owned()
         }
@@ -29,7 +28,7 @@ pub(crate) fn render(deciders: &Deciders) -> String {
         format!(" (at least {least} must vote)")
     });
     let mut text = format!("deciders   {decides}{voting_min}\n");
-    if deciders.decided_by == "residents" {
+    if deciders.decided_by == DecidedBy::Residents {
         text.push_str("           Administrators can name deciders: `aegis act name-deciders`\n");
     }
     if let Some(next) = &deciders.next {
@@ -41,18 +40,18 @@ pub(crate) fn render(deciders: &Deciders) -> String {
             text,
             "DECIDERS   from {} on: {}, unless more than half of the present deciders run `aegis act \
              refuse-deciders`{refused}",
-            local(next.from),
+            local(next.from.timestamp()),
             listed(&next.deciders),
         )
         .expect("writing to a string cannot fail");
     }
     for key in &deciders.new_keys {
-        let (agent, kid) = (plain(&key.agent_id), plain(&key.kid));
+        let (agent, kid) = (&key.agent_id, key.kid);
         writeln!(
             text,
             "NEW KEY    somebody else gave {agent} a key, which counts for the cluster's decisions from {} on; \
              {agent} can refuse it: `aegis act refuse-key {agent} {kid}`",
-            local(key.counts_from),
+            local(key.counts_from.timestamp()),
         )
         .expect("writing to a string cannot fail");
     }
@@ -61,6 +60,8 @@ pub(crate) fn render(deciders: &Deciders) -> String {
 
 #[cfg(test)]
 mod tests {
+    const KID: &str = "kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k";
+
     fn render(json: serde_json::Value) -> String {
         super::render(&serde_json::from_value(json).unwrap())
     }
@@ -86,7 +87,7 @@ mod tests {
             "deciders": ["dan"], "from": "2027-01-31T13:27:00Z", "refused_by": ["ann"],
         });
         named["new_keys"] = serde_json::json!([
-            {"agent_id": "ben", "kid": "k1", "counts_from": "2027-01-31T13:27:00Z"},
+            {"agent_id": "ben", "kid": KID, "counts_from": "2027-01-31T13:27:00Z"},
         ]);
         let shown = render(named);
         assert!(shown.starts_with(
@@ -97,6 +98,6 @@ mod tests {
             shown.contains("refused by ann\nNEW KEY    somebody else gave ben a key"),
             "{shown}"
         );
-        assert!(shown.contains("`aegis act refuse-key ben k1`"));
+        assert!(shown.contains(&format!("`aegis act refuse-key ben {KID}`")));
     }
 }

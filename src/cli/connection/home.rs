@@ -1,19 +1,10 @@
 //! The space in which a client works, and the ids of its agents.
 
-use aegis_client::{Client, segment};
-use aegis_ledger::{AgentId, DEFAULT_SPACE, Name, SpaceId};
-use serde::Deserialize;
+use aegis_client::Client;
+use aegis_ledger::{AgentId, DEFAULT_SPACE, SpaceId};
 use uuid::Uuid;
 
 use crate::terminal::failure::{Exit, Failure};
-
-/// The number of spaces in a page.
-const PAGE: usize = 1_000;
-
-#[derive(Deserialize)]
-struct ListedSpace {
-    id: SpaceId,
-}
 
 /// Makes a random part of an id.
 pub(crate) fn drawn() -> String {
@@ -21,19 +12,12 @@ pub(crate) fn drawn() -> String {
     drawn.chars().take(16).collect()
 }
 
-/// The API path of a space.
-pub(crate) fn path(name: &Name) -> String {
-    format!("/spaces/{}", segment(name.as_str()))
-}
-
 /// Returns the id of the client's space, or `None` for the space `default`.
 pub(crate) async fn current(client: &Client) -> Result<Option<SpaceId>, Failure> {
     match client.space() {
         None => Ok(None),
         Some(name) if name.as_str() == DEFAULT_SPACE => Ok(None),
-        Some(name) => Ok(Some(
-            client.get(&path(name)).await?.read::<ListedSpace>()?.id,
-        )),
+        Some(name) => Ok(Some(client.space_named(name).await?.value.id)),
     }
 }
 
@@ -43,8 +27,7 @@ pub(crate) async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<
     let Some(id) = agent.space() else {
         return Ok(None);
     };
-    let path = format!("/spaces?limit={PAGE}");
-    let spaces = client.all::<ListedSpace>(&path, "spaces").await?;
+    let spaces = client.spaces().await?;
     let is_there = spaces.iter().any(|space| space.id == id);
     Ok(Some(id).filter(|_| is_there))
 }
@@ -89,10 +72,7 @@ pub(crate) async fn agent(client: &Client, id: &AgentId) -> Result<AgentId, Fail
     let member: AgentId = format!("{space}.{id}")
         .parse()
         .map_err(Failure::context("the id with its space"))?;
-    match client
-        .get(&format!("/agents/{}", segment(member.as_str())))
-        .await
-    {
+    match client.agent(&member).await {
         Ok(_) => Ok(member),
         // The id may belong to an agent of the space `default`.
         Err(refused) if refused.refusal() == Some("unknown_agent") => Ok(id.clone()),

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ClusterNode, ClusterStatus, NodeReading};
-use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_answers::cluster::Member;
+use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_client::{Answer, Client, ClientError};
 use aegis_explain::read_metrics;
 use futures::StreamExt as _;
 use futures::future::{join_all, ready};
@@ -34,38 +35,40 @@ impl NodeReport {
 
 /// Reads a status without waiting long for an endpoint that hangs: each further endpoint is asked a little later.
 /// Returns a client that prefers the endpoint that answered, and its answer.
-pub(crate) async fn first_status(client: &Client) -> Result<(Client, NodeAnswer), ClientError> {
+pub(crate) async fn first_status(
+    client: &Client,
+) -> Result<(Client, Answer<ClusterStatus>), ClientError> {
     let later = (1..)
         .zip(client.endpoints().skip(1))
         .map(|(turn, endpoint)| async move {
             tokio::time::sleep(HEAD_START * turn).await;
-            client.only(endpoint, PATIENCE)?.get("/status").await
+            client.only(endpoint, PATIENCE)?.status().await
         });
     let later: FuturesUnordered<_> = later.collect();
     // Only the usual request reports an error, which names every endpoint.
     let mut answers = later.filter_map(|answer| ready(answer.ok()));
     let answer = tokio::select! {
-        answer = client.get("/status") => answer?,
+        answer = client.status() => answer?,
         Some(answer) = answers.next() => answer,
     };
-    Ok((client.preferring(&answer.endpoint), answer))
+    Ok((client.preferring(&answer.raw.endpoint), answer))
 }
 
 /// Asks all members of a cluster at the same time. Returns an outcome for each of them.
 pub(crate) async fn read_nodes(
     client: &Client,
-    members: &[ClusterNode],
+    members: &[Member],
 ) -> Vec<Result<NodeReport, ClientError>> {
     join_all(members.iter().map(|member| read_node(client, member))).await
 }
 
-async fn read_node(client: &Client, member: &ClusterNode) -> Result<NodeReport, ClientError> {
+async fn read_node(client: &Client, member: &Member) -> Result<NodeReport, ClientError> {
     let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
-    let status = node.get("/status").await?;
-    let metrics = node.get_root("/metrics").await?;
+    let status = node.status().await?;
+    let metrics = node.metrics().await?;
     Ok(NodeReport {
-        status: status.read()?,
-        raw_status: status.read()?,
-        metrics: String::from_utf8_lossy(&metrics.body).into_owned(),
+        raw_status: status.raw.read()?,
+        status: status.value,
+        metrics,
     })
 }

@@ -1,6 +1,5 @@
 //! The flags of `aegis propose` for settings that need a newer cluster level.
 
-use aegis_answers::ClusterStatus;
 use aegis_client::Client;
 use aegis_explain::time::{local, parse_moment};
 use aegis_ledger::Interval;
@@ -75,7 +74,7 @@ impl SettingFlags {
         if self.metadata().is_none() {
             return Ok(());
         }
-        let status: ClusterStatus = client.get("/status").await?.read()?;
+        let status = client.status().await?.value;
         let level = status.level()?.number;
         if self.secret && level < SECRET_LEVEL {
             return Err(Failure::say(

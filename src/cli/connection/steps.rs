@@ -1,8 +1,7 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
-use aegis_answers::ProposalDetails;
 use aegis_answers::proposals::ProposalStepped;
-use aegis_client::{Answer, Client, segment};
+use aegis_client::{Answer, Client};
 use aegis_explain::missing_shares;
 use aegis_ledger::{Ordered, ProposalNo, Step};
 use clap::Args;
@@ -67,11 +66,8 @@ pub(crate) async fn warn_of_missing_shares(
     client: &Client,
     proposal: &str,
 ) -> Result<(), Failure> {
-    let answer = client
-        .get(&format!("/proposals/{}", segment(proposal)))
-        .await;
-    let details = answer.and_then(|answer| answer.read::<ProposalDetails>());
-    let round = details.ok().and_then(|details| details.secret_round);
+    let proposal = client.proposal(proposal).await.ok();
+    let round = proposal.and_then(|proposal| proposal.value.state.secret_round);
     match round.as_ref().and_then(missing_shares) {
         Some(warning) => console.note(format_args!("warning: {}", plain(&warning))),
         None => Ok(()),

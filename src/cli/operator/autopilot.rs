@@ -2,7 +2,8 @@
 
 mod seats;
 
-use aegis_answers::{AutopilotStatus, ClusterStatus, RemedyCommand, SilentVoter, Standby};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::{AutopilotStatus, SilentVoter, Standby};
 use aegis_explain::new_node;
 
 use super::doctor::remedies::OperatorShell;
@@ -13,22 +14,19 @@ use crate::terminal::failure::{Exit, Failure};
 
 pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     let (client, status) = first_status(&context.client()?).await?;
-    let status: ClusterStatus = status.read()?;
     if status.leaderless_since.is_some() {
         let what = "the autopilot does nothing while there is no leader";
         return Err(Failure::say(Exit::Unreachable, what)
             .advise("`aegis doctor` says which nodes to bring back"));
     }
-    let answer = client.get("/cluster/autopilot").await?;
+    let answer = client.autopilot().await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
     let shell = OperatorShell::of(&context.global)?;
     let add_standby = new_node(&status, shell.unused_id(&status), true);
     let paste = |command: RemedyCommand<'_>| shell.command(&command.line());
-    context
-        .console
-        .line(render(&answer.read()?, add_standby, &paste))?;
+    context.console.line(render(&answer, add_standby, &paste))?;
     for advice in seats::advice(context, &client, &status, &shell).await? {
         context.console.line(format_args!("\n{advice}"))?;
     }
@@ -124,7 +122,7 @@ fn time(seconds: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use aegis_answers::{NodeNumber, ReplacementObstacle};
+    use aegis_answers::cluster::{NodeNumber, ReplacementObstacle};
 
     use super::*;
 

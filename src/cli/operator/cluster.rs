@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use aegis_answers::ClusterStatus;
+use aegis_answers::cluster::{NewLearner, NodeAddresses, NodeNumber};
 use aegis_client::Client;
 use clap::Subcommand;
-use serde_json::json;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
@@ -25,7 +24,7 @@ pub(crate) enum ClusterCommand {
     /// Make another voting node the leader
     TransferLeader {
         /// The number of the new leader
-        to: u64,
+        to: NodeNumber,
         /// Wait until the node at --endpoint sees the new leader
         #[arg(long)]
         wait: bool,
@@ -33,7 +32,7 @@ pub(crate) enum ClusterCommand {
     /// Add a node that receives the log but has no vote in Raft (a learner)
     AddLearner {
         /// The node's number, which no node of the cluster has ever had
-        id: u64,
+        id: NodeNumber,
         /// The node's name
         #[arg(long)]
         name: String,
@@ -47,7 +46,7 @@ pub(crate) enum ClusterCommand {
     /// Make a learner a voting node
     Promote {
         /// The learner's number
-        id: u64,
+        id: NodeNumber,
         #[command(flatten)]
         consent: Consent,
     },
@@ -56,7 +55,7 @@ pub(crate) enum ClusterCommand {
     /// Tell the cluster a node's new address
     Move {
         /// The node's number
-        id: u64,
+        id: NodeNumber,
         /// The node's address for other nodes, host:port
         #[arg(long, value_name = "ADDRESS")]
         peer_address: String,
@@ -71,7 +70,7 @@ pub(crate) enum ClusterCommand {
     /// Remove a node for good
     Remove {
         /// The node's number
-        id: u64,
+        id: NodeNumber,
         #[command(flatten)]
         consent: Consent,
     },
@@ -92,7 +91,7 @@ pub(crate) enum LevelDecision {
     Raise {
         /// Raise the level although these nodes do not support the new one; they stop until they are upgraded
         #[arg(long, value_name = "ID", value_delimiter = ',')]
-        without: Vec<u64>,
+        without: Vec<NodeNumber>,
     },
 }
 
@@ -109,10 +108,13 @@ pub(crate) async fn run(
             peer_address,
             api_address,
         } => {
-            let body = json!({
-                "id": id, "name": name, "peer_address": peer_address, "api_address": api_address,
-            });
-            let answer = client.post("/cluster/learners", &body).await?;
+            let learner = NewLearner {
+                id: *id,
+                name: name.clone(),
+                peer_address: peer_address.clone(),
+                api_address: api_address.clone(),
+            };
+            let answer = client.add_learner(&learner).await?.raw;
             if context.wants_json() {
                 return context.show_json(&answer);
             }
@@ -143,9 +145,11 @@ pub(crate) async fn run(
             peer_address,
             api_address,
         } => {
-            let body = json!({"peer_address": peer_address, "api_address": api_address});
-            let path = format!("/cluster/members/{id}/address");
-            let answer = client.post(&path, &body).await?;
+            let addresses = NodeAddresses {
+                peer_address: peer_address.clone(),
+                api_address: api_address.clone(),
+            };
+            let answer = client.relocate_member(*id, &addresses).await?;
             let host = api_address
                 .rsplit_once(':')
                 .map_or(&**api_address, |(host, _)| host);
@@ -174,50 +178,38 @@ async fn level(
     let done = match decision {
         None => None,
         Some(LevelDecision::Raise { without }) => {
-            let body = json!({"without": without});
-            client.post("/cluster/level", &body).await?;
+            client.raise_level(without.clone()).await?;
             Some("Raised the level.")
         }
         Some(LevelDecision::Hold) => {
-            hold(client, true).await?;
+            client.hold_level(true).await?;
             Some("The level stays the same until `aegis cluster level release`.")
         }
         Some(LevelDecision::Release) => {
-            hold(client, false).await?;
+            client.hold_level(false).await?;
             Some(
                 "The level is not held any more. It rises as soon as all nodes support the next one.",
             )
         }
     };
-    let level = client
-        .get("/status")
-        .await?
-        .read::<ClusterStatus>()?
-        .level()?;
+    let status = client.status().await?;
+    let level = status.level()?;
     if context.wants_json() {
-        return context.console.json(&level);
+        return context.console.json(level);
     }
     if let Some(done) = done {
         context.console.line(done)?;
     }
-    context.console.line(render_level(&level).trim_end())
-}
-
-async fn hold(client: &Client, hold: bool) -> Result<(), Failure> {
-    let body = json!({"hold": hold});
-    client.post("/cluster/level/hold", &body).await?;
-    Ok(())
+    context.console.line(render_level(level).trim_end())
 }
 
 async fn transfer(
     context: &mut Context<'_>,
     client: &Client,
-    to: u64,
+    to: NodeNumber,
     wait: bool,
 ) -> Result<(), Failure> {
-    let answer = client
-        .post("/cluster/transfer-leader", &json!({"to": to}))
-        .await?;
+    let answer = client.transfer_leader(to).await?.raw;
     if wait {
         wait_for_leader(client, to, Duration::from_secs(context.global.timeout)).await?;
     }
@@ -225,10 +217,14 @@ async fn transfer(
 }
 
 /// Waits until node `to` is the leader in the eyes of the node that answers.
-async fn wait_for_leader(client: &Client, to: u64, patience: Duration) -> Result<(), Failure> {
+async fn wait_for_leader(
+    client: &Client,
+    to: NodeNumber,
+    patience: Duration,
+) -> Result<(), Failure> {
     let deadline = Instant::now() + patience;
     loop {
-        let status: ClusterStatus = client.get("/status").await?.read()?;
+        let status = client.status().await?.value;
         if status.leader == Some(to) {
             return Ok(());
         }

@@ -6,11 +6,11 @@ mod keys;
 use std::fmt::{Display, Write as _};
 use std::path::{Path, PathBuf};
 
+use aegis_answers::cluster::{Member, NodeNumber};
+use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus};
+use aegis_answers::node::ClusterStatus;
 use aegis_answers::proposals::ProposalSubmitted;
-use aegis_answers::{
-    ClusterNode, ClusterStatus, CommitteeEvidence, CommitteeOverview, SeatContradiction, SeatStatus,
-};
-use aegis_client::{Client, segment};
+use aegis_client::Client;
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
@@ -77,7 +77,7 @@ pub(crate) enum CommitteeCommand {
     /// Let a node lead the cluster again after committee members complained about it
     Trust {
         /// The node's number
-        node: u64,
+        node: NodeNumber,
     },
 }
 
@@ -141,12 +141,16 @@ pub(crate) async fn run(
 }
 
 /// Tells every node to accept this node as a leader again. Each node keeps its own list of distrusted leaders.
-async fn trust(context: &mut Context<'_>, client: &Client, node: u64) -> Result<(), Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+async fn trust(
+    context: &mut Context<'_>,
+    client: &Client,
+    node: NodeNumber,
+) -> Result<(), Failure> {
+    let status = client.status().await?.value;
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
         let one = context.client_of(&client.endpoint_of(&member.api_address))?;
-        if let Err(error) = one.delete(&format!("/cluster/distrusted/{node}")).await {
+        if let Err(error) = one.trust_node(node).await {
             context
                 .console
                 .note(format_args!("node {}: {error}", member.id))?;
@@ -168,12 +172,11 @@ async fn trust(context: &mut Context<'_>, client: &Client, node: u64) -> Result<
 }
 
 async fn status(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let answer = client.get("/committee").await?;
+    let committee = client.committee().await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&committee.raw);
     }
-    let committee: CommitteeOverview = answer.read()?;
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let status = client.status().await?.value;
     context.console.line(render(&committee, &status))
 }
 
@@ -181,7 +184,7 @@ async fn status(context: &mut Context<'_>, client: &Client) -> Result<(), Failur
 fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
     let name_of = |seat: u8| {
         let member = committee.members.iter().find(|member| member.seat == seat);
-        let name = member.map_or_else(String::new, |member| plain(&member.name));
+        let name = member.map_or_else(String::new, |member| member.name.to_string());
         format!("{name} (seat {seat})")
     };
     let mut text = String::new();
@@ -253,7 +256,7 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
 /// in `aegis dev`, the columns about nodes are left out.
 fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
     // If a seat's node is unknown, because it does not answer, assume the node with the seat's name.
-    let is_held = |member: &ClusterNode| {
+    let is_held = |member: &Member| {
         let mut seats = committee.members.iter();
         seats.any(|seat| seat.node == Some(member.id))
     };
@@ -261,7 +264,7 @@ fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
         let mut members = status.members.iter();
         match seat.node {
             Some(node) => members.find(|member| member.id == node),
-            None => members.find(|member| member.name == seat.name && !is_held(member)),
+            None => members.find(|member| member.name == seat.name.as_str() && !is_held(member)),
         }
     };
     let newest = committee.members.iter().filter_map(|seat| seat.committed);
@@ -284,15 +287,15 @@ fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
         let lag = seat.committed.map(|at| newest.saturating_sub(at));
         let of_seat = [
             seat.seat.to_string(),
-            seat.name.clone(),
+            seat.name.to_string(),
             shown(seat.committed),
             shown(lag),
-            seat.kid.chars().take(8).collect(),
+            seat.kid.as_str().chars().take(8).collect(),
         ];
         let of_node = [
-            shown(node.map(|node| node.id)),
-            node.map_or_else(dash, |node| node.shown_role().to_owned()),
-            node.map_or_else(dash, |node| node.state.clone()),
+            shown(node.map(|node| node.id.0)),
+            node.map_or_else(dash, Member::shown_role),
+            node.map_or_else(dash, |node| node.state.to_string()),
             shown(node.and_then(|node| node.lag)),
         ];
         let of_node = of_node.iter().filter(|_| on_nodes);
@@ -309,24 +312,10 @@ async fn evidence(
 ) -> Result<(), Failure> {
     let trusted = roots.epochs()?;
     let mut checked = Vec::new();
-    let mut cursor = None::<String>;
-    loop {
-        let after = cursor.map_or_else(String::new, |cursor| {
-            format!("?cursor={}", segment(&cursor))
-        });
-        let page: CommitteeEvidence = client
-            .get(&format!("/committee/evidence{after}"))
-            .await?
-            .read()?;
-        for piece in page.evidence {
-            let keys = committee_of(client, trusted.as_ref(), piece.epoch).await?;
-            let convicted = convicts(context, &keys, &piece)?;
-            checked.push((piece, convicted));
-        }
-        cursor = page.next_cursor;
-        if cursor.is_none() {
-            break;
-        }
+    for piece in client.committee_evidence().await? {
+        let keys = committee_of(client, trusted.as_ref(), piece.epoch).await?;
+        let convicted = convicts(context, &keys, &piece)?;
+        checked.push((piece, convicted));
     }
     if context.wants_json() {
         let shown: Vec<Value> = checked
@@ -351,7 +340,7 @@ async fn evidence(
     ))
 }
 
-fn render_evidence(checked: &[(SeatContradiction, bool)]) -> String {
+fn render_evidence(checked: &[(CommitteeEvidence, bool)]) -> String {
     if checked.is_empty() {
         return "no committee member is known to have contradicted itself".to_owned();
     }
@@ -377,7 +366,7 @@ fn render_evidence(checked: &[(SeatContradiction, bool)]) -> String {
 fn convicts(
     context: &Context<'_>,
     keys: &Keys,
-    piece: &SeatContradiction,
+    piece: &CommitteeEvidence,
 ) -> Result<bool, Failure> {
     let Ok(encoded) = STANDARD.decode(&piece.encoded) else {
         return Ok(false);
@@ -391,7 +380,7 @@ pub(crate) async fn warn_of_lost_quorum(
     context: &mut Context<'_>,
     client: &Client,
 ) -> Result<(), Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let status = client.status().await?.value;
     let Some(remedy) = lost_quorum_remedy(&status) else {
         return Ok(());
     };
@@ -538,11 +527,12 @@ mod tests {
              "public_key": {"kty": "OKP", "crv": "Ed25519",
                             "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"},
              "committed": 17}]}"#;
-    const STATUS: &str = r#"{"cluster_id": "c", "cluster_name": "demo", "incarnation": 0,
+    const STATUS: &str = r#"{"cluster_id": "cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc",
+        "cluster_name": "demo", "incarnation": 0, "node_name": "node-2", "committed_index": 9, "free_bytes": 1,
         "node_id": 2, "role": "follower", "leader": 1, "term": 3, "last_index": 9,
         "applied_index": 9, "proposals": {}, "version": "0.1.0", "alarms": [], "committee": null,
         "members": [{"id": 1, "name": "node-1", "role": "voter", "state": "leading",
-                     "api_address": "h:8003", "lag": 0}]}"#;
+                     "peer_address": "h:8004", "api_address": "h:8003", "lag": 0}]}"#;
 
     #[test]
     fn the_table_of_seats_shows_their_nodes() {
@@ -640,13 +630,15 @@ SEAT  NAME         COMMITTED  LAG  KEY
             render_evidence(&[]),
             "no committee member is known to have contradicted itself"
         );
-        let piece = SeatContradiction {
+        let piece = CommitteeEvidence {
             id: aegis_crypto::Digest::ZERO,
             seat: 2,
             epoch: 0,
             kind: "prepare".into(),
             view: Some(1),
             sequence: 7,
+            first: aegis_crypto::Digest::ZERO,
+            second: aegis_crypto::Digest::ZERO,
             encoded: String::new(),
         };
         let told = render_evidence(&[(piece, false)]);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ComparedNode, ComparisonState, TablesComparison};
+use aegis_answers::cluster::{ComparedNode, ComparisonState, TablesComparison};
 use aegis_client::Client;
 use aegis_explain::{named_nodes, tables_differ};
 

@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ClusterStatus, VoteCounts};
-use aegis_client::{Client, FetchedPage, segment};
+use aegis_answers::Time;
+use aegis_answers::proposals::{Proposal, ProposalQuery};
+use aegis_answers::results::Decision;
+use aegis_client::Client;
 use aegis_explain::time::local;
 use aegis_ledger::acts::CorrectTime;
-use aegis_ledger::{Act, LedgerTime};
+use aegis_ledger::{Act, LedgerTime, Status};
 use clap::Args;
 use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use crate::connection::context::Context;
@@ -67,8 +68,17 @@ pub(crate) async fn run(
     let closed = closed_since(client, corrected_at).await?;
     if context.wants_json() {
         let mut shown: Map<String, Value> = answer.read()?;
-        shown.insert("closed_early".to_owned(), json!(closed));
-        shown.insert("started_again".to_owned(), json!(restarted));
+        let closed = closed.iter().map(|decision| {
+            json!({
+                "proposal_id": decision.proposal_id, "title": decision.title, "outcome": decision.outcome,
+                "closed_at": decision.closed_at.timestamp(), "votes": decision.votes,
+            })
+        });
+        let restarted = restarted
+            .iter()
+            .map(|vote| json!({"proposal_id": vote.proposal_id, "title": vote.title}));
+        shown.insert("closed_early".to_owned(), closed.collect());
+        shown.insert("started_again".to_owned(), restarted.collect());
         return context.console.json(&shown);
     }
     let now = self::ledger_time(client).await?;
@@ -80,7 +90,7 @@ pub(crate) async fn run(
             "\nThese votes opened while clocks were ahead. Voting on them starts again, so ask people to vote again:",
         )?;
         for vote in &restarted {
-            let (id, title) = (plain(&vote.proposal_id), plain(&vote.title));
+            let (id, title) = (vote.proposal_id, plain(&vote.title));
             context.console.line(format_args!("  {id}  {title}"))?;
         }
     }
@@ -95,7 +105,7 @@ pub(crate) async fn run(
         "TITLE",
     ]);
     for decision in closed {
-        let closed_at = local(decision.closed_at);
+        let closed_at = local(decision.closed_at.timestamp());
         table.row(&[
             &decision.proposal_id,
             &decision.outcome,
@@ -110,61 +120,37 @@ pub(crate) async fn run(
     ))
 }
 
-/// An open vote that a correction starts again.
-#[derive(Deserialize, Serialize)]
-struct RestartedVote {
-    proposal_id: String,
-    title: String,
-    #[serde(skip_serializing)]
-    voting_opened_at: Option<Timestamp>,
-}
-
 /// Returns the open votes that opened after `moment` in ledger time.
-async fn opened_after(client: &Client, moment: Timestamp) -> Result<Vec<RestartedVote>, Failure> {
-    let open = client.all::<RestartedVote>("/proposals?status=voting&limit=1000", "proposals");
-    let mut open = open.await?;
-    open.retain(|vote| vote.voting_opened_at.is_some_and(|opened| opened > moment));
+async fn opened_after(client: &Client, moment: Timestamp) -> Result<Vec<Proposal>, Failure> {
+    let mut open = client
+        .all_proposals(&ProposalQuery::of_status(Status::Voting))
+        .await?;
+    open.retain(|vote| vote.state.voting_opened_at.map(Time::timestamp) > Some(moment));
     Ok(open)
 }
 
-/// The fields of a decision that are shown.
-#[derive(Deserialize, Serialize)]
-struct ClosedProposal {
-    proposal_id: String,
-    title: String,
-    outcome: String,
-    closed_at: Timestamp,
-    votes: VoteCounts,
-}
-
 /// Returns the decisions that were closed after `moment` in ledger time, newest first.
-async fn closed_since(client: &Client, moment: Timestamp) -> Result<Vec<ClosedProposal>, Failure> {
-    let path = format!("/decisions?limit={PAGE}");
-    let (mut found, mut next) = (Vec::new(), path.clone());
+async fn closed_since(client: &Client, moment: Timestamp) -> Result<Vec<Decision>, Failure> {
+    let (mut found, mut cursor) = (Vec::new(), None);
     loop {
-        let part: FetchedPage<ClosedProposal> = client.get(&next).await?.part("decisions")?;
-        let before = found.len() + part.items.len();
-        let later = part.items.into_iter();
-        found.extend(later.take_while(|decision| decision.closed_at > moment));
-        match part.next_cursor {
-            Some(cursor) if found.len() == before => {
-                next = format!("{path}&cursor={}", segment(&cursor));
-            }
-            _ => return Ok(found),
+        let page = client.decisions(PAGE, cursor.as_deref()).await?.value;
+        let with_all = found.len() + page.decisions.len();
+        let later = page.decisions.into_iter();
+        found.extend(later.take_while(|decision| decision.closed_at.timestamp() > moment));
+        cursor = page.next_cursor;
+        if cursor.is_none() || found.len() < with_all {
+            return Ok(found);
         }
     }
 }
 
 async fn ledger_time(client: &Client) -> Result<LedgerTime, Failure> {
-    let status: ClusterStatus = client
-        .get("/status?consistency=linearizable")
-        .await?
-        .read()?;
+    let status = client.linearizable_status().await?;
     let time = status.ledger_time.ok_or_else(|| {
         Failure::say(
             Exit::NotFound,
             "the node runs an older version, which does not report ledger time",
         )
     })?;
-    acts::ledger_time(time)
+    Ok(time.0)
 }

@@ -1,8 +1,8 @@
 //! Changes which nodes vote in the replication, after the user has confirmed it.
 
+use aegis_answers::cluster::NodeNumber;
 use aegis_client::{Client, ClientError, NodeAnswer};
 use clap::Args;
-use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
@@ -25,8 +25,8 @@ pub(crate) struct Consent {
 /// A change of the voting nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MembershipChange {
-    Promote(u64),
-    Remove(u64),
+    Promote(NodeNumber),
+    Remove(NodeNumber),
 }
 
 impl MembershipChange {
@@ -51,18 +51,9 @@ impl MembershipChange {
         client: &Client,
         force: bool,
     ) -> Result<NodeAnswer, ClientError> {
-        let suffix = if force { "?force=true" } else { "" };
         match self {
-            Self::Promote(id) => {
-                client
-                    .post(&format!("/cluster/members{suffix}"), &json!({"id": id}))
-                    .await
-            }
-            Self::Remove(id) => {
-                client
-                    .delete(&format!("/cluster/members/{id}{suffix}"))
-                    .await
-            }
+            Self::Promote(id) => Ok(client.promote_member(id, force).await?.raw),
+            Self::Remove(id) => client.remove_member(id, force).await,
         }
     }
 

@@ -5,12 +5,12 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ClusterNode, ClusterStatus, CommitteeOverview, Proposal};
+use aegis_answers::cluster::{Member, NewLearner, NodeNumber};
+use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
-use aegis_ledger::SeatName;
+use aegis_ledger::{SeatName, Status};
 use clap::Args;
-use serde_json::json;
 use tokio::time::Instant;
 
 use crate::author::propose::Author;
@@ -30,10 +30,10 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 #[derive(Debug, Args)]
 pub(crate) struct ReplaceArgs {
     /// The number of the node to replace
-    old: u64,
+    old: NodeNumber,
     /// The number of the new node; create it with `aegis init --add-node`, and start it first
     #[arg(long = "with", value_name = "ID")]
-    new: u64,
+    new: NodeNumber,
     /// The new node's address for other nodes, host:port, if the operator's folder does not have it
     #[arg(long, value_name = "ADDRESS", requires = "api_address")]
     peer_address: Option<String>,
@@ -66,18 +66,18 @@ enum Task {
 
 /// Returns the next step. An old node that still answers is removed last, so the cluster never has fewer voters than
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
-fn next(members: &[ClusterNode], (old, new): (u64, u64), seat_awaits: bool) -> Task {
+fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat_awaits: bool) -> Task {
     let find = |id| members.iter().find(|member| member.id == id);
     let Some(coming) = find(new) else {
         return Task::Add;
     };
-    let votes = coming.role == "voter";
-    let has_caught_up = coming.state != "silent" && coming.lag.is_none_or(|lag| lag == 0);
+    let votes = coming.votes();
+    let has_caught_up = !coming.is_silent() && coming.lag.is_none_or(|lag| lag == 0);
     if !votes && !has_caught_up {
-        return Task::CatchUp(coming.lag.filter(|_| coming.state != "silent"));
+        return Task::CatchUp(coming.lag.filter(|_| !coming.is_silent()));
     }
     match find(old) {
-        Some(going) if going.state == "silent" => Task::Remove,
+        Some(going) if going.is_silent() => Task::Remove,
         _ if !votes => Task::Promote,
         _ if seat_awaits => Task::Seat,
         Some(_) => Task::Remove,
@@ -115,11 +115,13 @@ pub(crate) async fn run(
                     .as_ref()
                     .and_then(|made| Some((made.peer_address.as_ref()?, &made.api_address)));
                 let (peer_address, api_address) = place.ok_or_else(|| unknown_place(new))?;
-                let body = json!({
-                    "id": new, "name": format!("node-{new}"),
-                    "peer_address": peer_address, "api_address": api_address,
-                });
-                client.post("/cluster/learners", &body).await?;
+                let learner = NewLearner {
+                    id: new,
+                    name: format!("node-{new}"),
+                    peer_address: peer_address.clone(),
+                    api_address: api_address.clone(),
+                };
+                client.add_learner(&learner).await?;
                 note(
                     context,
                     format_args!("Added node {new} at {}.", plain(peer_address)),
@@ -141,7 +143,7 @@ pub(crate) async fn run(
                 // Removing a node that does not answer can only make the quorum easier to reach.
                 let is_lost = members
                     .iter()
-                    .any(|member| member.id == old && member.state == "silent");
+                    .any(|member| member.id == old && member.is_silent());
                 change(context, client, MembershipChange::Remove(old), is_lost).await?;
             }
             Task::Seat => {
@@ -193,7 +195,7 @@ fn recorded_node(
         .as_deref()
         .map(aegis_files::secret::parent);
     let register = operator.map(Register::read).transpose()?.flatten();
-    let known = register.and_then(|mut register| register.nodes.remove(&args.new));
+    let known = register.and_then(|mut register| register.nodes.remove(&args.new.0));
     let seat_key = args
         .seat_key
         .or_else(|| known.as_ref().and_then(|known| known.seat_key));
@@ -207,7 +209,7 @@ fn recorded_node(
         .map(|made| RecordedNode { seat_key, ..made }))
 }
 
-fn unknown_place(node: u64) -> Failure {
+fn unknown_place(node: NodeNumber) -> Failure {
     Failure::say(
         Exit::Usage,
         format_args!("the address of node {node} is unknown"),
@@ -219,28 +221,21 @@ fn unknown_place(node: u64) -> Failure {
 }
 
 /// Fetches the members from the leader. Only the leader knows which nodes answer, and how far behind they are.
-async fn members_of_leader(
-    context: &Context<'_>,
-    client: &Client,
-) -> Result<Vec<ClusterNode>, Failure> {
+async fn members_of_leader(context: &Context<'_>, client: &Client) -> Result<Vec<Member>, Failure> {
     let deadline = Instant::now() + Duration::from_secs(context.global.timeout);
     while Instant::now() < deadline {
-        let status: ClusterStatus = client.get("/status").await?.read()?;
-        let leader = status
-            .members
-            .iter()
-            .find(|member| Some(member.id) == status.leader);
+        let status = client.status().await?.value;
+        let leader = status.leader.and_then(|leader| status.member(leader));
         if status.leader == Some(status.node_id) {
             return Ok(status.members);
         }
         if let Some(leader) = leader {
             let one = context.client_of(&client.endpoint_of(&leader.api_address))?;
             // Followers name a failed leader until there is a new one.
-            if let Ok(answer) = one.get("/status").await {
-                let node_status: ClusterStatus = answer.read()?;
-                if node_status.leader == Some(node_status.node_id) {
-                    return Ok(node_status.members);
-                }
+            if let Ok(answer) = one.status().await
+                && answer.leader == Some(answer.node_id)
+            {
+                return Ok(answer.value.members);
             }
         }
         tokio::time::sleep(POLL).await;
@@ -255,13 +250,13 @@ async fn members_of_leader(
 pub(crate) async fn answers_soon(
     context: &Context<'_>,
     client: &Client,
-    id: u64,
+    id: NodeNumber,
 ) -> Result<bool, Failure> {
     let deadline = Instant::now() + ANSWERS_WITHIN;
     while Instant::now() < deadline {
         let members = members_of_leader(context, client).await?;
         let member = members.iter().find(|member| member.id == id);
-        if member.is_some_and(|member| member.state != "silent") {
+        if member.is_some_and(|member| !member.is_silent()) {
             return Ok(true);
         }
         tokio::time::sleep(POLL).await;
@@ -272,24 +267,27 @@ pub(crate) async fn answers_soon(
 /// Returns the old node's seat and its new key. Returns `None` if there is no such seat, or if it has the key already.
 async fn seat_to_change(
     client: &Client,
-    members: &[ClusterNode],
-    old: u64,
+    members: &[Member],
+    old: NodeNumber,
     made: &Option<RecordedNode>,
 ) -> Result<Option<(SeatName, Jwk)>, Failure> {
     let Some(key) = made.as_ref().and_then(|made| made.seat_key) else {
         return Ok(None);
     };
-    let committee: CommitteeOverview = match client.get("/committee").await {
+    let committee = match client.committee().await {
         Err(error) if error.refusal() == Some("no_committee") => return Ok(None),
-        answer => answer?.read()?,
+        answer => answer?,
     };
     if committee.members.iter().any(|seat| seat.public_key == key) {
         return Ok(None);
     }
     let going = members.iter().find(|member| member.id == old);
     let name = going.map_or_else(|| format!("node-{old}"), |member| member.name.clone());
-    let seat = committee.members.iter().find(|seat| seat.name == name);
-    Ok(seat.and_then(|seat| Some((seat.name.parse().ok()?, key))))
+    let seat = committee
+        .members
+        .iter()
+        .find(|seat| seat.name.as_str() == name);
+    Ok(seat.map(|seat| (seat.name.clone(), key)))
 }
 
 /// Proposes the new key of the seat to the agents, unless such a proposal is open.
@@ -302,17 +300,17 @@ async fn give_seat(
 ) -> Result<(), Failure> {
     warn_of_lost_quorum(context, client).await?;
     let title = title_of_rotation(name.as_str());
-    let open: Vec<Proposal> = client
-        .all("/proposals?status=voting&limit=100", "proposals")
+    let open = client
+        .all_proposals(&ProposalQuery::of_status(Status::Voting))
         .await?;
-    let id = match open.into_iter().find(|proposal| proposal.title == title) {
+    let id = match open.iter().find(|proposal| proposal.title == title) {
         Some(proposal) => proposal.proposal_id,
-        None => propose_key(client, &args.author, name, key)
-            .await?
-            .proposal_id
-            .to_string(),
+        None => {
+            propose_key(client, &args.author, name, key)
+                .await?
+                .proposal_id
+        }
     };
-    let id = plain(&id);
     context.console.line(format_args!(
         "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
          aegis vote {id} for --agent ID --key FILE\n\
@@ -326,25 +324,23 @@ mod tests {
     use super::*;
 
     /// A letter for each node: `v` for a voter, `l` for a learner, and a capital one if it does not answer.
-    fn members(nodes: &[(u64, char, u64)]) -> Vec<ClusterNode> {
-        let member = |(id, part, lag): &(u64, char, u64)| ClusterNode {
-            witness: false,
-            id: *id,
-            name: format!("node-{id}"),
-            role: if part.eq_ignore_ascii_case(&'v') {
+    fn members(nodes: &[(u64, char, u64)]) -> Vec<Member> {
+        let member = |(id, part, lag): &(u64, char, u64)| {
+            let role = if part.eq_ignore_ascii_case(&'v') {
                 "voter"
             } else {
                 "learner"
-            }
-            .to_owned(),
-            state: if part.is_uppercase() {
+            };
+            let state = if part.is_uppercase() {
                 "silent"
             } else {
                 "following"
-            }
-            .to_owned(),
-            lag: Some(*lag),
-            ..ClusterNode::default()
+            };
+            let member = serde_json::json!({
+                "id": id, "name": format!("node-{id}"), "role": role, "state": state, "lag": lag,
+                "peer_address": "", "api_address": "",
+            });
+            serde_json::from_value(member).unwrap()
         };
         nodes.iter().map(member).collect()
     }
@@ -367,7 +363,8 @@ mod tests {
             (&[(5, 'v', 0)], false, Task::Done),
         ] {
             let members = members(&[&rest[..], own].concat());
-            assert_eq!(next(&members, (2, 5), seat), expected, "{own:?} {seat}");
+            let nodes = (NodeNumber(2), NodeNumber(5));
+            assert_eq!(next(&members, nodes, seat), expected, "{own:?} {seat}");
         }
     }
 }

@@ -5,9 +5,10 @@ mod absences;
 use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
-use aegis_answers::{
-    ClusterNode, ClusterStatus, CommitteeSummary, KeptBack, LevelStatus, RemedyCommand,
-};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::{KeptBack, LevelStatus, Member};
+use aegis_answers::committee::CommitteeStatus;
+use aegis_answers::node::ClusterStatus;
 use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_explain::time::local;
 use aegis_explain::{cluster_health, lost_quorum_remedy};
@@ -41,9 +42,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
     }
     let (client, answer) = first_status(&client).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    let status = ask_leader(&client, answer.read()?).await?;
+    let status = ask_leader(&client, answer.value).await?;
     let absences = absences::describe(&client, &status).await?;
     context
         .console
@@ -51,7 +52,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
 }
 
 async fn ask(client: &Client) -> Result<ClusterStatus, ClientError> {
-    ask_leader(client, client.get("/status").await?.read()?).await
+    ask_leader(client, client.status().await?.value).await
 }
 
 /// Prefers the leader's status if it is among the endpoints. Only the leader knows how far its followers are.
@@ -60,8 +61,8 @@ async fn ask_leader(client: &Client, status: ClusterStatus) -> Result<ClusterSta
         return Ok(status);
     };
     // If the leader does not answer, the first answer is still useful.
-    match client.only(leader, LEADER_PATIENCE)?.get("/status").await {
-        Ok(answer) => answer.read(),
+    match client.only(leader, LEADER_PATIENCE)?.status().await {
+        Ok(answer) => Ok(answer.value),
         Err(_) => Ok(status),
     }
 }
@@ -72,7 +73,7 @@ fn leader_among<'e>(
     mut endpoints: impl Iterator<Item = &'e str>,
 ) -> Option<&'e str> {
     let leader = status.leader.filter(|leader| *leader != status.node_id)?;
-    let member = status.members.iter().find(|member| member.id == leader)?;
+    let member = status.member(leader)?;
     endpoints.find(|endpoint| {
         endpoint
             .split_once("://")
@@ -93,7 +94,10 @@ async fn watch(
         let shown = async {
             ticks.tick().await;
             if json {
-                client.get("/status").await.map(StatusOutput::Json)
+                client
+                    .status()
+                    .await
+                    .map(|status| StatusOutput::Json(status.raw))
             } else {
                 ask(client)
                     .await
@@ -130,18 +134,18 @@ fn redraw(context: &mut Context<'_>, text: &str) -> Result<(), Failure> {
 fn render(status: &ClusterStatus) -> String {
     let leader = match (status.leader, status.leaderless_since) {
         (Some(id), _) => format!("node {id}"),
-        (None, Some(since)) => format!("none since {}", local(since)),
+        (None, Some(since)) => format!("none since {}", local(since.timestamp())),
         (None, None) => "none".to_owned(),
     };
     let mut text = format!(
         "cluster    {} ({}), incarnation {}\nleader     {leader}, term {}\n\
          asked      node {} ({}), applied {} of {}, version {}\n",
-        plain(&status.cluster_id),
+        status.cluster_id,
         plain(&status.cluster_name),
         status.incarnation,
         status.term,
         status.node_id,
-        plain(&status.role),
+        plain(&status.role.to_string()),
         status.applied_index,
         status.last_index,
         plain(&status.version),
@@ -188,7 +192,7 @@ fn render(status: &ClusterStatus) -> String {
             let names: Vec<_> = committee
                 .silent_seats
                 .iter()
-                .map(|name| plain(name))
+                .map(|name| name.as_str())
                 .collect();
             let remedy = lost_quorum_remedy(status).map_or_else(
                 || format!("see {}", RemedyCommand::CommitteeStatus),
@@ -215,7 +219,7 @@ fn render(status: &ClusterStatus) -> String {
     text
 }
 
-fn render_members(members: &[ClusterNode]) -> TextTable {
+fn render_members(members: &[Member]) -> TextTable {
     let heading = [">NODE", "NAME", "ROLE", "STATE", ">LAG", "API", "ZONE"];
     let has_zones = members.iter().any(|member| member.zone.is_some());
     let columns = heading.len() - usize::from(!has_zones);
@@ -255,7 +259,7 @@ pub(crate) fn render_level(level: &LevelStatus) -> String {
         let names: Vec<_> = level
             .older_policies
             .iter()
-            .map(|name| plain(name))
+            .map(|name| name.as_str())
             .collect();
         let names = names.join(", ");
         writeln!(
@@ -268,7 +272,7 @@ pub(crate) fn render_level(level: &LevelStatus) -> String {
 }
 
 /// Renders the committee's state in one line.
-fn render_committee(committee: &CommitteeSummary) -> String {
+fn render_committee(committee: &CommitteeStatus) -> String {
     let agreement = match (committee.view, committee.primary) {
         (Some(view), Some(primary)) => format!("view {view}, primary seat {primary}"),
         _ => "this node has no seat".to_owned(),
@@ -283,7 +287,8 @@ fn render_committee(committee: &CommitteeSummary) -> String {
 mod tests {
     use super::*;
 
-    const STATUS: &str = r#"{"cluster_id": "c1", "cluster_name": "demo", "incarnation": 0,
+    const STATUS: &str = r#"{"cluster_id": "c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1",
+        "cluster_name": "demo", "incarnation": 0,
         "node_id": 2, "node_name": "node-2", "role": "follower", "leader": 1, "term": 3,
         "last_index": 120, "committed_index": 120, "applied_index": 119,
         "members": [
@@ -305,7 +310,7 @@ mod tests {
             Some("http://h:8003")
         );
         assert_eq!(leader_among(&status, ["http://other"].into_iter()), None);
-        status.leader = Some(2);
+        status.leader = Some(status.node_id);
         assert_eq!(leader_among(&status, given.into_iter()), None);
         status.leader = None;
         assert_eq!(leader_among(&status, given.into_iter()), None);
@@ -315,7 +320,7 @@ mod tests {
     fn a_status_shows_the_leader_and_the_state_of_each_node() {
         let status: ClusterStatus = serde_json::from_str(STATUS).unwrap();
         let expected = "\
-cluster    c1 (demo), incarnation 0
+cluster    c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1 (demo), incarnation 0
 leader     node 1, term 3
 asked      node 2 (follower), applied 119 of 120, version 0.1.0
 ALARM      low_space: make room\u{fffd}[2J
@@ -349,11 +354,11 @@ NODE  NAME    ROLE     STATE    LAG  API
         );
         let mut silent = status.clone();
         let committee = silent.committee.as_mut().unwrap();
-        committee.silent_seats = vec!["node-4".to_owned()];
+        committee.silent_seats = vec!["node-4".parse().unwrap()];
         assert!(render(&silent).contains("\nSILENT     node-4: no running node"));
         let mut leaderless = status.clone();
         leaderless.leader = None;
-        leaderless.leaderless_since = Some("2027-01-31T13:27:00Z".parse().unwrap());
+        leaderless.leaderless_since = serde_json::from_str(r#""2027-01-31T13:27:00Z""#).unwrap();
         assert!(render(&leaderless).contains("\nleader     none since 2027-01-31 "));
         let without = ClusterStatus {
             committee: None,

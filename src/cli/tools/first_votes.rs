@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::Proposal;
+use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_files::secret;
-use aegis_ledger::{AgentId, BallotAnswer, Rank};
+use aegis_ledger::{AgentId, BallotAnswer, Rank, Status};
 use serde_json::{Value, json};
 
 use crate::connection::folder::ClusterFolder;
@@ -35,9 +35,13 @@ impl FirstVotes {
         newcomer: &AgentId,
         guests: &[TrialAgent],
     ) -> Result<Self, Failure> {
-        let path = "/proposals?status=voting&limit=100";
-        let open: Vec<Proposal> = client.all(path, "proposals").await?;
-        let open: BTreeSet<_> = open.into_iter().map(|proposal| proposal.title).collect();
+        let open = client
+            .all_proposals(&ProposalQuery::of_status(Status::Voting))
+            .await?;
+        let open: BTreeSet<_> = open
+            .into_iter()
+            .map(|proposal| proposal.core.title)
+            .collect();
         let ids = guests.iter().map(|guest| &guest.id);
         let electorate: Vec<_> = ids.chain([newcomer]).collect();
         for (mut document, answers) in votes() {

@@ -4,7 +4,6 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::time::Duration;
 
-use aegis_answers::ClusterStatus;
 use aegis_client::Client;
 
 use crate::operator::registrar::TrialAgent;
@@ -58,8 +57,8 @@ pub(crate) async fn leader(endpoints: &[&str]) -> Result<Option<u64>, Failure> {
         .map(|&endpoint| endpoint.to_owned())
         .collect();
     let client = Client::new(&endpoints, None, None, Duration::from_secs(10))?;
-    let status: ClusterStatus = client.get("/status").await?.read()?;
-    Ok(status.leader)
+    let status = client.status().await?.value;
+    Ok(status.leader.map(|leader| leader.0))
 }
 
 /// Renders the commands, with comments.

@@ -3,7 +3,6 @@
 //! They are guests of the first one, so no other proposal asks them or waits for them, even if the command is killed
 //! before it can remove them. Their keys are never stored.
 
-use aegis_answers::ClusterStatus;
 use aegis_client::{Client, CommandSigner, NewAgent, Signer, SigningRules};
 use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
@@ -187,6 +186,6 @@ fn count<T>(items: &[T]) -> u64 {
 
 /// The level that the cluster is at.
 pub(crate) async fn level(client: &Client) -> Result<u32, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let status = client.status().await?.value;
     Ok(status.level()?.number)
 }

@@ -1,5 +1,6 @@
 //! Compares the nodes' clocks with this machine's. The nodes cannot notice an error that all of them have.
 
+use aegis_answers::Time;
 use jiff::SignedDuration;
 
 use super::{Examination, Finding};
@@ -14,7 +15,7 @@ pub(super) fn nodes_ahead(examined: &Examination<'_>) -> SignedDuration {
     // Older nodes do not report their time. It is at least that of their last write, unless an alarm says otherwise.
     let mut alarms = examined.nodes.iter().flat_map(|node| &node.alarms);
     let was_corrected = alarms.any(|alarm| alarm.code == "ledger_time_ahead");
-    let written = examined.status.ledger_time;
+    let written = examined.status.ledger_time.map(Time::timestamp);
     let written = written.filter(|time| *time > examined.now && !was_corrected);
     let time = times.get(times.len() / 2).copied().or(written);
     let ahead = time.map(|time| time.duration_since(examined.now));

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::{ClusterStatus, CommitteeOverview, NodeReading, RemedyCommand};
+use aegis_answers::RemedyCommand;
+use aegis_answers::committee::CommitteeOverview;
+use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_ledger::SeatName;
 
 use super::{Examination, Finding, metrics};
 use crate::cluster::spare_seats;
@@ -55,7 +58,10 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
         .iter()
         .flat_map(|committee| &committee.silent_seats);
     let findings = silent.map(|seat| {
-        let holder = status.members.iter().find(|member| member.name == *seat);
+        let holder = status
+            .members
+            .iter()
+            .find(|member| member.name == seat.as_str());
         let problem = format!("no node that answers has the key of the committee's seat {seat}");
         Finding::new("seat_silent", problem, &remedy)
             .since(holder.and_then(|holder| holder.silent_since))
@@ -66,7 +72,7 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
 
 /// Whether a node that answers may have got a seat a moment ago: it seems to have none, or the node that described the
 /// committee already knows that it has this one.
-fn may_be_held(examined: &Examination<'_>, name: &str) -> bool {
+fn may_be_held(examined: &Examination<'_>, name: &SeatName) -> bool {
     let seats = examined
         .committee
         .map_or(&[][..], |committee| &committee.members);
@@ -76,10 +82,10 @@ fn may_be_held(examined: &Examination<'_>, name: &str) -> bool {
         .iter()
         .filter(|member| !member.is_silent());
     answering.any(|member| {
-        let mut others = seats.iter().filter(|seat| seat.name != name);
+        let mut others = seats.iter().filter(|seat| seat.name != *name);
         let has_this = seats
             .iter()
-            .any(|seat| seat.name == name && seat.node == Some(member.id));
+            .any(|seat| seat.name == *name && seat.node == Some(member.id));
         has_this || !others.any(|seat| seat.node == Some(member.id))
     })
 }
@@ -87,7 +93,7 @@ fn may_be_held(examined: &Examination<'_>, name: &str) -> bool {
 fn uncertified(examined: &Examination<'_>) -> Option<Finding> {
     // A node that is cut off waits for certificates that exist already.
     let mut nodes = examined.nodes.iter();
-    let asked = nodes.find(|node| node.id == examined.status.node_id)?;
+    let asked = nodes.find(|node| node.id == examined.status.node_id.0)?;
     let waiting_s = *asked.metrics.get(metrics::COMMITTEE_WAITING)?;
     (waiting_s > UNCERTIFIED_S).then(|| {
         Finding::new(
@@ -157,7 +163,7 @@ fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> 
     let holders = committee
         .members
         .iter()
-        .filter_map(|seat| examined.member(seat.node?));
+        .filter_map(|seat| examined.status.member(seat.node?));
     for zone in holders.filter_map(|holder| holder.zone.as_deref()) {
         let seats = zones.entry(zone).or_default();
         *seats = seats.saturating_add(1);

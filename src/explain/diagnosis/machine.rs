@@ -1,6 +1,7 @@
 //! Finds problems of one node and its machine.
 
-use aegis_answers::{NodeReading, RemedyCommand};
+use aegis_answers::RemedyCommand;
+use aegis_answers::node::NodeReading;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{DAY_S, Finding, metrics};

@@ -1,6 +1,8 @@
 //! Finds a missing leader, and members that are silent or slow.
 
-use aegis_answers::{ClusterNode, ClusterStatus, NodeReading, RemedyCommand};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::{Member, NodeNumber};
+use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::SignedDuration;
 
 use super::machine::has_alarm;
@@ -13,7 +15,7 @@ const REPAIR_NETWORK: &str = "repair the network between the nodes; `aegis_peer_
 
 pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     let members = examined.status.members.iter().flat_map(|member| {
-        let reading = examined.nodes.iter().find(|node| node.id == member.id);
+        let reading = examined.nodes.iter().find(|node| node.id == member.id.0);
         let found = match member.is_silent() {
             true => [silent(examined, member, reading), None, None],
             false => [
@@ -29,7 +31,7 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
 }
 
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
-    let since = examined.status.leaderless_since?;
+    let since = examined.status.leaderless_since?.timestamp();
     let remedy = format!(
         "bring back more than half of the voting nodes; if their disks are lost for good, see {}",
         RemedyCommand::RestoreHelp
@@ -39,7 +41,7 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
 
 fn silent(
     examined: &Examination<'_>,
-    member: &ClusterNode,
+    member: &Member,
     reading: Option<&NodeReading>,
 ) -> Option<Finding> {
     let finding = match reading {
@@ -68,12 +70,12 @@ fn silent(
 }
 
 /// Says how to get a silent member back, or to do without it.
-fn revival(examined: &Examination<'_>, member: &ClusterNode) -> String {
+fn revival(examined: &Examination<'_>, member: &Member) -> String {
     let start = format!(
         "start it again, or run {} in its folder",
         RemedyCommand::ExamineNode
     );
-    let (id, new) = (member.id, examined.unused_id);
+    let (id, new) = (member.id.0, examined.unused_id);
     let remove = RemedyCommand::RemoveNode { id };
     let create = format!(
         "create a node with {} (change the host if the machine is lost too), start it",
@@ -124,7 +126,7 @@ fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
     has_zones.then_some(RemedyCommand::ZONE)
 }
 
-fn host(member: &ClusterNode) -> &str {
+fn host(member: &Member) -> &str {
     let address = &member.api_address;
     let host = address
         .rsplit_once(':')
@@ -132,9 +134,9 @@ fn host(member: &ClusterNode) -> &str {
     host.trim_matches(['[', ']'])
 }
 
-fn api_fault(examined: &Examination<'_>, member: &ClusterNode) -> Option<Finding> {
+fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
     let address = &member.api_address;
-    Some(match examined.api_faults.get(&member.id)? {
+    Some(match examined.api_faults.get(&member.id.0)? {
         ApiFault::Unreachable(reason) => Finding::new(
             "api_unreachable",
             format!("its API does not answer this machine: {reason}"),
@@ -159,7 +161,7 @@ fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
     let peers = node
         .silent_peers
         .iter()
-        .filter_map(|id| examined.member(*id));
+        .filter_map(|id| examined.status.member(NodeNumber(*id)));
     let running = peers.filter(|peer| !peer.is_silent());
     let names: Vec<_> = running.map(|peer| &*peer.name).collect();
     let problem = match names.as_slice() {
@@ -175,7 +177,7 @@ fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
     Some(Finding::new("link_down", problem, REPAIR_NETWORK).provisional(true))
 }
 
-fn behind(member: &ClusterNode, reading: Option<&NodeReading>) -> Option<Finding> {
+fn behind(member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
     let lag = member.lag?;
     let lag_max = reading.and_then(|node| setting(node, "raft.promote_lag_max"));
     let is_behind = f64::from(u32::try_from(lag).unwrap_or(u32::MAX)) > lag_max.unwrap_or(LAG_MAX);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::NodeReading;
+use aegis_answers::node::NodeReading;
 
 pub(super) const BACKUP_SAVED: &str = "aegis_backup_last_success_timestamp_seconds";
 pub(super) const CERTIFICATE_ENDS: &str = "aegis_certificate_end_timestamp_seconds";

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{ClusterNode, NodeReading, RemedyCommand};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::{Member, NodeNumber};
+use aegis_answers::node::NodeReading;
 
 use super::{Examination, Finding, differences, metrics};
 
@@ -66,11 +68,11 @@ fn differing_tokens(nodes: &[NodeReading]) -> Option<Finding> {
 /// Finds an election timeout that is too short for the network and the disks: followers would replace a healthy leader.
 fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     // A distant or slow node without a vote delays no election.
-    let members = &examined.status.members;
-    let votes = |id: u64| {
-        members
-            .iter()
-            .any(|member| member.id == id && member.votes())
+    let votes = |id| {
+        examined
+            .status
+            .member(NodeNumber(id))
+            .is_some_and(Member::votes)
     };
     let voters = examined.nodes.iter().filter(|node| votes(node.id));
     let timeouts = voters
@@ -102,7 +104,7 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     })
 }
 
-fn even_voters(examined: &Examination<'_>, voters: &[&ClusterNode]) -> Option<Finding> {
+fn even_voters(examined: &Examination<'_>, voters: &[&Member]) -> Option<Finding> {
     let count = voters.len();
     (count > 0 && count.is_multiple_of(2)).then(|| {
         Finding::new(
@@ -158,7 +160,7 @@ fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
 }
 
 /// Finds a zone whose loss stops a cluster that is spread over several zones.
-fn dominant_zone(examined: &Examination<'_>, voters: &[&ClusterNode]) -> Option<Finding> {
+fn dominant_zone(examined: &Examination<'_>, voters: &[&Member]) -> Option<Finding> {
     let zones = voters.iter().filter_map(|voter| voter.zone.as_deref());
     let votes = |zone: &str| zones.clone().filter(|other| *other == zone).count();
     let largest = zones.clone().max_by_key(|zone| votes(zone))?;
@@ -166,7 +168,8 @@ fn dominant_zone(examined: &Examination<'_>, voters: &[&ClusterNode]) -> Option<
     let old = voters
         .iter()
         .rfind(|voter| voter.zone.as_deref() == Some(largest))?
-        .id;
+        .id
+        .0;
     let new = examined.unused_id;
     (is_spread && 2 * votes(largest) >= voters.len()).then(|| {
         Finding::new(

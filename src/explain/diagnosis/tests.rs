@@ -1,6 +1,9 @@
 //! The findings that real nodes cannot cause in a short test. `tests/it/doctor.rs` causes the others.
 
-use aegis_answers::Alarm;
+use aegis_answers::Time;
+use aegis_answers::cluster::MemberState;
+use aegis_answers::node::Alarm;
+use aegis_ledger::LedgerTime;
 use serde_json::json;
 
 use super::*;
@@ -23,10 +26,11 @@ fn findings_with(
 ) -> Vec<Finding> {
     let members = (1..=4).map(|id| {
         json!({"id": id, "name": format!("node-{id}"), "role": if id < 4 { "voter" } else { "learner" },
-            "state": "following", "api_address": "h:1", "lag": 0})
+            "state": "following", "peer_address": "h:2", "api_address": "h:1", "lag": 0})
     });
     let status = json!({
-        "cluster_id": "c", "cluster_name": "demo", "incarnation": 0, "node_id": 1, "role": "leader", "leader": 1,
+        "cluster_id": aegis_crypto::Digest::ZERO, "cluster_name": "demo", "incarnation": 0, "node_id": 1,
+        "node_name": "node-1", "role": "leader", "leader": 1, "committed_index": 1, "free_bytes": 1,
         "term": 1, "last_index": 1, "applied_index": 1, "members": members.collect::<Vec<_>>(), "proposals": {},
         "version": "1", "alarms": [],
     });
@@ -145,7 +149,9 @@ fn wrong_clocks_of_all_nodes_date_no_finding_in_the_future() {
 #[test]
 fn the_clocks_of_older_nodes_are_judged_by_their_last_write() {
     let written = |hours| {
-        findings(|status, _| status.ledger_time = Some(NOW + SignedDuration::from_hours(hours)))
+        let time = NOW + SignedDuration::from_hours(hours);
+        let time = Time(LedgerTime(time.as_millisecond().unsigned_abs()));
+        findings(|status, _| status.ledger_time = Some(time))
     };
     assert_eq!(
         written(5)[0].problem,
@@ -158,13 +164,13 @@ fn the_clocks_of_older_nodes_are_judged_by_their_last_write() {
 fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
     let key = aegis_crypto::Jwk::from(aegis_crypto::SecretKey::from_seed(&[1; 32]).public());
     for (state, holder, is_provisional) in [
-        ("silent", None, false),
-        ("following", None, true),
+        (MemberState::Silent, None, false),
+        (MemberState::Following, None, true),
         // The node that described the committee knows more than the one that gave the status.
-        ("following", Some(4), true),
+        (MemberState::Following, Some(4), true),
     ] {
         let seats = (1..).zip([Some(1), Some(2), Some(3), holder]).map(|(seat, node)| {
-            json!({"seat": seat, "name": format!("node-{seat}"), "public_key": key, "kid": "", "node": node})
+            json!({"seat": seat, "name": format!("node-{seat}"), "public_key": key, "kid": key.public_key().kid(), "node": node})
         });
         let committee = json!({
             "epoch": 0, "since": 1, "n": 4, "tolerates": 1, "quorum": 3, "members": seats.collect::<Vec<_>>(),
@@ -174,14 +180,14 @@ fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
             Some(&serde_json::from_value(committee).unwrap()),
             |status, _| {
                 status.committee = serde_json::from_value(summary).unwrap();
-                status.members[3].state = state.to_owned();
+                status.members[3].state = state.into();
             },
         );
         let silent = found.iter().find(|finding| finding.code == "seat_silent");
         assert_eq!(
             silent.unwrap().is_provisional,
             is_provisional,
-            "{state} {holder:?}"
+            "{state:?} {holder:?}"
         );
     }
 }

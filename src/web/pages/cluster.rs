@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{ApiPath, committee, node};
-use aegis_answers::{ClusterReadings, ClusterStatus, CommitteeOverview};
+use aegis_answers::cluster::MemberState;
+use aegis_answers::node::ClusterStatus;
+use aegis_answers::{committee, node};
 use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
 use askama::Template;
 use jiff::Timestamp;
@@ -62,17 +63,10 @@ pub(super) async fn page(
     status: ClusterStatus,
 ) -> Result<HtmlPage, ApiError> {
     // Older nodes do not have this route.
-    let readings: Option<ClusterReadings> =
-        read_if_visible(api, ApiPath::new(node::READINGS.template()).target()).await?;
+    let readings = read_if_visible(api, node::READINGS.target()).await?;
     let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
-    let committee: Option<CommitteeOverview> = match status.committee {
-        Some(_) => {
-            read_if_visible(
-                api,
-                ApiPath::new(committee::READ.template()).target().stale(),
-            )
-            .await?
-        }
+    let committee = match status.committee {
+        Some(_) => read_if_visible(api, committee::READ.target().stale()).await?,
         None => None,
     };
     let now = Timestamp::now();
@@ -88,9 +82,9 @@ pub(super) async fn page(
     let nodes = status.members.iter().map(|member| NodeRow {
         name: member.name.clone(),
         role: status_text(member.shown_role()),
-        mark: match member.state.as_str() {
-            "silent" => "is late",
-            "unknown" => "is off",
+        mark: match member.state.known() {
+            Some(MemberState::Silent) => "is late",
+            Some(MemberState::Unknown) => "is off",
             _ => "is",
         },
         state: status_text(&member.state),

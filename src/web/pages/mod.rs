@@ -14,8 +14,7 @@ mod result;
 mod search;
 mod text;
 
-use aegis_answers::ClusterStatus;
-use aegis_answers::{ApiPath, node, proposals};
+use aegis_answers::{node, proposals};
 use aegis_explain::sentence;
 use aegis_ledger::ProposalType;
 use askama::Template;
@@ -43,13 +42,12 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (id, None | Some("count.csv")) if is_proposal(id) => MenuPlace::Decisions,
         _ => return None,
     };
-    let status: Option<ClusterStatus> =
-        match read(api, ApiPath::new(node::STATUS.template()).target()).await {
-            Ok(status) => Some(status),
-            // People must be able to join and to sign in before they may read anything.
-            Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
-            Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
-        };
+    let status = match read(api, node::STATUS.target()).await {
+        Ok(status) => Some(status),
+        // People must be able to join and to sign in before they may read anything.
+        Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
+        Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
+    };
     let shell = Shell::new(status.as_ref(), &request, place);
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
@@ -72,9 +70,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
 
 /// Renders the page for something that the cluster or the server has refused to do.
 pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, reason: &str) -> HtmlPage {
-    let status: Option<ClusterStatus> = read(api, ApiPath::new(node::STATUS.template()).target())
-        .await
-        .ok();
+    let status = read(api, node::STATUS.target()).await.ok();
     let shell = Shell::new(status.as_ref(), &request, MenuPlace::Elsewhere);
     let page = ProblemPage {
         shell,

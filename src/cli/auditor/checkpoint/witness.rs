@@ -5,7 +5,6 @@
 
 use std::time::Duration;
 
-use aegis_answers::ConsistencyProof;
 use aegis_client::Client;
 use aegis_client::others::{client_of_others, read_within, reason_of};
 use aegis_crypto::note::{CheckpointBody, Note};
@@ -27,7 +26,7 @@ const ATTEMPTS: usize = 3;
 
 /// Returns the log's newest checkpoint with the cosignature of each witness.
 pub(super) async fn cosign(client: &Client, witnesses: &[Url]) -> Result<Note, Failure> {
-    let head = client.get("/tlog/checkpoint").await?.body;
+    let head = client.tlog_checkpoint().await?;
     let mut note = Note::parse(&head).map_err(Failure::context("the node's checkpoint"))?;
     let body = CheckpointBody::parse(note.text());
     let size = body
@@ -112,8 +111,7 @@ async fn prove(client: &Client, from: u64, to: u64) -> Result<String, Failure> {
     if from == 0 || from == to {
         return Ok(String::new());
     }
-    let path = format!("/audit/consistency?from={from}&to={to}");
-    let proof: ConsistencyProof = client.get(&path).await?.read()?;
+    let proof = client.consistency_proof(from, Some(to)).await?.value;
     let lines = proof.proof.iter().map(|hash| STANDARD.encode(hash) + "\n");
     Ok(lines.collect())
 }

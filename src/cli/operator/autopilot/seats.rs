@@ -1,14 +1,16 @@
 //! The commands that move the committee seats of dead nodes. Only the agents can approve such a change.
 
-use aegis_answers::{ClusterStatus, CommitteeOverview, quoted};
+use aegis_answers::cluster::NodeNumber;
+use aegis_answers::node::ClusterStatus;
+use aegis_answers::quoted;
 use aegis_client::Client;
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
+use aegis_ledger::SeatName;
 
 use crate::connection::context::Context;
 use crate::connection::register::Register;
 use crate::operator::doctor::remedies::OperatorShell;
-use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 
 /// Returns a paragraph for each silent seat.
@@ -24,16 +26,16 @@ pub(super) async fn advice(
         return Ok(Vec::new());
     }
     if let Some(remedy) = lost_quorum_remedy(status) {
+        let names: Vec<_> = silent.iter().map(SeatName::as_str).collect();
         return Ok(vec![format!(
             "The committee certifies nothing, not even a change of itself, because the seats {} are silent: {}",
-            plain(&silent.join(", ")),
+            names.join(", "),
             shell.text(&remedy)
         )]);
     }
     let mut spare = spare_keys(context, client, status).await?.into_iter();
     let paragraphs = silent.iter().map(|seat| {
-        let seat = plain(seat);
-        let rotate = |key: &str| shell.command(&format!("aegis committee rotate-key {} {key}", quoted(&seat)));
+        let rotate = |key: &str| shell.command(&format!("aegis committee rotate-key {} {key}", quoted(seat.as_str())));
         let how = match spare.next() {
             Some((node, key)) => format!(
                 "propose to give the seat to node {node}:\n  {}",
@@ -57,20 +59,22 @@ async fn spare_keys(
     context: &Context<'_>,
     client: &Client,
     status: &ClusterStatus,
-) -> Result<Vec<(u64, String)>, Failure> {
+) -> Result<Vec<(NodeNumber, String)>, Failure> {
     let operator = context.global.token_file.as_deref().map(secret::parent);
     let Some(register) = operator.map(Register::read).transpose()?.flatten() else {
         return Ok(Vec::new());
     };
-    let committee: CommitteeOverview = client.get("/committee").await?.read()?;
+    let committee = client.committee().await?.value;
     let answering = status.members.iter().filter(|member| !member.is_silent());
     let mut answering: Vec<_> = answering.collect();
     answering.sort_by_key(|member| !member.votes());
     let spare = answering.into_iter().filter_map(|member| {
-        let key = register.nodes.get(&member.id)?.seat_key?;
+        let key = register.nodes.get(&member.id.0)?.seat_key?;
         // If a seat has the node's name and another key, the node's key was replaced, and must not return.
         let is_used = committee.members.iter().any(|seat| {
-            seat.public_key == key || seat.node == Some(member.id) || seat.name == member.name
+            seat.public_key == key
+                || seat.node == Some(member.id)
+                || seat.name.as_str() == member.name
         });
         (!is_used).then(|| (member.id, serde_json::json!(key).to_string()))
     });

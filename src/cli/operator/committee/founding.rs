@@ -8,11 +8,10 @@ use std::path::{Path, PathBuf};
 
 use aegis_client::Client;
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
-use aegis_crypto::{Digest, Jwk, Jws, SeatCount, SecretKey, Typ, jws};
+use aegis_crypto::{Jwk, Jws, SeatCount, SecretKey, Typ, jws};
 use aegis_files::secret;
 use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
 use clap::Args;
-use serde::Deserialize;
 
 use crate::auditor::founding_file;
 use crate::connection::context::Context;
@@ -48,15 +47,6 @@ pub(crate) struct FoundArgs {
 fn parse_seat(text: &str) -> Result<(String, Jwk), String> {
     let (name, key) = text.split_once('=').ok_or("write it as NAME=JWK")?;
     Ok((name.to_owned(), parse_jwk(key)?))
-}
-
-/// The current values that a founding statement must contain.
-#[derive(Deserialize)]
-struct FoundingValues {
-    incarnation: u64,
-    epoch: u64,
-    since: u64,
-    head: Digest,
 }
 
 pub(crate) async fn run(
@@ -147,7 +137,7 @@ pub(crate) async fn run(
     // Finds errors before the file is written.
     let founding = Founding::read(&genesis, &file.statements).map_err(Failure::failed)?;
     write(&file)?;
-    let answer = client.post_once("/committee/founding", &with_tables).await;
+    let answer = client.found_committee(&with_tables).await;
     let answer = answer.map_err(|error| {
         Failure::from(error).advise(format_args!(
             "if the cluster has changed since the first signature, remove {shown} and start again"
@@ -173,7 +163,7 @@ async fn draft(
     genesis: &Genesis,
     seats: Vec<(String, Jwk)>,
 ) -> Result<FoundingClaims, Failure> {
-    let draft: FoundingValues = client.get("/committee/founding").await?.read()?;
+    let draft = client.founding_draft().await?;
     Ok(FoundingClaims {
         aud: genesis.cluster_id(),
         incarnation: draft.incarnation,

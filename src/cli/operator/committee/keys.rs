@@ -3,7 +3,6 @@
 
 use std::fmt::Write as _;
 
-use aegis_answers::{ClusterStatus, CommitteeOverview};
 use aegis_client::Client;
 use aegis_crypto::note::SeatKeys;
 use aegis_crypto::{Digest, Jwk, SeatCount};
@@ -27,8 +26,8 @@ pub(super) async fn run(
     client: &Client,
     roots: &TrustRoots,
 ) -> Result<(), Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
-    let committee: CommitteeOverview = client.get("/committee").await?.read()?;
+    let status = client.status().await?.value;
+    let committee = client.committee().await?.value;
     let (cluster, seats): (Digest, Vec<(String, Jwk)>) = match roots.epochs()? {
         Some(epochs) => {
             let known = epochs.committee(committee.epoch).map_err(Failure::failed)?;
@@ -37,12 +36,9 @@ pub(super) async fn run(
             (epochs.cluster(), seats.collect())
         }
         None => {
-            let cluster = status.cluster_id.parse();
-            let seats = committee.members.into_iter();
-            (
-                cluster.map_err(Failure::context("the node's cluster id"))?,
-                seats.map(|seat| (seat.name, seat.public_key)).collect(),
-            )
+            let seats = committee.members.iter();
+            let seats = seats.map(|seat| (seat.name.to_string(), seat.public_key));
+            (status.cluster_id, seats.collect())
         }
     };
     let signers = CheckpointSigners::new(&cluster, status.incarnation, committee.epoch, seats)

@@ -6,10 +6,9 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
 use std::time::Duration;
 
-use aegis_answers::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_client::{Client, ClientError};
 use aegis_config::Config;
-use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
@@ -89,21 +88,17 @@ async fn is_closed(address: SocketAddr) -> bool {
 
 /// Asks the running node for its alarms.
 async fn alarms(address: SocketAddr, authority: &Path) -> Result<Vec<Alarm>, Failure> {
-    #[derive(Deserialize)]
-    struct Liveness {
-        alarms: Vec<Alarm>,
-    }
     let unreadable = Failure::context(format!("cannot read {}", authority.display()));
     let authority = fs::read(authority).map_err(unreadable)?;
     let ask = async |scheme: &str| {
         let endpoints = [format!("{scheme}://{address}")];
         let client = Client::new(&endpoints, None, Some(&authority), ANSWER_TIMEOUT)?;
-        client.get_root("/livez").await?.read::<Liveness>()
+        client.liveness().await
     };
     match ask("http").await {
-        Ok(liveness) => Ok(liveness.alarms),
+        Ok(liveness) => Ok(liveness.value.alarms),
         Err(error) if error.refusal() == Some("https_required") => match ask("https").await {
-            Ok(liveness) => Ok(liveness.alarms),
+            Ok(liveness) => Ok(liveness.value.alarms),
             // The node has just answered. Its certificate may be for a public name, and not for this address.
             Err(ClientError::Unreachable { .. }) => Ok(Vec::new()),
             Err(error) => Err(Failure::new(Exit::Negative, error)),

@@ -3,7 +3,8 @@
 use std::env;
 use std::path::Path;
 
-use aegis_answers::{ClusterStatus, RemedyCommand, quoted};
+use aegis_answers::node::ClusterStatus;
+use aegis_answers::{RemedyCommand, quoted};
 use aegis_files::secret;
 
 use crate::connection::context::{DEFAULT_ENDPOINT, Global};
@@ -65,7 +66,7 @@ impl OperatorShell {
 
     /// Returns a number that no node has had. Only the operator's folder knows the numbers of removed nodes.
     pub(crate) fn unused_id(&self, status: &ClusterStatus) -> Option<u64> {
-        let members = status.members.iter().map(|member| member.id);
+        let members = status.members.iter().map(|member| member.id.0);
         members.fold(self.last_id?, u64::max).checked_add(1)
     }
 

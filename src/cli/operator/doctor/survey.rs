@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::{
-    ClusterNode, ClusterReadings, ClusterStatus, CommitteeOverview, NodeReading, RemedyCommand,
-};
-use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::Member;
+use aegis_answers::committee::CommitteeOverview;
+use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_client::{Answer, Client, ClientError};
 use aegis_explain::{ApiFault, Diagnosis, Examination};
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -27,7 +28,7 @@ pub(super) struct Survey {
 
 /// What a member has answered this machine.
 struct NodeVisit {
-    member: ClusterNode,
+    member: Member,
     /// Whether the member's address is among the endpoints. Other members may be behind a load balancer.
     is_named: bool,
     report: Result<NodeReport, ApiFault>,
@@ -36,7 +37,6 @@ struct NodeVisit {
 impl Survey {
     pub(super) async fn take(client: &Client) -> Result<Self, Failure> {
         let (client, first) = any_status(client).await?;
-        let first: ClusterStatus = first.read()?;
         let (reports, relayed) =
             tokio::join!(read_nodes(&client, &first.members), relayed(&client));
         let visits = first.members.iter().zip(reports).map(|(member, report)| {
@@ -51,7 +51,7 @@ impl Survey {
         let reports = visits.iter().filter_map(|visit| visit.report.as_ref().ok());
         let status = best_status(&first, reports.map(|report| &report.status));
         let committee = match first.committee {
-            Some(_) => Some(client.get("/committee?consistency=stale").await?.read()?),
+            Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
         Ok(Self {
@@ -65,7 +65,7 @@ impl Survey {
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
         let (mut nodes, mut api_faults) = (Vec::new(), BTreeMap::new());
         for visit in &self.visits {
-            let id = visit.member.id;
+            let id = visit.member.id.0;
             let relayed = self.relayed.iter().find(|node| node.id == id).cloned();
             match &visit.report {
                 Ok(report) => {
@@ -117,7 +117,7 @@ impl Survey {
 }
 
 /// Reads the status of any endpoint. If one refuses the token, the others may still accept it.
-async fn any_status(client: &Client) -> Result<(Client, NodeAnswer), Failure> {
+async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), Failure> {
     let mut answer = first_status(client).await;
     for endpoint in client.endpoints().skip(1) {
         if answer
@@ -137,16 +137,17 @@ async fn any_status(client: &Client) -> Result<(Client, NodeAnswer), Failure> {
 }
 
 async fn relayed(client: &Client) -> Vec<NodeReading> {
-    let answer = client.get("/status/nodes").await;
     // An older node does not have this route. The diagnosis then has to do without these readings.
-    let readings = answer.and_then(|answer| answer.read::<ClusterReadings>());
-    readings.unwrap_or_default().nodes
+    let readings = client.readings().await;
+    readings
+        .map(|readings| readings.value.nodes)
+        .unwrap_or_default()
 }
 
 /// Accepts a report only if it comes from the member that was asked.
 fn checked(
     report: Result<NodeReport, ClientError>,
-    member: &ClusterNode,
+    member: &Member,
     cluster: &ClusterStatus,
 ) -> Result<NodeReport, ApiFault> {
     let report = report.map_err(|error| match error.refusal() {

@@ -3,12 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use aegis_answers::erasures;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use clap::Args;
 use serde::Serialize;
-use serde_json::value::RawValue;
 
 use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
@@ -18,7 +18,6 @@ use crate::connection::download::Download;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
 use crate::terminal::stop::unless_stopped;
-use crate::voter::acts::erasures::ALL_ERASURES;
 
 #[derive(Debug, Args)]
 pub(crate) struct SaveArgs {
@@ -145,7 +144,8 @@ async fn receive(
 
 /// Saves the orders to erase texts beside a snapshot, if there are any.
 async fn save_erasures(client: &Client, cluster: Digest, snapshot: &Path) -> Result<(), Failure> {
-    let orders: Vec<Box<RawValue>> = match client.all(ALL_ERASURES, "erasures").await {
+    let all = erasures::LIST.target().largest_pages();
+    let orders = match client.fetch_all(&all).await {
         // An older node has no such orders.
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
         orders => orders?,

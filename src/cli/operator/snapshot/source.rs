@@ -6,11 +6,10 @@
 
 use std::time::Duration;
 
-use aegis_client::{AnswerStream, Client, ClientError, NodeAnswer};
+use aegis_answers::node::ClusterStatus;
+use aegis_client::{Answer, AnswerStream, Client, ClientError};
 use aegis_crypto::Digest;
 use futures::future::join_all;
-use serde::Deserialize;
-use serde_json::json;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
@@ -34,12 +33,6 @@ pub(super) struct SnapshotSource {
     index_min: u64,
 }
 
-#[derive(Deserialize)]
-struct ClusterIdentity {
-    cluster_id: Digest,
-    incarnation: u64,
-}
-
 impl SnapshotSource {
     /// Chooses a node that is up to date. If there is none, it chooses the node with the newest state, but only if
     /// the user allows it or has named only one endpoint.
@@ -49,8 +42,8 @@ impl SnapshotSource {
         allows_stale: bool,
     ) -> Result<Self, Failure> {
         let patience = Duration::from_secs(context.global.timeout);
-        let unconfirmed = match client.get("/status?consistency=linearizable").await {
-            Ok(status) => return Self::new(client.only(&status.endpoint, patience)?, &status),
+        let unconfirmed = match client.linearizable_status().await {
+            Ok(status) => return Self::new(client.only(&status.raw.endpoint, patience)?, &status),
             Err(error) if error.is_unanswered() => error,
             Err(error) => return Err(error.into()),
         };
@@ -62,7 +55,7 @@ impl SnapshotSource {
         }
         let survivors = client.endpoints().map(|endpoint| async move {
             let node = client.only(endpoint, patience)?;
-            let status = node.get("/status?consistency=stale").await?;
+            let status = node.reading_stale().status().await?;
             Ok::<_, Failure>(Self {
                 is_stale: true,
                 ..Self::new(node, &status)?
@@ -78,15 +71,14 @@ impl SnapshotSource {
             })
     }
 
-    fn new(node: Client, status: &NodeAnswer) -> Result<Self, Failure> {
-        let cluster: ClusterIdentity = status.read()?;
+    fn new(node: Client, status: &Answer<ClusterStatus>) -> Result<Self, Failure> {
         Ok(Self {
             node,
-            endpoint: status.endpoint.clone(),
-            cluster_id: cluster.cluster_id,
-            incarnation: cluster.incarnation,
+            endpoint: status.raw.endpoint.clone(),
+            cluster_id: status.cluster_id,
+            incarnation: status.incarnation,
             is_stale: false,
-            index_min: known_index(status.index, &status.endpoint)?,
+            index_min: known_index(status.raw.index, &status.raw.endpoint)?,
         })
     }
 
@@ -96,14 +88,10 @@ impl SnapshotSource {
         &self,
         context: &mut Context<'_>,
     ) -> Result<(AnswerStream, u64), Failure> {
-        let path = match self.is_stale {
-            true => "/cluster/snapshot?consistency=stale",
-            false => "/cluster/snapshot?consistency=linearizable",
-        };
         let (began, mut is_told) = (Instant::now(), false);
         let timeout = Duration::from_secs(context.global.timeout);
         loop {
-            let (reason, patience) = match self.node.stream(path).await {
+            let (reason, patience) = match self.node.snapshot(self.is_stale).await {
                 Ok(stream) => match known_index(stream.index(), &self.endpoint)? {
                     index if index >= self.index_min => return Ok((stream, index)),
                     index => {
@@ -136,7 +124,7 @@ impl SnapshotSource {
 
     /// Tells the node that the backup is checked and on disk, which renews the metric behind the alert about backups.
     pub(super) async fn report_saved(&self) -> Result<(), ClientError> {
-        match self.node.post("/cluster/backups", &json!({})).await {
+        match self.node.report_backup().await {
             // An older node has no such route, and counts the download instead.
             Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(()),
             answer => answer.map(drop),

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use aegis_answers::{Absence, ClusterNode, ClusterStatus};
-use aegis_client::{Client, ClientError, FetchedPage};
+use aegis_answers::cluster::{Absence, Member};
+use aegis_answers::node::ClusterStatus;
+use aegis_answers::results::{Decision, DecisionList};
+use aegis_client::{Client, ClientError};
 use aegis_explain::time::local;
 use futures::future::join_all;
 use jiff::{SignedDuration, Timestamp};
-use serde::Deserialize;
 
 use crate::terminal::console::plain;
 
@@ -18,13 +19,6 @@ const DECISIONS_READ: usize = 500;
 const VOTES_NAMED_MAX: usize = 10;
 /// The timeout for a request to another node.
 const PATIENCE: Duration = Duration::from_secs(1);
-
-#[derive(Deserialize)]
-struct EndedVote {
-    proposal_id: String,
-    outcome: String,
-    closed_at: Timestamp,
-}
 
 /// Returns a paragraph about the absences of the last day, or an empty text.
 pub(super) async fn describe(
@@ -45,8 +39,10 @@ pub(super) async fn describe(
         return Ok(String::new());
     }
     // The status must also be shown while there is no leader.
-    let path = format!("/decisions?limit={DECISIONS_READ}");
-    let decisions = client.reading_stale().get(&path).await?.part("decisions")?;
+    let decisions = client
+        .reading_stale()
+        .decisions(DECISIONS_READ, None)
+        .await?;
     let lines = away.iter().map(|(member, absence)| {
         format!(
             "{} did not answer node {} from {} to {}; {}",
@@ -60,7 +56,7 @@ pub(super) async fn describe(
     Ok(format!("\n\n{}", lines.collect::<Vec<_>>().join("\n")))
 }
 
-fn away(status: &ClusterStatus) -> Vec<(&ClusterNode, Absence)> {
+fn away(status: &ClusterStatus) -> Vec<(&Member, Absence)> {
     let oldest = Timestamp::now() - SHOWN_FOR;
     let members = status.members.iter();
     let away = members.filter_map(|member| Some((member, member.last_absence?)));
@@ -74,27 +70,24 @@ async fn other_statuses(client: &Client, status: &ClusterStatus) -> Vec<ClusterS
     let others = members.filter(|member| member.id != status.node_id && !member.is_silent());
     let endpoints = others.map(|member| client.endpoint_of(&member.api_address));
     let named = endpoints.filter(|endpoint| client.endpoints().any(|named| named == endpoint));
-    let asked = named.map(async |endpoint| {
-        client
-            .only(&endpoint, PATIENCE)?
-            .get("/status")
-            .await?
-            .read()
-    });
-    join_all(asked).await.into_iter().flatten().collect()
+    let asked = named.map(async |endpoint| client.only(&endpoint, PATIENCE)?.status().await);
+    let answers = join_all(asked).await.into_iter().flatten();
+    answers.map(|answer| answer.value).collect()
 }
 
 /// Names the votes that ended during an absence. `decisions` has the newest ones first.
-fn ended_during(absence: Absence, decisions: &FetchedPage<EndedVote>) -> String {
-    let during = |vote: &&EndedVote| (absence.from..=absence.until).contains(&vote.closed_at);
-    let ended: Vec<_> = decisions.items.iter().filter(during).collect();
+fn ended_during(absence: Absence, decisions: &DecisionList) -> String {
+    let during =
+        |vote: &&Decision| (absence.from..=absence.until).contains(&vote.closed_at.timestamp());
+    let ended: Vec<_> = decisions.decisions.iter().filter(during).collect();
     let oldest = decisions
-        .items
+        .decisions
         .last()
         .filter(|_| decisions.next_cursor.is_some());
-    let is_complete = oldest.is_none_or(|oldest| oldest.closed_at < absence.from);
+    let is_complete = oldest.is_none_or(|oldest| oldest.closed_at.timestamp() < absence.from);
     let named = ended.iter().take(VOTES_NAMED_MAX);
-    let named = named.map(|vote| format!("{} {}", plain(&vote.proposal_id), plain(&vote.outcome)));
+    let named =
+        named.map(|vote| format!("{} {}", vote.proposal_id, plain(&vote.outcome.to_string())));
     let named = named.collect::<Vec<_>>().join(", ");
     let more = ended.len().saturating_sub(VOTES_NAMED_MAX);
     match (ended.is_empty(), is_complete) {
@@ -117,13 +110,15 @@ mod tests {
         let second = |second| Timestamp::from_second(second).unwrap();
         let (from, until) = (second(10), second(30));
         let text = |closed: std::ops::Range<i64>, has_older: bool| {
-            let items = closed.rev().map(|at| EndedVote {
-                proposal_id: format!("prop_{at}"),
-                outcome: "approved".to_owned(),
-                closed_at: second(at),
+            let decisions = closed.rev().map(|at| {
+                serde_json::json!({
+                    "ordinal": at, "proposal_id": format!("prop_{at}"), "title": "", "outcome": "approved", "round": 1,
+                    "closed_at": second(at), "index": at, "certified": true,
+                    "votes": {"for": 1, "against": 0, "abstain": 0, "total": 1},
+                })
             });
-            let page = FetchedPage {
-                items: items.collect(),
+            let page = DecisionList {
+                decisions: serde_json::from_value(decisions.collect()).unwrap(),
                 next_cursor: has_older.then(String::new),
             };
             ended_during(Absence { from, until }, &page)

@@ -3,14 +3,17 @@
 //! One agent sends a request. Two others read and approve it as soon as they know its id. Then the certificate is
 //! verified against the genesis document. The measured time includes all of this, also the signing.
 
+use std::time::Duration;
+
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, VoterInput};
 use aegis_crypto::Digest;
+use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Choice, Outcome};
 use aegis_verify::Epochs;
 use clap::Args;
 use futures::try_join;
 use hdrhistogram::Histogram;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use serde_json::json;
 use tokio::time::Instant;
 
@@ -27,6 +30,8 @@ use crate::tools::temporary::{TemporaryAgent, TemporaryAgents};
 pub(super) const AGENTS: u32 = 4;
 /// The number of approvals before the measurement begins. They fill the nodes' caches.
 const WARMUP: u32 = 20;
+/// How long a node may delay its answer while an approval is pending.
+const WAIT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Args)]
 pub(crate) struct ApprovalBenchArgs {
@@ -110,13 +115,6 @@ struct AskedApproval {
     document: Digest,
 }
 
-/// The fields of an approval that are read.
-#[derive(Deserialize)]
-struct ApprovalFields {
-    status: String,
-    certificate: Option<String>,
-}
-
 impl ApprovalMeasurement<'_> {
     async fn run(&self, approvals: u32, open: u32) -> Result<ApprovalRun, Failure> {
         let mut times = [(); 3].map(|()| histogram());
@@ -168,11 +166,10 @@ impl ApprovalMeasurement<'_> {
 
     /// Waits for an approval's certificate, and verifies it.
     async fn certified(&self, asked: &AskedApproval) -> Result<(), Failure> {
-        let path = format!("/approvals/{}?wait=30s", asked.id);
         let certificate = loop {
-            let told: ApprovalFields = self.client.get(&path).await?.read()?;
-            if told.status != "pending" {
-                break told.certificate.unwrap_or_default();
+            let approval = self.client.approval_on_change(&asked.id, WAIT).await?.value;
+            if approval.status != ApprovalStatus::Pending {
+                break approval.certificate.unwrap_or_default();
             }
         };
         let decision = self
@@ -202,7 +199,7 @@ async fn approve(
     let vote = approver
         .signer()
         .vote(&ballot.form, &VoterInput::plain(Choice::For));
-    client.post_same("/votes", &vote).await?;
+    client.cast(&vote).await?;
     Ok(())
 }
 

@@ -7,14 +7,15 @@
 
 use std::time::Duration;
 
-use aegis_answers::{BallotForm, BatchResults, ClusterStatus, VoteBody};
-use aegis_client::{CheckedBallotForm, Client, VoterInput};
+use aegis_answers::proposals::BallotForm;
+use aegis_answers::votes::Vote;
+use aegis_answers::{agents, results};
+use aegis_client::{CheckedBallotForm, Client, ClientError, VoterInput};
 use aegis_ledger::{BATCH_MAX, Choice};
 use clap::Args;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use hdrhistogram::Histogram;
 use serde::Serialize;
-use serde_json::json;
 use tokio::time::Instant;
 
 use super::cpu::CpuTimes;
@@ -22,7 +23,6 @@ use super::load::histogram;
 use super::opened::OpenedProposals;
 use super::report::{Latencies, ms, show};
 use super::{PATIENCE, us};
-use crate::author::proposals::certificate_at;
 use crate::connection::context::Context;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -169,9 +169,7 @@ impl DecisionMeasurement<'_> {
                 self.cast(std::iter::once((&form, last)), 1).await?;
             }
             let voted = Instant::now();
-            // Only one node is asked. Asking the others every millisecond would slow down the measured decisions.
-            let path = format!("/proposals/{}/certificate?consistency=stale", form.proposal);
-            certificate_at(self.client, &path, PATIENCE, POLL).await?;
+            self.wait_for_certificate(&form).await?;
             let certified = Instant::now();
             let spans = [
                 opened - began,
@@ -195,7 +193,7 @@ impl DecisionMeasurement<'_> {
         }
         for node in self.nodes {
             // This read is linearizable: the node answers once it has applied all committed entries.
-            node.get("/agents?limit=1").await?;
+            node.fetch(&agents::LIST.target().with("limit", 1)).await?;
         }
         tokio::time::sleep(COUNTED_WITHIN).await;
         Ok(())
@@ -296,19 +294,34 @@ impl DecisionMeasurement<'_> {
             .await
     }
 
-    async fn send(&self, votes: Vec<VoteBody<'_>>) -> Result<(), Failure> {
+    async fn send(&self, votes: Vec<Vote<'_>>) -> Result<(), Failure> {
         if let [vote] = votes.as_slice() {
-            return Ok(self.client.post_same("/votes", vote).await.map(|_| ())?);
+            return Ok(self.client.cast(vote).await.map(|_| ())?);
         }
-        let body = json!({"votes": votes});
-        let answer = self.client.post_same("/votes/batch", &body).await?;
-        let results: BatchResults = answer.read()?;
+        let results = self.client.cast_batch(&votes).await?;
         Ok(results.all_succeeded("cast ballots")?)
+    }
+
+    /// Asks for the certificate at regular intervals. Only one node is asked, since asking the others every millisecond
+    /// would slow down the measured decisions.
+    async fn wait_for_certificate(&self, form: &BallotForm) -> Result<(), ClientError> {
+        let target = results::CERTIFICATE.of(&form.proposal).stale();
+        let deadline = Instant::now() + PATIENCE;
+        loop {
+            match self.client.fetch(&target).await {
+                Err(error)
+                    if error.refusal() == Some("not_certified") && Instant::now() < deadline =>
+                {
+                    tokio::time::sleep(POLL).await
+                }
+                answer => return answer.map(drop),
+            }
+        }
     }
 
     /// The number of certified closings.
     async fn certified(&self) -> Result<u64, Failure> {
-        let status: ClusterStatus = self.client.get("/status").await?.read()?;
+        let status = self.client.status().await?.value;
         let committee = status.committee.ok_or_else(|| {
             Failure::say(
                 Exit::Failed,

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use aegis_client::BASE;
+use aegis_answers::{BASE, votes};
 use bytes::Bytes;
 use futures::future::try_join_all;
 use hdrhistogram::Histogram;
@@ -215,9 +215,9 @@ impl LoadSettings<'_> {
 
     fn request(&self, target: &LoadTarget, body: &Bytes) -> Request<Full<Bytes>> {
         let path = if self.batch > 1 {
-            "/votes/batch"
+            votes::CAST_BATCH.template()
         } else {
-            "/votes"
+            votes::CAST.template()
         };
         Request::post(format!("{BASE}{path}"))
             .header(header::HOST, target.host.clone())

@@ -186,7 +186,7 @@ async fn bench(
 async fn wait_until_ready(endpoint: &str) -> Result<(), Failure> {
     let client = Client::new(&[endpoint.to_owned()], None, None, READY_TIMEOUT)?;
     let deadline = Instant::now() + READY_TIMEOUT;
-    while let Err(error) = client.get_root("/readyz").await {
+    while let Err(error) = client.readiness().await {
         if Instant::now() >= deadline {
             return Err(error.into());
         }

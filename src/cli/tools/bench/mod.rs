@@ -21,16 +21,18 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use aegis_answers::{Agent, ClusterNode, ClusterStatus, NodeReading};
+use aegis_answers::agents::Agent;
+use aegis_answers::cluster::Member;
+use aegis_answers::node::NodeReading;
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::bottleneck;
+use aegis_ledger::Standing;
 use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
 use crate::connection::readings::read_nodes;
-use crate::operator::agent;
 use crate::operator::registrar::Registrar;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -206,12 +208,15 @@ async fn measure(
 
 /// Returns the agents of earlier measurements, without guests, and the number of all other agents.
 async fn registered(client: &Client) -> Result<(Vec<String>, usize), Failure> {
-    let agents = agent::all(client).await?.into_iter();
-    let agents = agents.filter(|agent| agent.status != "removed");
-    let is_temporary = |agent: &Agent| agent.agent_id.starts_with(PREFIX);
+    let agents = client.agents().await?.into_iter();
+    let agents = agents.filter(|agent| agent.status != Standing::Removed);
+    let is_temporary = |agent: &Agent| agent.agent_id.as_str().starts_with(PREFIX);
     let (left, others): (Vec<_>, Vec<_>) = agents.partition(is_temporary);
     let left = left.into_iter().filter(|agent| agent.weight > 0);
-    Ok((left.map(|agent| agent.agent_id).collect(), others.len()))
+    Ok((
+        left.map(|agent| agent.agent_id.into()).collect(),
+        others.len(),
+    ))
 }
 
 async fn votes(
@@ -234,11 +239,7 @@ async fn votes(
         return save(path, &bodies);
     }
     let targets = targets(context, client, args.target).await?;
-    let members = client
-        .get("/status")
-        .await?
-        .read::<ClusterStatus>()?
-        .members;
+    let members = client.status().await?.value.members;
     let share = bodies.len().div_ceil(args.connections.len().max(1)).max(1);
     let mut runs = Vec::new();
     for (connections, bodies) in args.connections.iter().zip(bodies.chunks(share)) {
@@ -268,7 +269,7 @@ async fn votes(
     lines.try_for_each(|line| context.console.note(line))
 }
 
-async fn readings(client: &Client, members: &[ClusterNode]) -> Vec<NodeReading> {
+async fn readings(client: &Client, members: &[Member]) -> Vec<NodeReading> {
     let reports = read_nodes(client, members).await.into_iter();
     // A node that does not answer is not among the busy ones.
     reports.flatten().map(|report| report.reading()).collect()
@@ -290,11 +291,8 @@ async fn targets(
 
 /// The URL of the leader's API.
 async fn leader_of(client: &Client) -> Result<String, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
-    let leader = status
-        .members
-        .iter()
-        .find(|member| Some(member.id) == status.leader);
+    let status = client.status().await?.value;
+    let leader = status.leader.and_then(|leader| status.member(leader));
     let leader =
         leader.ok_or_else(|| Failure::say(Exit::Unreachable, "the cluster has no leader"))?;
     Ok(client.endpoint_of(&leader.api_address))

@@ -24,7 +24,6 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::AuditVerdictBody;
 use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
@@ -332,7 +331,7 @@ impl Demo<'_> {
                 .first()
                 .ok_or_else(|| Failure::say(Exit::Failed, "there are no nodes"))?;
             let node = client.only(&place.endpoint, READY_ASK)?;
-            while let Err(error) = node.get_root("/readyz").await {
+            while let Err(error) = node.readiness().await {
                 if Instant::now() >= deadline {
                     let late = format!(
                         "node {} was not ready after {} s",
@@ -392,7 +391,7 @@ impl Demo<'_> {
         let mut heads = Vec::new();
         for (place, client) in self.places.iter().zip(clients) {
             let node = client.only(&place.endpoint, READY_TIMEOUT)?;
-            let verdict: AuditVerdictBody = node.get("/audit/verify").await?.read()?;
+            let verdict = node.verify_audit().await?.value;
             if !verdict.valid {
                 return Err(Failure::say(
                     Exit::Negative,

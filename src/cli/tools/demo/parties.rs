@@ -2,16 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::analysis::{ComparedVoters, VoterClusters};
 use aegis_client::Client;
 
 use super::members::HouseVoter;
 use super::roll_calls::{BILLS, RollCalls};
-use crate::auditor::analysis::{self, ClustersAnswer, ComparisonArgs};
+use crate::auditor::analysis;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
 /// Only members who voted for or against at least 12 bills are compared.
-const MEMBERS: ComparisonArgs = ComparisonArgs {
+const MEMBERS: ComparedVoters = ComparedVoters {
+    proposals: BILLS.len(),
     min_answers: 12,
     voters: None,
     seed: None,
@@ -24,17 +26,16 @@ pub(super) async fn show(
     voters: &[HouseVoter],
     calls: &RollCalls,
 ) -> Result<(), Failure> {
-    let found = analysis::clusters(client, BILLS.len(), &MEMBERS, 2).await?;
-    let agreement = analysis::agreement(client, BILLS.len(), &MEMBERS).await?;
+    let found = client.voter_clusters(MEMBERS, 2).await?;
+    let picture = analysis::picture(client, MEMBERS, &found).await?;
     let parties = voters.iter().zip(&calls.members);
     let parties: BTreeMap<&str, &str> = parties
         .map(|(voter, member)| (voter.id.as_str(), member.party.as_str()))
         .collect();
     let (with, all) = with_their_party(&found, &parties);
     console.line(format_args!(
-        "\nWho agrees with whom: {all} members in two groups, found by their votes alone:\n\n{}\n\n\
-         {with} of {all} are in the same group as most of their party",
-        agreement.picture(&found)
+        "\nWho agrees with whom: {all} members in two groups, found by their votes alone:\n\n{picture}\n\n\
+         {with} of {all} are in the same group as most of their party"
     ))?;
     // This check is weak, since other roll calls may have more than two parties.
     if all > 0 && with.saturating_mul(2) < all {
@@ -47,7 +48,7 @@ pub(super) async fn show(
 }
 
 /// Returns how many members are in the same group as most of their party, and how many members there are.
-fn with_their_party(found: &ClustersAnswer, parties: &BTreeMap<&str, &str>) -> (usize, usize) {
+fn with_their_party(found: &VoterClusters, parties: &BTreeMap<&str, &str>) -> (usize, usize) {
     let mut counts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for group in &found.clusters {
         let mut here: BTreeMap<&str, usize> = BTreeMap::new();
@@ -71,8 +72,8 @@ mod tests {
 
     #[test]
     fn a_partys_group_is_the_one_with_most_of_its_members() {
-        let group = |ids: &[&str]| ids.iter().map(|id| (*id).to_owned()).collect();
-        let found = ClustersAnswer {
+        let group = |ids: &[&str]| ids.iter().map(|id| id.parse().unwrap()).collect();
+        let found = VoterClusters {
             clusters: vec![group(&["a", "b", "c", "x"]), group(&["d", "y"])],
             left_out: group(&["z"]),
             sample: None,

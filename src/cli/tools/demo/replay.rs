@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
-use aegis_answers::{AcceptedVote, Proposal, Results};
+use aegis_answers::proposals::{Proposal, ProposalQuery};
+use aegis_answers::results::ProposalResults;
 use aegis_client::{CheckedBallotForm, Client, VoterInput, certificate};
 use aegis_crypto::Digest;
-use aegis_ledger::{Choice, Genesis, Ordinal};
+use aegis_ledger::{AgentId, Choice, Genesis, Ordinal, Status};
 use aegis_verify::{Epochs, verify_checkpoint};
 use bytes::Bytes;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
@@ -14,14 +15,11 @@ use tokio::time::Instant;
 
 use super::members::HouseVoter;
 use super::roll_calls::{BILLS, RollCalls};
-use crate::author::proposals::ProposalQuery;
 use crate::terminal::console::Progress;
 use crate::terminal::failure::{Exit, Failure};
 
 /// How many ballots are sent at the same time.
 const IN_FLIGHT: usize = 48;
-/// How many votes a page of the vote log has.
-const PAGE: usize = 1_000;
 /// How long to wait for a certificate.
 const CERTIFY_TIMEOUT: Duration = Duration::from_secs(60);
 /// The pause before a node is asked again for a checkpoint.
@@ -49,7 +47,7 @@ pub(crate) struct Bill {
 #[derive(Clone, Debug)]
 pub(crate) struct DecidedBill {
     pub(crate) bill: Bill,
-    pub(crate) results: Results,
+    pub(crate) results: ProposalResults,
     pub(crate) proposal: Proposal,
 }
 
@@ -71,11 +69,11 @@ impl Replay<'_> {
             author: Some(author.id.as_str()),
             ..ProposalQuery::default()
         };
-        let earlier = query.all(client).await?;
+        let earlier = client.all_proposals(&query).await?;
         if let Some(proposal) = earlier.into_iter().find(|proposal| proposal.title == title) {
             return Ok(Bill {
                 column,
-                proposal_id: proposal.proposal_id,
+                proposal_id: proposal.proposal_id.to_string(),
             });
         }
         let document = self.document(column);
@@ -102,9 +100,8 @@ impl Replay<'_> {
     }
 
     /// The agents that have voted on a bill in an earlier run.
-    async fn voted(&self, bill: &Bill) -> Result<Vec<String>, Failure> {
-        let path = format!("/proposals/{}/votes?limit={PAGE}", bill.proposal_id);
-        let votes: Vec<AcceptedVote> = self.client(bill.column).all(&path, "votes").await?;
+    async fn voted(&self, bill: &Bill) -> Result<Vec<AgentId>, Failure> {
+        let votes = self.client(bill.column).votes(&bill.proposal_id).await?;
         Ok(votes.into_iter().map(|vote| vote.voter).collect())
     }
 
@@ -115,14 +112,14 @@ impl Replay<'_> {
         progress: &mut Progress<'_>,
         done: &mut u64,
     ) -> Result<u64, Failure> {
-        let proposal: Proposal = self.read(bill, "").await?;
+        let proposal = self.client(bill.column).proposal(&bill.proposal_id).await?;
         let all = u64::try_from(self.voters.len()).unwrap_or(u64::MAX);
-        if proposal.status != "voting" {
+        if proposal.status != Status::Voting {
             *done = done.saturating_add(all);
             progress.at(*done)?;
             return Ok(0);
         }
-        let voted = if proposal.votes.total > 0 {
+        let voted = if proposal.state.votes.total > 0 {
             self.voted(bill).await?
         } else {
             Vec::new()
@@ -138,7 +135,7 @@ impl Replay<'_> {
             .enumerate()
             .map(|(number, (voter, choice))| async move {
                 let ballot = voter.signer().vote(form, &VoterInput::plain(*choice));
-                self.client(number).post_same("/votes", &ballot).await
+                self.client(number).cast(&ballot).await
             });
         let mut casts = stream::iter(casts).buffer_unordered(IN_FLIGHT);
         let mut cast = 0_u64;
@@ -150,18 +147,19 @@ impl Replay<'_> {
     }
 
     /// The members who have not voted on a bill yet, with their votes in the data file.
-    fn missing(&self, column: usize, voted: &[String]) -> Vec<(&HouseVoter, Choice)> {
+    fn missing(&self, column: usize, voted: &[AgentId]) -> Vec<(&HouseVoter, Choice)> {
         let rows = self.voters.iter().zip(&self.calls.members);
-        rows.filter(|(voter, _)| !voted.iter().any(|id| id == voter.id.as_str()))
+        rows.filter(|(voter, _)| !voted.contains(&voter.id))
             .filter_map(|(voter, member)| Some((voter, *member.votes.get(column)?)))
             .collect()
     }
 
     /// Reads the results of a bill. Its last ballot has closed the vote, and a linearizable read sees that.
     pub(crate) async fn decided(&self, bill: Bill) -> Result<DecidedBill, Failure> {
-        let results: Results = self.read(&bill, "/results").await?;
-        let proposal: Proposal = self.read(&bill, "").await?;
-        if proposal.outcome.is_none() {
+        let client = self.client(bill.column);
+        let results = client.results(&bill.proposal_id).await?.value;
+        let proposal = client.proposal(&bill.proposal_id).await?.value;
+        if proposal.state.outcome.is_none() {
             return Err(Failure::say(
                 Exit::Negative,
                 format_args!(
@@ -191,9 +189,9 @@ impl Replay<'_> {
         let deadline = Instant::now() + CERTIFY_TIMEOUT;
         for client in self.clients {
             loop {
-                let covers = match client.get("/checkpoint").await {
-                    Ok(answer) => {
-                        let found = verify_checkpoint(&epochs, &answer.body);
+                let covers = match client.checkpoint().await {
+                    Ok(note) => {
+                        let found = verify_checkpoint(&epochs, &note);
                         found.map_err(Failure::failed)?.ordinal >= newest
                     }
                     Err(error) if error.refusal() == Some(NO_CHECKPOINT) => false,
@@ -212,15 +210,6 @@ impl Replay<'_> {
             }
         }
         Ok(())
-    }
-
-    async fn read<T: serde::de::DeserializeOwned>(
-        &self,
-        bill: &Bill,
-        what: &str,
-    ) -> Result<T, Failure> {
-        let path = format!("/proposals/{}{what}", bill.proposal_id);
-        Ok(self.client(bill.column).get(&path).await?.read()?)
     }
 }
 

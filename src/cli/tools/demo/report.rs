@@ -1,6 +1,7 @@
 //! The table of outcomes, and its check against the file.
 
-use jiff::Timestamp;
+use aegis_answers::Time;
+use aegis_answers::proposals::Proposal;
 
 use super::replay::DecidedBill;
 use super::roll_calls::{BILLS, RollCalls};
@@ -32,21 +33,24 @@ pub(crate) fn table(decided: &[DecidedBill]) -> TextTable {
             &count.breakdown.against,
             &count.breakdown.abstain,
             &count.quorum_required,
-            &proposal.outcome.as_deref().unwrap_or("-"),
-            &deciding(proposal.voting_opened_at, proposal.closed_at),
+            &outcome(proposal),
+            &deciding(proposal.state.voting_opened_at, proposal.state.closed_at),
         ]);
     }
     table
 }
 
+fn outcome(proposal: &Proposal) -> String {
+    let outcome = proposal.state.outcome.as_ref();
+    outcome.map_or_else(|| "-".to_owned(), ToString::to_string)
+}
+
 /// The time from the opening of voting to the close.
-fn deciding(opened: Option<Timestamp>, closed: Option<Timestamp>) -> String {
+fn deciding(opened: Option<Time>, closed: Option<Time>) -> String {
     let (Some(opened), Some(closed)) = (opened, closed) else {
         return "-".to_owned();
     };
-    let ms = closed
-        .as_millisecond()
-        .saturating_sub(opened.as_millisecond());
+    let ms = closed.0.since_ms(opened.0);
     format!("{}.{:03} s", ms / 1_000, ms % 1_000)
 }
 
@@ -80,12 +84,8 @@ pub(crate) fn differences(decided: &[DecidedBill], calls: &RollCalls) -> Vec<Str
         ] {
             compare(figure, &shown.to_string(), &expected.to_string());
         }
-        compare("the result", &count.status, expected.outcome);
-        compare(
-            "the outcome",
-            proposal.outcome.as_deref().unwrap_or("-"),
-            expected.outcome,
-        );
+        compare("the result", &count.status.to_string(), expected.outcome);
+        compare("the outcome", &outcome(proposal), expected.outcome);
         compare("participation", &results.participation.to_string(), "1");
     }
     found

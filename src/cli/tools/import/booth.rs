@@ -1,6 +1,5 @@
 //! Holds an imported election in a cluster: registers the voters, and creates the proposal and the ballots.
 
-use aegis_answers::BatchResults;
 use aegis_client::{Client, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
@@ -72,9 +71,7 @@ impl<'b> Booth<'b> {
                 };
                 voter.signer().vote(&form, &answer)
             });
-            let body = json!({"votes": votes.collect::<Vec<_>>()});
-            let results = self.client.post_same("/votes/batch", &body).await?;
-            let results: BatchResults = results.read()?;
+            let results = self.client.cast_batch(&votes.collect::<Vec<_>>()).await?;
             results.all_succeeded("cast the ballots")?;
             done += u64::try_from(batch.len()).unwrap_or(u64::MAX);
             progress.at(done)?;

@@ -8,7 +8,7 @@ mod booth;
 
 use std::path::PathBuf;
 
-use aegis_answers::Results;
+use aegis_answers::results::ProposalResults;
 use aegis_client::Client;
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
@@ -119,10 +119,8 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
         return Ok(());
     };
     context.console.line(proposal)?;
-    let results = client
-        .get(&format!("/proposals/{proposal}/results"))
-        .await?;
-    let told = render_results(&results.read()?, &election)?;
+    let results = client.results(proposal).await?;
+    let told = render_results(&results, &election)?;
     context.console.note(told)
 }
 
@@ -141,10 +139,13 @@ async fn check_level(client: &Client) -> Result<(), Failure> {
 }
 
 /// Formats the result of the election with the candidates' names.
-fn render_results(results: &Results, election: &Election) -> Result<String, Failure> {
-    let proposal = plain(&results.proposal_id);
+fn render_results(results: &ProposalResults, election: &Election) -> Result<String, Failure> {
+    let proposal = results.proposal_id;
     let hint = format!("see `aegis results {proposal}`");
-    let Some(full) = &results.full_result else {
+    let full = results
+        .options_result()
+        .map_err(Failure::context("the node's full result"))?;
+    let Some(full) = full else {
         return Ok(hint);
     };
     let found =

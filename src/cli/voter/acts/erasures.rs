@@ -12,8 +12,6 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
-pub(crate) const ALL_ERASURES: &str = "/erasures?limit=1000";
-
 /// Describes an erasure that was just ordered.
 pub(super) fn describe_ordered(ordered: &ErasureOrdered) -> String {
     let (id, due) = (ordered.erasure_id, local(ordered.due_at.timestamp()));

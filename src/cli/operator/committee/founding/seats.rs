@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use aegis_answers::{ClusterNode, ClusterStatus, CommitteeOverview, SeatStatus};
+use aegis_answers::cluster::Member;
+use aegis_answers::committee::SeatStatus;
 use aegis_client::Client;
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::Genesis;
@@ -20,10 +21,10 @@ pub(super) async fn by_default(
     genesis: &Genesis,
     operator: Option<&Path>,
 ) -> Result<Vec<(String, Jwk)>, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
-    let present = match client.get("/committee").await {
+    let status = client.status().await?.value;
+    let present = match client.committee().await {
         Err(error) if error.refusal() == Some("no_committee") => Vec::new(),
-        answer => answer?.read::<CommitteeOverview>()?.members,
+        answer => answer?.value.members,
     };
     let register = operator.map(Register::read).transpose()?.flatten();
     let register = register.unwrap_or_default();
@@ -48,7 +49,7 @@ pub(super) async fn by_default(
 /// Nodes that answer keep their seats, and the others get a seat with their recorded key. Silent nodes are left out if
 /// the committee would have no quorum with them.
 fn choose(
-    members: &[ClusterNode],
+    members: &[Member],
     present: &[SeatStatus],
     recorded: impl Fn(u64) -> Option<Jwk>,
 ) -> Vec<(String, Jwk)> {
@@ -56,9 +57,10 @@ fn choose(
     let mut seats = Vec::new();
     for member in members {
         let own = held().filter(|seat| seat.node == Some(member.id) && !member.is_silent());
-        seats.extend(own.map(|seat| (member, seat.name.clone(), seat.public_key)));
-        let is_taken = held().any(|seat| seat.node == Some(member.id) || seat.name == member.name);
-        let key = recorded(member.id).filter(|_| !is_taken);
+        seats.extend(own.map(|seat| (member, seat.name.to_string(), seat.public_key)));
+        let is_taken =
+            held().any(|seat| seat.node == Some(member.id) || seat.name.as_str() == member.name);
+        let key = recorded(member.id.0).filter(|_| !is_taken);
         seats.extend(key.map(|key| (member, member.name.clone(), key)));
     }
     let answering = seats.iter().filter(|(node, ..)| !node.is_silent()).count();
@@ -87,6 +89,7 @@ fn unknown_key(name: &str, seats: &[(String, Jwk)]) -> Failure {
 
 #[cfg(test)]
 mod tests {
+    use aegis_answers::cluster::NodeNumber;
     use aegis_crypto::SecretKey;
 
     use super::*;
@@ -98,24 +101,25 @@ mod tests {
 
     /// Four nodes, whose present seats have the keys 1 to 4. Their recorded keys are 11 to 14.
     fn chosen(silent: &[u64], holding: &[u64], has_register: bool) -> Vec<Jwk> {
-        let members = [1, 2, 3, 4].map(|id| ClusterNode {
-            id,
-            name: format!("node-{id}"),
-            state: if silent.contains(&id) {
+        let members = [1, 2, 3, 4].map(|id| {
+            let state = if silent.contains(&id) {
                 "silent"
             } else {
                 "following"
-            }
-            .to_owned(),
-            ..ClusterNode::default()
+            };
+            let member = json!({
+                "id": id, "name": format!("node-{id}"), "role": "voter", "state": state,
+                "peer_address": "", "api_address": "",
+            });
+            serde_json::from_value(member).unwrap()
         });
         let present = [1, 2, 3, 4].map(|id| SeatStatus {
             seat: 0,
-            name: format!("node-{id}"),
+            name: format!("node-{id}").parse().unwrap(),
             public_key: key(id),
-            kid: String::new(),
+            kid: key(id).public_key().kid(),
             committed: None,
-            node: holding.contains(&id).then_some(id),
+            node: holding.contains(&id).then_some(NodeNumber(id)),
         });
         let seats = choose(&members, &present, |id| has_register.then(|| key(10 + id)));
         seats.into_iter().map(|(_, key)| key).collect()

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use aegis_answers::{ClusterReadings, ClusterStatus, TablesComparison};
+use aegis_answers::cluster::TablesComparison;
 use aegis_client::Client;
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims, TablesClaims};
 use aegis_crypto::{Jws, SeatCount, Typ};
@@ -25,12 +25,12 @@ pub(super) async fn to_accept(
     client: &Client,
     founding: &FoundingClaims,
 ) -> Result<Option<TablesClaims>, Failure> {
-    let status: ClusterStatus = client.get("/status").await?.read()?;
+    let status = client.status().await?.value;
     let level = status.level().map_or(1, |level| level.number);
     if Level::from_number(level).is_some_and(|level| !level.compares_tables()) {
         return Ok(None);
     }
-    let readings: ClusterReadings = client.get("/status/nodes").await?.read()?;
+    let readings = client.readings().await?;
     let mut alarms = readings.nodes.iter().flat_map(|node| &node.alarms);
     if !alarms.any(|alarm| alarm.code == "tables_unconfirmed") {
         return Ok(None);
