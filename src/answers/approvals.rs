@@ -21,7 +21,7 @@ pub const READ: ApiPath<ApprovalDetails> = ApiPath::new("/approvals/{id}");
 pub const USE_ONCE: ApiPath<ProposalStepped> = ApiPath::new("/approvals/{id}/use");
 
 /// Selects the approvals of a list by their status.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ApprovalSelection {
     Pending,

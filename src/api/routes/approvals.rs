@@ -1,6 +1,6 @@
 //! Approvals: proposals in which selected agents permit exactly one action, once.
 
-use aegis_answers::approvals::{self, ApprovalDetails, ApprovalList};
+use aegis_answers::approvals::{self, ApprovalDetails, ApprovalList, ApprovalSelection};
 use aegis_answers::proposals::{ProposalStepped, ProposalSubmitted};
 use aegis_answers::schema;
 use aegis_ledger::query::{self, ApprovalStatus, ApprovalView, ProposalFilter};
@@ -61,13 +61,15 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let expected = "pending, approved, refused, used, open or all";
-    let statuses = parameters.take_parsed("status", expected, statuses)?;
+    let selection = parameters.take_parsed("status", expected, |text| {
+        serde_json::from_value(text.into()).ok()
+    })?;
     let approver =
         parameters.take_parsed("approver", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
         let filter = ProposalFilter {
-            statuses: statuses.unwrap_or_else(|| vec![Status::Voting]),
+            statuses: statuses(selection.unwrap_or(ApprovalSelection::Pending)),
             kind: Some(ProposalType::Approval),
             author: None,
             approver,
@@ -91,25 +93,24 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     call.answer(parameters.finish()?, read).await
 }
 
-/// The statuses of proposals that match a filter.
-fn statuses(filter: &str) -> Option<Vec<Status>> {
+/// The statuses of proposals that belong to a selection.
+fn statuses(selection: ApprovalSelection) -> Vec<Status> {
     let of = |status| {
         Status::ALL
             .into_iter()
             .filter(move |proposal_status| ApprovalStatus::of(*proposal_status) == status)
     };
-    Some(match filter {
+    match selection {
         // Approvals whose voting has ended stay pending for a moment, until they are certified. They are not listed.
-        "pending" => vec![Status::Voting],
-        "approved" => of(ApprovalStatus::Approved).collect(),
-        "refused" => of(ApprovalStatus::Refused).collect(),
-        "used" => of(ApprovalStatus::Used).collect(),
-        "open" => of(ApprovalStatus::Pending)
+        ApprovalSelection::Pending => vec![Status::Voting],
+        ApprovalSelection::Approved => of(ApprovalStatus::Approved).collect(),
+        ApprovalSelection::Refused => of(ApprovalStatus::Refused).collect(),
+        ApprovalSelection::Used => of(ApprovalStatus::Used).collect(),
+        ApprovalSelection::Open => of(ApprovalStatus::Pending)
             .chain(of(ApprovalStatus::Approved))
             .collect(),
-        "all" => Vec::new(),
-        _ => return None,
-    })
+        ApprovalSelection::All => Vec::new(),
+    }
 }
 
 /// Read an approval

@@ -1,7 +1,7 @@
 //! `aegis agent export`: writes everything that a cluster has stored about an agent.
 
 use aegis_answers::proposals::ProposalQuery;
-use aegis_answers::{Page, Target, agents, approval_rules, audit, erasures, governance, votes};
+use aegis_answers::{Page, Target, agents, approval_rules, erasures, governance, votes};
 use aegis_client::{Client, ClientError};
 use aegis_ledger::AgentId;
 use serde_json::{Value, json};
@@ -90,7 +90,7 @@ fn names(record: &Value, id: &str) -> bool {
 
 /// Returns the entries of the audit log that name the agent as the author of a command.
 async fn audit_entries(client: &Client, id: &str) -> Result<Vec<String>, Failure> {
-    let mut stream = client.stream(audit::EXPORT.template()).await?;
+    let mut stream = client.export_audit().await?;
     let (mut found, mut rest) = (Vec::new(), Vec::new());
     loop {
         let piece = stream.next().await?;
