@@ -120,6 +120,18 @@ impl<A> Target<A> {
     }
 }
 
+impl Target<Raw> {
+    /// A path and query below [`BASE`] that are only known at run time, for example from the OpenAPI document. They
+    /// must be percent-encoded already.
+    #[must_use]
+    pub const fn raw(text: String) -> Self {
+        Self {
+            text,
+            answer: PhantomData,
+        }
+    }
+}
+
 impl<P: Page> Target<P> {
     /// Asks for as many items in a page as nodes allow.
     #[must_use]

@@ -411,7 +411,8 @@ pub struct BallotForm {
     #[schema(value_type = String)]
     pub aud: Digest,
     /// The proposal's id.
-    pub proposal: String,
+    #[schema(value_type = String)]
+    pub proposal: Text<ProposalNo>,
     /// The voting digest, which binds the proposal, its rules, its electorate and its deadline.
     #[schema(value_type = String)]
     pub digest: Digest,

@@ -27,7 +27,7 @@ pub const OPEN_OF_AGENT: ApiPath<OpenVoteList> = ApiPath::new("/agents/{id}/open
 /// A signed ballot, as a voter sends it. The other fields repeat what `signature` says.
 #[derive(Clone, Debug, Serialize)]
 pub struct Vote<'a> {
-    pub proposal_id: &'a str,
+    pub proposal_id: Text<ProposalNo>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub vote: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

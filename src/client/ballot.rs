@@ -3,8 +3,10 @@
 //! A ballot names its proposal by a digest, which people cannot read. This client therefore computes the digest itself,
 //! from the proposal's text and the terms of the vote. If the node's form has another digest, nothing is signed.
 
-use aegis_answers::plain;
+use std::fmt::Display;
+
 use aegis_answers::proposals::{BallotForm, KeyCertificateBody, SecretVoting, Voting};
+use aegis_answers::votes::VoteRecorded;
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Committee, Digest};
 use aegis_ledger::{AgentId, BallotAnswer, KeyCertificate, Terms, salted};
@@ -59,7 +61,8 @@ impl ShownDocument {
 
 impl CheckedBallotForm {
     /// Reads a proposal that can be voted on.
-    pub async fn read(client: &Client, proposal: &str) -> Result<Self, ClientError> {
+    pub async fn read(client: &Client, proposal: impl Display) -> Result<Self, ClientError> {
+        let proposal = &proposal.to_string();
         match client.voting(proposal).await {
             Ok(voting) => Self::of_voting(proposal, voting, None),
             Err(ClientError::Refused(problem)) if problem.code == SECRET_VOTE => {
@@ -73,7 +76,8 @@ impl CheckedBallotForm {
     }
 
     /// Reads the last round of a secret vote, also if voting has ended.
-    pub async fn read_secret(client: &Client, proposal: &str) -> Result<Self, ClientError> {
+    pub async fn read_secret(client: &Client, proposal: impl Display) -> Result<Self, ClientError> {
+        let proposal = &proposal.to_string();
         match Self::read(client, proposal).await {
             // Older nodes do not know the parameter, so it is sent only if it is needed.
             Err(ClientError::Refused(problem)) if problem.code == VOTING_CLOSED => {
@@ -140,11 +144,10 @@ impl CheckedBallotForm {
         let text = Digest::of(&document.body);
         let digest = terms.voting_digest(text);
         let shown: ShownDocument = document.read()?;
-        let lie = if form.proposal != proposal {
+        let lie = if form.proposal.to_string() != proposal {
             format!(
                 "the node answered with the ballot of {} instead of that of {}",
-                plain(&form.proposal),
-                proposal
+                form.proposal, proposal
             )
         } else if form.digest != digest {
             format!(
@@ -205,12 +208,12 @@ impl Signer<'_> {
         client: &Client,
         form: &BallotForm,
         answer: &VoterInput<'_>,
-    ) -> Result<NodeAnswer, ClientError> {
+    ) -> Result<Answer<VoteRecorded>, ClientError> {
         let mut numbering = Numbering::new(client);
         loop {
             let seq = answer.again.then(|| numbering.draw());
             let ballot = self.ranked_vote(form, answer, seq);
-            match client.post_same("/votes", &ballot).await {
+            match client.cast(&ballot).await {
                 Err(error) => numbering.pause(error).await?,
                 cast => return cast,
             }

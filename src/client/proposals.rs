@@ -3,15 +3,28 @@
 use std::fmt::Display;
 
 use aegis_answers::proposals::{
-    self, BallotForm, Proposal, ProposalList, ProposalQuery, SecretVoting, Voting,
+    self, BallotForm, Proposal, ProposalList, ProposalQuery, ProposalSubmitted, SecretVoting,
+    Voting,
 };
 use aegis_ledger::Terms;
+use serde::Serialize;
 
 use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::{Client, NodeAnswer};
 
 impl Client {
+    /// Like [`submit`](Self::submit), but opens voting at once, with the method `confidence_weighted`.
+    pub async fn propose(
+        &self,
+        document: &impl Serialize,
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
+        Answer::parse(
+            self.post_once(proposals::PROPOSE.template(), document)
+                .await?,
+        )
+    }
+
     /// Reads a proposal.
     pub async fn proposal(&self, id: impl Display) -> Result<Answer<Proposal>, ClientError> {
         self.read(&proposals::READ.of(id)).await

@@ -6,8 +6,7 @@ use aegis_crypto::secret::{
 };
 use aegis_crypto::{Committee, Signatures};
 use aegis_ledger::{
-    AgentId, BallotAnswer, BallotForm, Choice, IdError, KeyCertificate, KeyCertificateError,
-    ProposalNo, Terms,
+    AgentId, BallotAnswer, BallotForm, Choice, KeyCertificate, KeyCertificateError, Terms,
 };
 
 /// Why a ballot cannot be encrypted.
@@ -21,8 +20,6 @@ pub enum EncryptionError {
     Option { found: String, options: String },
     #[error("choose one of {options}")]
     Form { options: String },
-    #[error("the ballot names no proposal")]
-    Proposal(#[from] IdError),
     #[error("the ballot cannot be encrypted")]
     Encrypt(#[from] EncryptBallotError),
 }
@@ -56,10 +53,9 @@ pub(crate) fn encrypt(
     seed: &BallotSeed,
 ) -> Result<EncryptedBallot, EncryptionError> {
     certificate.verify(ballot.aud, committee, &Signatures::default())?;
-    let proposal: ProposalNo = ballot.proposal.parse()?;
     let context = BallotContext {
         cluster: ballot.aud,
-        proposal: proposal.0,
+        proposal: ballot.proposal.0.0,
         voting_digest: ballot.digest,
         round: ballot.round,
         voter: voter.as_str(),

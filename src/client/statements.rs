@@ -2,7 +2,9 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use aegis_answers::{BallotForm, RegistrationBody, VoteBody};
+use aegis_answers::agents::AgentRegistration;
+use aegis_answers::proposals::BallotForm;
+use aegis_answers::votes::Vote;
 use aegis_crypto::claims::{
     AgentType, CommandClaims, OverrideClaims, ProposalClaims, RegistrationClaims, VoteClaims,
 };
@@ -44,21 +46,21 @@ pub struct Signer<'a> {
 
 impl Signer<'_> {
     /// Fills in a ballot form and signs it.
-    pub fn vote<'b>(&self, form: &'b BallotForm, answer: &VoterInput<'b>) -> VoteBody<'b> {
+    pub fn vote<'b>(&self, form: &BallotForm, answer: &VoterInput<'b>) -> Vote<'b> {
         self.ranked_vote(form, answer, None)
     }
 
     /// Fills in and signs a ballot form with a `seq`, which ranks the ballots of the same voter.
     pub(crate) fn ranked_vote<'b>(
         &self,
-        form: &'b BallotForm,
+        form: &BallotForm,
         answer: &VoterInput<'b>,
         seq: Option<u64>,
-    ) -> VoteBody<'b> {
+    ) -> Vote<'b> {
         let claims = VoteClaims {
             aud: form.aud,
             sub: self.id.to_string(),
-            proposal: form.proposal.clone(),
+            proposal: form.proposal.to_string(),
             digest: form.digest,
             round: form.round,
             said: answer.said.clone(),
@@ -78,8 +80,8 @@ impl Signer<'_> {
             // Only the signed statement contains an encrypted ballot.
             BallotAnswer::Encrypted(_) => {}
         }
-        VoteBody {
-            proposal_id: &form.proposal,
+        Vote {
+            proposal_id: form.proposal,
             vote,
             approvals,
             ranking,
@@ -143,9 +145,9 @@ impl NewAgent {
         cluster_id: Digest,
         registrar: &SecretKey,
         agent: &SecretKey,
-    ) -> RegistrationBody {
+    ) -> AgentRegistration {
         let (attestation, proof) = self.binding(cluster_id, registrar, agent);
-        RegistrationBody {
+        AgentRegistration {
             attestation: Some(attestation),
             proof: Some(proof),
             ..self.unattested(agent.public().into())
@@ -172,8 +174,8 @@ impl NewAgent {
     }
 
     /// The registration without an attestation.
-    pub fn unattested(&self, public_key: Jwk) -> RegistrationBody {
-        RegistrationBody {
+    pub fn unattested(&self, public_key: Jwk) -> AgentRegistration {
+        AgentRegistration {
             agent_id: self.id.clone(),
             name: self.name.clone(),
             r#type: self.agent_type,
@@ -243,8 +245,9 @@ fn now_in<T>(unit: impl FnOnce(Duration) -> Option<T>) -> T {
 
 #[cfg(test)]
 mod tests {
+    use aegis_answers::Text;
     use aegis_crypto::{JsonLimits, Jws, from_slice_strict};
-    use aegis_ledger::{CheckedBallot, CheckedOrder, LedgerTime};
+    use aegis_ledger::{CheckedBallot, CheckedOrder, LedgerTime, ProposalNo};
     use serde_json::{Value, json};
 
     use super::*;
@@ -259,7 +262,7 @@ mod tests {
     fn form() -> BallotForm {
         BallotForm {
             aud: Digest::of("cluster"),
-            proposal: "prop_12".into(),
+            proposal: Text(ProposalNo(12)),
             digest: Digest::of("voting"),
             round: 1,
         }

@@ -4,7 +4,7 @@ use aegis_answers::proposals::{
     BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound,
     SecretVoting, Voting,
 };
-use aegis_answers::schema;
+use aegis_answers::{Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
     Archive, ArchiveError, FrozenTerms, Method, Principal, ProposalNo, ProposalRecord,
@@ -327,7 +327,7 @@ fn last_round(
     }
     let ballot = BallotForm {
         aud: call.backend().genesis().cluster_id(),
-        proposal: no.to_string(),
+        proposal: Text(no),
         digest: frozen.voting_digest,
         round: record.round,
     };

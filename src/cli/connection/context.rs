@@ -166,16 +166,6 @@ fn is_unencrypted(endpoint: &str) -> bool {
     url.is_ok_and(|url| url.scheme() == "http" && !is_loopback(&url))
 }
 
-/// Fetches all pages of a list and writes them like one answer of the API.
-pub(crate) async fn show_all(
-    context: &mut Context<'_>,
-    client: &Client,
-    path: &str,
-    list: &str,
-) -> Result<(), Failure> {
-    let items = client.all(path, list).await?;
-    show_items(context, list, items)
-}
 
 /// Fetches all pages of a list and writes them like one answer of the API.
 pub(crate) async fn show_list<P: Page>(

@@ -1,19 +1,17 @@
 //! The approvers of a request: named agents, members of groups, or the approvers of a rule.
 
-use std::collections::BTreeSet;
-
+use aegis_answers::agents::Agent;
 use aegis_client::Client;
-use aegis_ledger::AgentId;
+use aegis_ledger::{AgentId, Principal, Standing};
 use serde_json::Value;
 
 use super::GateArgs;
-use crate::operator::agent;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::approvals::request_under;
 
 /// The approvers of a request, and how many of them must approve.
 pub(super) struct RequiredApprovals {
-    pub(super) approvers: Vec<String>,
+    pub(super) approvers: Vec<AgentId>,
     pub(super) need: u32,
     /// The field `metadata` of the request, which names the rule if one applies.
     pub(super) metadata: Value,
@@ -22,18 +20,19 @@ pub(super) struct RequiredApprovals {
 impl RequiredApprovals {
     pub(super) async fn of(args: &GateArgs, client: &Client) -> Result<Self, Failure> {
         if let Some(rule) = &args.rule {
-            let request = request_under(client, rule, args.requester()).await?;
+            let requester = args.author.agent().cloned();
+            let requester = requester.map_or(Principal::Administrator, Principal::Agent);
+            let (request, need) = request_under(client, rule, &requester).await?;
             return Ok(Self {
-                need: request.need()?,
+                need,
                 approvers: request.electorate,
                 metadata: request.metadata,
             });
         }
-        let mut approvers: Vec<_> = args.of.iter().map(ToString::to_string).collect();
+        let mut approvers = args.of.clone();
         if !args.groups.is_empty() {
-            let named: BTreeSet<_> = approvers.iter().cloned().collect();
             let members = members(args, client).await?;
-            approvers.extend(members.into_iter().filter(|id| !named.contains(id)));
+            approvers.extend(members.into_iter().filter(|id| !args.of.contains(id)));
         }
         Ok(Self {
             approvers,
@@ -49,12 +48,13 @@ pub(super) async fn explain_refusal(args: &GateArgs, client: &Client, failure: F
         return failure;
     }
     // The refusal is the error to report, also if the requester may not list agents.
-    let Ok(agents) = agent::all(client).await else {
+    let Ok(agents) = client.agents().await else {
         return failure;
     };
     let is_group = |name: &&str| {
         let mut groups = agents.iter().flat_map(|agent| &agent.groups);
-        groups.any(|group| group == name) && agents.iter().all(|agent| agent.agent_id != *name)
+        groups.any(|group| group.as_str() == *name)
+            && agents.iter().all(|agent| agent.agent_id.as_str() != *name)
     };
     match args.of.iter().map(AgentId::as_str).find(is_group) {
         Some(group) => failure.advise(format_args!(
@@ -66,24 +66,18 @@ pub(super) async fn explain_refusal(args: &GateArgs, client: &Client, failure: F
 }
 
 /// The active members of the groups that `--group` names, except the requester.
-async fn members(args: &GateArgs, client: &Client) -> Result<Vec<String>, Failure> {
-    let agents = agent::all(client).await?;
+async fn members(args: &GateArgs, client: &Client) -> Result<Vec<AgentId>, Failure> {
+    let agents = client.agents().await?;
     for group in &args.groups {
-        if !agents
-            .iter()
-            .any(|agent| agent.groups.iter().any(|name| name == group.as_str()))
-        {
+        if !agents.iter().any(|agent| agent.groups.contains(group)) {
             let what = format!("--group {group}: no agent is in this group");
             return Err(Failure::say(Exit::Usage, what));
         }
     }
-    let is_member = |groups: &[String]| {
-        let mut wanted = args.groups.iter();
-        wanted.any(|group| groups.iter().any(|name| name == group.as_str()))
-    };
+    let is_member = |agent: &Agent| args.groups.iter().any(|group| agent.groups.contains(group));
     let members = agents.into_iter().filter(|agent| {
-        let is_other = agent.agent_id != args.requester();
-        agent.status == "active" && is_other && is_member(&agent.groups)
+        let is_other = Some(&agent.agent_id) != args.author.agent();
+        agent.status == Standing::Active && is_other && is_member(agent)
     });
     Ok(members.map(|agent| agent.agent_id).collect())
 }

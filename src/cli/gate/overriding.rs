@@ -23,7 +23,7 @@ use crate::author::propose::canonical;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::voter::approvals::{KeptOverride, KnownRule, remove_override};
+use crate::voter::approvals::{KeptOverride, remove_override};
 
 /// How long to wait for the cluster's answer about the rule. After that, the command runs without it.
 const ANSWERS_WITHIN: Duration = Duration::from_secs(3);
@@ -96,12 +96,13 @@ fn report_override(
 
 /// The newest version of a rule, or `None` if the cluster does not answer. Fails if the agent may not override it.
 async fn version(client: &Client, rule: &Name, agent: &AgentId) -> Result<Option<u32>, Failure> {
-    let known = match timeout(ANSWERS_WITHIN, KnownRule::read(client, rule)).await {
+    let answer = timeout(ANSWERS_WITHIN, client.approval_rule(rule, None)).await;
+    let known = match answer.map(|answer| answer.map_err(Failure::from)) {
         Ok(Ok(known)) => known,
         Ok(Err(failure)) if failure.exit() == Exit::NotFound => return Err(failure),
         Ok(Err(_)) | Err(_) => return Ok(None),
     };
-    match known.lets_override(agent.as_str()) {
+    match known.overriders.iter().any(|it| it.agent_id == *agent) {
         true => Ok(Some(known.rule.version)),
         false => {
             let what = format!("{agent} may not override the rule {rule}");

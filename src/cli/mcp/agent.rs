@@ -5,24 +5,28 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::proposals::ProposalQuery;
+use aegis_answers::{Target, Time};
 use aegis_client::follow::{self, EventFollower};
-use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput, segment};
+use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput};
+use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::SECRET_VOTE;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, BallotAnswer, Choice, ProposalNo};
+use aegis_ledger::{
+    AgentId, BallotAnswer, Choice, Principal, ProposalNo, ProposalType, Standing, Status,
+};
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use jiff::Timestamp;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout_at};
 
-use super::arguments::{self, unquote};
+use super::arguments::{self, unquote, wrong};
 use super::reading;
 use super::run::{self, ModelRun};
 use super::tools::{
@@ -80,40 +84,6 @@ pub(super) struct ModelAgent {
     pub(super) shown: Mutex<BTreeMap<ProposalNo, Digest>>,
 }
 
-/// The fields that are needed from a node's answer about an agent.
-#[derive(Deserialize)]
-struct AgentStatus {
-    r#type: String,
-    status: String,
-}
-
-/// The status of a proposal.
-#[derive(Deserialize)]
-struct ProposalStanding {
-    certified: bool,
-    results: ResultStatus,
-}
-
-#[derive(Deserialize)]
-struct ResultStatus {
-    status: String,
-}
-
-/// A proposal whose voting is open.
-#[derive(Deserialize)]
-struct VotableProposal {
-    proposal_id: String,
-    title: String,
-    r#type: String,
-    voting_deadline: Option<Timestamp>,
-}
-
-/// The round of a ballot that the agent has cast.
-#[derive(Deserialize)]
-struct CastRound {
-    round: u32,
-}
-
 impl Tools for ModelAgent {
     fn instructions(&self) -> String {
         format!("You act as the agent `{}`. {INSTRUCTIONS}", self.id)
@@ -152,9 +122,8 @@ impl ModelAgent {
     /// Checks that a model may act as this agent. A successful check is not repeated.
     pub(super) async fn admit(&self) -> Result<(), Failure> {
         let check = async || {
-            let path = format!("/agents/{}", segment(self.id.as_str()));
-            let known: AgentStatus = self.client.get(&path).await?.read()?;
-            if known.r#type == "human" {
+            let known = self.client.agent(&self.id).await?;
+            if known.r#type == AgentType::Human {
                 let what = format!(
                     "{} is registered as a person, and no model may act as a person",
                     self.id
@@ -165,11 +134,11 @@ impl ModelAgent {
                      aegis agent register model --type llm --key model.pem --registrar-key registrar.pem",
                 ));
             }
-            if known.status != "active" {
+            if known.status != Standing::Active {
                 let what = format!(
                     "{} is {}, so it cannot take part",
                     self.id,
-                    plain(&known.status)
+                    plain(&known.status.to_string())
                 );
                 return Err(Failure::say(Exit::Failed, what));
             }
@@ -215,7 +184,7 @@ impl ModelAgent {
             }
             name if READ_TOOLS.contains(&name) => {
                 let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
-                let answer: Value = self.client.get(&path).await?.read()?;
+                let answer: Value = self.client.fetch(&Target::raw(path)).await?.read()?;
                 self.note_shown(&answer);
                 Ok(answer)
             }
@@ -273,16 +242,16 @@ impl ModelAgent {
         let approvals = approvals::pending(&self.client, Some(&self.id)).await?;
         let approvals = approvals.iter().map(|(_, approval)| self.show(approval));
         let approvals: Vec<_> = approvals.collect();
-        let path = "/proposals?status=voting&limit=100";
-        let mut open: Vec<VotableProposal> = self.client.all(path, "proposals").await?;
-        open.retain(|open| open.r#type != "approval");
+        let query = ProposalQuery::of_status(Status::Voting);
+        let mut open = self.client.all_proposals(&query).await?;
+        open.retain(|open| open.r#type != ProposalType::Approval);
         let mut votes = Vec::new();
         for proposal in open.iter().take(OPEN_MAX) {
-            if self.is_awaited(&proposal.proposal_id).await? {
+            if self.is_awaited(*proposal.proposal_id).await? {
                 votes.push(json!({
                     "id": proposal.proposal_id,
                     "title": proposal.title,
-                    "until": proposal.voting_deadline,
+                    "until": proposal.state.voting_deadline.map(Time::timestamp),
                 }));
             }
         }
@@ -293,25 +262,26 @@ impl ModelAgent {
     }
 
     /// Returns true if the agent may vote on an open proposal, and has not voted in this round.
-    async fn is_awaited(&self, proposal: &str) -> Result<bool, Failure> {
-        let (proposal, me) = (segment(proposal), segment(self.id.as_str()));
-        let path = format!("/proposals/{proposal}/electorate?agent={me}");
-        match self.client.get(&path).await.map_err(Failure::from) {
+    async fn is_awaited(&self, proposal: ProposalNo) -> Result<bool, Failure> {
+        match self
+            .client
+            .elector(proposal, &self.id)
+            .await
+            .map_err(Failure::from)
+        {
             Ok(_) => {}
             // The agent is not an elector, or voting has just ended.
             Err(failure) if failure.refusal().is_some() => return Ok(false),
             Err(failure) => return Err(failure),
         }
-        let ballot = CheckedBallotForm::read(&self.client, &proposal).await?;
-        let path = format!("/agents/{me}/votes?proposal={proposal}&limit=1000");
-        let cast: Vec<CastRound> = self.client.all(&path, "votes").await?;
+        let ballot = CheckedBallotForm::read(&self.client, proposal).await?;
+        let cast = self.client.votes_of(&self.id, Some(proposal)).await?;
         Ok(cast.iter().all(|cast| cast.round != ballot.form.round))
     }
 
     async fn wait(&self, awaited: Awaited) -> Result<Value, Failure> {
         let seconds = awaited.seconds.map(Duration::from_secs);
         let end = Instant::now() + seconds.unwrap_or(WAIT).min(WAIT_MAX);
-        let path = format!("/proposals/{}/results", segment(&awaited.id));
         if let Some(approval) = self.approval(&awaited.id).await? {
             let approval = self.wait_for_approval(approval, end).await?;
             let mut answer = self.show(&approval);
@@ -320,7 +290,7 @@ impl ModelAgent {
                 approval.status.known(),
                 Some(ApprovalStatus::Approved | ApprovalStatus::Used)
             ));
-            answer["results"] = self.client.get(&path).await?.read()?;
+            answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
             return Ok(answer);
         }
         let has_committee = self
@@ -331,13 +301,12 @@ impl ModelAgent {
         let from = follow::now(&self.client).await?;
         let mut news = EventFollower::new(&self.client, from).about(&awaited.id);
         loop {
-            let answer = self.client.get(&path).await?;
-            let standing: ProposalStanding = answer.read()?;
-            let is_open = ["draft", "review", "voting"].contains(&standing.results.status.as_str());
-            let is_decided = standing.certified || (!has_committee && !is_open);
+            let answer = self.client.results(&awaited.id).await?;
+            let is_open = answer.results.status.known().is_some_and(Status::is_active);
+            let is_decided = answer.certified || (!has_committee && !is_open);
             let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
             if is_decided || !has_time {
-                let results: Value = answer.read()?;
+                let results: Value = answer.raw.read()?;
                 return Ok(json!({"decided": is_decided, "results": results}));
             }
         }
@@ -371,9 +340,10 @@ impl ModelAgent {
                 let rule = rule
                     .parse()
                     .map_err(|error| wrong(format!("`rule`: {error}")))?;
-                let ruled = request_under(&self.client, &rule, self.id.as_str()).await?;
-                let need = ruled.need()?;
-                (ruled.electorate, need, ruled.metadata)
+                let requester = Principal::Agent(self.id.clone());
+                let (ruled, need) = request_under(&self.client, &rule, &requester).await?;
+                let approvers = ruled.electorate.iter().map(ToString::to_string);
+                (approvers.collect(), need, ruled.metadata)
             }
             Some(_) => return Err(wrong("with `rule`, leave out `approvers` and `need`")),
             None => {
@@ -411,10 +381,7 @@ impl ModelAgent {
             .id
             .parse()
             .map_err(|error| wrong(format!("`id`: {error}")))?;
-        let document = self
-            .client
-            .get(&format!("/proposals/{id}/document"))
-            .await?;
+        let document = self.client.document(id).await?;
         let digest = Digest::of(&document.body);
         if !run::is_own(&document.body, self.id.as_str(), &self.key) {
             return Err(wrong(format!(
@@ -461,7 +428,7 @@ impl ModelAgent {
             .signer()
             .cast(&self.client, &ballot.form, &answer)
             .await?;
-        let mut receipt: Value = receipt.read()?;
+        let mut receipt: Value = receipt.raw.read()?;
         if let BallotAnswer::Encrypted(encrypted) = &answer.said {
             receipt["code"] = json!(encrypted.code());
             receipt["ballots"] = json!(SECRET_VOTE);
@@ -495,7 +462,7 @@ impl ModelAgent {
             .signer()
             .cast(&self.client, &ballot.form, &answer)
             .await?;
-        Ok(receipt.read()?)
+        Ok(receipt.raw.read()?)
     }
 }
 
@@ -534,11 +501,6 @@ impl NewProposal {
         }
         document
     }
-}
-
-/// An error that the model can correct, such as a wrong argument.
-pub(super) fn wrong(reason: impl std::fmt::Display) -> Failure {
-    Failure::say(Exit::Usage, reason)
 }
 
 fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Result<T, Failure> {

@@ -6,6 +6,13 @@
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Number, Value};
 
+use crate::terminal::failure::{Exit, Failure};
+
+/// An error that the model can correct, such as a wrong argument.
+pub(super) fn wrong(reason: impl std::fmt::Display) -> Failure {
+    Failure::say(Exit::Usage, reason)
+}
+
 /// Reads the arguments of a call by the schema of its tool.
 pub(super) fn read<T: DeserializeOwned>(
     schema: &Map<String, Value>,

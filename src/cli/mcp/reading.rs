@@ -1,9 +1,13 @@
 //! Reading proposals and agents for a model.
 
-use aegis_client::{Client, FetchedPage, segment};
-use serde_json::{Value, json};
+use aegis_answers::proposals::{Proposal, ProposalQuery};
+use aegis_answers::{Page, Target, agents, votes};
+use aegis_client::Client;
+use aegis_ledger::Standing;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value, json};
 
-use super::agent::wrong;
+use super::arguments::wrong;
 use super::tools::Browsed;
 use super::views;
 use crate::terminal::failure::Failure;
@@ -15,47 +19,58 @@ const VOTES: usize = 50;
 
 /// Reads a proposal with its votes, or an agent.
 pub(super) async fn look_up(client: &Client, id: &str) -> Result<Value, Failure> {
-    let segment = segment(id);
     if !id.starts_with("prop_") {
-        let agent: Value = client.get(&format!("/agents/{segment}")).await?.read()?;
-        return Ok(views::whole_agent(&agent));
+        let agent = client.read(&agents::READ.of(id)).await?;
+        return Ok(views::whole_agent(&agent).into());
     }
-    let path = format!("/proposals/{segment}");
-    let proposal: Value = client.get(&path).await?.read()?;
-    let votes = client.get(&format!("{path}/votes?limit={VOTES}")).await?;
-    let votes: FetchedPage<Value> = votes.part("votes")?;
-    let has_more = votes.next_cursor.is_some();
-    Ok(views::whole_proposal(&proposal, &votes.items, has_more))
+    let proposal = client.proposal(id).await?;
+    let first_votes = votes::OF_PROPOSAL.of(id).with("limit", VOTES);
+    let page = client.read(&first_votes).await?;
+    let shown = views::whole_proposal(&proposal, &page.votes, page.next_cursor.is_some());
+    Ok(shown.map_err(Failure::context("the proposal"))?.into())
 }
 
 /// Lists proposals or agents.
 pub(super) async fn browse(client: &Client, wanted: &Browsed) -> Result<Value, Failure> {
-    let kind = wanted.kind.as_str();
-    let view = match kind {
-        "proposals" => views::proposal,
-        "agents" => views::agent,
-        _ => return Err(wrong("`kind` must be proposals, approvals or agents")),
-    };
-    let status = wanted.status.as_ref().filter(|_| kind == "proposals");
-    let mut cursor = wanted.page.clone();
-    loop {
-        let mut path = format!("/{kind}?limit={PAGE}");
-        for (name, value) in [("status", status), ("cursor", cursor.as_ref())] {
-            if let Some(value) = value {
-                path.push_str(&format!("&{name}={}", segment(value)));
-            }
+    let cursor = wanted.page.clone();
+    match wanted.kind.as_str() {
+        "proposals" => {
+            let query = ProposalQuery {
+                status: wanted.status.as_deref(),
+                ..ProposalQuery::default()
+            };
+            let view = |proposal: &Proposal| Some(views::proposal(proposal));
+            page(client, query.target(PAGE), cursor, view).await
         }
-        let part: FetchedPage<Value> = client.get(&path).await?.part(kind)?;
-        let items = part.items.iter().filter(|item| item["status"] != "removed");
-        let items: Vec<_> = items.map(view).collect();
-        cursor = part.next_cursor;
-        // A page can consist of removed agents alone.
-        if !items.is_empty() || cursor.is_none() {
-            let mut answer = json!({kind: items});
-            if let Some(next) = cursor {
+        "agents" => {
+            let list = agents::LIST.target().with("limit", PAGE);
+            let view = |agent: &agents::Agent| {
+                (agent.status != Standing::Removed).then(|| views::agent(agent))
+            };
+            page(client, list, cursor, view).await
+        }
+        _ => Err(wrong("`kind` must be proposals, approvals or agents")),
+    }
+}
+
+/// Reads the next page of which `view` shows an item. A page can consist of removed agents alone.
+async fn page<P: Page + DeserializeOwned>(
+    client: &Client,
+    list: Target<P>,
+    mut cursor: Option<String>,
+    view: fn(&P::Item) -> Option<Map<String, Value>>,
+) -> Result<Value, Failure> {
+    loop {
+        let target = list.clone().with_some("cursor", cursor);
+        let (items, next) = client.read(&target).await?.value.into_parts();
+        let items: Vec<_> = items.iter().filter_map(view).collect();
+        if !items.is_empty() || next.is_none() {
+            let mut answer = json!({(P::ITEMS): items});
+            if let Some(next) = next {
                 answer["next"] = json!(next);
             }
             return Ok(answer);
         }
+        cursor = next;
     }
 }

@@ -1,132 +1,120 @@
 //! The parts of the API's answers that a model reads, without signatures, keys or digests.
 
 use aegis_answers::Time;
+use aegis_answers::agents::Agent;
 use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::proposals::Proposal;
+use aegis_answers::votes::VoteEntry;
 use aegis_explain::SECRET_VOTE;
-use aegis_ledger::AgentId;
 use aegis_ledger::query::ApprovalStatus;
-use serde_json::{Map, Value, json};
+use aegis_ledger::{AgentId, Standing};
+use serde_json::{Map, Value, json, to_value};
 
-/// Copies the named fields of an object, except those that are empty. The name `id=agent_id` renames `agent_id` to
-/// `id`.
-fn pick(object: &Value, names: &[&str]) -> Map<String, Value> {
-    let mut picked = Map::new();
-    for name in names {
-        let (shown, name) = name.split_once('=').unwrap_or((name, name));
-        let value = &object[name];
-        let is_empty = match value {
-            Value::Null => true,
-            Value::String(text) => text.is_empty(),
-            Value::Array(items) => items.is_empty(),
-            Value::Object(members) => members.is_empty(),
-            Value::Bool(_) | Value::Number(_) => false,
-        };
-        if !is_empty {
-            picked.insert(shown.to_owned(), value.clone());
-        }
-    }
-    picked
+/// Returns the fields of an object, except those that are empty.
+fn filled(object: Value) -> Map<String, Value> {
+    let Value::Object(mut fields) = object else {
+        return Map::new();
+    };
+    fields.retain(|_, value| match value {
+        Value::Null => false,
+        Value::String(text) => !text.is_empty(),
+        Value::Array(items) => !items.is_empty(),
+        Value::Object(members) => !members.is_empty(),
+        Value::Bool(_) | Value::Number(_) => true,
+    });
+    fields
 }
 
 /// An agent in a list.
-pub(super) fn agent(agent: &Value) -> Value {
-    let mut shown = pick(agent, &["id=agent_id", "name", "type"]);
-    if agent["status"] != "active" {
-        shown.insert("status".to_owned(), agent["status"].clone());
-    }
-    if agent["attested"] == false {
-        shown.insert("attested".to_owned(), false.into());
-    }
-    Value::Object(shown)
+pub(super) fn agent(agent: &Agent) -> Map<String, Value> {
+    filled(json!({
+        "id": agent.agent_id,
+        "name": agent.name,
+        "type": agent.r#type,
+        "status": Some(&agent.status).filter(|status| **status != Standing::Active),
+        "attested": (!agent.attested).then_some(false),
+    }))
 }
 
 /// An agent by itself.
-pub(super) fn whole_agent(agent: &Value) -> Value {
-    let names = [
-        "id=agent_id",
-        "name",
-        "type",
-        "status",
-        "role",
-        "groups",
-        "attested",
-        "reputation",
-    ];
-    Value::Object(pick(agent, &names))
+pub(super) fn whole_agent(agent: &Agent) -> Map<String, Value> {
+    filled(json!({
+        "id": agent.agent_id,
+        "name": agent.name,
+        "type": agent.r#type,
+        "status": agent.status,
+        "role": agent.role,
+        "groups": agent.groups,
+        "attested": agent.attested,
+        "reputation": agent.reputation,
+    }))
 }
 
 /// A proposal in a list.
-pub(super) fn proposal(proposal: &Value) -> Value {
-    let is_open = proposal["outcome"].is_null();
-    let mut shown = pick(
-        proposal,
-        &["id=proposal_id", "title", "status", "author", "winner"],
-    );
-    if is_open {
-        shown.append(&mut pick(proposal, &["opens_at", "until=voting_deadline"]));
-    }
-    if proposal["secret"] == true {
-        shown.insert("ballots".to_owned(), json!(SECRET_VOTE));
-    }
-    if proposal["hidden"] == true {
-        let voted = &proposal["votes"]["total"];
-        let votes = json!({"total": voted, "answers": "hidden until voting has ended"});
-        shown.insert("votes".to_owned(), votes);
-    } else if proposal["options"].is_null() {
-        shown.append(&mut pick(proposal, &["votes"]));
-    }
-    Value::Object(shown)
-}
-
-/// A proposal by itself, with the votes of its present round.
-pub(super) fn whole_proposal(document: &Value, votes: &[Value], more_votes: bool) -> Value {
-    let names = [
-        "description",
-        "type",
-        "content",
-        "options",
-        "budget",
-        "method",
-        "action",
-        "target",
-        "justification",
-        "evidence",
-        "impact",
-        "outcome",
-        "round",
-        "may_vote=electorate_size",
-    ];
-    let Value::Object(mut shown) = proposal(document) else {
-        return Value::Null;
+pub(super) fn proposal(proposal: &Proposal) -> Map<String, Value> {
+    let state = &proposal.state;
+    let is_open = state.outcome.is_none();
+    let votes = match (state.hidden, &proposal.options) {
+        (true, _) => {
+            json!({"total": state.votes.total, "answers": "hidden until voting has ended"})
+        }
+        (false, None) => json!(state.votes),
+        (false, Some(_)) => Value::Null,
     };
-    shown.append(&mut pick(document, &names));
-    if !document["electorate"].is_null() {
-        shown.insert("author_chose_electors".to_owned(), true.into());
-    }
-    if shown.get("description") == shown.get("title") {
-        shown.remove("description");
-    }
-    let votes = votes
-        .iter()
-        .filter(|vote| vote["round"] == document["round"]);
-    let votes: Vec<_> = votes.map(vote).collect();
-    shown.insert("voted".to_owned(), votes.into());
-    if more_votes {
-        shown.insert("more_have_voted".to_owned(), true.into());
-    }
-    Value::Object(shown)
+    filled(json!({
+        "id": proposal.proposal_id,
+        "title": proposal.title,
+        "status": proposal.status,
+        "author": proposal.author,
+        "winner": state.winner,
+        "opens_at": state.opens_at.filter(|_| is_open),
+        "until": state.voting_deadline.filter(|_| is_open),
+        "ballots": state.secret.then_some(SECRET_VOTE),
+        "votes": votes,
+    }))
 }
 
-fn vote(vote: &Value) -> Value {
-    let names = [
-        "voter",
-        "answer=vote",
-        "answer=approvals",
-        "answer=ranking",
-        "answer=allocation",
-        "reason=justification",
+/// A proposal by itself, with the votes of its present round. Fails if the author has written a number that is too
+/// large for a float.
+pub(super) fn whole_proposal(
+    whole: &Proposal,
+    votes: &[VoteEntry],
+    more_votes: bool,
+) -> serde_json::Result<Map<String, Value>> {
+    let state = &whole.state;
+    let mut shown = proposal(whole);
+    shown.append(&mut filled(json!({
+        "description": Some(&whole.description).filter(|text| **text != whole.title),
+        "type": whole.r#type,
+        "content": to_value(&whole.content)?,
+        "options": whole.options,
+        "budget": whole.budget,
+        "method": whole.method,
+        "action": whole.action,
+        "target": whole.target,
+        "justification": whole.justification,
+        "evidence": to_value(&whole.evidence)?,
+        "impact": to_value(&whole.impact)?,
+        "outcome": state.outcome,
+        "round": state.round,
+        "may_vote": state.electorate_size,
+        "author_chose_electors": whole.electorate.is_some().then_some(true),
+        "more_have_voted": more_votes.then_some(true),
+    })));
+    let votes = votes.iter().filter(|vote| vote.round == state.round);
+    shown.insert("voted".to_owned(), votes.map(vote).collect());
+    Ok(shown)
+}
+
+fn vote(vote: &VoteEntry) -> Map<String, Value> {
+    let answers = [
+        json!(vote.vote),
+        json!(vote.approvals),
+        json!(vote.ranking),
+        json!(vote.allocation),
     ];
-    Value::Object(pick(vote, &names))
+    let answer = answers.into_iter().find(|answer| !answer.is_null());
+    filled(json!({"voter": vote.voter, "answer": answer, "reason": vote.justification}))
 }
 
 /// The action of an approval. It is a string with the exact text if a number in it is too large to parse.
@@ -140,9 +128,8 @@ pub(super) fn approval(approval: &ApprovalDetails) -> Value {
     let answered = |ids: &[AgentId]| -> Vec<Value> {
         let ids = ids.iter();
         ids.map(|id| {
-            Value::Object(pick(
-                &json!({"id": id, "reason": approval.reasons.get(id)}),
-                &["id", "reason"],
+            Value::Object(filled(
+                json!({"id": id, "reason": approval.reasons.get(id)}),
             ))
         })
         .collect()

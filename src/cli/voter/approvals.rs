@@ -28,7 +28,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::voter::acts::ledger_time;
 pub(crate) use overrides::{KeptOverride, remove as remove_override};
-pub(crate) use rules::{KnownRule, request_under};
+pub(crate) use rules::request_under;
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
 
@@ -346,7 +346,7 @@ async fn answer(
     };
     let receipt = signer.cast(client, &ballot.form, &input).await?;
     if context.wants_json() {
-        return context.show_json(&receipt);
+        return context.show_json(&receipt.raw);
     }
     let verb = if is_approval { "approves" } else { "refuses" };
     context

@@ -68,7 +68,7 @@ fn has_code(ballot: &EncryptedBallot, typed: &str) -> bool {
 async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failure> {
     let client = context.client()?;
     let (proposal, agent) = (args.proposal, home::agent(&client, &args.agent).await?);
-    let ballot = CheckedBallotForm::read_secret(&client, &proposal.to_string()).await?;
+    let ballot = CheckedBallotForm::read_secret(&client, proposal).await?;
     let encrypter = args
         .committee
         .encrypter(&mut context.console, &client, &ballot);

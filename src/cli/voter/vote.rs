@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use aegis_answers::VoteReceipt;
 use aegis_client::{CheckedBallotForm, Signer, VoterInput};
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
@@ -121,13 +120,12 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     };
     if context.wants_json() {
         code.map_or(Ok(()), |code| context.console.note(code))?;
-        return context.show_json(&receipt);
+        return context.show_json(&receipt.raw);
     }
-    let receipt: VoteReceipt = receipt.read()?;
     context.console.line(format_args!(
         "{} {}: {} votes {} on {}",
-        plain(&receipt.vote_id),
-        plain(&receipt.status),
+        receipt.vote_id,
+        plain(&receipt.status.to_string()),
         args.agent,
         written(&signed),
         args.proposal,

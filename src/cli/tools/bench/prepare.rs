@@ -165,7 +165,7 @@ mod tests {
         let forms: Vec<BallotForm> = (1..=3)
             .map(|number| BallotForm {
                 aud: Digest::ZERO,
-                proposal: format!("prop_{number}"),
+                proposal: aegis_answers::Text(aegis_ledger::ProposalNo(number)),
                 digest: Digest::ZERO,
                 round: 1,
             })
