@@ -2,6 +2,9 @@
 //!
 //! It knows neither a command line nor a console. Callers decide what a [`ClientError`] means for their users. Install a
 //! rustls crypto provider before you create a [`Client`].
+//!
+//! The types in its signatures come from [`answers`], [`ledger`] and [`crypto`]. `examples/rust/decide.rs` is a complete
+//! program.
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod agents;
@@ -34,6 +37,9 @@ mod submit;
 mod tokens;
 mod votes;
 
+pub use aegis_answers as answers;
+pub use aegis_crypto as crypto;
+pub use aegis_ledger as ledger;
 pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
 pub use certificate::certificate;

@@ -1,5 +1,9 @@
 //! Runs the examples as a reader would, against `aegis dev`.
 
+#[path = "../../examples/rust/decide.rs"]
+#[expect(dead_code, reason = "the test calls `run` in place of `main`")]
+mod decide;
+
 use std::fs::File;
 use std::io::BufRead as _;
 use std::path::{Path, PathBuf};
@@ -175,4 +179,27 @@ async fn the_examples_in_three_languages_decide_a_proposal() {
     .await;
     assert!(status.success(), "{status}");
     assert!(!Path::new(dev.text("dir")).exists());
+}
+
+#[tokio::test]
+async fn the_rust_example_proposes_votes_and_reads_the_result() {
+    // The first test in the process installs the provider. For all others, this fails without harm.
+    let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
+    let dev = Dev::start();
+    let run = async |id: &str, key: &str| {
+        let arguments = [dev.text("endpoint"), id, key, "Lunch"].map(str::to_owned);
+        let mut out = Vec::new();
+        let done = decide::run(&arguments, &mut out).await;
+        done.map(|()| String::from_utf8(out).unwrap())
+    };
+    let ((id, key), (_, other_key)) = (dev.agent(0), dev.agent(1));
+    assert_eq!(
+        run(id, key).await.unwrap(),
+        "prop_1 voting\nvote_1_1 recorded: Lunch\nprop_1 approved: 1 for, 0 against\n"
+    );
+    let error = run(id, other_key).await.unwrap_err();
+    let refusal = error
+        .downcast_ref()
+        .and_then(aegis_client::ClientError::refusal);
+    assert!(refusal.is_some(), "{error}");
 }
