@@ -423,12 +423,6 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
     context.console.line(table)
 }
 
-/// Fetches all agents.
-pub(crate) async fn all(client: &Client) -> Result<Vec<aegis_answers::Agent>, Failure> {
-    let list = agents::LIST.target().largest_pages();
-    Ok(client.all(list.as_str(), "agents").await?)
-}
-
 async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Result<(), Failure> {
     let answer = client.fetch(&agents::READ.of(id)).await?;
     if context.wants_json() {
