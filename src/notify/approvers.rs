@@ -10,16 +10,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
+use aegis_answers::events::EventDetails;
 use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, ClientError, until_answered};
 use aegis_crypto::{Digest, Hasher};
 use aegis_files::{secret, state};
-use aegis_ledger::EventPosition;
 use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{EventPosition, ProposalType};
 use jiff::Timestamp;
 use lettre::message::Mailbox;
-use serde::Deserialize;
 use tokio::task::JoinSet;
 
 use crate::chat::Chat;
@@ -27,6 +27,7 @@ use crate::cluster::NotifyingCluster;
 use crate::config::{Approver, NotifyConfig};
 use crate::ending::EndedRequest;
 use crate::error::NotifyError;
+use crate::events;
 use crate::mail::Mailer;
 use crate::notes::Notes;
 use crate::notice::Notice;
@@ -148,28 +149,6 @@ fn involved(approval: &ApprovalDetails) -> Vec<String> {
     asked.chain([approval.requester.clone()]).collect()
 }
 
-/// The fields of an event that show whether it is about an approval.
-#[derive(Deserialize)]
-struct ApprovalEvent {
-    r#type: String,
-    proposal: Option<SubmittedProposal>,
-    proposal_id: Option<String>,
-}
-
-/// The fields of an `approval_overridden` event: somebody has acted without the approvals that a rule asks for.
-#[derive(Deserialize)]
-struct Overridden {
-    agent_id: String,
-    rule: String,
-    reason: String,
-}
-
-#[derive(Deserialize)]
-struct SubmittedProposal {
-    proposal_id: String,
-    r#type: String,
-}
-
 /// An event that is about an approval, or may be about one.
 #[derive(Debug, PartialEq, Eq)]
 enum ApprovalNews {
@@ -183,15 +162,20 @@ enum ApprovalNews {
 
 impl ApprovalNews {
     fn of(told: &FollowedEvent) -> Option<Self> {
-        let event: ApprovalEvent = serde_json::from_str(&told.text).ok()?;
-        if let Some(asked) = event.proposal {
-            return (asked.r#type == "approval").then_some(Self::Asked(asked.proposal_id));
+        match events::details(told).ok()? {
+            EventDetails::ProposalCreated { proposal }
+                if proposal.r#type == ProposalType::Approval =>
+            {
+                Some(Self::Asked(proposal.proposal_id.to_string()))
+            }
+            EventDetails::ProposalUpdated { proposal_id, .. } => {
+                Some(Self::Changed(proposal_id.to_string()))
+            }
+            EventDetails::ApprovalOverridden { .. } => {
+                Some(Self::Overridden(format!("{OVERRIDE}{}", told.at)))
+            }
+            _ => None,
         }
-        if event.r#type == "approval_overridden" {
-            return Some(Self::Overridden(format!("{OVERRIDE}{}", told.at)));
-        }
-        let is_change = event.r#type == "proposal_updated";
-        event.proposal_id.filter(|_| is_change).map(Self::Changed)
     }
 }
 
@@ -322,14 +306,17 @@ impl ApprovalNotifier {
         let place = place.parse();
         let place = place.map_err(NotifyError::OverrideRecord)?;
         let told = EventFollower::new(client, place).next().await?;
-        let overridden: Overridden =
-            serde_json::from_str(&told.text).map_err(NotifyError::Event)?;
-        let Overridden {
+        let details = events::details(&told).map_err(NotifyError::Event)?;
+        let EventDetails::ApprovalOverridden {
             agent_id,
             rule,
             reason,
-        } = &overridden;
-        let notice = Notice::overridden(&self.cluster, agent_id, rule, reason);
+            ..
+        } = details
+        else {
+            return Err(NotifyError::NoOverride(place));
+        };
+        let notice = Notice::overridden(&self.cluster, agent_id.as_str(), rule.as_str(), &reason);
         let everybody: Vec<_> = self.addresses.keys().cloned().collect();
         match self.tell(id, None, &everybody, Topic::Decision, notice) {
             None => self.forget(id),
@@ -484,26 +471,18 @@ impl ApprovalNotifier {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::events::tests::{created, updated, voted};
 
     #[test]
     fn events_name_the_approvals_to_check() {
-        let news = |text: &str| {
-            ApprovalNews::of(&FollowedEvent {
-                at: "7.0".parse().unwrap(),
-                text: text.to_owned(),
-            })
-        };
-        let of = |kind: &str| {
-            format!(
-                r#"{{"type":"proposal_created","proposal":{{"proposal_id":"prop_7","type":"{kind}"}}}}"#
-            )
-        };
+        let news = |told| ApprovalNews::of(&told);
         let id = || "prop_7".to_owned();
-        assert_eq!(news(&of("approval")), Some(ApprovalNews::Asked(id())));
-        assert_eq!(news(&of("policy_update")), None);
-        let updated = r#"{"type":"proposal_updated","proposal_id":"prop_7","status":"closed"}"#;
-        assert_eq!(news(updated), Some(ApprovalNews::Changed(id())));
-        let voted = r#"{"type":"vote_cast","proposal_id":"prop_7"}"#;
-        assert_eq!(news(voted), None);
+        assert_eq!(
+            news(created("approval", "voting")),
+            Some(ApprovalNews::Asked(id()))
+        );
+        assert_eq!(news(created("policy_update", "voting")), None);
+        assert_eq!(news(updated("closed")), Some(ApprovalNews::Changed(id())));
+        assert_eq!(news(voted()), None);
     }
 }

@@ -1,10 +1,8 @@
 //! The cluster that notifications come from.
 
-use aegis_answers::ClusterStatus;
+use aegis_answers::node::ClusterStatus;
 use aegis_crypto::Digest;
 use aegis_ledger::ProposalNo;
-
-use crate::error::NotifyError;
 
 /// How many digits of the cluster's id are part of each message id: enough to keep the messages of different clusters
 /// apart.
@@ -19,13 +17,13 @@ pub struct NotifyingCluster {
 }
 
 impl NotifyingCluster {
-    pub fn of(status: ClusterStatus) -> Result<Self, NotifyError> {
-        let id = status.cluster_id.parse();
-        Ok(Self {
-            id: id.map_err(NotifyError::ClusterId)?,
-            name: status.cluster_name,
-            public_url: status.public_url,
-        })
+    #[must_use]
+    pub fn of(status: &ClusterStatus) -> Self {
+        Self {
+            id: status.cluster_id,
+            name: status.cluster_name.clone(),
+            public_url: status.public_url.clone(),
+        }
     }
 
     /// The beginning of the cluster's id.

@@ -46,12 +46,12 @@ pub enum NotifyError {
     NewKey(GenerateKeyError),
     #[error(transparent)]
     Client(#[from] ClientError),
-    #[error("the node's cluster_id")]
-    ClusterId(#[source] <aegis_crypto::Digest as FromStr>::Err),
     #[error("an event")]
     Event(#[source] serde_json::Error),
     #[error("there is no event at {0}")]
     NoEvent(EventPosition),
+    #[error("the event at {0} is not the override that was recorded")]
+    NoOverride(EventPosition),
     /// A webhook has refused an event that an operator sent again.
     #[error("{id} was not accepted: {reason}")]
     NotAccepted { id: String, reason: String },

@@ -12,6 +12,7 @@ mod config;
 mod delivery;
 mod ending;
 mod error;
+mod events;
 mod mail;
 mod message;
 mod new_keys;

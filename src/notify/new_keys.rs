@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use aegis_answers::events::EventDetails;
 use aegis_answers::{plain, quoted};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, until_answered};
@@ -18,6 +19,7 @@ use crate::approvers::Address;
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
+use crate::events;
 use crate::notes::Notes;
 use crate::notice::Notice;
 use crate::outbound::DeliveryError;
@@ -28,12 +30,7 @@ const SENDING_MAX: usize = 16;
 /// The position among the events is saved at the latest after this many events.
 const OTHERS_MAX: u32 = 1_000;
 
-#[derive(Deserialize)]
-#[serde(tag = "type", rename_all = "snake_case")]
-enum KeyEvent {
-    KeyAdded(AddedKey),
-}
-
+/// A new key, as it is stored until its messages are sent.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct AddedKey {
     agent_id: String,
@@ -140,8 +137,13 @@ impl KeyNotifier {
 
     /// Adds a message for each address of the agent that an event gives a key. Returns their names.
     fn add_messages(&mut self, told: &FollowedEvent) -> Vec<String> {
-        let Ok(KeyEvent::KeyAdded(added)) = serde_json::from_str(&told.text) else {
+        let Ok(EventDetails::KeyAdded { agent_id, kid, by }) = events::details(told) else {
             return Vec::new();
+        };
+        let added = AddedKey {
+            agent_id: agent_id.to_string(),
+            kid: kid.to_string(),
+            by: by.to_string(),
         };
         let addresses = self.addresses.get(&added.agent_id).map_or(0, Vec::len);
         let names = (0..addresses).map(|number| {

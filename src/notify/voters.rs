@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use aegis_answers::events::EventDetails;
 use aegis_answers::proposals::{Proposal, ProposalCore, ProposalQuery, SecretRoundStage};
 use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
@@ -17,13 +18,13 @@ use aegis_explain::{repeated_round, sentence};
 use aegis_files::state;
 use aegis_ledger::{AgentId, ProposalType, Status};
 use jiff::{SignedDuration, Timestamp};
-use serde::Deserialize;
 use tokio::task::JoinSet;
 
 use crate::approvers::Address;
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
+use crate::events;
 use crate::notes::Notes;
 use crate::notice::Notice;
 use crate::outbound::DeliveryError;
@@ -93,28 +94,17 @@ impl RemindedVote {
     }
 }
 
-/// The fields of an event that show whether voting has opened.
-#[derive(Deserialize)]
-struct StatusEvent {
-    proposal_id: Option<String>,
-    status: Option<String>,
-    proposal: Option<Created>,
-}
-
-#[derive(Deserialize)]
-struct Created {
-    proposal_id: String,
-    status: String,
-}
-
 /// Returns the id of the proposal on which voting has opened, if an event says so.
 fn opened(told: &FollowedEvent) -> Option<String> {
-    let happened: StatusEvent = serde_json::from_str(&told.text).ok()?;
-    let (id, status) = match happened.proposal {
-        Some(created) => (created.proposal_id, created.status),
-        None => (happened.proposal_id?, happened.status?),
+    let (id, status) = match events::details(told).ok()? {
+        EventDetails::ProposalCreated { proposal } => (proposal.proposal_id, proposal.status),
+        EventDetails::ProposalUpdated {
+            proposal_id,
+            status,
+        } => (proposal_id, status),
+        _ => return None,
     };
-    (status == "voting").then_some(id)
+    (status == Status::Voting).then(|| id.to_string())
 }
 
 /// The result of sending a message.
@@ -336,6 +326,7 @@ mod tests {
     use aegis_crypto::Digest;
 
     use super::*;
+    use crate::events::tests::{created, updated, voted};
 
     const DEADLINE: &str = "2027-01-08T09:00:00Z";
     use crate::cluster::tests::cluster;
@@ -396,19 +387,11 @@ mod tests {
 
     #[test]
     fn an_event_says_that_voting_has_opened() {
-        let opened = |text: &str| {
-            opened(&FollowedEvent {
-                at: "7.0".parse().unwrap(),
-                text: text.to_owned(),
-            })
-        };
-        let created = r#"{"proposal": {"proposal_id": "prop_7", "status": "voting"}}"#;
-        let updated = r#"{"proposal_id": "prop_7", "status": "voting"}"#;
-        for text in [created, updated] {
-            assert_eq!(opened(text).as_deref(), Some("prop_7"));
-            assert_eq!(opened(&text.replace("voting", "draft")), None);
+        for (status, expected) in [("voting", Some("prop_7")), ("draft", None)] {
+            assert_eq!(opened(&created("decision", status)).as_deref(), expected);
+            assert_eq!(opened(&updated(status)).as_deref(), expected);
         }
-        assert_eq!(opened(r#"{"proposal_id": "prop_7", "voter": "ann"}"#), None);
+        assert_eq!(opened(&voted()), None);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_client::{Client, CommandSigner, NodeAnswer, SigningRules};
+use aegis_client::{ActReceipt, Answer, Client, CommandSigner, SigningRules};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::{Act, AgentId, AuthorizedGroup, Command, Ordered, Principal};
@@ -88,10 +88,10 @@ impl OrderSigner {
         token_file: Option<&Path>,
         client: &Client,
         act: Act,
-    ) -> Result<NodeAnswer, Failure> {
+    ) -> Result<Answer<ActReceipt>, Failure> {
         let command = Ordered::Act(act.clone());
         let key = self.key_for(token_file, client, &command).await?;
-        Ok(client.act(act, key.signer().as_ref()).await?.raw)
+        Ok(client.act(act, key.signer().as_ref()).await?)
     }
 
     /// Reads the key that signs a command, if it needs one. An administrator's key may be in the same folder as

@@ -83,7 +83,7 @@ async fn serve(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), F
     let client = context.client()?;
     let mut stop = StopSignals::new()?;
     let cluster = tokio::select! {
-        status = waiting::for_cluster(&mut context.console, &client) => NotifyingCluster::of(status?)?,
+        status = waiting::for_cluster(&mut context.console, &client) => NotifyingCluster::of(&status?),
         () = stop.asked() => return Ok(()),
     };
     let mut notifier = notifier.start(client, cluster)?;
@@ -153,7 +153,7 @@ fn status_json(webhook: &WebhookStatus) -> Value {
 }
 
 async fn cluster_of(client: &Client) -> Result<NotifyingCluster, Failure> {
-    Ok(NotifyingCluster::of(client.get("/status").await?.read()?)?)
+    Ok(NotifyingCluster::of(&client.status().await?.value))
 }
 
 async fn test(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failure> {

@@ -40,7 +40,7 @@ impl TrialRegistrar {
                 .map_err(Failure::context("the registrar cannot listen"))?,
         };
         let public_url = format!("http://{}", listener.local_addr()?);
-        let genesis = client.get("/genesis").await?.body;
+        let genesis = client.genesis_bytes().await?;
         let queue = JoinQueue::open(&folder.dir().join("registrar"))?;
         queue.note_address(&public_url)?;
         let cluster_id = Digest::of(&genesis);

@@ -7,10 +7,8 @@ mod typed;
 use std::collections::BTreeMap;
 
 use aegis_answers::Time;
-use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::governance::{DELEGATIONS, Delegation};
-use aegis_answers::proposals::ProposalStepped;
-use aegis_client::{Client, NodeAnswer};
+use aegis_client::{ActReceipt, Client, NodeAnswer};
 use aegis_explain::time::local;
 use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime};
 use clap::{Args, Subcommand};
@@ -109,8 +107,8 @@ pub(crate) async fn give(
     by: &OrderSigner,
     act: Act,
 ) -> Result<NodeAnswer, Failure> {
-    by.act(context.global.token_file.as_deref(), client, act)
-        .await
+    let token_file = context.global.token_file.as_deref();
+    Ok(by.act(token_file, client, act).await?.raw)
 }
 
 async fn delegations(
@@ -218,24 +216,19 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         ),
         _ => "done".to_owned(),
     };
-    let orders_erasure = matches!(act, Act::EraseTexts(_) | Act::EraseProposal(_));
-    let answer = give(context, &client, &args.by, act).await?;
+    let token_file = context.global.token_file.as_deref();
+    let answer = args.by.act(token_file, &client, act).await?;
     if context.wants_json() {
-        return context.show_json(&answer);
+        return context.show_json(&answer.raw);
     }
-    if answer.body.is_empty() {
-        return context.console.line(message);
-    }
-    if orders_erasure {
-        let ordered: ErasureOrdered = answer.read()?;
-        return context.console.line(erasures::describe_ordered(&ordered));
-    }
-    let receipt: ProposalStepped = answer.read()?;
-    context.console.line(format_args!(
-        "{} {}",
-        receipt.proposal_id,
-        plain(&receipt.status.to_string())
-    ))
+    context.console.line(match answer.value {
+        ActReceipt::Done => message,
+        ActReceipt::ErasureOrdered(ordered) => erasures::describe_ordered(&ordered),
+        ActReceipt::Stepped(stepped) => {
+            let status = plain(&stepped.status.to_string());
+            format!("{} {status}", stepped.proposal_id)
+        }
+    })
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use aegis_answers::ClusterStatus;
+use aegis_answers::node::ClusterStatus;
 use aegis_client::{Client, until_answered};
 use aegis_crypto::Digest;
 use aegis_files::secret;
@@ -134,7 +134,7 @@ impl EnrolmentServeArgs {
         // A cluster that has just started may have no leader yet. Nobody can join before it has one.
         let genesis = until_answered(|| async {
             client.policies().await?;
-            client.get("/genesis").await
+            client.genesis_bytes().await
         });
         let genesis = genesis.await?;
         let queue = JoinQueue::open(&self.dir)?;
@@ -145,12 +145,12 @@ impl EnrolmentServeArgs {
                 "people on other machines cannot reach the cluster at {endpoint}: set `api.public_url` on its nodes"
             ))?;
         }
-        let cluster_id = Digest::of(&genesis.body);
+        let cluster_id = Digest::of(&genesis);
         let space = home::current(&client).await?;
         let cluster = ClusterFacts {
             endpoint: Some(endpoint),
             authority: text(context.authority()?, "the authority's certificate")?,
-            genesis: text(Some(genesis.body.into()), "the genesis document")?,
+            genesis: text(Some(genesis.into()), "the genesis document")?,
         };
         let (key, url) = (self.key.read()?, public_url.clone());
         let registrar = RegistrarServer::new(client, key, queue, url, cluster_id, cluster);
