@@ -7,7 +7,8 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_api::{Hindrance, KeptBack, LevelStanding, NodeNumber};
+use aegis_answers::cluster::{Hindrance, KeptBack, NodeNumber};
+use aegis_api::LevelStanding;
 use aegis_config::Config;
 use aegis_ledger::{Answer, Command, Entry, Level, Principal, query};
 use aegis_peers::NodeId;

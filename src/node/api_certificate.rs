@@ -12,7 +12,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
 
 use aegis_answers::RemedyCommand;
-use aegis_api::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_config::Config;
 use aegis_files::secret;
 use anyhow::{Context, Result, ensure};

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use aegis_answers::{Alarm, NodeReading};
+use aegis_answers::node::{Alarm, NodeReading};
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
 use aegis_raft::Admission;

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_answers::Absence;
+use aegis_answers::cluster::Absence;
 use aegis_peers::NodeId;
 use jiff::{SignedDuration, Timestamp};
 

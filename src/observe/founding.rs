@@ -5,7 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{Alarm, RemedyCommand};
+use aegis_answers::RemedyCommand;
+use aegis_answers::node::Alarm;
 use aegis_crypto::{SeatCount, SeatNo};
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, EventKind, Genesis, LedgerTime};

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use aegis_answers::{Alarm, ClusterReadings, NodeReading};
+use aegis_answers::node::{Alarm, ClusterReadings, NodeReading};
 use aegis_api::metrics::Exporter;
 use aegis_crypto::Digest;
 use aegis_explain::diagnosed_metrics;

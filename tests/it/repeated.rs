@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use aegis_api::bundle::Bundle;
+use aegis_answers::bundle::Bundle;
 use aegis_config::Config;
 use aegis_crypto::certificate::PAYLOAD_TYPE;
 use aegis_crypto::claims::{CommandClaims, VoteClaims};

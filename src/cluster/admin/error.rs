@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use aegis_api::{ChangeError, KeptBack, MemberRole, NodeNumber};
+use aegis_answers::cluster::{KeptBack, MemberRole, NodeNumber};
+use aegis_api::ChangeError;
 use aegis_raft::TransferError;
 use serde::{Deserialize, Serialize};
 

@@ -9,7 +9,8 @@ mod protocol;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_api::{ChangeError, NodeNumber};
+use aegis_answers::cluster::NodeNumber;
+use aegis_api::ChangeError;
 use aegis_ledger::codec;
 use aegis_peers::{NodeId, Peer, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::RaftNode;

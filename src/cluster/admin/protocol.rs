@@ -95,7 +95,7 @@ pub(crate) enum AdminOutcome {
         term: u64,
     },
     Members(Vec<RaftMember>),
-    /// An [`AutopilotStatus`](aegis_answers::AutopilotStatus) in JSON, to which later versions can add members.
+    /// An [`AutopilotStatus`](aegis_answers::cluster::AutopilotStatus) in JSON, to which later versions can add members.
     Autopilot(String),
 }
 

@@ -10,7 +10,7 @@ mod zones;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use aegis_answers::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
+use aegis_answers::cluster::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
 use aegis_config::AutopilotConfig;
 use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState, RaftNode};

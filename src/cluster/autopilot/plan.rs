@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use aegis_answers::ReplacementObstacle;
+use aegis_answers::cluster::ReplacementObstacle;
 use aegis_peers::NodeId;
 
 use super::zones;

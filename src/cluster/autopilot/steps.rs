@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use aegis_answers::ReplacementObstacle;
+use aegis_answers::cluster::ReplacementObstacle;
 use aegis_config::AutopilotConfig;
 use aegis_peers::NodeId;
 

@@ -1,6 +1,6 @@
 //! Checks that a replacement does not let the loss of one more zone stop the cluster.
 
-use aegis_answers::ReplacementObstacle;
+use aegis_answers::cluster::ReplacementObstacle;
 
 /// Checks the move of a vote from the zone `from` to the zone `to`. `others` has the zones of the other voting nodes.
 ///

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use aegis_api::{ChangeError, NodeNumber};
+use aegis_answers::cluster::NodeNumber;
+use aegis_api::ChangeError;
 use aegis_committee::SeatHandle;
 use aegis_config::{AutopilotConfig, Config};
 use aegis_crypto::SeatNo;

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
-use aegis_api::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;

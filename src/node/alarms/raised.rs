@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_api::Alarm;
+use aegis_answers::node::Alarm;
 use jiff::{SignedDuration, Timestamp, Unit};
 
 /// Since when each alarm has been raised, by its code.

@@ -1,6 +1,6 @@
 //! The alarm for a secret vote that has closed and waits for its decryption.
 
-use aegis_api::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_ledger::{Archive, ArchiveError, Genesis, LedgerTime, SeatName, query};
 
 /// With enough seats, a decryption takes less than a second.

@@ -1,6 +1,6 @@
 //! The checks of a node's liveness and readiness.
 
-use aegis_api::HealthPart;
+use aegis_answers::node::HealthPart;
 use aegis_raft::RaftNode;
 
 use crate::cluster::level::Levels;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use aegis_api::{Member, MemberRole, MemberState, NodeNumber};
+use aegis_answers::cluster::{Member, MemberRole, MemberState, NodeNumber};
 use aegis_committee::SeatHandle;
 use aegis_crypto::SeatNo;
 use aegis_peers::NodeId;

@@ -12,11 +12,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::cluster::{
+    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, TablesComparison,
+};
+use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction,
-    HealthPart, Leadership, LedgerView, Member, NewLearner, NodeAddresses, NodeNumber, NodeRole,
-    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
-    TablesComparison,
+    Backend, ChangeError, Consistency, Contradiction, LedgerView, NodeStatus, ReadError,
+    SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};

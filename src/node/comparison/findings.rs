@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::{Alarm, TablesComparison};
+use aegis_answers::cluster::TablesComparison;
+use aegis_answers::node::Alarm;
 use aegis_committee::Leader;
 use aegis_explain::tables_differ;
 use aegis_pbft::SnapshotVerdict;

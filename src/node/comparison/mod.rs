@@ -22,7 +22,7 @@ mod survey;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use aegis_answers::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_committee::{Leader, SigningGate};
 use aegis_crypto::claims::TablesClaims;
 use aegis_crypto::{Digest, SecretKey};

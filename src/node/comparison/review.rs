@@ -4,7 +4,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_answers::ComparisonState;
+use aegis_answers::cluster::ComparisonState;
 use aegis_ledger::query;
 use aegis_pbft::Confirmations;
 use aegis_raft::{Clock, RaftNode};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_answers::{ComparedNode, ComparisonState, TablesComparison};
+use aegis_answers::cluster::{ComparedNode, ComparisonState, TablesComparison};
 use aegis_crypto::claims::TablesClaims;
 use aegis_crypto::{Committee, Digest, Jwk};
 use aegis_ledger::query::{self, CommitteeProof, ProvenCommittee};

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
-use aegis_answers::Alarm;
+use aegis_answers::node::Alarm;
 use aegis_api::metrics::{self as catalogue, Exporter, NO_VALUE};
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Genesis, LedgerTime};
