@@ -5,6 +5,7 @@ pub(crate) mod body;
 pub(crate) mod call;
 mod client;
 pub(crate) mod connection;
+pub(crate) mod declared;
 pub(crate) mod dispatch;
 pub(crate) mod dns_rebinding;
 mod io;

@@ -23,8 +23,9 @@ use super::describe::{component, describe, text};
 use crate::problem::Problem;
 use crate::server::body::{BODY_BYTES_MAX, BodyRule};
 use crate::server::call::{Call, JSON_DEPTH_MAX};
+use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::server::route::{Handler, Route, method_and_path, post};
+use crate::server::route::{Handler, Route, post};
 
 /// The only field of a request body that is not part of the signed document.
 const SIGNATURE: &str = "signature";

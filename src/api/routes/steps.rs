@@ -11,8 +11,9 @@ use super::describe::describe;
 use crate::problem::Problem;
 use crate::server::body::{BODY_BYTES_MAX, BodyRule};
 use crate::server::call::Call;
+use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::server::route::{Handler, Route, method_and_path, post};
+use crate::server::route::{Handler, Route, post};
 
 /// The route of each step.
 pub(super) fn routes() -> impl Iterator<Item = Route> {

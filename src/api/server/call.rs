@@ -16,9 +16,9 @@ use http::{HeaderMap, Method};
 use serde::{Deserialize, Serialize};
 
 use super::body::BATCH_BYTES_MAX;
+use super::declared::declared;
 use super::query::Query;
 use super::reply::{HandlerResult, Reply};
-use super::route::declared;
 use crate::backend::{Backend, Consistency, LedgerView, NodeNumber};
 use crate::edge::Edge;
 use crate::page_reader::PageReader;

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use aegis_answers::{ApiPath, BASE};
-use aegis_ledger::{OPERATIONS, OperationSpec, TokenRole};
+use aegis_ledger::TokenRole;
 use futures::future::BoxFuture;
 use http::Method;
 use metrics::{Counter, Histogram};
@@ -102,22 +102,6 @@ pub(crate) fn post<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Rou
         body,
         ..get(path, handler)
     }
-}
-
-/// The method and path of an operation that the ledger declares.
-pub(crate) fn method_and_path(declared: &'static OperationSpec) -> (Method, &'static str) {
-    let (method, path) = declared.route();
-    let method = method
-        .parse()
-        .expect("operations are declared with methods");
-    (method, path)
-}
-
-/// Finds the ledger's declaration of an operation. A batch has the declaration of its items.
-pub(crate) fn declared(method: &Method, path: &str) -> Option<&'static OperationSpec> {
-    let path = path.strip_suffix("/batch").unwrap_or(path);
-    let mut declared = OPERATIONS.iter();
-    declared.find(|declared| declared.route() == (method.as_str(), path))
 }
 
 /// A route with its metrics. They are created with the first request.
