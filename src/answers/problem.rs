@@ -2,31 +2,48 @@
 
 use std::fmt;
 
-use jiff::Timestamp;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
 
 use crate::text::plain;
+use crate::values::Time;
 
-/// The problem document with which a node refuses a request (RFC 9457).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+/// A problem document (RFC 9457): the answer to a request that failed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = Problem)]
 pub struct ProblemDocument {
+    /// The type of problem as a URI: `urn:aegis:problem:` followed by the `code`.
     #[serde(default)]
-    pub status: u16,
+    #[schema(required = true)]
+    pub r#type: String,
+    /// A short title of the type of problem, for people.
     #[serde(default)]
-    pub code: String,
-    #[serde(default)]
+    #[schema(required = true)]
     pub title: String,
+    /// The HTTP status of the answer.
     #[serde(default)]
+    #[schema(required = true)]
+    pub status: u16,
+    /// What went wrong and what to do, for people.
+    #[serde(default)]
+    #[schema(required = true)]
     pub detail: String,
-    /// If the `seq` of a command or a ballot was too low: the number that the `seq` of the next attempt must exceed.
+    /// The type of problem, for programs. Codes never change.
     #[serde(default)]
+    #[schema(required = true)]
+    pub code: String,
+    /// Only with `stale_seq` and `already_voted`. With `stale_seq`, the last `seq` that was used with the key; with
+    /// `already_voted`, the `seq` of the recorded ballot. Sign again with a greater `seq`.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub last_seq: Option<u64>,
-    /// The number of seconds for which no leader has answered the node.
-    #[serde(default)]
+    /// Only with `expired_statement`: the ledger time at which the statement was checked. Compare it with your clock.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ledger_time: Option<Time>,
+    /// Only with `no_leader`: the number of seconds since a leader last answered the node. Absent if this is not longer
+    /// than an election takes.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub leaderless_s: Option<u64>,
-    /// Ledger time, if a signed statement was refused because its `iat` or `exp` does not fit it.
-    #[serde(default)]
-    pub ledger_time: Option<Timestamp>,
 }
 
 impl fmt::Display for ProblemDocument {

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::fmt;
 use std::time::Duration;
 
+use aegis_answers::{ProblemDocument, Time};
 use aegis_crypto::JsonError;
 use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
@@ -11,8 +12,6 @@ use aegis_ledger::{
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
-use serde::Serialize;
-use utoipa::ToSchema;
 
 use crate::backend::{ChangeError, ReadError, SnapshotError, SubmitError};
 use crate::metrics::REFUSALS;
@@ -37,35 +36,6 @@ pub(crate) struct Problem {
     index: Option<LogIndex>,
     last_seq: Option<u64>,
     ledger_time: Option<LedgerTime>,
-    leaderless_s: Option<u64>,
-}
-
-/// A problem document (RFC 9457): the answer to a request that failed.
-#[derive(Serialize, ToSchema)]
-#[schema(as = Problem)]
-pub(crate) struct ProblemBody<'a> {
-    /// The type of problem as a URI: `urn:aegis:problem:` followed by the `code`.
-    r#type: String,
-    /// A short title of the type of problem, for people.
-    #[schema(value_type = String)]
-    title: String,
-    /// The HTTP status of the answer.
-    status: u16,
-    /// What went wrong and what to do, for people.
-    detail: &'a str,
-    /// The type of problem, for programs. Codes never change.
-    code: &'a str,
-    /// Only with `stale_seq` and `already_voted`. With `stale_seq`, the last `seq` that was used with the key; with
-    /// `already_voted`, the `seq` of the recorded ballot. Sign again with a greater `seq`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    last_seq: Option<u64>,
-    /// Only with `expired_statement`: the ledger time at which the statement was checked. Compare it with your clock.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    ledger_time: Option<String>,
-    /// Only with `no_leader`: the number of seconds since a leader last answered the node. Absent if this is not longer
-    /// than an election takes.
-    #[serde(skip_serializing_if = "Option::is_none")]
     leaderless_s: Option<u64>,
 }
 
@@ -137,14 +107,14 @@ impl Problem {
 
     /// The problem document as JSON.
     pub(crate) fn to_json(&self) -> Vec<u8> {
-        let body = ProblemBody {
+        let body = ProblemDocument {
             r#type: format!("{TYPE_PREFIX}{}", self.code),
             title: title(self.code),
             status: self.status.as_u16(),
-            detail: &self.detail,
-            code: self.code,
+            detail: self.detail.to_string(),
+            code: self.code.to_owned(),
             last_seq: self.last_seq,
-            ledger_time: self.ledger_time.map(LedgerTime::rfc3339),
+            ledger_time: self.ledger_time.map(Time),
             leaderless_s: self.leaderless_s,
         };
         serde_json::to_vec(&body).expect("strings and numbers are JSON")

@@ -3,6 +3,7 @@
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 
+use aegis_answers::ProblemDocument;
 use aegis_answers::analysis::{
     AgreementMatrix, AgreementRow, AnalysisSummary, ConflictFigures, DeadlockFigures,
     LatenessFigures, NetworkHealth, OfAgent, OfProposal, ParticipationReport, TimelinessReport,
@@ -15,7 +16,7 @@ use aegis_ledger::{AgentId, Archive, ArchiveError, Ratio, query};
 use http::StatusCode;
 use serde::Serialize;
 
-use crate::problem::{Problem, ProblemBody};
+use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::{PageRequest, Query};
@@ -219,7 +220,7 @@ pub(crate) async fn agreement(call: &Call) -> HandlerResult {
     ),
     responses(
         (status = 200, description = "The blocs", body = VoterBlocs),
-        (status = "default", description = "A problem; `too_dense` if there are too many blocs to list", body = ProblemBody, content_type = "application/problem+json"),
+        (status = "default", description = "A problem; `too_dense` if there are too many blocs to list", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn blocs(call: &Call) -> HandlerResult {

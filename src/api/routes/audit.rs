@@ -3,6 +3,7 @@
 use std::io;
 use std::sync::Arc;
 
+use aegis_answers::ProblemDocument;
 use aegis_answers::audit::{
     AuditList, AuditLogEntry, AuditVerification, ConsistencyProof, InclusionProof,
 };
@@ -12,7 +13,7 @@ use bytes::Bytes;
 use futures::stream::{self, BoxStream, StreamExt as _};
 
 use crate::backend::LedgerView;
-use crate::problem::{Problem, ProblemBody};
+use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::{AuditSeq, Query, encode};
 use crate::server::reply::{HandlerResult, Reply};
@@ -196,7 +197,7 @@ fn export_stream(call: &Call, view: LedgerView) -> BoxStream<'static, io::Result
                 ],
             }),
         ),
-        (status = 422, description = "`out_of_range`: there is no such entry or size", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 422, description = "`out_of_range`: there is no such entry or size", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn proof(call: &Call) -> HandlerResult {
@@ -261,7 +262,7 @@ fn missing_in_tree(what: &str, number: u64) -> ArchiveError {
                 "proof": ["0d1c2b3a49586776859493a2b1c0dfeefdccbbaa998877665544332211009f8e"],
             }),
         ),
-        (status = 422, description = "`out_of_range`: the log has fewer entries", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 422, description = "`out_of_range`: the log has fewer entries", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn consistency(call: &Call) -> HandlerResult {

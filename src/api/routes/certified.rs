@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use aegis_answers::bundle::Bundle;
-use aegis_answers::schema;
+use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
@@ -13,7 +13,7 @@ use super::bundle::{self, BundleRequest};
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
 use crate::documents::stored_document;
-use crate::problem::{NO_COMMITTEE, NOT_CERTIFIED, Problem, ProblemBody};
+use crate::problem::{NO_COMMITTEE, NOT_CERTIFIED, Problem};
 use crate::server::call::Call;
 use crate::server::query::Query;
 use crate::server::reply::{HandlerResult, Reply};
@@ -65,7 +65,7 @@ struct OfRound {
                 ],
             }),
         ),
-        (status = 404, description = "`not_certified`: there is no certificate yet, or the cluster has no committee. `unknown_proposal`: there is no such proposal.", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`not_certified`: there is no certificate yet, or the cluster has no committee. `unknown_proposal`: there is no such proposal.", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn certificate(call: &Call) -> HandlerResult {
@@ -233,7 +233,7 @@ fn not_certified_yet(no: ProposalNo, ordinal: Ordinal) -> Problem {
                 "evidence": [],
             }),
         ),
-        (status = 404, description = "`not_certified`: there is no certificate yet, or the cluster has no committee. `unknown_proposal`: there is no such proposal.", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`not_certified`: there is no certificate yet, or the cluster has no committee. `unknown_proposal`: there is no such proposal.", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn bundle(call: &Call) -> HandlerResult {

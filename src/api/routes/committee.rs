@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use aegis_answers::ProblemDocument;
 use aegis_answers::committee::{
     CommitteeEvidence, CommitteeEvidenceList, CommitteeOverview, FoundingDraft, JointKeyCounts,
     SeatStatus, Watermarks,
@@ -17,7 +18,7 @@ use base64::engine::general_purpose::STANDARD;
 
 use crate::backend::{Consistency, Contradiction, NodeNumber, SeatStanding};
 use crate::checkpoint::PublishedCheckpoint;
-use crate::problem::{NO_COMMITTEE, Problem, ProblemBody};
+use crate::problem::{NO_COMMITTEE, Problem};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::EvidenceId;
@@ -53,7 +54,7 @@ use crate::server::reply::{HandlerResult, Reply};
                 "stable_checkpoint": 16,
             }),
         ),
-        (status = 404, description = "`no_committee`: the cluster has no committee. `unknown_epoch`: the epoch has not begun.", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`no_committee`: the cluster has no committee. `unknown_epoch`: the epoch has not begun.", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
@@ -255,7 +256,7 @@ pub(crate) async fn found(call: &Call) -> HandlerResult {
                 "next_cursor": null,
             }),
         ),
-        (status = 404, description = "`no_committee`: the cluster has no committee", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`no_committee`: the cluster has no committee", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn evidence(call: &Call) -> HandlerResult {
@@ -328,7 +329,7 @@ fn page_of(
             status = 200, description = "The checkpoint", body = String, content_type = "text/plain",
             example = "aegis/<cluster id>\n64\n<base64 of the root>\nincarnation 0\nepoch 0\nordinal 16\nchain <hex>\n\n— aegis/<cluster id>/n1 <base64>\n",
         ),
-        (status = 404, description = "`no_checkpoint`: there is no checkpoint yet, or this node has no seat in the committee", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`no_checkpoint`: there is no checkpoint yet, or this node has no seat in the committee", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn checkpoint(call: &Call) -> HandlerResult {
@@ -351,7 +352,7 @@ pub(crate) async fn checkpoint(call: &Call) -> HandlerResult {
             status = 200, description = "The checkpoint", body = String, content_type = "text/plain",
             example = "aegis/<cluster id>/incarnation/0\n64\n<base64 of the root>\n\n— aegis/<cluster id>/incarnation/0 <base64>\n— aegis/<cluster id>/n1 <base64>\n",
         ),
-        (status = 404, description = "`no_checkpoint`: there is no checkpoint yet, or this node has no seat in the committee", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`no_checkpoint`: there is no checkpoint yet, or this node has no seat in the committee", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn head(call: &Call) -> HandlerResult {

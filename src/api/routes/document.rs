@@ -3,6 +3,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use aegis_answers::ProblemDocument;
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::schema::{NewPolicy, ProposalId, Thumbprint};
@@ -21,11 +22,12 @@ use super::{
     committee, erasures, events, governance, node, proposals, results, rounds, search, spaces,
     steps, table, tokens, votes,
 };
-use crate::problem::{Problem, ProblemBody};
+use crate::problem::Problem;
 use crate::server::body::BodyRule;
 use crate::server::call::Call;
+use crate::server::declared::declared;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::server::route::{BASES, PathBase, declared};
+use crate::server::route::{BASES, PathBase};
 
 #[derive(OpenApi)]
 #[openapi(
@@ -73,7 +75,7 @@ use crate::server::route::{BASES, PathBase, declared};
     // Operations that always need a token override this. Whether reads need one depends on the node's settings.
     security((), ("token" = [])),
     // Schemas that no handler refers to.
-    components(schemas(ProposalStepped, ErasureOrdered, ProblemBody<'_>, NewPolicy, ProposalId, Thumbprint)),
+    components(schemas(ProposalStepped, ErasureOrdered, ProblemDocument, NewPolicy, ProposalId, Thumbprint)),
     modifiers(&BearerToken, &LedgerOperations, &AsServed),
 )]
 struct PublicDocument;
@@ -332,7 +334,7 @@ pub(crate) async fn first_page(_: &Call) -> HandlerResult {
     params(("file" = String, Path, description = "The name of the file")),
     responses(
         (status = 200, description = "The file", body = String, content_type = "text/html"),
-        (status = 404, description = "`not_found`: there is no such file", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`not_found`: there is no such file", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn file(call: &Call) -> HandlerResult {

@@ -4,7 +4,7 @@ use aegis_answers::proposals::{
     BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound,
     SecretVoting, Voting,
 };
-use aegis_answers::{Text, schema};
+use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
     Archive, ArchiveError, FrozenTerms, Method, Principal, ProposalNo, ProposalRecord,
@@ -15,7 +15,7 @@ use http::StatusCode;
 use super::submission;
 use crate::backend::Consistency;
 use crate::documents::{proposal_core, stored_document};
-use crate::problem::{Problem, ProblemBody};
+use crate::problem::Problem;
 use crate::requests::proposals::ProposalRequest;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -262,7 +262,7 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
     ),
     responses(
         (status = 200, description = "The document, the terms, the claims and the key", body = SecretVoting),
-        (status = 409, description = "`not_secret`: the ballots of this vote are not encrypted", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 409, description = "`not_secret`: the ballots of this vote are not encrypted", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {

@@ -3,7 +3,7 @@
 use aegis_answers::votes::{
     CountedVote, OpenVote, OpenVoteList, VoteEntry, VoteList, VoteRecorded, VoteResult, VoteResults,
 };
-use aegis_answers::{Text, schema};
+use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{
     Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProposalNo, Refusal,
@@ -12,7 +12,7 @@ use aegis_ledger::{
 use http::StatusCode;
 
 use super::proposals::proposal_of;
-use crate::problem::{Problem, ProblemBody};
+use crate::problem::Problem;
 use crate::requests::votes::{VoteBatch, VoteRequest};
 use crate::server::call::{Call, parse_json, unknown_vote};
 use crate::server::page::ListPage;
@@ -183,7 +183,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     params(("id" = String, Path, description = "The vote's id", example = "vote_17_203"), super::parameters::ConsistencyParameter),
     responses(
         (status = 200, description = "The proof", body = CountedVote),
-        (status = 404, description = "`unknown_vote`: there is no such vote. `not_counted`: its round is not closed yet.", body = ProblemBody, content_type = "application/problem+json"),
+        (status = 404, description = "`unknown_vote`: there is no such vote. `not_counted`: its round is not closed yet.", body = ProblemDocument, content_type = "application/problem+json"),
     ),
 )]
 pub(crate) async fn prove(call: &Call) -> HandlerResult {

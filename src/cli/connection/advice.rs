@@ -96,7 +96,9 @@ impl From<LevelUnknown> for Failure {
 
 /// Advice to set this machine's clock, if it differs from the ledger's time by a minute or more.
 fn clock(problem: &ProblemDocument, now: Timestamp) -> Option<String> {
-    let ahead_s = now.duration_since(problem.ledger_time?).as_secs();
+    let ahead_s = now
+        .duration_since(problem.ledger_time?.timestamp())
+        .as_secs();
     let (off, way) = match ahead_s {
         // Nodes accept statements from clocks that are less than a minute off.
         -59..60 => return None,
@@ -130,7 +132,7 @@ mod tests {
     fn the_advice_says_how_far_the_clock_is_off() {
         let ledger_time: Timestamp = "2027-01-01T00:00:00Z".parse().unwrap();
         let problem = ProblemDocument {
-            ledger_time: Some(ledger_time),
+            ledger_time: Some(serde_json::from_value(ledger_time.to_string().into()).unwrap()),
             ..ProblemDocument::default()
         };
         for (now, expected) in [

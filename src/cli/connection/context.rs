@@ -166,7 +166,6 @@ fn is_unencrypted(endpoint: &str) -> bool {
     url.is_ok_and(|url| url.scheme() == "http" && !is_loopback(&url))
 }
 
-
 /// Fetches all pages of a list and writes them like one answer of the API.
 pub(crate) async fn show_list<P: Page>(
     context: &mut Context<'_>,
