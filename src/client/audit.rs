@@ -24,7 +24,7 @@ impl Client {
 
     /// Streams the whole audit log, with one entry in each line. Needs the administrator's token.
     pub async fn export_audit(&self) -> Result<AnswerStream, ClientError> {
-        self.stream(audit::EXPORT.template()).await
+        self.download(&audit::EXPORT.target()).await
     }
 
     /// Reads the proof that an entry is among the first `size` entries, by default all. It does not verify the proof.

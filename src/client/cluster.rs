@@ -113,7 +113,7 @@ impl Client {
             "linearizable"
         };
         let target = cluster::SNAPSHOT.target().with("consistency", consistency);
-        self.stream(target.as_str()).await
+        self.download(&target).await
     }
 
     /// Tells the node that answers that a snapshot is checked and stored.

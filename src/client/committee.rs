@@ -48,11 +48,11 @@ impl Client {
 
     /// Reads the newest checkpoint that a quorum has signed, as a signed note.
     pub async fn checkpoint(&self) -> Result<Bytes, ClientError> {
-        Ok(self.get(committee::CHECKPOINT.template()).await?.body)
+        Ok(self.fetch(&committee::CHECKPOINT.target()).await?.body)
     }
 
     /// Reads the newest checkpoint in the format for the tools of other transparency logs.
     pub async fn tlog_checkpoint(&self) -> Result<Bytes, ClientError> {
-        Ok(self.get(committee::HEAD.template()).await?.body)
+        Ok(self.fetch(&committee::HEAD.target()).await?.body)
     }
 }

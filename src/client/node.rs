@@ -38,7 +38,7 @@ impl Client {
 
     /// Fetches the exact bytes of the genesis document, without parsing them.
     pub async fn genesis_bytes(&self) -> Result<Bytes, ClientError> {
-        Ok(self.get(node::GENESIS.template()).await?.body)
+        Ok(self.fetch(&node::GENESIS.target()).await?.body)
     }
 
     /// Checks that a node's process works. A failed check is an error.
