@@ -14,7 +14,7 @@
 //! once, which is checked when it is accepted. Unknown options are ignored. If no ballot with power names an option,
 //! there is no winner.
 //!
-//! Sums and comparisons are exact for 100,000 electors with a power of 10^15 parts per billion each, and saturate far
+//! Sums and comparisons are exact for a million electors with a power of 10^15 parts per billion each, and saturate far
 //! above that. [`strength_ppb`] and [`shares()`] document what they round.
 
 mod runoff;

@@ -15,7 +15,7 @@ mod schulze;
 mod shares;
 mod totals;
 
-const ELECTORS: u64 = 100_000;
+const ELECTORS: u64 = crate::types::level::ELECTORATE_MAX as u64;
 /// The greatest power of an elector, in parts per billion.
 const POWER_MAX: u128 = 1_000_000_000_000_000;
 
@@ -85,14 +85,18 @@ fn scaled<B: Clone>(votes: &[CountedVote<B>], factor: u128) -> Vec<CountedVote<B
     votes.iter().map(scale).collect()
 }
 
-/// Returns 100,000 different ballots over 20 options, each of an elector with the greatest power. The bits of a
-/// ballot's number determine which options it contains.
+/// Returns 100,000 different ballots over 20 options, each cast by ten electors with the greatest power. The bits of
+/// a ballot's number determine which options it contains.
 fn largest_election() -> Vec<CountedVote<Vec<OptionNo>>> {
+    const HEADS: u64 = 10;
     let ballot = |number: u64| {
         let named = OptionNo::all(20).filter(|option| number >> option.0 & 1 == 1);
-        (named.collect(), weight(1, POWER_MAX))
+        (
+            named.collect(),
+            weight(HEADS, u128::from(HEADS) * POWER_MAX),
+        )
     };
-    (0..ELECTORS).map(ballot).collect()
+    (0..ELECTORS / HEADS).map(ballot).collect()
 }
 
 /// Checks that a result can be written to JSON and read again.

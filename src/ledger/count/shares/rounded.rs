@@ -152,8 +152,8 @@ fn product(a: u128, b: u128) -> (u128, u128) {
 
 /// Returns `amount_ppb * power / whole` and the remainder; 0 if `whole` is 0.
 ///
-/// The product can reach 10^44, which does not fit in 128 bits, so units and billionths are divided one after the
-/// other, as in long division. With up to 10^15 units and a power of up to 10^20, no intermediate result exceeds 10^35.
+/// The product can reach 10^45, which does not fit in 128 bits, so units and billionths are divided one after the
+/// other, as in long division. With up to 10^15 units and a power of up to 10^21, no intermediate result exceeds 10^36.
 /// Only the quotient can overflow, if `power` exceeds `whole`. It saturates then, and is more than any voter has.
 pub(in crate::count) fn portion(amount_ppb: u128, power: u128, whole: u128) -> (u128, u128) {
     let divided = |dividend: u128| {

@@ -235,7 +235,7 @@ fn the_largest_electorate_gets_the_result_of_a_small_one() {
     let result = runoff(20, slices(&votes));
     let small: Vec<_> = votes
         .iter()
-        .map(|(r, _)| (r.clone(), weight(1, 1)))
+        .map(|(r, w)| (r.clone(), weight(w.heads, w.heads.into())))
         .collect();
     let expected = runoff(20, slices(&small));
     assert_eq!(result.rounds.len(), expected.rounds.len());

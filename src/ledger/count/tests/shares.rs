@@ -314,6 +314,6 @@ fn the_largest_electorate_pays_the_largest_budget() {
     let result = shares(&[AMOUNT; 21], AMOUNT, slices(&votes));
     assert_eq!(result.winners(), [OptionNo(20)].into());
     assert_eq!(result.left_ppb, 0);
-    // The power is 10^6 for each of 10^5 electors.
-    assert_eq!(result.funded[0].rho, fraction((1, 10_u128.pow(11))));
+    // The power is 10^6 for each of 10^6 electors.
+    assert_eq!(result.funded[0].rho, fraction((1, 10_u128.pow(12))));
 }
