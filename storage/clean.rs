@@ -22,11 +22,11 @@ use crate::space::SpaceMonitor;
 
 /// The sequence number of the oldest open RocksDB snapshot, or 0 if none is open.
 const OLDEST_VIEW: &str = "rocksdb.oldest-snapshot-sequence";
-/// The size of what a column family has not flushed yet.
+/// RocksDB's property for the bytes that a column family has not flushed yet.
 const UNFLUSHED_BYTES: &str = "rocksdb.cur-size-all-mem-tables";
 /// The column families of the tables that contain texts.
 const WITH_TEXTS: [Family; 3] = [Family::Ledger, Family::Ballots, Family::Events];
-/// How much RocksDB rewrites before it deletes the old files: 25 files of the largest size.
+/// RocksDB rewrites at most this much before it deletes the old files. It equals 25 files of the largest size.
 const COMPACTION_BYTES_MAX: u64 = 800 << 20;
 
 /// The time to wait for older reads to end.

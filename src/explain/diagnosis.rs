@@ -41,7 +41,7 @@ pub struct Examination<'a> {
     pub now: Timestamp,
 }
 
-/// Why a node could not be examined through its API.
+/// The reason why a node could not be examined through its API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ApiFault {
     /// The node did not answer, for this reason.
@@ -67,7 +67,7 @@ pub struct Finding {
     pub problem: String,
     /// Since when there has been the problem, if that is known.
     pub since: Option<Timestamp>,
-    /// What to do. Commands in it come from [`RemedyCommand`].
+    /// The advice for the operator. Its commands come from [`RemedyCommand`].
     pub remedy: String,
     /// Whether the finding may only mean that the nodes have not yet told each other about a change.
     #[serde(skip)]

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use aegis_crypto::claims::TablesClaims;
 use aegis_crypto::{Committee, Digest, PublicKey, SeatSet};
 
-/// What another seat says about its tables at the index in question.
+/// Another seat's answer to the request for the digest of its tables at an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Testimony<'a> {
     /// The seat's signed [`TablesClaims`].
@@ -20,7 +20,7 @@ pub enum Testimony<'a> {
     Unknown,
 }
 
-/// What a node does with a snapshot.
+/// A node's decision about a snapshot that it has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SnapshotVerdict {
     /// Install and trust it.

@@ -111,7 +111,7 @@ impl SimulatedNode {
         Ok(effects)
     }
 
-    /// Returns true if the validator does not run, and may.
+    /// Returns true if the validator is stopped and may be started.
     pub(crate) const fn can_start(&self) -> bool {
         self.validator.is_none() && self.trusts_tables
     }

@@ -20,7 +20,7 @@ pub struct Plan {
     pub answer_ms_max: u64,
     /// By how many thousandths a clock may be fast or slow.
     pub skew_permille: u64,
-    /// False plants a bug: nodes install and trust every snapshot.
+    /// If false, the simulation has a planted bug: nodes install and trust every snapshot.
     pub checks_snapshots: bool,
 }
 

@@ -21,7 +21,7 @@ pub(crate) struct NewKeys {
     replacing: Remark,
 }
 
-/// A number of ballots, and their first voters.
+/// Counts ballots, and keeps the first few voters for the remark.
 #[derive(Default)]
 struct Remark {
     ballots: u64,

@@ -1,4 +1,4 @@
-// Which keys the JavaScript client accepts. `weak_keys.py` does the same.
+// Prints the keys that the JavaScript client accepts. `weak_keys.py` does the same.
 
 import assert from 'node:assert';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-"""Which keys the Python client and the example verifier accept. `weak_keys.mjs` does the same.
+"""Prints the keys that the Python client and the example verifier accept. `weak_keys.mjs` does the same.
 
 Each key has a signature of the text `aegis` that satisfies the equation of Ed25519.
 """

@@ -1,4 +1,4 @@
-//! What voters and operators are told about a secret vote when seats fail, keys are stolen, or the cluster is restored.
+//! Tests the messages about a secret vote when seats fail, keys are stolen, or the cluster is restored.
 
 use serde_json::Value;
 

@@ -1,5 +1,5 @@
-//! What an author can choose: the command line and the clients keep the threshold of a category, and everybody sees if
-//! the author chose the electors.
+//! Tests that the command line and the clients keep the threshold of a category, and that everybody sees if the author
+//! chose the electors.
 
 use std::fs;
 use std::process::Command;

@@ -1,5 +1,5 @@
-//! What a seat has done with each joint key. The difference between two sums under one key would reveal ballots, so a
-//! seat seals one set of ballots and decrypts one sum.
+//! Records how a seat has used each joint key. The difference between two sums under one key would reveal ballots, so
+//! a seat seals one set of ballots and decrypts one sum.
 //!
 //! The records are stored under the key itself, which stays the same when the seats get new shares. They contain no
 //! secret and are never deleted.

@@ -25,8 +25,8 @@ pub(crate) enum CannotContribute {
     /// The difference between two sums would reveal ballots.
     #[error("the seat has already decrypted other ballots with this joint key")]
     KeyUsed,
-    /// New holders would not know that the key is used up. Nothing is lost, since as many holders can decrypt as must
-    /// deal.
+    /// Seats that got new shares would not know that the key was used. The vote can still be decrypted, since that
+    /// needs no more of the present holders than dealing does.
     #[error("the seat deals no shares of a joint key whose ballots are sealed")]
     Sealed,
     /// The node itself has failed, and must stop.

@@ -24,7 +24,7 @@ use crate::record::{RecordError, Recorder};
 
 /// The pause between two checks of the ledger.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a check waits for the leader's answer. A leader must not be able to stop the checks.
+/// The timeout of a submission. Without it, a leader that never answers could stop the checks.
 const ANSWER_WITHIN: Duration = Duration::from_secs(1);
 /// Maximum number of contributions that are held for each other node. It sends the others again later.
 const HELD_PER_NODE_MAX: usize = 16;
@@ -32,7 +32,7 @@ const HELD_PER_NODE_MAX: usize = 16;
 /// nothing is missing for a moment when the seats give up a key and begin the next one.
 const QUIET_CHECKS_MAX: u32 = 5;
 
-/// What a contribution is for. A seat makes one contribution at a time for each.
+/// The purpose of a contribution. A seat has at most one pending contribution for each subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Subject {
     JointKey(u64),
@@ -45,9 +45,9 @@ type Slot = (Option<NodeId>, Subject);
 #[derive(Clone, Debug)]
 struct HeldContribution {
     command: Command,
-    /// Whether a check has seen it. Until then, its first submission may be on its way.
+    /// True once a check has seen the contribution. Until then, its first submission may be on its way.
     is_due: bool,
-    /// The working leader to which it was last submitted.
+    /// The working leader to which the contribution was last submitted.
     submitted_to: Option<Leader>,
 }
 

@@ -70,8 +70,8 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
     findings.collect()
 }
 
-/// Whether a node that answers may have got a seat a moment ago: it seems to have none, or the node that described the
-/// committee already knows that it has this one.
+/// Returns true if a node that answers may have just taken this seat. Such a node seems to have no seat, or the
+/// committee's status already names it as the holder.
 fn may_be_held(examined: &Examination<'_>, name: &SeatName) -> bool {
     let seats = examined
         .committee

@@ -25,7 +25,7 @@ pub struct Attested<'k> {
     pub agent_type: AgentType,
     /// The agent's weight, as the registrar has written it.
     pub weight: String,
-    /// When the registrar has signed, in Unix seconds, if the attestation says so.
+    /// The time of the registrar's signature in Unix seconds, if the attestation has one.
     pub iat: Option<i64>,
 }
 

@@ -22,7 +22,7 @@ use crate::types::ids::ProposalNo;
 use crate::types::principal::Principal;
 
 impl Ledger {
-    /// Reports a new key of an agent. If somebody else gave it, the agent's open votes begin to look out for it.
+    /// Reports a new key of an agent. If somebody else gave it, the agent's open votes check their ballots for it.
     pub(crate) fn announce_key(
         &mut self,
         tx: &mut Transaction<'_>,

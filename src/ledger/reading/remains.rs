@@ -1,4 +1,4 @@
-//! What an order to erase texts waits for, and which texts it leaves.
+//! Lists the decisions that an order to erase texts waits for, and the texts that it leaves.
 
 use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::reading::query::{self, ProposalFilter, ROWS_SCANNED_MAX};
@@ -13,7 +13,7 @@ use crate::types::principal::Principal;
 
 /// The maximum length of each list.
 const LISTED_MAX: usize = 100;
-/// How many pages of a table are searched, and the number of rows in each.
+/// The search of a table stops after this many pages.
 const PAGES_MAX: usize = 200;
 const PAGE_ROWS: usize = 1_000;
 

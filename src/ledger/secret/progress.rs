@@ -1,4 +1,4 @@
-//! What a secret vote waits for, and why its voters have to vote again.
+//! Reports the stage of a secret vote, and the reason if its voters have to vote again.
 
 use aegis_crypto::committee::SeatNo;
 
@@ -19,7 +19,7 @@ use crate::types::lifecycle::Status;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SecretProgress {
     pub stage: SecretStage,
-    /// Why the ballots of the previous round do not count. `None` in the first round.
+    /// The reason why the ballots of the previous round do not count. `None` in the first round.
     pub repeated: Option<RepeatCause>,
 }
 
@@ -42,7 +42,7 @@ pub struct SealedRound {
     pub waits_for: Vec<SeatName>,
 }
 
-/// Why a secret vote is repeated.
+/// The reason why a secret vote is repeated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RepeatCause {
     Restore,

@@ -1,4 +1,4 @@
-//! What a secret vote waits for, as voters and seats see it.
+//! Tests the progress of a secret vote, as voters and seats see it.
 
 use aegis_crypto::SeatNo;
 use aegis_ledger::*;

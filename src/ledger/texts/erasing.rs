@@ -27,7 +27,7 @@ use crate::types::principal::Principal;
 
 /// How many rows a log entry checks for texts to erase.
 const ROWS_PER_ENTRY: usize = 64;
-/// How many events a log entry checks. They are small, and there is one for each ballot.
+/// The number of events that one log entry checks. Events are small, and there is one for each ballot.
 const EVENTS_PER_ENTRY: usize = 1_024;
 /// How long an order waits for decisions that are not final yet, in seconds.
 const UNDECIDED_DELAY_S: u64 = 86_400;

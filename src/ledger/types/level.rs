@@ -396,7 +396,7 @@ impl Level {
         self >= Self::Six
     }
 
-    /// Returns true if new keys have an event, and if votes look out for keys that somebody else added.
+    /// Returns true if new keys have an event, and if votes treat keys that somebody else added differently.
     #[must_use]
     pub fn watches_given_keys(self) -> bool {
         self >= Self::Six

@@ -82,7 +82,7 @@ pub enum ErasureStage {
     Appeals,
     Reports,
     Document,
-    /// Looks for an override of the agent. Without one, the next two stages are left out, since there are many events.
+    /// Looks for an override by the agent. If there is none, the next two stages are skipped to save reading all events.
     SearchOfOverrides,
     OverrideEvents,
     Overrides,

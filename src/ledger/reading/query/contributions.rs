@@ -1,4 +1,4 @@
-//! Which commands of seats the ledger waits for.
+//! Checks whether the ledger waits for a seat's contribution to a secret vote.
 
 use crate::entry::command::Command;
 use crate::secret::awaited::{awaits_decryption, awaits_message};

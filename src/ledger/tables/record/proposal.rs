@@ -163,10 +163,10 @@ pub struct ProposalRecord {
 /// The ballots of the present round that are signed with keys that somebody else gave to their voters during the vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GivenKeyBallots {
-    /// When the first elector got such a key.
+    /// The time at which the first elector got such a key.
     pub since: LedgerTime,
     pub ballots: u64,
-    /// How many of these ballots have replaced an earlier one.
+    /// The number of these ballots that have replaced an earlier one.
     pub replacing: u64,
 }
 
