@@ -41,7 +41,7 @@ pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
         false => "no majority agrees, so find out which nodes are right and replace the others"
             .to_owned(),
     };
-    let remedy = format!("{remedy} (see \"Compare the nodes\" in docs/operations.md)");
+    let remedy = format!("{remedy} (see \"Compare the nodes\" in docs/operations/problems.md)");
     Some(Alarm::new("tables_differ", problem).with_remedy(remedy))
 }
 
@@ -70,7 +70,7 @@ mod tests {
         assert_eq!(
             alarm(&[Some("b"), Some("a"), Some("a"), Some("a")]).unwrap(),
             "the nodes' tables differ after log entry 7 (nodes 2, 3 and 4 agree; node 1 agrees with no other node): \
-             examine node 1, then replace it (see \"Compare the nodes\" in docs/operations.md)"
+             examine node 1, then replace it (see \"Compare the nodes\" in docs/operations/problems.md)"
         );
         let split = alarm(&[Some("a"), Some("b"), Some("a"), Some("b")]).unwrap();
         assert!(split.contains("(nodes 1 and 3 agree; nodes 2 and 4 agree): no majority agrees"));

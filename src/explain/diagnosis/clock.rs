@@ -41,7 +41,7 @@ pub(super) fn finding(ahead: SignedDuration) -> Option<Finding> {
             "clocks_differ",
             format!("the nodes' clocks are {amount} {direction} this machine's"),
             "find out which clocks are wrong, and synchronise them with NTP; see \"Wrong clocks\" in \
-             docs/operations.md",
+             docs/operations/problems.md",
         )
     })
 }

@@ -24,7 +24,7 @@ pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
     let alarms = node.alarms.iter().filter(|alarm| alarm.code != "no_leader");
     let alarms = alarms.map(|alarm| {
         let remedy = alarm.remedy.as_deref();
-        let remedy = remedy.unwrap_or("see \"Solve problems\" in docs/operations.md");
+        let remedy = remedy.unwrap_or("see \"Solve problems\" in docs/operations/problems.md");
         Finding::new(&alarm.code, alarm.problem(), remedy).since(alarm.since)
     });
     let measured = [

@@ -10,7 +10,7 @@ use aegis_pbft::SnapshotVerdict;
 
 use crate::observe::targets;
 
-const MANUAL: &str = "see \"Compare the nodes\" in docs/operations.md";
+const MANUAL: &str = "see \"Compare the nodes\" in docs/operations/problems.md";
 
 #[derive(Default)]
 pub(super) struct Findings {
