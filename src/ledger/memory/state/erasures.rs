@@ -82,7 +82,7 @@ pub enum ErasureStage {
     Appeals,
     Reports,
     Document,
-    /// Looks for an override by the agent. If there is none, the next two stages are skipped to save reading all events.
+    /// Looks for an override by the agent. Without one, the next two stages are skipped, since they read all events.
     SearchOfOverrides,
     OverrideEvents,
     Overrides,
