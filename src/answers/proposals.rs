@@ -17,10 +17,9 @@ use serde_json::Value;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-pub use self::secret::{
-    BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
-};
+pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 use crate::path::{ApiPath, Raw, Target};
+pub use crate::results::SECRET_VOTE;
 use crate::results::VoteCounts;
 use crate::values::{Extensible, Text, Time};
 use crate::{page, schema};

@@ -11,8 +11,10 @@ use utoipa::ToSchema;
 
 use crate::page;
 use crate::path::{ApiPath, Raw};
-use crate::proposals::secret::SECRET_VOTE;
 use crate::values::{Decimal, Extensible, Text, Time};
+
+/// Says what readers should know about every secret vote.
+pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
 
 pub const OF_PROPOSAL: ApiPath<ProposalResults> = ApiPath::new("/proposals/{id}/results");
 pub const ROUNDS: ApiPath<RoundList> = ApiPath::new("/proposals/{id}/rounds");

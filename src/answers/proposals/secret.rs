@@ -12,9 +12,6 @@ use utoipa::ToSchema;
 
 use crate::schema;
 
-/// Says what readers should know about every secret vote.
-pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
-
 /// The present round of a secret vote that has no result yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SecretRound {
