@@ -88,7 +88,8 @@ fn fresh_id(space: &SpaceId, request: Option<&str>, key: &Jwk) -> Result<AgentId
             .to_string(),
         None => {
             let drawn = getrandom::u64().map_err(|error| {
-                tracing::error!(%error, "no random bytes");
+                // Operators filter by this target, so it does not follow the path of the module.
+                tracing::error!(target: "aegis_api::dto::agents", %error, "no random bytes");
                 Problem::internal("this node has no random bytes to create an id; ask another node")
             })?;
             format!("{drawn:016x}")
