@@ -71,18 +71,6 @@ impl AgentSummary {
 }
 
 impl Lapse {
-    /// The name in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Removed => "removed",
-            Self::Suspended => "suspended",
-            Self::Reader => "reader",
-            Self::KeyEnded => "key_ended",
-            Self::LeftGroup => "left_group",
-        }
-    }
-
     /// Returns why an agent cannot approve anything at present, or `None` if it can.
     fn of(agent: &AgentSummary) -> Option<Self> {
         if agent.standing.is_final() {

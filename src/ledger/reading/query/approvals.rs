@@ -45,17 +45,6 @@ impl ApprovalStatus {
             _ => Self::Refused,
         }
     }
-
-    /// The name in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Approved => "approved",
-            Self::Refused => "refused",
-            Self::Used => "used",
-        }
-    }
 }
 
 /// A request for an approval, with the answers.
