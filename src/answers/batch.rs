@@ -1,24 +1,6 @@
-//! The results of requests with several items.
-
-use serde::Deserialize;
+//! The error if an item of a batch was refused.
 
 use crate::text::plain;
-
-/// The result of one item of a batch.
-#[derive(Clone, Debug, Deserialize)]
-pub struct BatchResult {
-    pub status: u16,
-    #[serde(default)]
-    pub code: String,
-    #[serde(default)]
-    pub detail: String,
-}
-
-/// The results of a batch, in the order of its items.
-#[derive(Clone, Debug, Deserialize)]
-pub struct BatchResults {
-    pub results: Vec<BatchResult>,
-}
 
 /// An item of a batch was refused.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -28,18 +10,4 @@ pub struct ItemRefused {
     pub what: String,
     pub code: String,
     pub detail: String,
-}
-
-impl BatchResults {
-    /// Fails if any item was refused. The error has the first refusal.
-    pub fn all_succeeded(&self, what: &str) -> Result<(), ItemRefused> {
-        match self.results.iter().find(|result| result.status >= 300) {
-            None => Ok(()),
-            Some(refused) => Err(ItemRefused {
-                what: what.to_owned(),
-                code: refused.code.clone(),
-                detail: refused.detail.clone(),
-            }),
-        }
-    }
 }

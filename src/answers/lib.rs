@@ -18,7 +18,6 @@ pub mod erasures;
 pub mod events;
 pub mod governance;
 pub mod node;
-mod old;
 mod path;
 mod problem;
 pub mod proposals;
@@ -32,34 +31,9 @@ pub mod tokens;
 mod values;
 pub mod votes;
 
-pub use agents::AgentRegistration as RegistrationBody;
-pub use audit::{AuditVerification as AuditVerdictBody, ConsistencyProof, InclusionProof};
-pub use batch::{BatchResult, BatchResults, ItemRefused};
-pub use cluster::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
-pub use cluster::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
-pub use node::{ClusterReadings, NodeReading};
-pub use old::agents::{Agent, RegisteredAgent, TokenReceipt};
-pub use old::cluster::{
-    Absence, Alarm, AnnouncedDeciders, ClusterNode, ClusterStatus, Deciders, Hindrance, KeptBack,
-    LevelStatus, LevelUnknown, NewKeyOfDecider, NodeNumber,
-};
-pub use old::committee::{
-    CommitteeEvidence, CommitteeOverview, CommitteeSummary, JointKeyCounts, SeatContradiction,
-    SeatStatus, Watermarks,
-};
-pub use old::proposals::{
-    AcceptedVote, ApprovalDetails, Breakdown, Count, CountRules, DocumentOption, GivenKeyCounts,
-    OfferedOption, OmittedVoter, OpenVote, OpenVotes, OptionsResult, Proposal, ProposalDetails,
-    ProposalReceipt, Results, Round, Rounds, SeriesPosition, SteppedReceipt, VoteCounts,
-    VoteReceipt, VoteShares,
-};
-pub use old::search::{FoundAgent, FoundPassage, SearchHit, SearchResults};
+pub use batch::ItemRefused;
 pub use path::{ApiPath, BASE, Page, Raw, Target};
 pub use problem::ProblemDocument;
-pub use proposals::{
-    BallotForm, BundleDecryption, KeyCertificateBody, SECRET_VOTE, SecretRound, SecretRoundStage,
-};
 pub use remedy::{RemedyCommand, quoted};
 pub use text::plain;
 pub use values::{Decimal, Extensible, Text, Time};
-pub use votes::Vote as VoteBody;

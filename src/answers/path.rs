@@ -187,6 +187,11 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_characters_of_ids_are_not_encoded() {
+        assert_eq!(Encoded("agent-1.a:b_c~").to_string(), "agent-1.a:b_c~");
+    }
+
+    #[test]
     fn texts_cannot_add_segments_or_parameters() {
         let target = ApiPath::<Raw>::new("/agents/{id}/votes").of("a/b c?é");
         let target = target.with("limit", 1).with_some("cursor", Some("a&b=c+"));

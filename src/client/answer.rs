@@ -34,6 +34,13 @@ impl<A: DeserializeOwned> Answer<A> {
     }
 }
 
+impl<P: Page> Answer<P> {
+    /// The items of the page as the node has sent them.
+    pub fn raw_items(&self) -> Result<Vec<Box<RawValue>>, ClientError> {
+        Ok(self.raw.part(P::ITEMS)?.items)
+    }
+}
+
 impl Client {
     /// Sends a `GET` request.
     pub async fn read<A: DeserializeOwned>(

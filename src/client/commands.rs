@@ -8,6 +8,7 @@ use aegis_answers::agents::{self, AgentRegistered};
 use aegis_answers::approvals;
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
+use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::{Act, AgentId, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
 use http::Method;
@@ -16,7 +17,7 @@ use serde_json::{Map, Value, json};
 
 use crate::answer::Answer;
 use crate::error::ClientError;
-use crate::nodes::{Client, NodeAnswer, WriteName, segment};
+use crate::nodes::{Client, NodeAnswer, WriteName};
 use crate::numbering::Numbering;
 use crate::statements::sign_order;
 
@@ -98,11 +99,13 @@ impl CommandRequest {
         let subject = declared
             .subject()
             .and_then(|subject| body.remove(subject.name));
-        let subject = subject.as_ref().and_then(Value::as_str).unwrap_or_default();
         let (method, path) = declared.route();
+        let path = ApiPath::<Raw>::new(path);
+        let subject = subject.as_ref().and_then(Value::as_str);
+        let target = subject.map_or_else(|| path.target(), |id| path.of(id));
         Self {
             method: method.parse().expect("acts are declared with methods"),
-            path: path.replace("{id}", &segment(subject)),
+            path: target.as_str().to_owned(),
             body,
             command: Ordered::Act(act),
         }

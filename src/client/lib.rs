@@ -45,7 +45,7 @@ pub use ballot::CheckedBallotForm;
 pub use certificate::certificate;
 pub use commands::{ActReceipt, CommandSigner, SigningRules};
 pub use error::ClientError;
-pub use nodes::{AnswerStream, BASE, Client, FetchedPage, NodeAnswer, segment};
+pub use nodes::{AnswerStream, Client, NodeAnswer};
 pub use pause::{pause_for, until_answered};
 pub use secret::EncryptionError;
 pub use statements::{NewAgent, Signer, VoterInput};

@@ -10,7 +10,7 @@ use std::env;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use aegis_answers::ProblemDocument;
+use aegis_answers::{BASE, ProblemDocument};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use reqwest::Url;
@@ -24,7 +24,6 @@ use zeroize::Zeroizing;
 use crate::error::ClientError;
 use crate::others::{is_loopback, read_within, reason_of, retry_after};
 
-pub use aegis_answers::BASE;
 /// The timeout for opening a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// Idle connections are closed after this time. Nodes keep theirs longer, so no request meets a closed connection.
@@ -91,7 +90,10 @@ impl NodeAnswer {
     }
 
     /// Parses one page of a list. `list` is the name of the field with the items.
-    pub fn part<T: DeserializeOwned>(&self, list: &str) -> Result<FetchedPage<T>, ClientError> {
+    pub(crate) fn part<T: DeserializeOwned>(
+        &self,
+        list: &str,
+    ) -> Result<FetchedPage<T>, ClientError> {
         let body: BTreeMap<String, &RawValue> = self.read()?;
         let member = |name: &str| body.get(name).map_or("null", |value| value.get());
         let unreadable = |error| self.unreadable(&error);
@@ -110,9 +112,9 @@ impl NodeAnswer {
 }
 
 #[derive(Clone, Debug)]
-pub struct FetchedPage<T> {
-    pub items: Vec<T>,
-    pub next_cursor: Option<String>,
+pub(crate) struct FetchedPage<T> {
+    pub(crate) items: Vec<T>,
+    pub(crate) next_cursor: Option<String>,
 }
 
 /// A node's address, as the user wrote it and as a checked URL. Behind a proxy, the URL may have a path before the path
@@ -337,10 +339,10 @@ impl Client {
     }
 
     /// Reads below the API's base, for example `/status`.
-    pub async fn get(&self, path: &str) -> Result<NodeAnswer, ClientError> {
+    pub(crate) async fn get(&self, path: &str) -> Result<NodeAnswer, ClientError> {
         let mut path = self.path_to_read(path);
         if let Some(space) = &self.space {
-            add_parameter(&mut path, &format!("space={}", segment(space.as_str())));
+            add_parameter(&mut path, &format!("space={space}"));
         }
         self.ask(&NodeRequest {
             method: Method::GET,
@@ -361,7 +363,7 @@ impl Client {
     }
 
     /// Reads outside of the API's base, for example `/readyz`.
-    pub async fn get_root(&self, path: &str) -> Result<NodeAnswer, ClientError> {
+    pub(crate) async fn get_root(&self, path: &str) -> Result<NodeAnswer, ClientError> {
         self.ask(&NodeRequest {
             method: Method::GET,
             path: path.to_owned(),
@@ -372,26 +374,9 @@ impl Client {
         .await
     }
 
-    /// Reads all pages of a list. The `path` must have a query already.
-    pub async fn all<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        list: &str,
-    ) -> Result<Vec<T>, ClientError> {
-        let (mut items, mut next) = (Vec::new(), path.to_owned());
-        loop {
-            let part: FetchedPage<T> = self.get(&next).await?.part(list)?;
-            items.extend(part.items);
-            match part.next_cursor {
-                Some(cursor) => next = format!("{path}&cursor={}", segment(&cursor)),
-                None => return Ok(items),
-            }
-        }
-    }
-
     /// Sends a signed statement, such as a ballot. Nodes recognise a repeated statement, so sending it again changes
     /// nothing.
-    pub async fn post_same(
+    pub(crate) async fn post_same(
         &self,
         path: &str,
         body: &impl Serialize,
@@ -401,7 +386,7 @@ impl Client {
     }
 
     /// Sends a write with a new `Idempotency-Key`. It takes effect once, even if it is sent several times.
-    pub async fn post_once(
+    pub(crate) async fn post_once(
         &self,
         path: &str,
         body: &impl Serialize,
@@ -427,7 +412,11 @@ impl Client {
     }
 
     /// Sends a write that is not idempotent. It is not repeated if it may have taken effect.
-    pub async fn post(&self, path: &str, body: &impl Serialize) -> Result<NodeAnswer, ClientError> {
+    pub(crate) async fn post(
+        &self,
+        path: &str,
+        body: &impl Serialize,
+    ) -> Result<NodeAnswer, ClientError> {
         self.write(
             Method::POST,
             path,
@@ -439,7 +428,7 @@ impl Client {
     }
 
     /// Sends a `DELETE` request, which is not repeated if it may have taken effect.
-    pub async fn delete(&self, path: &str) -> Result<NodeAnswer, ClientError> {
+    pub(crate) async fn delete(&self, path: &str) -> Result<NodeAnswer, ClientError> {
         self.write(
             Method::DELETE,
             path,
@@ -476,7 +465,7 @@ impl Client {
     }
 
     /// Reads a long answer piece by piece from the first node that serves it.
-    pub async fn stream(&self, path: &str) -> Result<AnswerStream, ClientError> {
+    pub(crate) async fn stream(&self, path: &str) -> Result<AnswerStream, ClientError> {
         let request = NodeRequest {
             method: Method::GET,
             path: self.path_to_read(path),
@@ -701,18 +690,6 @@ impl AnswerStream {
         };
         timeout(STALL_TIMEOUT, piece).await.map_err(broken)
     }
-}
-
-/// Percent-encodes one segment of a path.
-pub fn segment(text: &str) -> String {
-    text.bytes().fold(String::new(), |mut encoded, byte| {
-        if byte.is_ascii_alphanumeric() || b"-._~:".contains(&byte) {
-            encoded.push(char::from(byte));
-        } else {
-            encoded.push_str(&format!("%{byte:02X}"));
-        }
-        encoded
-    })
 }
 
 fn log_index(headers: &HeaderMap) -> Option<u64> {

@@ -7,11 +7,11 @@
 use std::io;
 use std::sync::Arc;
 
-use aegis_answers::BundleDecryption;
 use aegis_answers::bundle::{
     Bundle, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
     BundleOmission, BundleRuling, BundleTerms, VERSION,
 };
+use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::Kid;
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind, LogIndex,

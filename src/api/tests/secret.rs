@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::KeyCertificateBody;
+use aegis_answers::proposals::KeyCertificateBody;
 use aegis_crypto::claims::{BallotAnswer, VoteClaims};
 use aegis_crypto::secret::{
     BallotContext, ChoiceRule, EncryptedBallot, KeySecret, PartialDecryption,

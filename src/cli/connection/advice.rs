@@ -1,6 +1,7 @@
 //! Exit codes and advice for failed requests to the cluster.
 
-use aegis_answers::{ItemRefused, LevelUnknown, ProblemDocument};
+use aegis_answers::cluster::LevelUnknown;
+use aegis_answers::{ItemRefused, ProblemDocument};
 use aegis_client::ClientError;
 use jiff::Timestamp;
 

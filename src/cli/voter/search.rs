@@ -2,14 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::Page;
 use aegis_answers::proposals::ProposalQuery;
-use aegis_answers::search::{FoundAgent, SearchHit, SearchPassage, SearchQuery, SearchResults};
+use aegis_answers::search::{FoundAgent, SearchHit, SearchPassage, SearchQuery};
 use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 use clap::Args;
 use jiff::Timestamp;
-use serde_json::value::RawValue;
 
 use crate::connection::context::Context;
 use crate::connection::home;
@@ -73,7 +71,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
     let mut cursor = None;
     loop {
         let page = client.search(&query, cursor.as_deref()).await?;
-        raw_hits.extend(page.raw.part::<Box<RawValue>>(SearchResults::ITEMS)?.items);
+        raw_hits.extend(page.raw_items()?);
         hits.extend(page.value.hits);
         agents.extend(page.value.agents);
         cursor = page.value.next_cursor;

@@ -340,9 +340,3 @@ fn endpoints_are_checked_before_they_are_used() {
         );
     }
 }
-
-#[test]
-fn path_segments_are_percent_encoded() {
-    assert_eq!(segment("agent-1.a:b_c~"), "agent-1.a:b_c~");
-    assert_eq!(segment("a/b?c é"), "a%2Fb%3Fc%20%C3%A9");
-}

@@ -305,7 +305,7 @@ impl DecisionMeasurement<'_> {
     /// Asks for the certificate at regular intervals. Only one node is asked, since asking the others every millisecond
     /// would slow down the measured decisions.
     async fn wait_for_certificate(&self, form: &BallotForm) -> Result<(), ClientError> {
-        let target = results::CERTIFICATE.of(&form.proposal).stale();
+        let target = results::CERTIFICATE.of(form.proposal).stale();
         let deadline = Instant::now() + PATIENCE;
         loop {
             match self.client.fetch(&target).await {

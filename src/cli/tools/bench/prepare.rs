@@ -2,7 +2,8 @@
 
 use std::num::NonZeroUsize;
 
-use aegis_answers::{BallotForm, VoteBody};
+use aegis_answers::proposals::BallotForm;
+use aegis_answers::votes::Vote;
 use aegis_client::{CheckedBallotForm, Client, VoterInput};
 use aegis_ledger::{AgentId, BallotAnswer, Choice};
 use bytes::Bytes;
@@ -28,7 +29,7 @@ pub(crate) struct BallotPlan {
 
 #[derive(Serialize)]
 struct BallotBatch<'b> {
-    votes: Vec<VoteBody<'b>>,
+    votes: Vec<Vote<'b>>,
 }
 
 impl BallotPlan {
@@ -123,7 +124,7 @@ impl BallotPlan {
         pairs: &[(&BallotForm, &TemporaryAgent)],
         answer: Answers<'_>,
     ) -> Result<Bytes, Failure> {
-        let mut votes: Vec<VoteBody<'_>> = Vec::with_capacity(pairs.len());
+        let mut votes: Vec<Vote<'_>> = Vec::with_capacity(pairs.len());
         for (form, voter) in pairs {
             let input = VoterInput {
                 said: answer(&voter.id)?,
@@ -144,6 +145,8 @@ impl BallotPlan {
 
 #[cfg(test)]
 mod tests {
+    use aegis_answers::Text;
+    use aegis_ledger::ProposalNo;
     use std::collections::BTreeSet;
 
     use aegis_crypto::{Digest, SecretKey};
@@ -165,7 +168,7 @@ mod tests {
         let forms: Vec<BallotForm> = (1..=3)
             .map(|number| BallotForm {
                 aud: Digest::ZERO,
-                proposal: aegis_answers::Text(aegis_ledger::ProposalNo(number)),
+                proposal: Text(ProposalNo(number)),
                 digest: Digest::ZERO,
                 round: 1,
             })

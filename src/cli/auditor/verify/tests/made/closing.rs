@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use aegis_answers::BundleDecryption;
 use aegis_answers::bundle::{BundleOption, BundleRuling, BundleTerms};
+use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
 use aegis_crypto::{Fingerprint, Signatures, VerifiedSignatures};
 use aegis_ledger::{

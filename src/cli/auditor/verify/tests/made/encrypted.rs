@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::BundleDecryption;
+use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::secret::{
     Ciphertexts, Deal, EncryptedBallot, KeyRecord, KeySecret, KeySetup, KeyShare, PartialDecryption,
 };
