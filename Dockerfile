@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 
-# The build uses the same profile and command as the Makefile. The caches are kept between builds, so only the first one
+# The build uses the same profile and command as `make release`. The caches are kept between builds, so only the first one
 # compiles RocksDB.
 FROM rust:1.95-bookworm AS build
 RUN apt-get update \
@@ -10,8 +10,8 @@ WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target,sharing=locked \
-    CARGO_TARGET_DIR=/target cargo build --locked --workspace \
-    && strip -o /usr/local/bin/aegis /target/debug/aegis
+    CARGO_TARGET_DIR=/target cargo build --release --locked --workspace --exclude aegis-sim \
+    && strip -o /usr/local/bin/aegis /target/release/aegis
 
 FROM debian:bookworm-slim
 # Webhooks, logins, witnesses and collectors of traces need the certificates of public authorities.

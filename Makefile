@@ -11,7 +11,10 @@ MAKEFLAGS += --no-print-directory
 export CARGO_TARGET_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/aegis/target
 export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)/.cargo/bin
 
+# All builds but the release use these options, so that they share their libraries.
+DEV := --workspace --no-default-features
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
+RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make
@@ -22,16 +25,16 @@ PORTS := 8003 8004 8006 8013 8014 8016 8023 8024 8026 8033 8034 8036
 
 ##@ Begin
 .PHONY: run
-run: deps ports build ## Build, start four nodes in ./data and certify 16 votes; stop with Ctrl-C
+run: ports build ## Build, start four nodes in ./data and certify 16 votes; stop with Ctrl-C
 	@exec "$(AEGIS)" demo --data ./data
 
 .PHONY: test
 test: deps test-deps ## Run all tests
-	cargo test --workspace
+	cargo test $(DEV)
 
 .PHONY: drill
 drill: deps ## Show how four nodes detect 7 dishonest agents among 20
-	cargo test --workspace --test cluster -- drill:: --nocapture
+	cargo test $(DEV) --test cluster -- drill:: --nocapture
 
 .PHONY: upgrade-test
 upgrade-test: deps test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again
@@ -47,8 +50,16 @@ clean-data: ## Remove ./data, so that `make run` starts over
 
 ##@ Develop
 .PHONY: build
-build: deps ## Build the binary
-	cargo build --workspace --exclude aegis-sim
+build: deps ## Build the binary, mostly without optimisation
+	cargo build $(DEV) --exclude aegis-sim
+
+.PHONY: release
+release: deps ## Build the optimised binary that `make dist` ships and the benchmarks measure
+	cargo build --release --workspace --exclude aegis-sim
+
+.PHONY: test-release
+test-release: release ## Run all tests, and start the optimised binary in them
+	AEGIS_TEST_BINARY="$(RELEASE)" $(MAKE) test
 
 .PHONY: fmt
 fmt: ## Format the code
@@ -61,7 +72,7 @@ types: test-deps ## Write clients/js/types from the JavaScript client
 .PHONY: lint
 lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
 	cargo fmt --all --check
-	cargo clippy --workspace --all-targets -- -D warnings
+	cargo clippy $(DEV) --all-targets -- -D warnings
 	flake8 --max-line-length 115 $(PYTHON)
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
@@ -71,24 +82,24 @@ lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and 
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors
-	RUSTDOCFLAGS="-D warnings" cargo doc --workspace --no-deps
+	RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
 
 .PHONY: layers
 layers: deps ## Check the dependencies between crates, and on libraries
-	cargo test --workspace --test cluster -- architecture::
+	cargo test $(DEV) --test cluster -- architecture::
 	scripts/tree
 
 .PHONY: bench
-bench: deps ## Run the benchmarks with the profile of the release
-	cargo bench --workspace --profile dev --bench '*'
+bench: deps ## Run the benchmarks
+	cargo bench --workspace --bench '*'
 
 .PHONY: bench-committee
-bench-committee: build ## Measure certified decisions with four local nodes
-	@benches/committee/run --binary "$(AEGIS)"
+bench-committee: release ## Measure certified decisions with four local nodes
+	@benches/committee/run --binary "$(RELEASE)"
 
 .PHONY: soak
 soak: deps ## Simulate SEEDS (default 2000) committees with faults and dishonest validators
-	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) cargo test -p aegis-sim --test it -- soak
+	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) cargo test --release -p aegis-sim --test it -- soak
 
 .PHONY: count-beside
 count-beside: deps ## Count random elections with Aegis and with public libraries from PyPI
@@ -96,17 +107,18 @@ count-beside: deps ## Count random elections with Aegis and with public librarie
 
 .PHONY: model-check
 model-check: deps ## Search the states of the committee's protocol for errors; takes long
-	cargo test -p aegis-pbft --lib -- --ignored --nocapture model
+	cargo test --release -p aegis-pbft --lib -- --ignored --nocapture model
 
 ##@ Ship
 .PHONY: dist
-dist: build test-deps ## Create the release tarball and the client packages in ./dist
-	scripts/dist "$(AEGIS)"
+dist: release test-deps ## Create the release tarball and the client packages in ./dist
+	scripts/dist "$(RELEASE)"
 	scripts/dist-clients
 
 ##@ Prepare
 .PHONY: deps
 deps: ## As root, install what a build needs, otherwise print the command; compile RocksDB
+	@scripts/steps
 	@scripts/deps build
 	@scripts/rocksdb
 

@@ -4,7 +4,7 @@
     benches/approvals.py [--binary AEGIS] [--beside OLDER_AEGIS] [--approvals N] [--open N] [--rounds N]
 
 The cluster has three voting nodes and a witness, each with a committee seat, and fsync is on. Build the binary
-with `make build` first. One agent requests each approval; two others read and approve it as soon as they know
+with `make release` first. One agent requests each approval; two others read and approve it as soon as they know
 its id; then its certificate is verified. All of this is measured twice: alone, and with --open other requests
 that stay unanswered. With --beside, a cluster of another version is measured in turns with this one. The output
 is a Markdown table.

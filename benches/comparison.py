@@ -3,7 +3,7 @@
 
     benches/comparison.py [--ballots 1000000] [--seconds 15] [--rounds 3]
 
-Run `make build` first. The output is a Markdown table: the latency of votes before and during a comparison.
+Run `make release` first. It prints a Markdown table: the latency of votes before and during a comparison.
 """
 
 import argparse

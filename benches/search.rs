@@ -1,4 +1,4 @@
-//! Measures a search in a million reasons on a real node. Run with `cargo bench --profile dev --bench search`.
+//! Measures a search in a million reasons on a real node. Run with `cargo bench --bench search`.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 

@@ -3,7 +3,7 @@
 
     benches/secret_votes.py [--ballots 10000] [--seconds 20]
 
-Run `make build` first. The output is two Markdown tables. The first compares an open and a secret vote of the same
+Run `make release` first. It prints two Markdown tables. The first compares an open and a secret vote of the same
 size. The second shows how long ordinary votes take while 1,000 secret ballots arrive evenly within --seconds.
 """
 

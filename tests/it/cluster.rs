@@ -18,7 +18,10 @@ use tempfile::TempDir;
 use crate::ballot::{BallotTerms, secret};
 use crate::rights;
 
-pub const BIN: &str = env!("CARGO_BIN_EXE_aegis");
+pub const BIN: &str = match option_env!("AEGIS_TEST_BINARY") {
+    Some(release) => release,
+    None => env!("CARGO_BIN_EXE_aegis"),
+};
 
 /// How long a test waits for something that must happen.
 pub const PATIENCE: Duration = Duration::from_secs(60);

@@ -1,5 +1,5 @@
 //! Measures the transport on loopback: round trips of small calls, messages of a stream, and bytes
-//! of large calls. `cargo bench --profile dev -p aegis-peers --bench transport` prints a table.
+//! of large calls. `cargo bench -p aegis-peers --bench transport` prints a table.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a benchmark")]
 
