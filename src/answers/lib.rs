@@ -32,7 +32,7 @@ mod values;
 pub mod votes;
 
 pub use batch::ItemRefused;
-pub use path::{ApiPath, BASE, Page, Raw, Target};
+pub use path::{ApiPath, BASE, PAGE_ITEMS_MAX, Page, Raw, Target};
 pub use problem::ProblemDocument;
 pub use remedy::{RemedyCommand, quoted};
 pub use text::plain;

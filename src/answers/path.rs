@@ -7,7 +7,7 @@ use std::marker::PhantomData;
 pub const BASE: &str = "/api/v1/consensus";
 
 /// The most items in a page of a list.
-const PAGE_ITEMS_MAX: usize = 1_000;
+pub const PAGE_ITEMS_MAX: usize = 1_000;
 
 /// Marks an answer that is not parsed: it is not JSON, its exact bytes matter, or it is read as a stream.
 #[derive(Clone, Copy, Debug)]

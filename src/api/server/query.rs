@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use aegis_answers::PAGE_ITEMS_MAX;
 use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, ErasureNo, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
 use base64::Engine as _;
@@ -13,8 +14,6 @@ use crate::search::SearchPosition;
 
 /// The default number of items in a page.
 pub(crate) const LIMIT_DEFAULT: usize = 100;
-/// The maximum number of items in a page.
-pub(crate) const LIMIT_MAX: usize = 1_000;
 /// The maximum number of parameters in a query. No route has more.
 const PARAMETERS_MAX: usize = 16;
 /// The maximum length of a cursor, in bytes.
@@ -80,10 +79,10 @@ impl<'a> Query<'a> {
     }
 
     pub(crate) fn page<C: Cursor>(&mut self) -> Result<PageRequest<C>, Problem> {
-        let expected = format!("a number from 1 to {LIMIT_MAX}");
+        let expected = format!("a number from 1 to {PAGE_ITEMS_MAX}");
         let limit = self.take_parsed("limit", &expected, |value| {
             let limit = value.parse().ok()?;
-            (1..=LIMIT_MAX).contains(&limit).then_some(limit)
+            (1..=PAGE_ITEMS_MAX).contains(&limit).then_some(limit)
         })?;
         let after = self.take_parsed("cursor", "a `next_cursor` of this list", decode)?;
         Ok(PageRequest {
