@@ -176,7 +176,7 @@ pub struct Client {
     endpoints: Vec<NodeUrl>,
     /// The index of the endpoint that served last.
     served: AtomicUsize,
-    patience: Duration,
+    timeout: Duration,
     /// How many nodes have to confirm a write.
     confirmations: usize,
     /// The space that reads are limited to, if any.
@@ -186,13 +186,13 @@ pub struct Client {
 }
 
 impl Client {
-    /// Creates a client for the nodes at `endpoints`. One request may take `patience` in total. Besides the
+    /// Creates a client for the nodes at `endpoints`. One request may take `timeout` in total. Besides the
     /// certificates that this machine trusts, the client trusts those that `authority` has signed.
     pub fn new(
         endpoints: &[String],
         token: Option<&Zeroizing<String>>,
         authority: Option<&[u8]>,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Self, ClientError> {
         // A list may end with a comma.
         let named = |(place, text): &(usize, &String)| *place == 0 || !text.trim().is_empty();
@@ -236,7 +236,7 @@ impl Client {
             http: http.build().map_err(ClientError::Setup)?,
             endpoints,
             served: AtomicUsize::new(0),
-            patience,
+            timeout,
             confirmations: 1,
             space: None,
             stale: false,
@@ -244,8 +244,8 @@ impl Client {
     }
 
     /// The total time that one request may take.
-    pub(crate) const fn patience(&self) -> Duration {
-        self.patience
+    pub(crate) const fn timeout(&self) -> Duration {
+        self.timeout
     }
 
     /// Returns a copy of this client whose writes need the confirmation of this many nodes, one more than may be
@@ -262,7 +262,7 @@ impl Client {
             http: self.http.clone(),
             endpoints: self.endpoints.clone(),
             served: AtomicUsize::new(self.served.load(Ordering::Relaxed)),
-            patience: self.patience,
+            timeout: self.timeout,
             confirmations: self.confirmations,
             space: self.space.clone(),
             stale: self.stale,
@@ -294,7 +294,7 @@ impl Client {
     /// answer arrives in time.
     pub fn held_for(&self) -> Duration {
         let nodes = u32::try_from(self.endpoints.len()).unwrap_or(u32::MAX);
-        HELD_MAX.min(self.patience / nodes.saturating_add(1))
+        HELD_MAX.min(self.timeout / nodes.saturating_add(1))
     }
 
     /// The endpoints as the user wrote them.
@@ -309,12 +309,12 @@ impl Client {
         format!("{scheme}://{api_address}")
     }
 
-    /// Returns a copy of this client that asks one node only, with another patience.
-    pub fn only(&self, endpoint: &str, patience: Duration) -> Result<Self, ClientError> {
+    /// Returns a copy of this client that asks one node only, with another timeout.
+    pub fn only(&self, endpoint: &str, timeout: Duration) -> Result<Self, ClientError> {
         Ok(Self {
             endpoints: vec![NodeUrl::parse(endpoint)?],
             served: AtomicUsize::new(0),
-            patience,
+            timeout,
             ..self.copy()
         })
     }
@@ -504,7 +504,7 @@ impl Client {
 
     async fn ask(&self, request: &NodeRequest) -> Result<NodeAnswer, ClientError> {
         let started = Instant::now();
-        let deadline = started + self.patience;
+        let deadline = started + self.timeout;
         let reads = request.method == Method::GET;
         let mut last_answer = None;
         loop {

@@ -14,9 +14,9 @@ use crate::nodes::Client;
 use crate::pause::pause_after;
 use crate::statements::now_us;
 
-/// New attempts are made for at least this time, even if the client's patience is shorter: one attempt may not be
+/// New attempts are made for at least this time, even if the client's timeout is shorter: one attempt may not be
 /// enough if clocks differ.
-const PATIENCE_MIN: Duration = Duration::from_secs(1);
+const TIMEOUT_MIN: Duration = Duration::from_secs(1);
 /// The longest pause before the second attempt, which grows to `PAUSE_MAX` for later ones.
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
@@ -33,10 +33,10 @@ pub(crate) struct Numbering {
 }
 
 impl Numbering {
-    /// Attempts are made until the client's patience ends.
+    /// Attempts are made until the client's timeout ends.
     pub(crate) fn new(client: &Client) -> Self {
         Self {
-            deadline: Instant::now() + client.patience().max(PATIENCE_MIN),
+            deadline: Instant::now() + client.timeout().max(TIMEOUT_MIN),
             refusals: 0,
             last: 0,
             drawn: 0,

@@ -19,18 +19,18 @@ const WORDS_MAX: usize = 300;
 ///
 /// # Errors
 /// The system has no root certificates.
-pub fn client_of_others(url: &Url, patience: Duration) -> reqwest::Result<Client> {
-    client_trusting(url, patience, None)
+pub fn client_of_others(url: &Url, timeout: Duration) -> reqwest::Result<Client> {
+    client_trusting(url, timeout, None)
 }
 
 /// Like [`client_of_others`], but also trusts certificates that `authority` has signed.
 pub fn client_trusting(
     url: &Url,
-    patience: Duration,
+    timeout: Duration,
     authority: Option<&[u8]>,
 ) -> reqwest::Result<Client> {
     let http = Client::builder()
-        .timeout(patience)
+        .timeout(timeout)
         .redirect(reqwest::redirect::Policy::none());
     let http = if is_loopback(url) {
         http.no_proxy()

@@ -72,7 +72,7 @@ fn reply(status: &str, headers: &str, body: &str) -> String {
     )
 }
 
-fn client(endpoints: &[&str], patience: Duration) -> Client {
+fn client(endpoints: &[&str], timeout: Duration) -> Client {
     let endpoints: Vec<String> = endpoints
         .iter()
         .map(|&endpoint| endpoint.to_owned())
@@ -80,7 +80,7 @@ fn client(endpoints: &[&str], patience: Duration) -> Client {
     let token = Zeroizing::new("s3cret\n".to_owned());
     // An error means that another test has already installed the provider.
     drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
-    Client::new(&endpoints, Some(&token), None, patience).unwrap()
+    Client::new(&endpoints, Some(&token), None, timeout).unwrap()
 }
 
 fn ask<T>(work: impl Future<Output = Result<T, ClientError>>) -> Result<T, ClientError> {
