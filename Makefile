@@ -25,7 +25,7 @@ PORTS := 8003 8004 8006 8013 8014 8016 8023 8024 8026 8033 8034 8036
 
 ##@ Begin
 .PHONY: run
-run: ports build ## Build, start four nodes in ./data and certify 16 votes; stop with Ctrl-C
+run: ports steps build ## Build, start four nodes in ./data and certify 16 votes; stop with Ctrl-C
 	@exec "$(AEGIS)" demo --data ./data
 
 .PHONY: test
@@ -118,13 +118,16 @@ dist: release test-deps ## Create the release tarball and the client packages in
 ##@ Prepare
 .PHONY: deps
 deps: ## As root, install what a build needs, otherwise print the command; compile RocksDB
-	@scripts/steps
 	@scripts/deps build
 	@scripts/rocksdb
 
 .PHONY: test-deps
 test-deps: ## As root, install what the tests need, otherwise print the command
 	@scripts/deps test
+
+.PHONY: steps
+steps:
+	@scripts/steps
 
 .PHONY: ports
 ports:
