@@ -21,7 +21,7 @@ use crate::nodes::{Client, NodeAnswer, WriteName};
 use crate::numbering::Numbering;
 use crate::statements::sign_order;
 
-/// What determines how the commands to a cluster are signed.
+/// The facts about a cluster that determine how its commands are signed.
 #[derive(Clone, Copy, Debug)]
 pub struct SigningRules {
     pub cluster_id: Digest,

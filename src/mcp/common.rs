@@ -1,4 +1,4 @@
-//! What the tools of a node and those of `aegis mcp` have in common.
+//! The tools of a node and those of `aegis mcp` share this code.
 //!
 //! Most of the text that a tool returns was written by other people, and a model could mistake it for instructions. So
 //! the text is in a JSON field whose name warns the model, and because of JSON escaping the text cannot end the field.

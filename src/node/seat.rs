@@ -101,7 +101,7 @@ impl NodeSeats {
     }
 }
 
-/// What all seats of a node share.
+/// The parts that all seats of a node share.
 struct SeatParts<'a> {
     setup: &'a NodeSetup,
     replica: &'a LedgerReplica,

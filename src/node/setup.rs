@@ -1,4 +1,4 @@
-//! What a node reads before it opens its data folder: the genesis document and its certificates.
+//! A node reads the genesis document and its certificates before it opens its data folder.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

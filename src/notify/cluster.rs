@@ -8,7 +8,7 @@ use aegis_ledger::ProposalNo;
 /// apart.
 const ID_DIGITS: usize = 16;
 
-/// What messages say about their cluster.
+/// The facts about a cluster that its messages contain.
 #[derive(Clone, Debug)]
 pub struct NotifyingCluster {
     pub(crate) id: Digest,

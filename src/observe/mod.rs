@@ -1,4 +1,4 @@
-//! What a node tells about itself: metrics, logs, traces, and its reading for `aegis doctor`.
+//! A node describes itself in metrics, logs, traces, and a reading for `aegis doctor`.
 
 pub(crate) mod contacts;
 pub(crate) mod event_log;

@@ -1,4 +1,4 @@
-//! What the cluster knows about an agent that is registered already.
+//! Looks up an agent that is already registered.
 
 use aegis_answers::agents::Agent;
 use aegis_client::{Client, ClientError};

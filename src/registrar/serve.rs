@@ -19,7 +19,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// registrar has the same limits on heads and bodies without depending on the API.
 pub type ServeHttp = fn(HttpService) -> BoxFuture<'static, ()>;
 
-/// What an HTTP server is asked to serve.
+/// The input of an HTTP server.
 pub struct HttpService {
     pub routes: Router,
     pub listener: TcpListener,

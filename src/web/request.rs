@@ -1,4 +1,4 @@
-//! What a browser has asked for.
+//! A browser's request for a page.
 
 /// A request for a page.
 #[derive(Clone, Copy, Debug)]

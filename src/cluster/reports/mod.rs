@@ -1,4 +1,4 @@
-//! What the members report to each other: which level they support, whether their disks are nearly full, which
+//! Members report to each other which level they support, whether their disks are nearly full, which
 //! committee seats they have, and whether they are standbys.
 //!
 //! Every node asks all others. So each node can inform an operator, and a new leader can continue where the last one

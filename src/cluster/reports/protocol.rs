@@ -29,7 +29,7 @@ pub(super) enum LevelReply {
     V2(LevelReport, StandbyReport),
 }
 
-/// What a member tells the autopilot about itself.
+/// A member's report about itself to the autopilot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct StandbyReport {
     /// Whether the member, when it leads, replaces dead voting nodes. `None` if it did not say.

@@ -11,7 +11,7 @@ use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState};
 
 use crate::cluster::reports::PeerReports;
 
-/// What this node knows about the members, beyond what Raft knows.
+/// The facts about the members that Raft does not have.
 pub(super) struct MemberDirectory {
     pub(super) own_id: NodeId,
     pub(super) own_seats: Vec<SeatHandle>,

@@ -26,7 +26,7 @@ const SAMPLE_INTERVAL: Duration = Duration::from_secs(1);
 /// A node counts as leaderless if it cannot reach a leader within this time.
 const LEADER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What only the node as a whole knows. Both methods may block.
+/// Provides the figures that no single part of a node has. Both methods may block.
 pub(crate) trait SampledNode: Send + Sync {
     /// Returns the committee seats that this node and the members that answer it hold.
     fn held_seats(&self) -> BTreeSet<SeatNo>;

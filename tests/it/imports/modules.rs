@@ -38,7 +38,7 @@ struct SourceModule {
 #[derive(Default)]
 pub struct CrateModules(BTreeMap<Names, SourceModule>);
 
-/// What following one path has found so far.
+/// The state of the resolution of one path.
 #[derive(Default)]
 struct PathTrail {
     reached: BTreeSet<Names>,
