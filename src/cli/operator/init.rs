@@ -211,6 +211,10 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         };
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)))?;
     }
+    console.line(
+        "\nEverybody who reaches a node can read the space `default` and the cluster's state, without a token.\n\
+         To prevent this, set `api.open_reads = false` in each node.toml before the address is public.",
+    )?;
     show_start(context, &folder, &plan)
 }
 
