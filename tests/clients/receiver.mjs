@@ -6,9 +6,9 @@
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { createServer as createMailServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Webhook, WebhookAsymmetric } from 'standardwebhooks';
+import { createMailServer } from './mail-server.mjs';
 
 const [file, secret, publicKey, port, mailPort] = process.argv.slice(2);
 const keep = (line) => appendFileSync(file, `${JSON.stringify(line)}\n`);
@@ -30,27 +30,4 @@ createServer(async (request, response) => {
   response.writeHead(204).end();
 }).listen(Number(port), '127.0.0.1');
 
-createMailServer((socket) => {
-  let letter;
-  socket.on('error', () => {});
-  socket.write('220 mail\r\n');
-  let rest = '';
-  socket.on('data', (bytes) => {
-    const lines = (rest + bytes).split('\r\n');
-    rest = lines.pop();
-    for (const line of lines) {
-      if (letter && line === '.') {
-        keep({ mail: letter.join('\n') });
-        letter = undefined;
-        socket.write('250 taken\r\n');
-      } else if (letter) {
-        letter.push(line);
-      } else if (line === 'DATA') {
-        letter = [];
-        socket.write('354 go on\r\n');
-      } else {
-        socket.write(line === 'QUIT' ? '221 bye\r\n' : '250 well\r\n');
-      }
-    }
-  });
-}).listen(Number(mailPort), '127.0.0.1');
+createMailServer((mail) => keep({ mail })).listen(Number(mailPort), '127.0.0.1');

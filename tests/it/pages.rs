@@ -3,16 +3,15 @@
 //! The programs in `tests/clients/pages` fail if a page has a barrier for people with disabilities, breaks its content
 //! security policy, is too large, or does not fit on a phone.
 
+mod site;
+
 use std::io::{BufRead as _, BufReader, Lines, Write as _};
-use std::net::SocketAddr;
 use std::process::{ChildStdin, ChildStdout, Command, Stdio};
 
-use tokio::io::copy_bidirectional;
-use tokio::net::{TcpListener, TcpStream};
-
-use crate::cluster::{BIN, Cluster, read};
+use crate::cluster::{BIN, read};
 use crate::monitoring::project;
 use crate::running::Running;
+use site::Site;
 
 /// `aegis dev`, as a newcomer starts it.
 struct Trial {
@@ -183,27 +182,6 @@ fn aegis_ui_signs_and_recounts_on_the_voters_machine() {
     );
 }
 
-/// One address for all nodes, like a load balancer. It forwards each connection to the first node that accepts it.
-async fn one_address(nodes: Vec<SocketAddr>) -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let address = format!("http://{}", listener.local_addr().unwrap());
-    tokio::spawn(async move {
-        while let Ok((mut client, _)) = listener.accept().await {
-            let nodes = nodes.clone();
-            tokio::spawn(async move {
-                for node in nodes {
-                    if let Ok(mut node) = TcpStream::connect(node).await {
-                        // Either side may end the connection at any time.
-                        copy_bidirectional(&mut client, &mut node).await.ok();
-                        return;
-                    }
-                }
-            });
-        }
-    });
-    address
-}
-
 /// A journey that waits for a line after each step.
 struct Steps {
     process: Running,
@@ -230,8 +208,8 @@ impl Steps {
         );
     }
 
-    fn go_on(&mut self, line: &str) {
-        writeln!(self.input, "{line}").unwrap();
+    fn go_on(&mut self) {
+        writeln!(self.input).unwrap();
     }
 
     /// Waits for the end of the journey, which must be successful.
@@ -241,85 +219,45 @@ impl Steps {
     }
 }
 
-/// Creates the private space `board` and starts its registrar. Returns the registrar, and a link for each name.
-fn invite_to_board<const N: usize>(
-    cluster: &Cluster,
-    address: &str,
-    names: [&str; N],
-) -> (impl Sized + use<N>, [String; N]) {
-    cluster.cli_ok(&["space", "create", "board"]);
-    let registrar = |words: &[&str]| {
-        let mut command = Command::new(BIN);
-        command
-            .args(["registrar"])
-            .args(words)
-            .args(["--space", "board"])
-            .current_dir(cluster.dir.path())
-            .env("AEGIS_ENDPOINT", address)
-            .env("AEGIS_TOKEN_FILE", cluster.token_file())
-            .env(
-                "AEGIS_REGISTRAR_KEY",
-                cluster.data().join("operator/registrar.pem"),
-            );
-        command
-    };
-    let (process, mut output) =
-        Running::start(&mut registrar(&["serve", "--listen", "127.0.0.1:0"]));
-    output.read_line(&mut String::new()).unwrap();
-    let invite = |name| {
-        let invited = registrar(&["invite", "--name", name]).output().unwrap();
-        assert!(invited.status.success(), "{invited:?}");
-        String::from_utf8(invited.stdout).unwrap().trim().to_owned()
-    };
-    ((process, output), names.map(invite))
+/// Declares a test for each journey on the shared site. These journeys contain their own assertions.
+macro_rules! journeys {
+    ($($test:ident: $program:literal,)+) => {$(
+        #[tokio::test]
+        async fn $test() {
+            let site = Site::shared().await;
+            let output = site.journey($program).output().unwrap();
+            eprint!("{}", String::from_utf8_lossy(&output.stdout));
+            assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        }
+    )+};
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_member_of_a_private_space_proposes() {
-    let cluster = Cluster::start(1).await;
-    let address = one_address(vec![(cluster.ip(1), 8003).into()]).await;
-    let (_registrar, [link]) = invite_to_board(&cluster, &address, ["Ann Müller"]);
-    completes(
-        &mut journey("space.mjs", &[&link]),
-        &[
-            "proposed: A new roof",
-            "a stranger: There is nothing here that you can see",
-        ],
-    );
+journeys! {
+    a_member_of_a_private_space_proposes: "space.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_vote_in_a_private_space_while_nodes_fail() {
-    let mut cluster = Cluster::init_with_committee();
-    cluster.start_all();
-    cluster.ready().await;
-    let nodes = cluster.ids().into_iter();
-    let nodes: Vec<SocketAddr> = nodes.map(|id| (cluster.ip(id), 8003).into()).collect();
-    let address = one_address(nodes).await;
-    let (_registrar, [ann, ben]) = invite_to_board(&cluster, &address, ["Ann", "Ben"]);
-    let mut people = Steps::start(&mut journey("together.mjs", &[&ann, &ben]));
+    let mut site = Site::start().await;
+    let mut people = Steps::start(&mut site.journey("together.mjs"));
 
-    people.reaches("both have joined");
-    let propose = [
-        "propose", "--space", "board", "--quiet", "--open", "--title",
-    ];
-    let proposal = cluster.cli_ok(&[&propose[..], &["A new roof"]].concat());
-    people.go_on(proposal.trim());
     people.reaches("Ann has clicked");
-    let leader = cluster.leader().await;
-    cluster.kill(leader);
-    people.go_on("");
+    let leader = site.cluster.leader().await;
+    site.cluster.kill(leader);
+    people.go_on();
     people.reaches("Ben has seen that Ann has voted");
-    cluster.start_node(leader);
-    cluster.ready().await;
-    let serving = cluster.ids()[0];
-    cluster.kill(serving);
-    people.go_on("");
+    site.start_node(leader);
+    site.cluster.ready().await;
+    site.cluster.kill(1);
+    people.go_on();
     people.reaches("both have the proof");
+    site.cluster.kill(2);
+    people.go_on();
+    people.reaches("the page of the cluster says why nothing works");
     people.ends();
 
-    // Nothing that opens a door stands in a log.
-    for id in cluster.ids() {
-        assert!(!read(&cluster.log(id)).contains("eyJ"), "node {id}");
+    // No log contains a token or a signature.
+    for id in site.cluster.ids() {
+        assert!(!read(&site.cluster.log(id)).contains("eyJ"), "node {id}");
     }
 }

@@ -24,7 +24,8 @@ export const faults = [];
 
 /** Opens a window with its own storage, like another device. */
 export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {}) {
-  const context = await browser.newContext({ viewport: DESK, ...options });
+  // Caddy signs the certificate of the site itself.
+  const context = await browser.newContext({ viewport: DESK, ignoreHTTPSErrors: true, ...options });
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
   page.on('pageerror', (error) => faults.push(`error: ${error.message}`));

@@ -1,23 +1,20 @@
 // Two people decide something in a private space, while nodes fail. Prints each step, and then waits for a line on standard
 // input.
-//
-// usage: node together.mjs LINK LINK
 
 import { createInterface } from 'node:readline';
-import { finish, join, openWindow } from './browser.mjs';
+import { finish, openWindow } from './browser.mjs';
+import { addMember, aegis, createSpace, site } from './site.mjs';
 
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const step = async (text) => {
   console.log(text);
-  return (await lines.next()).value;
+  await lines.next();
 };
 
-const [ann, ben, stranger] = [await openWindow(), await openWindow(), await openWindow()];
-await join(ann, process.argv[2]);
-await join(ben, process.argv[3]);
-const proposal = await step('both have joined');
-
-const address = new URL(`/${proposal}`, ann.url()).href;
+const space = await createSpace();
+const [{ page: ann }, { page: ben }] = [await addMember(space, 'Ann'), await addMember(space, 'Ben')];
+const stranger = await openWindow();
+const address = `${site}/${await aegis('propose', '--space', space, '--quiet', '--open', '--title', 'A new roof')}`;
 for (const page of [ann, ben, stranger]) await page.goto(address);
 await stranger.getByRole('heading', { name: 'There is nothing here that you can see' }).waitFor();
 await ben.getByText('0 of 2 have voted').waitFor();
@@ -49,5 +46,9 @@ for (const page of [ben, ann]) {
   await counted.waitFor();
   await page.getByRole('heading', { name: 'This result is proven' }).waitFor();
 }
-console.log('both have the proof');
+await step('both have the proof');
+
+await ann.goto(`${site}/cluster`);
+await ann.getByText('Nothing can be decided now').waitFor();
+console.log('the page of the cluster says why nothing works');
 await finish();
