@@ -19,6 +19,7 @@ pub mod events;
 pub mod governance;
 pub mod node;
 mod path;
+pub mod people;
 mod problem;
 pub mod proposals;
 mod remedy;

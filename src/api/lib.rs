@@ -4,6 +4,7 @@
 mod api_document;
 pub mod backend;
 mod checkpoint;
+mod directory;
 mod documents;
 mod edge;
 mod events;

@@ -19,6 +19,7 @@ pub(crate) mod governance;
 mod long_poll;
 pub(crate) mod node;
 mod parameters;
+mod people;
 pub(crate) mod proposals;
 pub(crate) mod results;
 pub(crate) mod rounds;
@@ -195,6 +196,9 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(agents::replace_key),
         ),
         post(answers::agents::REPORT, json, handler!(agents::report)),
+        get(answers::people::LIST, handler!(people::list)),
+        get(answers::people::NAMES, handler!(people::names)),
+        get(answers::people::GROUPS, handler!(people::groups)),
         get(answers::tokens::LIST, handler!(tokens::list)),
         post(answers::tokens::ISSUE, json, handler!(tokens::issue)),
         delete(answers::tokens::REVOKE, handler!(tokens::revoke)),

@@ -34,6 +34,7 @@ pub(crate) use caller::{ApiCaller, CallerIdentity};
 pub(crate) use read_pass::ReadPass;
 
 use crate::backend::{Backend, Consistency, LedgerView, ReadError};
+use crate::directory::Directories;
 use crate::fair_queue::{FairQueue, Turn};
 use crate::metrics::PROPOSALS_FAILED;
 use crate::problem::Problem;
@@ -89,6 +90,7 @@ pub(crate) struct Service {
     token_settings: TokenSettings,
     pub(crate) live_results: Arc<query::LiveResults>,
     pub(crate) space_names: Arc<query::SpaceNames>,
+    pub(crate) directories: Arc<Directories>,
     pub(crate) changes: ChangeNotifier,
     keys: KeyCache,
     signature_queue: FairQueue,
@@ -120,6 +122,7 @@ impl Service {
             token_settings: TokenSettings::new(settings),
             live_results: Arc::default(),
             space_names: Arc::default(),
+            directories: Arc::default(),
             changes: ChangeNotifier::default(),
             keys: KeyCache::default(),
             signature_queue: per_core(CHECKS_PER_CORE),

@@ -11,6 +11,8 @@ mod moment;
 mod numbers;
 mod page;
 mod pages;
+mod people;
+mod picker;
 mod request;
 mod scripts;
 mod spreadsheet;

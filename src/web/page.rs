@@ -10,6 +10,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_ledger::Level;
 use askama::Template;
 
+use crate::people::SignedInMember;
 use crate::request::BrowserRequest;
 use crate::scripts::{Script, hash};
 
@@ -58,6 +59,8 @@ pub(crate) struct Shell {
     pub(crate) erases_texts: bool,
     /// The agent that reads, if it is known.
     pub(crate) reader: Option<String>,
+    /// The name, role and space of the reader.
+    pub(crate) member: Option<SignedInMember>,
     /// Whether the server that renders the page also signs for the reader. Forms are then sent to the server, and
     /// otherwise a script signs in the browser.
     pub(crate) signs: bool,
@@ -90,6 +93,7 @@ impl Shell {
                 .and_then(|status| status.level.as_ref())
                 .is_some_and(|level| level.number >= Level::Four.number()),
             reader: request.reader.map(str::to_owned),
+            member: None,
             signs: request.signs,
             place,
         }

@@ -30,6 +30,8 @@ pub(crate) enum Script {
     Proposing,
     /// Signs and sends governance commands.
     Acting,
+    /// Searches for people while their names are typed.
+    Picking,
 }
 
 /// A module, ready to be part of a page.
@@ -110,6 +112,7 @@ impl Script {
                 "scripts/acting.js"
             ])
         });
+        static PICKING: LazyLock<Module> = LazyLock::new(|| join(&sources!["scripts/picker.js"]));
         match self {
             Self::Reading => &READING,
             Self::Voting => &VOTING,
@@ -119,6 +122,7 @@ impl Script {
             Self::Keys => &KEYS,
             Self::Proposing => &PROPOSING,
             Self::Acting => &ACTING,
+            Self::Picking => &PICKING,
         }
     }
 }
@@ -194,6 +198,7 @@ mod tests {
             Script::Keys,
             Script::Proposing,
             Script::Acting,
+            Script::Picking,
         ] {
             let module = script.module();
             assert!(!module.text.contains("</script"), "{script:?}");

@@ -19,8 +19,8 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, node, proposals, results, rounds, search, spaces,
-    steps, table, tokens, votes,
+    committee, erasures, events, governance, node, people, proposals, results, rounds, search,
+    spaces, steps, table, tokens, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -142,6 +142,9 @@ struct PublicDocument;
     votes::open_of_agent,
     agents::replace_key,
     agents::report,
+    people::list,
+    people::names,
+    people::groups,
     tokens::list,
     tokens::issue,
     tokens::revoke,

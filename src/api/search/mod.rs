@@ -17,7 +17,7 @@ use aegis_ledger::{
 use serde::Deserialize;
 use serde_json::Value;
 
-pub(crate) use pattern::SearchPattern;
+pub(crate) use pattern::{SearchPattern, SearchPatternError, fold};
 
 /// A page ends after this many bytes were read, even if nothing was found.
 const EFFORT_MAX: usize = 64 << 20;

@@ -50,6 +50,12 @@ impl SearchPattern {
         }
     }
 
+    /// Whether a text that is folded already contains all words and phrases.
+    pub(crate) fn is_in(&self, folded: &str) -> bool {
+        let mut parts = self.parts.iter();
+        parts.all(|part| find_word(folded, part).is_some())
+    }
+
     /// Returns the place of the first word or phrase in a text that contains all of them.
     pub(crate) fn find(&self, text: &str) -> Option<Range<usize>> {
         let folded = fold(text);
@@ -78,7 +84,7 @@ fn has_no_spaces(character: char) -> bool {
 }
 
 /// Removes case, accents and punctuation. Everything between two words becomes one space.
-fn fold(text: &str) -> String {
+pub(crate) fn fold(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for character in text.chars() {
         fold_character(character, &mut folded);

@@ -28,6 +28,7 @@ mod observed;
 mod orders;
 mod owasp;
 mod pages;
+mod people;
 mod proposals;
 mod roles;
 mod schema;

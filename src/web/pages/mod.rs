@@ -21,6 +21,8 @@ use askama::Template;
 
 use crate::api::{Api, ApiError, read};
 use crate::page::{HtmlPage, MenuPlace, Shell};
+use crate::people::SignedInMember;
+use crate::picker::Picker;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
@@ -35,7 +37,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     let place = match (first, second) {
         ("", None) => MenuPlace::ForYou,
         ("decisions", None) | ("search", None | Some("results.csv")) => MenuPlace::Decisions,
-        ("members", None) => MenuPlace::Members,
+        ("members" | "people", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         ("members", Some(_)) => MenuPlace::Members,
@@ -48,10 +50,15 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
         Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
     };
-    let shell = Shell::new(status.as_ref(), &request, place);
+    let mut shell = Shell::new(status.as_ref(), &request, place);
+    match SignedInMember::read(api, request.reader).await {
+        Ok(member) => shell.member = member,
+        Err(error) => return Some(problem(shell, &error)),
+    }
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
+        (MenuPlace::Members, "people", _) => Picker::matches(api, &shell, &request).await,
         (MenuPlace::Members, _, None) => members::page(api, shell.clone(), &request).await,
         (MenuPlace::Members, _, Some(id)) => members::member(api, shell.clone(), id).await,
         (MenuPlace::Elsewhere, "join", _) => Ok(joining::join(shell.clone(), &request)),

@@ -25,7 +25,7 @@ export function showState(within, states) {
 }
 
 /** @param {ParentNode} within */
-function showLocalTimes(within) {
+export function showLocalTimes(within) {
   for (const time of within.querySelectorAll('time')) {
     const moment = new Date(time.dateTime);
     const isOfThisYear = moment.getFullYear() === new Date().getFullYear();
@@ -41,7 +41,7 @@ function showLocalTimes(within) {
  * @param {string} address
  * @returns {Promise<Document | null>}
  */
-const fetchDocument = (address) => new Promise((resolve) => {
+export const fetchDocument = (address) => new Promise((resolve) => {
   const request = new XMLHttpRequest();
   request.responseType = 'document';
   request.onload = () => resolve(request.status === 200 ? request.response : null);

@@ -1,0 +1,209 @@
+//! Turns ids into names. All pages show people through [`Person`], so that they look the same everywhere.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+
+use aegis_answers::people::{self, Group, IDS_MAX, NamedAgent, NamedSpace};
+use aegis_ledger::{AgentId, DEFAULT_SPACE, Role, Standing};
+use askama::Template;
+use askama::filters::{HtmlSafe, Safe};
+use futures::future::BoxFuture;
+
+use crate::api::{Api, ApiError, read_if_visible, visible_items};
+use crate::numbers::listed;
+use crate::page::Shell;
+
+/// Somebody's name. It is displayed as HTML; [`Person::label`] is plain text.
+///
+/// The name is isolated, so that one in Arabic does not reorder the sentence around it, and browsers do not translate it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Template)]
+#[template(
+    ext = "html",
+    source = r#"<bdi translate="no">{{ name }}</bdi>
+{%- if let Some(distinction) = distinction %} <bdi class="quiet" translate="no">({{ distinction }})</bdi>{% endif %}
+{%- if is_former %} (former member){% endif %}"#
+)]
+pub(crate) struct Person {
+    /// The name in lower case. It is the first field, so people are sorted by it.
+    order: String,
+    pub(crate) id: String,
+    pub(crate) name: String,
+    distinction: Option<String>,
+    is_former: bool,
+    /// Whether the reader can open this person's page.
+    has_page: bool,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Person {}
+
+impl From<&NamedAgent> for Person {
+    fn from(agent: &NamedAgent) -> Self {
+        Self {
+            order: agent.name.trim().to_lowercase(),
+            id: agent.agent_id.to_string(),
+            name: agent.name.clone(),
+            distinction: agent.distinction.clone(),
+            is_former: agent.status.known().is_some_and(Standing::is_final),
+            has_page: true,
+        }
+    }
+}
+
+impl Person {
+    /// Somebody whose name the reader cannot know: a token, a deleted guest, or a member of a private space.
+    fn unknown(id: String) -> Self {
+        Self {
+            order: id.to_lowercase(),
+            name: id.clone(),
+            id,
+            distinction: None,
+            is_former: false,
+            has_page: false,
+        }
+    }
+
+    /// The name as plain text, for titles, attributes and files.
+    pub(crate) fn label(&self) -> String {
+        match &self.distinction {
+            Some(distinction) => format!("{} ({distinction})", self.name),
+            None => self.name.clone(),
+        }
+    }
+
+    /// The name as a link to the person's page.
+    pub(crate) fn link(&self) -> Safe<String> {
+        Safe(match self.has_page {
+            // The ids of agents have no characters that need escaping.
+            true => format!("<a href=\"/members/{}\">{self}</a>", self.id),
+            false => self.to_string(),
+        })
+    }
+}
+
+/// Joins the links to people, like `Ann, Ben and Cem`.
+pub(crate) fn linked(people: &[Person]) -> Safe<String> {
+    let links: Vec<String> = people.iter().map(|person| person.link().0).collect();
+    Safe(listed(&links))
+}
+
+/// The names of the people on a page.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Names(BTreeMap<String, NamedAgent>);
+
+impl Names {
+    /// Reads the names of these ids. They may repeat, and need not be ids of agents.
+    pub(crate) fn read<I: IntoIterator<Item: Display>>(
+        api: &dyn Api,
+        ids: I,
+    ) -> BoxFuture<'_, Result<Self, ApiError>> {
+        let ids = ids.into_iter().map(|id| id.to_string());
+        let ids: BTreeSet<String> = ids.filter(|id| id.parse::<AgentId>().is_ok()).collect();
+        let ids = Vec::from_iter(ids);
+        Box::pin(async move {
+            let mut names = BTreeMap::new();
+            for ids in ids.chunks(IDS_MAX) {
+                // Pages like that of the cluster must open without a leader.
+                let target = people::NAMES.target().with("ids", ids.join(",")).stale();
+                let found = read_if_visible(api, target).await?;
+                for agent in found.into_iter().flat_map(|found| found.people) {
+                    names.insert(agent.agent_id.to_string(), agent);
+                }
+            }
+            Ok(Self(names))
+        })
+    }
+
+    /// The person with an id. If its name is unknown, the id stands for it.
+    pub(crate) fn of(&self, id: impl Display) -> Person {
+        let id = id.to_string();
+        match self.0.get(&id) {
+            Some(agent) => agent.into(),
+            None => Person::unknown(id),
+        }
+    }
+
+    pub(crate) fn agent(&self, id: &str) -> Option<&NamedAgent> {
+        self.0.get(id)
+    }
+}
+
+/// The member who reads a page.
+#[derive(Clone, Debug)]
+pub(crate) struct SignedInMember {
+    pub(crate) person: Person,
+    pub(crate) role: Role,
+    /// `None` stands for `default`.
+    pub(crate) space: Option<NamedSpace>,
+}
+
+impl SignedInMember {
+    /// Returns `None` if the reader is unknown.
+    pub(crate) async fn read(api: &dyn Api, id: Option<&str>) -> Result<Option<Self>, ApiError> {
+        let names = Names::read(api, id).await?;
+        Ok(id.and_then(|id| names.agent(id)).map(|agent| Self {
+            person: agent.into(),
+            role: agent.role.known().unwrap_or(Role::Reader),
+            space: agent.space.clone(),
+        }))
+    }
+}
+
+impl Shell {
+    /// The reader's space, unless that is `default`.
+    pub(crate) fn space(&self) -> Option<&NamedSpace> {
+        self.member.as_ref()?.space.as_ref()
+    }
+
+    /// The name of the reader's space, as the API's parameter `space` needs it.
+    pub(crate) fn space_name(&self) -> &str {
+        self.space()
+            .map_or(DEFAULT_SPACE, |space| space.name.as_str())
+    }
+
+    /// Whether the reader has this role or a higher one.
+    pub(crate) fn has_role(&self, role: Role) -> bool {
+        self.member.as_ref().is_some_and(|own| own.role >= role)
+    }
+}
+
+/// The groups of the reader's space.
+pub(crate) async fn groups(api: &dyn Api, shell: &Shell) -> Result<Vec<Group>, ApiError> {
+    let list = people::GROUPS.target().with("space", shell.space_name());
+    visible_items(api, list.largest_pages()).await
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn person(name: &str, distinction: Option<&str>, status: &str) -> Person {
+        let agent = json!({
+            "agent_id": "ann", "name": name, "distinction": distinction, "space": null, "role": "member",
+            "groups": [], "weight": 1, "status": status, "registered_at": "2027-01-01T00:00:00.000Z",
+        });
+        Person::from(&serde_json::from_str::<NamedAgent>(&agent.to_string()).unwrap())
+    }
+
+    #[test]
+    fn a_name_stays_text() {
+        assert_eq!(
+            person("<b>", None, "active").link().0,
+            r#"<a href="/members/ann"><bdi translate="no">&#60;b&#62;</bdi></a>"#
+        );
+        let unknown = Names::default().of("\"><");
+        assert_eq!(
+            unknown.link().0,
+            r#"<bdi translate="no">&#34;&#62;&#60;</bdi>"#
+        );
+    }
+
+    #[test]
+    fn namesakes_and_former_members_are_marked() {
+        let ann = person("Ann", Some("4e58"), "removed");
+        assert_eq!(ann.label(), "Ann (4e58)");
+        assert!(ann.to_string().ends_with("(4e58)</bdi> (former member)"));
+    }
+}

@@ -1,0 +1,39 @@
+// Lets the list of a picker follow what is typed into its search field. The chosen people stay in the list.
+
+import { fetchDocument, pause, showLocalTimes } from './reading.js';
+
+// The search waits for a pause in typing of this length.
+const TYPING_MS = 150;
+
+/**
+ * @param {HTMLElement} picker
+ * @param {Document} found
+ */
+function showMatches(picker, found) {
+  const { picker: name = '', type = '', excluded } = picker.dataset;
+  picker.querySelectorAll('.choices label:not(:has(:checked))').forEach((label) => label.remove());
+  const kept = [excluded, ...[...picker.querySelectorAll('input')].map((input) => input.checked && input.value)];
+  for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (found.querySelectorAll('.choices input'))) {
+    if (!kept.includes(input.value)) {
+      Object.assign(input, { name, type });
+      picker.querySelector('.choices')?.append(input.parentElement ?? '');
+    }
+  }
+  picker.querySelector('[role=status]')?.replaceChildren(found.querySelector('[role=status]')?.textContent ?? '');
+  showLocalTimes(picker);
+}
+
+for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-picker]'))) {
+  const search = /** @type {HTMLInputElement} */ (picker.querySelector('[type=search]'));
+  picker.querySelector('button')?.remove();
+  search.addEventListener('keydown', (event) => event.key === 'Enter' && event.preventDefault());
+  search.addEventListener('input', async () => {
+    const typed = search.value;
+    await pause(TYPING_MS);
+    const found = typed === search.value && await fetchDocument(`/people?person-search=${encodeURIComponent(typed)}`);
+    document.querySelector('[data-offline]')?.toggleAttribute('hidden', found !== null);
+    if (found && typed === search.value) {
+      showMatches(picker, found);
+    }
+  });
+}
