@@ -6,7 +6,7 @@ use aegis_crypto::claims::AgentType;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
-use crate::tables::record::{AgentSummary, ProposalRecord};
+use crate::tables::record::{AgentSummary, AppealRecord, ProposalRecord, key};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{AgentId, ProposalNo, SpaceId};
 use crate::types::kinds::Role;
@@ -129,7 +129,7 @@ impl Ledger {
             AuthorizedGroup::Reviewer => {
                 let reviewers = policy.map(|policy| policy.reviewers.as_slice());
                 let is_reviewer = id.is_some_and(|id| reviewers.unwrap_or_default().contains(id));
-                is_administrator || is_reviewer
+                is_administrator || is_reviewer || self.reviews_as_owner(tx, by, record)?
             }
             AuthorizedGroup::Arbiter => {
                 let arbiter = policy.and_then(|policy| policy.arbiter.as_ref());
@@ -143,6 +143,31 @@ impl Ledger {
                 is_administrator || self.is_one_of(id, &[AgentType::Oracle, AgentType::System])?
             }
         })
+    }
+
+    /// Returns true if the principal reviews an appeal because it owns the proposal's space. Policies belong to the
+    /// whole cluster, so a space cannot name reviewers itself, and those of other spaces cannot see its proposals.
+    fn reviews_as_owner(
+        &self,
+        tx: &Transaction<'_>,
+        by: &Principal,
+        record: Option<&ProposalRecord>,
+    ) -> Result<bool, CommandError> {
+        let record = record.filter(|_| self.core.level.lets_owners_review());
+        let (Some(record), Principal::Agent(id)) = (record, by) else {
+            return Ok(false);
+        };
+        let Some(space) = tx.space_of(record.no)? else {
+            return Ok(false);
+        };
+        let mut named = record.frozen.iter().flat_map(|it| &it.policy.reviewers);
+        let is_here = |id: &AgentId| self.spaces.space_of(id).is_some_and(|it| it.id == space);
+        if named.any(is_here) || !self.owns(by, Some(&space)) {
+            return Ok(false);
+        }
+        let appeal = tx.read::<AppealRecord>(&key::proposal(record.no))?;
+        let mut appellants = appeal.iter().flat_map(|appeal| &appeal.appellants);
+        Ok(!appellants.any(|appellant| appellant.agent == *id))
     }
 
     /// Returns true if the agent has one of these types. In a cluster with a committee it must also be attested.

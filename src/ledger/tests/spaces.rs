@@ -111,6 +111,49 @@ impl Board {
 }
 
 #[test]
+fn owners_review_the_appeals_of_others_unless_the_policy_names_a_reviewer() {
+    for (level, named, has_owners_review) in [
+        (Level::Six, None, true),
+        // A reviewer in `default` cannot see the proposal.
+        (Level::Six, Some(1), true),
+        (Level::Six, Some(13), false),
+        (Level::Five, None, false),
+    ] {
+        let mut board = Board::at(level);
+        board.role(11, Role::Owner);
+        board.role(12, Role::Owner);
+        board.role(13, Role::Manager);
+        let reviewer = named.map(|n| match n {
+            1 => agent(1).to_string().parse().unwrap(),
+            n => board.id(n),
+        });
+        let policy = Box::new(Policy {
+            reviewers: reviewer.into_iter().collect(),
+            ..Policy::initial(Category::Standard)
+        });
+        let install = acts::InstallPolicy {
+            policy,
+            category: None,
+        };
+        board.act(Principal::Administrator, install).unwrap();
+        let proposal = board.propose(13).unwrap();
+        for n in [11, 12, 13] {
+            board.vote(n, board.id(n), proposal).unwrap();
+        }
+        let grounds = "It was too quick.".to_owned();
+        let appeal = acts::Appeal { proposal, grounds };
+        board.act(board.agent(11), appeal).unwrap();
+        let review = acts::ReviewAppeal {
+            proposal,
+            findings: "It was.".to_owned(),
+        };
+        let reviews = [11, 12, 13].map(|n| board.act(board.agent(n), review.clone()).is_ok());
+        let expected = [false, has_owners_review, named == Some(13)];
+        assert_eq!(reviews, expected, "{level:?}, {named:?}");
+    }
+}
+
+#[test]
 fn only_members_of_a_space_vote_on_its_proposals() {
     let mut board = Board::new();
     let no = board.propose(11).unwrap();

@@ -86,6 +86,7 @@
 //! | a ballot with a key that somebody else added during the vote | counts like any other | is shown in the result, keeps the round open until its deadline, and replaces no secret ballot |
 //! | an encrypted ballot with the random number 0 | is accepted | is refused |
 //! | a secret vote with too few electors | is refused in the name of the policy | is refused in the name of secret votes |
+//! | appeals in a space of which the policy names no reviewer | are reviewed only by administrators | are also reviewed by the space's owners, unless they appeal themselves |
 //! | a new option with a colon | is accepted | is refused |
 //! | a seat's contribution to a secret vote that the ledger lacks | is submitted again by this seat | is submitted again by all seats |
 //! | settings with which a proposal above the category `standard` needs fewer votes than its policy asks for | are accepted | are refused |
@@ -417,6 +418,12 @@ impl Level {
     /// Returns true if the options of a new proposal cannot contain a colon.
     #[must_use]
     pub fn refuses_colons_in_options(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the owners of a space review its appeals unless the policy names a reviewer there.
+    #[must_use]
+    pub fn lets_owners_review(self) -> bool {
         self >= Self::Six
     }
 

@@ -90,7 +90,8 @@ pub enum AuthorizedGroup {
     /// The agent whose votes are delegated.
     Delegator,
     Elector,
-    /// An agent that the proposal's policy names as a reviewer of appeals.
+    /// An agent that the proposal's policy names as a reviewer of appeals. If it names none in the proposal's space,
+    /// an owner of this space who has not appealed; this does not apply to `default`.
     Reviewer,
     /// The agent that the proposal's policy names as arbiter.
     Arbiter,
