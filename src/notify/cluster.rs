@@ -33,8 +33,13 @@ impl NotifyingCluster {
 
     /// The URL of the page on which people answer, or `None` if the cluster has no public address (`api.public_url`).
     pub(crate) fn page_of(&self, proposal: ProposalNo) -> Option<String> {
+        self.page(&proposal.to_string())
+    }
+
+    /// The URL of any page, or `None` if the cluster has no public address.
+    pub(crate) fn page(&self, path: &str) -> Option<String> {
         let url = self.public_url.as_ref()?;
-        Some(format!("{}/{proposal}", url.trim_end_matches('/')))
+        Some(format!("{}/{path}", url.trim_end_matches('/')))
     }
 }
 

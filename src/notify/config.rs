@@ -36,8 +36,17 @@ pub struct NotifyConfig {
     /// People who are reminded of votes. Their entries have the same fields as those of approvers.
     #[serde(default)]
     pub(crate) voter: Vec<Approver>,
+    pub(crate) members: Option<MemberSettings>,
     #[serde(default)]
     pub(crate) reminders: Reminders,
+}
+
+/// The settings for mail to members who have entered their address in a browser.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct MemberSettings {
+    /// The folder of the registrar that keeps the addresses.
+    pub(crate) registrar: PathBuf,
 }
 
 /// When voters are reminded.
@@ -134,6 +143,9 @@ impl NotifyConfig {
             reason,
         })?;
         config.dir = secret::parent(file).join(&config.dir);
+        if let Some(members) = &mut config.members {
+            members.registrar = secret::parent(file).join(&members.registrar);
+        }
         Ok(config)
     }
 
@@ -164,10 +176,13 @@ impl NotifyConfig {
                 ));
             }
         }
+        if config.members.is_some() && config.mail.is_none() {
+            return Err("[members] needs a [mail] with a server".to_owned());
+        }
         let people = config.approver.len() + config.voter.len();
-        if config.webhook.is_empty() && people == 0 {
+        if config.webhook.is_empty() && people == 0 && config.members.is_none() {
             return Err(
-                "the file names no receiver: add a [[webhook]], an [[approver]] or a [[voter]]"
+                "the file names no receiver: add a [[webhook]], an [[approver]], a [[voter]] or [members]"
                     .to_owned(),
             );
         }
@@ -243,6 +258,7 @@ mod tests {
                 "[[approver]]\nagent = \"ann\"\nmail = \"ann@example.org\"".to_owned(),
                 "there is no [mail]",
             ),
+            ("[members]\nregistrar = \"r\"".to_owned(), "needs a [mail]"),
             ("[mail]\nserver = \"s3cret".to_owned(), "line 2: "),
             (
                 "[reminders]\nbefore = \"soon\"".to_owned(),

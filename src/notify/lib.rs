@@ -14,6 +14,7 @@ mod ending;
 mod error;
 mod events;
 mod mail;
+mod members;
 mod message;
 mod new_keys;
 mod notes;

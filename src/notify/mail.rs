@@ -1,23 +1,25 @@
-//! Mail to approvers (RFC 5322), handed to the mail server that the configuration names.
+//! Mail (RFC 5322), handed to the mail server that the configuration names.
 
 use std::time::Duration;
 
 use aegis_client::others::one_line;
 use aegis_crypto::Digest;
-use lettre::Message as Letter;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use lettre::message::header::{HeaderName, HeaderValue};
-use lettre::message::{Mailbox, SinglePart};
+use lettre::message::{Mailbox, MessageBuilder, SinglePart};
 use lettre::transport::smtp::Error as SmtpError;
 use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
+use lettre::{Address, Message as Letter};
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
 use crate::notice::Notice;
 use crate::outbound::DeliveryError;
 
-/// The longest time for sending one mail, including the connection.
+/// The longest time for connecting, and for sending one mail.
 const TIMEOUT: Duration = Duration::from_secs(120);
 /// The longest wait for the server's answer to `QUIT`.
 const GOODBYE: Duration = Duration::from_secs(5);
@@ -138,8 +140,23 @@ impl Mailer {
         format!("<{id:.32}@{domain}>")
     }
 
-    /// Writes a mail with the headers that RFC 5322 and RFC 2045 require. `reminds_of` is the earlier mail that this
-    /// one refers to.
+    /// Begins a mail with the headers that RFC 5322 requires.
+    pub(crate) fn head(&self, to: Mailbox, subject: &str, id: &Digest) -> MessageBuilder {
+        // Out-of-office programs do not answer mails with this header (RFC 3834).
+        let automatic = header("Auto-Submitted", "auto-generated".to_owned());
+        Letter::builder()
+            .from(self.from.clone())
+            .to(to)
+            .raw_header(subject_header(subject))
+            .message_id(Some(self.message_id(id)))
+            .raw_header(automatic)
+    }
+
+    pub(crate) fn sender(&self) -> Address {
+        self.from.email.clone()
+    }
+
+    /// Writes a notice as a mail. `reminds_of` is the earlier mail that this one refers to.
     fn letter(
         &self,
         to: &Mailbox,
@@ -147,14 +164,7 @@ impl Mailer {
         id: &Digest,
         reminds_of: Option<&Digest>,
     ) -> Result<Letter, lettre::error::Error> {
-        // Out-of-office programs do not answer mails with this header (RFC 3834).
-        let automatic = HeaderName::new_from_ascii_str("Auto-Submitted");
-        let mut letter = Letter::builder()
-            .from(self.from.clone())
-            .to(to.clone())
-            .subject(&notice.subject)
-            .message_id(Some(self.message_id(id)))
-            .raw_header(HeaderValue::new(automatic, "auto-generated".to_owned()));
+        let mut letter = self.head(to.clone(), &notice.subject, id);
         if let Some(first) = reminds_of {
             let first = self.message_id(first);
             letter = letter.in_reply_to(first.clone()).references(first);
@@ -176,23 +186,18 @@ impl Mailer {
     ) -> Result<String, DeliveryError> {
         let letter = self.letter(to, notice, id, reminds_of);
         let letter = letter.map_err(|error| DeliveryError::because(error.to_string()))?;
-        match tokio::time::timeout(TIMEOUT, self.hand_over(&letter)).await {
-            Ok(Ok(answer)) => Ok(answer),
-            Ok(Err(error)) => Err(DeliveryError {
-                reason: format!("the mail server: {}", one_line(&error.to_string())),
-                retry_after: error.is_permanent().then_some(REFUSED_PAUSE),
-            }),
-            Err(_) => {
-                let limit = TIMEOUT.as_secs();
-                let reason = format!("the mail server has not accepted the mail within {limit} s");
-                Err(DeliveryError::because(reason))
-            }
-        }
+        let mut connection = self.connect().await?;
+        let answer = connection.send(&letter).await?;
+        connection.close().await;
+        Ok(answer)
     }
 
-    /// Hands a mail to the server. It does not use lettre's transport, which waits for the answer to `QUIT` without
-    /// limit, and does not report that the server had already accepted the mail.
-    async fn hand_over(&self, letter: &Letter) -> Result<String, SmtpError> {
+    /// Connects to the server, and logs in.
+    pub(crate) async fn connect(&self) -> Result<MailConnection, DeliveryError> {
+        in_time(self.log_in()).await.map(MailConnection)
+    }
+
+    async fn log_in(&self) -> Result<AsyncSmtpConnection, SmtpError> {
         let MailServer {
             host,
             port,
@@ -221,18 +226,66 @@ impl Mailer {
         if let Some(credentials) = credentials {
             connection.auth(DEFAULT_MECHANISMS, credentials).await?;
         }
-        let taken = connection
-            .send(letter.envelope(), &letter.formatted())
-            .await?;
-        // The server has already accepted the mail, so its answer to `QUIT` does not matter.
-        let _ = tokio::time::timeout(GOODBYE, connection.quit()).await;
-        let words = taken.message().collect::<Vec<_>>().join(" ");
-        Ok(one_line(&format!("{} {words}", taken.code())))
+        Ok(connection)
     }
 }
 
+/// A connection to the mail server. It replaces lettre's transport, which waits for the answer to `QUIT` without limit,
+/// and does not report that the server had already accepted the mail.
+pub(crate) struct MailConnection(AsyncSmtpConnection);
+
+impl MailConnection {
+    /// Hands a mail to the server, and returns its answer. After a failure, the connection cannot be used again.
+    pub(crate) async fn send(&mut self, letter: &Letter) -> Result<String, DeliveryError> {
+        let taken = in_time(self.0.send(letter.envelope(), &letter.formatted())).await?;
+        let words = taken.message().collect::<Vec<_>>().join(" ");
+        Ok(one_line(&format!("{} {words}", taken.code())))
+    }
+
+    pub(crate) async fn close(mut self) {
+        // The server has already accepted the mails, so its answer to `QUIT` does not matter.
+        let _ = tokio::time::timeout(GOODBYE, self.0.quit()).await;
+    }
+}
+
+async fn in_time<T>(step: impl Future<Output = Result<T, SmtpError>>) -> Result<T, DeliveryError> {
+    match tokio::time::timeout(TIMEOUT, step).await {
+        Ok(Ok(answer)) => Ok(answer),
+        Ok(Err(error)) => Err(DeliveryError {
+            reason: format!("the mail server: {}", one_line(&error.to_string())),
+            retry_after: error.is_permanent().then_some(REFUSED_PAUSE),
+        }),
+        Err(_) => {
+            let limit = TIMEOUT.as_secs();
+            let reason = format!("the mail server has not accepted the mail within {limit} s");
+            Err(DeliveryError::because(reason))
+        }
+    }
+}
+
+pub(crate) fn header(name: &'static str, value: String) -> HeaderValue {
+    HeaderValue::new(HeaderName::new_from_ascii_str(name), value)
+}
+
+/// lettre leaves a text like `=?utf-8?q?=0A?=` as it is, and mail programs would decode it (RFC 2047). So such a subject
+/// is encoded as a whole.
+fn subject_header(subject: &str) -> HeaderValue {
+    if !subject.contains("=?") {
+        return header("Subject", subject.to_owned());
+    }
+    // Nine characters have at most 36 bytes, which keeps a line within the limit of 76 characters.
+    let chars: Vec<char> = subject.chars().collect();
+    let words = chars.chunks(9).map(|chars| {
+        let word: String = chars.iter().collect();
+        format!("=?utf-8?b?{}?=", STANDARD.encode(word))
+    });
+    let name = HeaderName::new_from_ascii_str("Subject");
+    let encoded = words.collect::<Vec<_>>().join("\r\n ");
+    HeaderValue::dangerous_new_pre_encoded(name, subject.to_owned(), encoded)
+}
+
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
     use tokio::net::{TcpListener, TcpStream};
 
@@ -240,7 +293,7 @@ mod tests {
 
     /// The behaviour of the mock mail server.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    enum Behaviour {
+    pub(crate) enum Behaviour {
         Takes,
         /// The server accepts the connection and sends nothing.
         IsSilent,
@@ -251,7 +304,9 @@ mod tests {
     }
 
     /// Starts a mail server for one connection. Returns its port and the lines that it receives.
-    async fn server(behaviour: Behaviour) -> (u16, tokio::task::JoinHandle<Vec<String>>) {
+    pub(crate) async fn server(
+        behaviour: Behaviour,
+    ) -> (u16, tokio::task::JoinHandle<Vec<String>>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = listener.local_addr().unwrap().port();
         let task = tokio::spawn(async move {
@@ -388,8 +443,7 @@ mod tests {
         assert!(error.reason.contains("Authentication required"), "{error}");
         let (sent, received) = send("ann:p%23%2F%3F%25@", Behaviour::WantsALogin).await;
         sent.unwrap();
-        use base64::Engine as _;
-        let login = base64::engine::general_purpose::STANDARD.encode("\0ann\0p#/?%");
+        let login = STANDARD.encode("\0ann\0p#/?%");
         assert!(
             received.contains(&format!("AUTH PLAIN {login}")),
             "{received:?}"

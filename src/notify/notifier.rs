@@ -1,4 +1,4 @@
-//! Runs a task for each webhook, and one each for approvals, votes and new keys.
+//! Runs a task for each webhook, and one each for approvals, votes, new keys and the mail to members.
 
 use std::fs::{File, TryLockError};
 use std::path::Path;
@@ -14,6 +14,7 @@ use crate::approvers::ApprovalNotifier;
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
+use crate::members::MemberNotifier;
 use crate::new_keys::KeyNotifier;
 use crate::notes::Notes;
 use crate::voters::VoteReminder;
@@ -65,6 +66,11 @@ impl<'c> Notifier<'c> {
             let voters = VoteReminder::open(config, cluster.clone())?;
             let (client, notes) = shared();
             tasks.spawn(async move { voters.run(&client, &notes).await });
+        }
+        if let (Some(members), Some(mailer)) = (&config.members, config.mailer()?) {
+            let (client, notes) = shared();
+            let members = MemberNotifier::open(config, members, mailer, cluster.clone(), notes)?;
+            tasks.spawn(async move { members.run(&client).await });
         }
         if !config.approver.is_empty() {
             let approvers = ApprovalNotifier::open(config, cluster)?;

@@ -78,6 +78,11 @@ impl Retries {
         pause
     }
 
+    /// How often in a row a message could not be sent.
+    pub(crate) fn failures(&self, message: &AddressedMessage) -> u32 {
+        self.0.get(message).map_or(0, |(failures, _)| *failures)
+    }
+
     pub(crate) fn succeed(&mut self, message: &AddressedMessage) {
         self.0.remove(message);
     }

@@ -39,17 +39,17 @@ type SentReminders = BTreeMap<String, BTreeSet<String>>;
 
 /// A proposal that people may be reminded of.
 #[derive(Clone, Debug)]
-struct RemindedVote(Proposal);
+pub(crate) struct RemindedVote(pub(crate) Proposal);
 
 impl RemindedVote {
     /// Why people who have voted in a secret vote must vote again.
-    fn repeated(&self) -> Option<String> {
+    pub(crate) fn repeated(&self) -> Option<String> {
         self.0.state.secret_round.as_ref().and_then(repeated_round)
     }
 
     /// The time when voting ends; `None` if nobody can vote now. It is also `None` for approvals, whose approvers get
     /// other messages.
-    fn until(&self, now: Timestamp) -> Option<Timestamp> {
+    pub(crate) fn until(&self, now: Timestamp) -> Option<Timestamp> {
         let is_open = self.0.status == Status::Voting && self.0.r#type != ProposalType::Approval;
         let deadline = self.0.state.voting_deadline.map(Time::timestamp);
         deadline.filter(|until| is_open && *until > now)
@@ -57,7 +57,7 @@ impl RemindedVote {
 
     /// The time of the reminder: `before` is how long before the end of voting it is sent, but never in the first half
     /// of the voting period, unless the vote is repeated.
-    fn remind_at(&self, until: Timestamp, before: SignedDuration) -> Timestamp {
+    pub(crate) fn remind_at(&self, until: Timestamp, before: SignedDuration) -> Timestamp {
         let opened_at = self.0.state.voting_opened_at.map_or(until, Time::timestamp);
         if self.repeated().is_some() {
             return opened_at;
@@ -95,7 +95,7 @@ impl RemindedVote {
 }
 
 /// Returns the id of the proposal on which voting has opened, if an event says so.
-fn opened(told: &FollowedEvent) -> Option<String> {
+pub(crate) fn opened(told: &FollowedEvent) -> Option<String> {
     let (id, status) = match events::details(told).ok()? {
         EventDetails::ProposalCreated { proposal } => (proposal.proposal_id, proposal.status),
         EventDetails::ProposalUpdated {
@@ -307,7 +307,11 @@ impl VoteReminder {
 }
 
 /// Returns true if an agent may vote in this round, has not voted, and has not delegated the vote.
-async fn is_awaited(client: &Client, vote: &Proposal, who: &AgentId) -> Result<bool, ClientError> {
+pub(crate) async fn is_awaited(
+    client: &Client,
+    vote: &Proposal,
+    who: &AgentId,
+) -> Result<bool, ClientError> {
     let id = *vote.proposal_id;
     let electors = match client.elector(id, who).await {
         // The agent may not vote in this round.
@@ -322,7 +326,7 @@ async fn is_awaited(client: &Client, vote: &Proposal, who: &AgentId) -> Result<b
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use aegis_crypto::Digest;
 
     use super::*;
@@ -331,7 +335,7 @@ mod tests {
     const DEADLINE: &str = "2027-01-08T09:00:00Z";
     use crate::cluster::tests::cluster;
 
-    fn vote(opened_at: &str) -> RemindedVote {
+    pub(crate) fn vote(opened_at: &str) -> RemindedVote {
         let proposal = serde_json::json!({
             "proposal_id": "prop_7", "title": "Benches\u{1b}[2J", "description": "New ones", "author": "ann",
             "type": "decision", "status": "voting", "round": 1, "voting_opened_at": opened_at,
@@ -342,7 +346,7 @@ mod tests {
         RemindedVote(serde_json::from_value(proposal).unwrap())
     }
 
-    fn time(text: &str) -> Timestamp {
+    pub(crate) fn time(text: &str) -> Timestamp {
         text.parse().unwrap()
     }
 

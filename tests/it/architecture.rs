@@ -79,6 +79,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("aegis-files", &["aegis-crypto"]),
     ("aegis-elections", &["aegis-ledger"]),
     (
+        "aegis-mailing",
+        &["aegis-crypto", "aegis-files", "aegis-ledger"],
+    ),
+    (
         "aegis-notify",
         &[
             "aegis-answers",
@@ -87,6 +91,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-explain",
             "aegis-files",
             "aegis-ledger",
+            "aegis-mailing",
         ],
     ),
     (
@@ -98,6 +103,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-explain",
             "aegis-files",
             "aegis-ledger",
+            "aegis-mailing",
         ],
     ),
     (
@@ -111,6 +117,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-explain",
             "aegis-files",
             "aegis-ledger",
+            "aegis-mailing",
             "aegis-mcp",
             "aegis-notify",
             "aegis-registrar",

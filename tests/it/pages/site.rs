@@ -114,7 +114,8 @@ impl Site {
         let port = self.serve(Command::new("node").arg(mail_server).arg(mails));
         let config = folder.join("notify.toml");
         let text = format!(
-            "[mail]\nserver = \"smtp://127.0.0.1:{port}\"\nfrom = \"Aegis <aegis@example.org>\"\n"
+            "[mail]\nserver = \"smtp://127.0.0.1:{port}\"\nfrom = \"Aegis <aegis@example.org>\"\n\
+             [members]\nregistrar = \"registrar\"\n"
         );
         fs::write(&config, text).unwrap();
         fs::set_permissions(&config, fs::Permissions::from_mode(0o600)).unwrap();

@@ -1,0 +1,183 @@
+//! Mail to the members whose addresses a registrar keeps: invitations, confirmations, warnings about keys, and
+//! announcements of votes and their results.
+//!
+//! One task sends all of it, in turns of a limited size, so a large space does not hold up a small one. Each mail is
+//! recorded before it is sent, and the record is undone if the server refuses it. So a crash can lose one mail, and
+//! cannot repeat any.
+
+mod announcement;
+mod letters;
+mod post;
+mod queued;
+mod records;
+mod votes;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_answers::events::EventDetails;
+use aegis_answers::proposals::ProposalQuery;
+use aegis_client::follow::{self, EventFollower, FollowedEvent};
+use aegis_client::{Client, until_answered};
+use aegis_ledger::{EventPosition, Status};
+use aegis_mailing::{MailFolder, MailPurpose, QueuedName};
+use jiff::Timestamp;
+use tokio::sync::mpsc;
+use tokio::time::MissedTickBehavior;
+
+use crate::cluster::NotifyingCluster;
+use crate::config::{MemberSettings, NotifyConfig};
+use crate::error::NotifyError;
+use crate::events;
+use crate::mail::Mailer;
+use crate::notes::Notes;
+use crate::schedule::Schedule;
+use crate::voters::opened;
+use post::Post;
+use records::MemberRecords;
+use votes::VoteAnnouncer;
+
+/// The interval at which the outboxes are read.
+const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
+/// The most events that wait to be handled.
+const EVENTS_MAX: usize = 256;
+/// The position among the events is saved at the latest after this many ballots.
+const BALLOTS_MAX: u32 = 1_000;
+
+pub(crate) struct MemberNotifier {
+    folder: MailFolder,
+    records: MemberRecords,
+    announcer: VoteAnnouncer,
+    post: Post,
+}
+
+impl MemberNotifier {
+    pub(crate) fn open(
+        config: &NotifyConfig,
+        members: &MemberSettings,
+        mailer: Arc<Mailer>,
+        cluster: NotifyingCluster,
+        notes: Notes,
+    ) -> Result<Self, NotifyError> {
+        let folder = MailFolder::of_registrar(&members.registrar);
+        let records = MemberRecords::open(&config.dir)?;
+        Ok(Self {
+            announcer: VoteAnnouncer {
+                folder: folder.clone(),
+                records: records.clone(),
+                before: config.reminders.before(),
+            },
+            post: Post::new(mailer, cluster, records.clone(), notes)?,
+            folder,
+            records,
+        })
+    }
+
+    /// Sends mail until the process ends.
+    pub(crate) async fn run(mut self, client: &Client) -> Result<(), NotifyError> {
+        if !self.folder.is_prepared() {
+            let note =
+                "members get no mail yet: no registrar has run in the folder that [members] names";
+            self.post.notes.say(note.to_owned()).await?;
+        }
+        // The position is read before the list, so that no vote that opens in between is missed.
+        let from = match self.records.place()? {
+            Some(place) => place,
+            None => until_answered(|| follow::now(client)).await?,
+        };
+        self.records.keep_place(from)?;
+        let query = ProposalQuery::of_status(Status::Voting);
+        let open = until_answered(|| client.all_proposals(&query)).await?;
+        let open = open.iter().map(|vote| vote.proposal_id.to_string());
+        let schedule = Schedule::new(open.chain(self.records.votes()?));
+        // The events come through a channel, since a timer would interrupt every slow attempt to connect.
+        let (sender, events) = mpsc::channel(EVENTS_MAX);
+        tokio::select! {
+            failed = forward_events(client, from, sender) => failed,
+            failed = self.take_turns(client, schedule, events) => failed,
+        }
+    }
+
+    async fn take_turns(
+        &mut self,
+        client: &Client,
+        mut schedule: Schedule,
+        mut events: mpsc::Receiver<FollowedEvent>,
+    ) -> Result<(), NotifyError> {
+        let mut outboxes = tokio::time::interval(OUTBOX_INTERVAL);
+        outboxes.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            let mut received = Vec::new();
+            tokio::select! {
+                _ = events.recv_many(&mut received, EVENTS_MAX) => {
+                    for event in &received {
+                        if let Some(id) = self.handle(client, event).await? {
+                            schedule.set(id, Some(Timestamp::now()));
+                        }
+                    }
+                    if let Some(last) = received.last() {
+                        self.records.keep_place(last.at.next())?;
+                    }
+                }
+                _ = outboxes.tick() => {
+                    for space in self.folder.spaces()? {
+                        queued::send(&self.folder, &space, &mut self.post).await?;
+                    }
+                }
+                id = schedule.next() => {
+                    let again = self.announcer.announce(client, &id, &mut self.post).await?;
+                    schedule.set(id, again);
+                }
+            }
+            self.post.hang_up().await;
+        }
+    }
+
+    /// Records the mails that an event calls for. Returns the id of a vote that needs a turn now.
+    async fn handle(
+        &self,
+        client: &Client,
+        event: &FollowedEvent,
+    ) -> Result<Option<String>, NotifyError> {
+        let (name, member, purpose) = match events::details(event) {
+            Ok(EventDetails::ConsensusReached {
+                proposal_id,
+                outcome,
+                ..
+            }) => {
+                let id = proposal_id.to_string();
+                self.announcer.record_result(client, &id, &outcome).await?;
+                return Ok(Some(id));
+            }
+            Ok(EventDetails::KeyAdded { agent_id, .. }) => {
+                let name = QueuedName::KeyAdded(agent_id.clone());
+                (name, agent_id, MailPurpose::KeyAdded)
+            }
+            _ => return Ok(opened(event)),
+        };
+        queued::warn(&self.folder, &name, member, purpose)?;
+        Ok(None)
+    }
+}
+
+/// Passes on all events except most ballots, of which a large vote has thousands.
+async fn forward_events(
+    client: &Client,
+    from: EventPosition,
+    sender: mpsc::Sender<FollowedEvent>,
+) -> Result<(), NotifyError> {
+    let mut follower = EventFollower::new(client, from);
+    let mut ballots = 0;
+    loop {
+        let event = follower.next().await?;
+        let is_ballot = matches!(events::details(&event), Ok(EventDetails::VoteCast { .. }));
+        ballots = if is_ballot {
+            (ballots + 1) % BALLOTS_MAX
+        } else {
+            0
+        };
+        if ballots == 0 && sender.send(event).await.is_err() {
+            return Ok(());
+        }
+    }
+}

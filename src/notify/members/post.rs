@@ -1,0 +1,205 @@
+//! Hands the mails for members to the mail server, within the daily limits.
+
+use std::sync::Arc;
+
+use aegis_ledger::AgentId;
+use aegis_mailing::{MailFolder, SpaceMail};
+use jiff::{SignedDuration, Timestamp};
+
+use super::letters::{LetterWriter, MemberLetter};
+use super::records::{DailyCounts, MemberRecords};
+use crate::cluster::NotifyingCluster;
+use crate::error::NotifyError;
+use crate::mail::{MailConnection, Mailer};
+use crate::notes::Notes;
+use crate::outbound::DeliveryError;
+use crate::schedule::{AddressedMessage, Retries};
+
+/// The most people who are considered in one turn. Servers also limit the mails of one connection.
+pub(super) const TURN_MAX: usize = 100;
+/// The most warnings about keys that a member gets in a day.
+const WARNINGS_A_DAY: u32 = 5;
+/// A mail that the server refuses permanently is given up after this many attempts.
+const REFUSALS_MAX: u32 = 3;
+/// The pause after which a limit is read again, since the operator may raise it.
+const LIMIT_PAUSE: SignedDuration = SignedDuration::from_secs(60);
+const DAY_S: i64 = 86_400;
+
+/// The number of mails that may be sent in a day for one purpose.
+pub(super) enum Allowance<'a> {
+    Space(&'a SpaceMail, u32),
+    /// Warnings do not count towards the limit of the space. Otherwise an owner could use it up before asking for a
+    /// member's key.
+    Warnings(&'a AgentId),
+}
+
+impl Allowance<'_> {
+    const fn mails_a_day(&self) -> u32 {
+        match self {
+            Self::Space(_, limit) => *limit,
+            Self::Warnings(_) => WARNINGS_A_DAY,
+        }
+    }
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum PostResult {
+    Sent,
+    /// The server has refused the mail for good.
+    GivenUp,
+    /// The mail can be tried again from this time on.
+    Failed(Timestamp),
+}
+
+pub(super) struct Post {
+    mailer: Arc<Mailer>,
+    pub(super) cluster: NotifyingCluster,
+    pub(super) notes: Notes,
+    pub(super) retries: Retries,
+    records: MemberRecords,
+    counts: DailyCounts,
+    connection: Option<MailConnection>,
+}
+
+impl Post {
+    pub(super) fn new(
+        mailer: Arc<Mailer>,
+        cluster: NotifyingCluster,
+        records: MemberRecords,
+        notes: Notes,
+    ) -> Result<Self, NotifyError> {
+        Ok(Self {
+            mailer,
+            cluster,
+            notes,
+            retries: Retries::default(),
+            counts: records.counts()?,
+            records,
+            connection: None,
+        })
+    }
+
+    pub(super) fn writer(&self, folder: &MailFolder) -> Result<LetterWriter, NotifyError> {
+        Ok(LetterWriter {
+            cluster: self.cluster.clone(),
+            links: folder.links()?,
+        })
+    }
+
+    /// The counter of today's mails.
+    fn count(&mut self, allowance: &Allowance<'_>) -> &mut u32 {
+        let day = Timestamp::now().as_second().div_euclid(DAY_S);
+        if self.counts.day != day {
+            self.counts = DailyCounts {
+                day,
+                ..DailyCounts::default()
+            };
+        }
+        let counts = &mut self.counts;
+        match allowance {
+            Allowance::Space(space, _) => counts.spaces.entry(space.name().to_owned()).or_default(),
+            Allowance::Warnings(member) => counts.warnings.entry((*member).clone()).or_default(),
+        }
+    }
+
+    /// Connects to the server. Returns when to ask again if no mail of this allowance can be sent now.
+    pub(super) async fn delay(
+        &mut self,
+        allowance: &Allowance<'_>,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let now = Timestamp::now();
+        if *self.count(allowance) >= allowance.mails_a_day() {
+            return Ok(Some(now + LIMIT_PAUSE));
+        }
+        if self.connection.is_some() {
+            return Ok(None);
+        }
+        let connecting = AddressedMessage::default();
+        let at = self.retries.at(&connecting);
+        if at > now {
+            return Ok(Some(at));
+        }
+        match self.mailer.connect().await {
+            Ok(connection) => {
+                self.retries.succeed(&connecting);
+                self.connection = Some(connection);
+                Ok(None)
+            }
+            Err(error) => self.fail(connecting, "members", &error).await.map(Some),
+        }
+    }
+
+    /// Sends a mail, once [`delay`](Self::delay) has allowed it. Its attempts are counted under the name `attempt`.
+    pub(super) async fn send(
+        &mut self,
+        attempt: AddressedMessage,
+        allowance: &Allowance<'_>,
+        letter: &MemberLetter,
+    ) -> Result<PostResult, NotifyError> {
+        *self.count(allowance) += 1;
+        self.records.keep_counts(&self.counts)?;
+        let member = letter.member.as_str();
+        let result = match self.hand_over(letter).await {
+            Ok(()) => PostResult::Sent,
+            Err(error)
+                if error.retry_after.is_some()
+                    && self.retries.failures(&attempt) + 1 >= REFUSALS_MAX =>
+            {
+                self.notes
+                    .say(format!("gave up a mail to {member}: {error}"))
+                    .await?;
+                PostResult::GivenUp
+            }
+            Err(error) => {
+                let count = self.count(allowance);
+                *count = count.saturating_sub(1);
+                self.records.keep_counts(&self.counts)?;
+                return self
+                    .fail(attempt, member, &error)
+                    .await
+                    .map(PostResult::Failed);
+            }
+        };
+        self.retries.succeed(&attempt);
+        if let Allowance::Space(space, limit) = allowance
+            && *self.count(allowance) == *limit
+        {
+            let space = space.name();
+            let note = format!(
+                "the space {space} has reached its limit of {limit} mails a day; further mails wait until 00:00 UTC"
+            );
+            self.notes.say(note).await?;
+        }
+        Ok(result)
+    }
+
+    async fn hand_over(&mut self, letter: &MemberLetter) -> Result<(), DeliveryError> {
+        let message = letter.message(&self.mailer, &self.cluster.id)?;
+        let connection = self.connection.take();
+        let mut connection = connection.expect("`delay` has connected before a mail is sent");
+        connection.send(&message).await?;
+        self.connection = Some(connection);
+        Ok(())
+    }
+
+    /// Records a failure, and returns the time of the next attempt.
+    async fn fail(
+        &mut self,
+        attempt: AddressedMessage,
+        whom: &str,
+        error: &DeliveryError,
+    ) -> Result<Timestamp, NotifyError> {
+        let pause = self.retries.fail(attempt, error);
+        let again = pause.as_secs();
+        let note = format!("cannot send mail to {whom}: {error}; next attempt in {again} s");
+        self.notes.say(note).await?;
+        Ok(Timestamp::now() + pause)
+    }
+
+    /// Closes the connection, if there is one.
+    pub(super) async fn hang_up(&mut self) {
+        if let Some(connection) = self.connection.take() {
+            connection.close().await;
+        }
+    }
+}

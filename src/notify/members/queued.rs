@@ -1,0 +1,196 @@
+//! Sends the mails in the outbox of a space.
+
+use aegis_ledger::AgentId;
+use aegis_mailing::{MailAddress, MailFolder, MailPurpose, QueuedMail, QueuedName, SpaceMail};
+use jiff::Timestamp;
+
+use super::post::{Allowance, Post, PostResult, TURN_MAX};
+use crate::error::NotifyError;
+
+/// How long a warning waits for the mail server, in seconds.
+const WARNING_VALID_S: i64 = 7 * 86_400;
+
+/// Puts a warning about a key into the outbox, if the member gets mail.
+pub(super) fn warn(
+    folder: &MailFolder,
+    name: &QueuedName,
+    member: AgentId,
+    purpose: MailPurpose,
+) -> Result<(), NotifyError> {
+    let space = folder.space_of(&member);
+    if space.limit()? == 0 || space.subscription(&member)?.confirmed.is_none() {
+        return Ok(());
+    }
+    let mail = QueuedMail {
+        member,
+        until: Timestamp::now().as_second() + WARNING_VALID_S,
+        purpose,
+    };
+    Ok(space.outbox().put(name, &mail)?)
+}
+
+/// Takes one turn for a space.
+pub(super) async fn send(
+    folder: &MailFolder,
+    space: &SpaceMail,
+    post: &mut Post,
+) -> Result<(), NotifyError> {
+    let (names, limit) = (space.outbox().names()?, space.limit()?);
+    let about = space.name().to_owned();
+    if names.is_empty() || limit == 0 {
+        post.retries.forget(&about);
+        return Ok(());
+    }
+    let mut left = TURN_MAX;
+    for name in names {
+        let attempt = (about.clone(), name.to_string());
+        let allowance = match &name {
+            QueuedName::First(_) => Allowance::Space(space, limit),
+            QueuedName::KeyRequested(member) | QueuedName::KeyAdded(member) => {
+                Allowance::Warnings(member)
+            }
+        };
+        if post.retries.at(&attempt) > Timestamp::now() {
+            continue;
+        }
+        match (post.delay(&allowance).await?, &name) {
+            (None, _) => {}
+            // All further mails have the same allowance.
+            (Some(_), QueuedName::First(_)) => break,
+            (Some(_), _) => continue,
+        }
+        let writer = post.writer(folder)?;
+        let Some((mail, to)) = take(folder, space, &name)? else {
+            continue;
+        };
+        let letter = writer.queued(&mail, &to);
+        let result = post.send(attempt, &allowance, &letter).await?;
+        if let (QueuedName::First(mailbox), false) = (&name, result == PostResult::Sent) {
+            folder.unblock(*mailbox)?;
+        }
+        if let PostResult::Failed(_) = result {
+            space.outbox().put(&name, &mail)?;
+        }
+        left -= 1;
+        if left == 0 {
+            break;
+        }
+    }
+    post.hang_up().await;
+    Ok(())
+}
+
+/// Removes a mail from the outbox, and returns it with its address unless it must not be sent. An invitation or
+/// confirmation blocks its mailbox for further ones.
+fn take(
+    folder: &MailFolder,
+    space: &SpaceMail,
+    name: &QueuedName,
+) -> Result<Option<(QueuedMail, MailAddress)>, NotifyError> {
+    let mail = space.outbox().get(name)?;
+    space.outbox().remove(name)?;
+    let Some(mail) = mail.filter(|mail| mail.until > Timestamp::now().as_second()) else {
+        return Ok(None);
+    };
+    if let QueuedName::First(mailbox) = name {
+        if folder.is_blocked(*mailbox)? {
+            return Ok(None);
+        }
+        folder.block(*mailbox)?;
+    }
+    let to = match &mail.purpose {
+        MailPurpose::Invitation { to, .. } | MailPurpose::Confirmation { to } => Some(to.clone()),
+        MailPurpose::KeyRequested | MailPurpose::KeyAdded => {
+            space.subscription(&mail.member)?.confirmed
+        }
+    };
+    Ok(to.map(|to| (mail, to)))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+    use std::sync::Arc;
+
+    use aegis_mailing::MailSubscription;
+    use tokio::sync::mpsc;
+
+    use super::*;
+    use crate::cluster::tests::cluster;
+    use crate::mail::Mailer;
+    use crate::mail::tests::{Behaviour, server};
+    use crate::members::records::MemberRecords;
+    use crate::notes::Notes;
+
+    /// Takes one turn like a notifier that has just started. Returns the recipients that the server was offered.
+    async fn turn(dir: &Path, behaviour: Behaviour) -> Vec<String> {
+        let (port, received) = server(behaviour).await;
+        let from = "aegis@example.org".parse().unwrap();
+        let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
+        let (notes, _unread) = mpsc::channel(16);
+        let records = MemberRecords::open(dir).unwrap();
+        let mut post = Post::new(mailer, cluster("prod"), records, Notes(notes)).unwrap();
+        let folder = MailFolder::of_registrar(dir);
+        send(&folder, &folder.space(None), &mut post).await.unwrap();
+        let lines = received.await.unwrap().into_iter();
+        let recipients = lines.filter_map(|line| Some(line.strip_prefix("RCPT TO:")?.to_owned()));
+        recipients.collect()
+    }
+
+    fn enabled(dir: &Path, limit: u32) -> MailFolder {
+        let folder = MailFolder::of_registrar(dir);
+        folder
+            .prepare("https://prod.example.org/registrar")
+            .unwrap();
+        folder.space(None).set_limit(limit).unwrap();
+        folder
+    }
+
+    fn enter(folder: &MailFolder, address: &str) {
+        let to = address.parse().unwrap();
+        let name = QueuedName::First(folder.links().unwrap().tag(&to));
+        let mail = QueuedMail {
+            member: "ann".parse().unwrap(),
+            until: i64::MAX,
+            purpose: MailPurpose::Confirmation { to },
+        };
+        folder.space(None).outbox().put(&name, &mail).unwrap();
+    }
+
+    #[tokio::test]
+    async fn a_mailbox_gets_one_mail_even_if_the_first_attempt_fails() {
+        let dir = tempfile::tempdir().unwrap();
+        let folder = enabled(dir.path(), 2);
+        enter(&folder, "ann@example.org");
+        for behaviour in [Behaviour::Refuses, Behaviour::Takes] {
+            assert_eq!(turn(dir.path(), behaviour).await, ["<ann@example.org>"]);
+        }
+        enter(&folder, "Ann+again@example.org");
+        assert_eq!(turn(dir.path(), Behaviour::Takes).await, [""; 0]);
+        assert_eq!(folder.space(None).outbox().names().unwrap(), []);
+    }
+
+    #[tokio::test]
+    async fn the_daily_limit_survives_a_restart_and_does_not_hold_back_warnings() {
+        let dir = tempfile::tempdir().unwrap();
+        let folder = enabled(dir.path(), 2);
+        for name in ["a", "b", "c"] {
+            enter(&folder, &format!("{name}@example.org"));
+        }
+        assert_eq!(turn(dir.path(), Behaviour::Takes).await.len(), 2);
+        let member: AgentId = "ann".parse().unwrap();
+        let subscription = MailSubscription {
+            confirmed: "ann@example.org".parse().ok(),
+            ..MailSubscription::default()
+        };
+        folder.space(None).save(&member, &subscription).unwrap();
+        let name = QueuedName::KeyRequested(member.clone());
+        warn(&folder, &name, member, MailPurpose::KeyRequested).unwrap();
+        assert_eq!(
+            turn(dir.path(), Behaviour::Takes).await,
+            ["<ann@example.org>"]
+        );
+        folder.space(None).set_limit(3).unwrap();
+        assert_eq!(turn(dir.path(), Behaviour::Takes).await.len(), 1);
+    }
+}

@@ -1,0 +1,194 @@
+//! Tells the members of a space that a vote is open, that their vote is missing, and how it has ended.
+
+use aegis_answers::Extensible;
+use aegis_client::{Client, ClientError, until_answered};
+use aegis_ledger::{AgentId, Outcome, SpaceId, Standing};
+use aegis_mailing::{MailFolder, SpaceMail};
+use jiff::{SignedDuration, Timestamp};
+
+use super::announcement::{Announcement, AnnouncementPlan};
+use super::post::{Allowance, Post, PostResult, TURN_MAX};
+use super::records::MemberRecords;
+use crate::error::NotifyError;
+use crate::schedule::PAUSES;
+use crate::voters::{RemindedVote, is_awaited};
+
+pub(super) struct VoteAnnouncer {
+    pub(super) folder: MailFolder,
+    pub(super) records: MemberRecords,
+    /// The time between the reminder and the end of voting.
+    pub(super) before: SignedDuration,
+}
+
+impl VoteAnnouncer {
+    /// Records that a vote's outcome is final. Only then it is announced, since the committee may still contest it.
+    pub(super) async fn record_result(
+        &self,
+        client: &Client,
+        id: &str,
+        outcome: &Extensible<Outcome>,
+    ) -> Result<(), NotifyError> {
+        let Some(vote) = until_answered(|| read_vote(client, id)).await? else {
+            return Ok(());
+        };
+        let plan = AnnouncementPlan::of(&vote, Timestamp::now(), self.before);
+        if let Some(result @ Announcement::Result { .. }) = plan.and_then(|plan| plan.current)
+            && vote.0.state.outcome.as_ref() == Some(outcome)
+            && self.folder.space(vote.0.space.clone()).limit()? > 0
+        {
+            self.records.journal(id, &result.name(&vote))?;
+        }
+        Ok(())
+    }
+
+    /// Takes one turn for a vote. Returns the time of its next turn; `None` if it needs none.
+    pub(super) async fn announce(
+        &self,
+        client: &Client,
+        id: &str,
+        post: &mut Post,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        match self.take_turn(client, id, post).await {
+            Ok(None) => {
+                post.retries.forget(id);
+                self.records.forget_vote(id)?;
+                Ok(None)
+            }
+            Err(NotifyError::Client(error)) if !matches!(error, ClientError::Refused(_)) => {
+                Ok(Some(Timestamp::now() + PAUSES.0))
+            }
+            next => next,
+        }
+    }
+
+    async fn take_turn(
+        &self,
+        client: &Client,
+        id: &str,
+        post: &mut Post,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let Some(vote) = read_vote(client, id).await? else {
+            return Ok(None);
+        };
+        let Some(plan) = AnnouncementPlan::of(&vote, Timestamp::now(), self.before) else {
+            return Ok(None);
+        };
+        let Some(announcement) = plan.current else {
+            return Ok(Some(plan.until));
+        };
+        let is_result = matches!(announcement, Announcement::Result { .. });
+        if is_result && !self.records.has_journal(id, &announcement.name(&vote)) {
+            return Ok(self.records.has_vote(id).then_some(plan.until));
+        }
+        let space = self.folder.space(vote.0.space.clone());
+        let again = self
+            .send(client, (&vote, &announcement), &space, post)
+            .await?;
+        Ok(Some(again.min(plan.until)))
+    }
+
+    /// Sends an announcement to the next members who need it. Returns when to continue.
+    async fn send(
+        &self,
+        client: &Client,
+        (vote, announcement): (&RemindedVote, &Announcement),
+        space: &SpaceMail,
+        post: &mut Post,
+    ) -> Result<Timestamp, NotifyError> {
+        let (now, mut again) = (Timestamp::now(), Timestamp::MAX);
+        let limit = space.limit()?;
+        if limit == 0 {
+            return Ok(again);
+        }
+        let (id, name) = (vote.0.proposal_id.to_string(), announcement.name(vote));
+        let attempt = |member: &AgentId| (id.clone(), format!("{name} {member}"));
+        let mut journal = self.records.journal(&id, &name)?;
+        let (mut members, done) = (space.members()?, journal.members());
+        members.retain(|member| !done.contains(member.as_str()));
+        members.retain(|member| {
+            let at = post.retries.at(&attempt(member));
+            again = if at > now { again.min(at) } else { again };
+            at <= now
+        });
+        if members.is_empty() {
+            return Ok(again);
+        }
+        let group = group_name(client, space.id.as_ref()).await?;
+        let group = group.unwrap_or_else(|| post.cluster.name.clone());
+        let writer = post.writer(&self.folder)?;
+        let allowance = Allowance::Space(space, limit);
+        for member in members.iter().take(TURN_MAX) {
+            let subscription = space.subscription(member)?;
+            let is_news = announcement.is_news_since(subscription.confirmed_at);
+            let to = match subscription.confirmed {
+                Some(to) if is_news && concerns(client, vote, announcement, member).await? => to,
+                _ => {
+                    journal.add(member)?;
+                    continue;
+                }
+            };
+            if let Some(at) = post.delay(&allowance).await? {
+                return Ok(at);
+            }
+            let letter = writer.about_vote((vote, announcement), &group, member, &to);
+            journal.add(member)?;
+            if let PostResult::Failed(at) = post.send(attempt(member), &allowance, &letter).await? {
+                journal.undo()?;
+                again = again.min(at);
+            }
+        }
+        // The other votes that are due get their turns first.
+        Ok(if members.len() > TURN_MAX {
+            Timestamp::now()
+        } else {
+            again
+        })
+    }
+}
+
+/// Returns `None` if the token may not read the vote.
+async fn read_vote(client: &Client, id: &str) -> Result<Option<RemindedVote>, ClientError> {
+    match client.proposal(id).await {
+        Ok(answer) => Ok(Some(RemindedVote(answer.value))),
+        Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// The name by which members know their space; `None` for the space `default`.
+async fn group_name(client: &Client, id: Option<&SpaceId>) -> Result<Option<String>, ClientError> {
+    let Some(id) = id else {
+        return Ok(None);
+    };
+    let space = client
+        .spaces()
+        .await?
+        .into_iter()
+        .find(|space| space.id == *id);
+    Ok(space.map(|space| space.space.to_string()))
+}
+
+/// Asks the cluster just before a mail is sent, since the member may have voted or left a moment ago.
+async fn concerns(
+    client: &Client,
+    vote: &RemindedVote,
+    announcement: &Announcement,
+    member: &AgentId,
+) -> Result<bool, ClientError> {
+    let standing = match client.agent(member).await {
+        Ok(agent) => agent.value.status,
+        Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(false),
+        Err(error) => return Err(error),
+    };
+    if standing == Standing::Removed || standing == Standing::Terminated {
+        return Ok(false);
+    }
+    match announcement {
+        Announcement::Opened { .. } => match client.elector(*vote.0.proposal_id, member).await {
+            Err(ClientError::Refused(_)) => Ok(false),
+            elector => elector.map(|_| true),
+        },
+        Announcement::Reminder { .. } => is_awaited(client, &vote.0, member).await,
+        Announcement::Result { .. } => Ok(true),
+    }
+}
