@@ -19,6 +19,9 @@ pub struct Space {
     /// The space's name.
     #[schema(value_type = String)]
     pub space: Name,
+    /// The name that people read, or null if the space has only its `space`.
+    #[schema(required = true)]
+    pub title: Option<String>,
     /// The space's id. The ids of its agents begin with it, and its proposals name it as `space`.
     #[schema(value_type = String, example = "9f2c01d4e8a7b365")]
     pub id: SpaceId,
@@ -74,11 +77,17 @@ impl From<SpaceQuota> for Quota {
 impl Space {
     /// Describes a space at the time `now`.
     #[must_use]
-    pub fn new(space: SpaceRecord, open_proposals: u32, now: LedgerTime) -> Self {
+    pub fn new(
+        space: SpaceRecord,
+        title: Option<String>,
+        open_proposals: u32,
+        now: LedgerTime,
+    ) -> Self {
         let ballots_today = space.ballots_on_day_of(now);
         let policies = space.policies.into_iter();
         Self {
             space: space.name,
+            title,
             id: space.id,
             public: space.is_public,
             created_at: Time(space.created_at),

@@ -17,6 +17,7 @@ pub(crate) mod erasures;
 pub(crate) mod events;
 pub(crate) mod governance;
 mod long_poll;
+mod looks;
 pub(crate) mod node;
 mod parameters;
 mod people;
@@ -232,6 +233,8 @@ pub(crate) fn table() -> Vec<Route> {
     let open_to_operators = [
         get(answers::spaces::LIST, handler!(spaces::list)),
         get(answers::spaces::READ, handler!(spaces::read)),
+        get(answers::looks::READ, handler!(looks::read)),
+        get(answers::looks::LOGO, handler!(looks::logo)),
         get(answers::erasures::LIST, handler!(erasures::list)),
         get(answers::erasures::READ, handler!(erasures::read)),
     ]

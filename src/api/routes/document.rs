@@ -19,8 +19,8 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, node, people, proposals, results, rounds, search,
-    spaces, steps, table, tokens, votes,
+    committee, erasures, events, governance, looks, node, people, proposals, results, rounds,
+    search, spaces, steps, table, tokens, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -132,6 +132,8 @@ struct PublicDocument;
     analysis::summary,
     spaces::list,
     spaces::read,
+    looks::read,
+    looks::logo,
     agents::register,
     agents::list,
     agents::register_batch,

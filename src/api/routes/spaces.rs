@@ -35,7 +35,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let now = clock(archive)?;
         let list_page = ListPage::fill(found.items, found.next, |space| {
             let open = undecided.get(&space.id).copied().unwrap_or(0);
-            Ok((space.id.clone(), Space::new(space, open, now)))
+            let title = query::look(archive, Some(&space.id))?.title;
+            Ok((space.id.clone(), Space::new(space, title, open, now)))
         })?;
         Ok(SpaceList {
             spaces: list_page.items,
@@ -67,7 +68,8 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let space = names.find(archive, &name)?;
         let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
         let open = undecided.get(&space.id).copied().unwrap_or(0);
-        Ok(Space::new(space, open, clock(archive)?))
+        let title = query::look(archive, Some(&space.id))?.title;
+        Ok(Space::new(space, title, open, clock(archive)?))
     };
     call.answer(consistency, read).await
 }

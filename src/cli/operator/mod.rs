@@ -10,6 +10,7 @@ pub(crate) mod correct_time;
 pub(crate) mod doctor;
 pub(crate) mod enrolment;
 pub(crate) mod init;
+pub(crate) mod look;
 pub(crate) mod membership;
 pub(crate) mod notify;
 pub(crate) mod registrar;

@@ -17,6 +17,7 @@ use crate::connection::context::{Context, show_list};
 use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::operator::agent::{self, done};
+use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
@@ -56,6 +57,8 @@ pub(crate) enum SpaceCommand {
         #[command(flatten)]
         by: OrderSigner,
     },
+    /// Show or change the title, colour, footer, logo and host name of a space's pages
+    Look(LookArgs),
     /// List a space's members, with their roles and groups
     Members {
         /// The space's name
@@ -189,6 +192,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             let answer = client.space_named(name).await?;
             return show(context, &answer);
         }
+        SpaceCommand::Look(args) => return look::run(context, &client, args).await,
         SpaceCommand::Members { name } => {
             return members(context, &client.in_space(name)).await;
         }

@@ -23,6 +23,8 @@ pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
 pub use crate::decisions::overrides::RecordOverride;
 pub use crate::documents::policies::InstallPolicy;
+pub use crate::look::host_names::SetHostName;
+pub use crate::look::{SetLogo, SetLook};
 pub use crate::people::agents::ReportStake;
 pub use crate::people::conduct::ResetReputations;
 pub use crate::people::custody::RefuseKey;
@@ -164,6 +166,11 @@ acts! {
     // Spaces that require rules for approvals.
     RequireApprovalRules,
     AllowAnyApprovers,
+
+    // Looks and host names.
+    SetLook,
+    SetLogo,
+    SetHostName,
 }
 
 impl Act {

@@ -56,6 +56,7 @@ impl Operation for RemoveSpace {
             return Err(Refusal::invalid("space", Reason::SpaceNotEmpty).into());
         }
         tx.record_space(&id);
+        tx.remove_look(&id)?;
         ledger.spaces.remove(tx, &id);
         Ok(Receipt::Done)
     }

@@ -62,6 +62,7 @@ use crate::types::salted::without_salt;
 use rows::Rows;
 
 pub use crate::decisions::approval_rules::required::requires_rules;
+pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use approval_rules::{

@@ -10,6 +10,7 @@ use std::ops::ControlFlow;
 
 use crate::decisions::hidden::HiddenAnswerFilter;
 use crate::decisions::overrides::OverrideRecord;
+use crate::look::records::{HostSpace, LogoRecord};
 use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};
 use crate::memory::state::spaces::SpaceRecord;
@@ -177,7 +178,12 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
                 }
             }
         }
-        Table::Spaces => {
+        Table::Logos => LogoRecord::decode(value)?
+            .space
+            .map_or(RowOwner::Everybody, RowOwner::Space),
+        Table::HostNames => RowOwner::Space(HostSpace::decode(value)?.0),
+        Table::Looks if key.is_empty() => RowOwner::Everybody,
+        Table::Spaces | Table::Looks => {
             let id = text(key).and_then(|id| id.parse().ok());
             RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
         }

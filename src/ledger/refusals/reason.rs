@@ -16,6 +16,8 @@ use aegis_crypto::secret::BallotProofError;
 use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
+use crate::look::colour::{Colour, ColourError};
+use crate::look::image::LogoError;
 use crate::types::condition::{Condition, Field, Scalar};
 use crate::types::ids::{
     AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
@@ -689,6 +691,26 @@ pub enum Reason {
         .0.as_str()
     )]
     ArbiterInCategory(Category),
+    // Looks and host names.
+    #[error("change this look; operators may, and owners may change the look of their space")]
+    ChangeLook,
+    #[error("{}", ColourError)]
+    NotAColour,
+    #[error("text in this colour is too pale to read; use a darker one, such as {readable}")]
+    UnreadableColour { readable: Colour },
+    #[error("it is not base64 with padding")]
+    NotBase64,
+    #[error("{0}")]
+    Logo(LogoError),
+    #[error("set host names")]
+    SetHostNames,
+    #[error(
+        "it is not a host name like vote.example.org; leave out https:// and the port, and write other scripts in \
+         Punycode"
+    )]
+    NotAHostName,
+    #[error("this host name leads to another space")]
+    HostNameInUse,
 }
 
 /// A property of a space that can have a limit.

@@ -137,11 +137,17 @@ pub enum Table {
     RuledSpaces = 60,
     /// The administrators' statements with which committees were founded, by epoch.
     Foundings = 61,
+    /// The looks of spaces by id, and the look of the cluster under the empty key.
+    Looks = 62,
+    /// The files of logos, by id.
+    Logos = 63,
+    /// The spaces to which host names lead, by host name.
+    HostNames = 64,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 62] = [
+    pub const ALL: [Self; 65] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -204,6 +210,9 @@ impl Table {
         Self::PartialDecryptions,
         Self::RuledSpaces,
         Self::Foundings,
+        Self::Looks,
+        Self::Logos,
+        Self::HostNames,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -285,6 +294,9 @@ impl Table {
             Self::PartialDecryptions => "partial_decryptions",
             Self::RuledSpaces => "spaces_that_require_rules",
             Self::Foundings => "foundings",
+            Self::Looks => "looks",
+            Self::Logos => "logos",
+            Self::HostNames => "host_names",
         }
     }
 

@@ -557,6 +557,17 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let name = "hall".parse().unwrap();
             act(acts::RenameSpace { space, name })
         }
+        "set_look" => act(acts::SetLook {
+            space,
+            title: None,
+            colour: None,
+            footer: Some(text()),
+        }),
+        "set_logo" => act(acts::SetLogo { space, logo: None }),
+        "set_host_name" => act(acts::SetHostName {
+            space: "club".parse().unwrap(),
+            host: Some("vote.example.org".to_owned()),
+        }),
         "erase_texts" => act(acts::EraseTexts {
             agent,
             proposal: Some(proposal),
@@ -767,7 +778,7 @@ fn permissions_equal_the_table_in_the_manual() {
     assert!(manual.contains(&table), "{table}");
 }
 
-/// The space `default` uses the cluster's policies and cannot be renamed, and its members decide for all spaces.
+/// The space `default` uses the cluster's policies and look, and cannot be renamed. Its members decide for all spaces.
 /// Otherwise it is a space like any other.
 #[test]
 fn default_has_the_same_permissions_as_other_spaces() {
@@ -777,6 +788,8 @@ fn default_has_the_same_permissions_as_other_spaces() {
         rows.remove("name_deciders");
         rows.remove("refuse_deciders");
         rows.remove("rename_space");
+        rows.remove("set_look");
+        rows.remove("set_logo");
         rows
     };
     let own = rows(SpaceNo::Board, SpaceNo::Board);

@@ -38,6 +38,7 @@ mod keys;
 mod levels;
 mod lifecycle;
 mod live;
+mod looks;
 mod lying_seats;
 mod methods;
 mod naive;

@@ -94,6 +94,7 @@
 //! | the refusal of a step on an approval that was used | names the proposal's status | says that the approval was used |
 //! | an approver who has left the groups of the request's rule | can answer, and its approval counts | cannot answer, and its approval does not count |
 //! | a space that accepts only approvals under a rule | not available | available |
+//! | looks of the cluster and of spaces, and host names | not available | available |
 //! | an order to erase an agent's texts | leaves the reasons for its overrides | erases them, with their statements and documents |
 
 use std::fmt;

@@ -44,7 +44,7 @@ const DENIALS: [(&str, &str, &str); 3] = [
 /// The default values of arguments.
 const USUAL: [(&str, &str); 1] = [("round", "1")];
 /// Acts without a subcommand of `aegis act`. Other commands, or flags of other acts, send them.
-const ELSEWHERE: [&str; 11] = [
+const ELSEWHERE: [&str; 14] = [
     "correct_time",
     "delegate_until",
     "add_key",
@@ -56,6 +56,9 @@ const ELSEWHERE: [&str; 11] = [
     "grant_role",
     "join_group",
     "leave_group",
+    "set_look",
+    "set_logo",
+    "set_host_name",
 ];
 
 /// An act with the values of its arguments, each as JSON or as the path of a policy file.

@@ -1046,6 +1046,35 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
         ),
         (AllowSecretVotes, "allow secret votes"),
         (
+            ChangeLook,
+            "change this look; operators may, and owners may change the look of their space",
+        ),
+        (
+            NotAColour,
+            "a colour is # and six hexadecimal digits, like #1d4f91",
+        ),
+        (
+            UnreadableColour {
+                readable: Colour([1, 2, 3]),
+            },
+            "text in this colour is too pale to read; use a darker one, such as #010203",
+        ),
+        (NotBase64, "it is not base64 with padding"),
+        (
+            Logo(LogoError::Pixels {
+                width: 4032,
+                height: 3024,
+            }),
+            "it has 4032 × 3024 pixels; scale it down to at most 512 × 512",
+        ),
+        (SetHostNames, "set host names"),
+        (
+            NotAHostName,
+            "it is not a host name like vote.example.org; leave out https:// and the port, and write other scripts in \
+             Punycode",
+        ),
+        (HostNameInUse, "this host name leads to another space"),
+        (
             SecretNeedsDecision,
             "there are proposals already; propose a `configuration_change` that sets `experiments.secret_ballots` to true",
         ),
