@@ -21,6 +21,8 @@ pub const CAST_BATCH: ApiPath<VoteResults> = ApiPath::new("/votes/batch");
 pub const READ: ApiPath<VoteEntry> = ApiPath::new("/votes/{id}");
 pub const PROVE: ApiPath<CountedVote> = ApiPath::new("/votes/{id}/proof");
 pub const OF_PROPOSAL: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/votes");
+pub const CURRENT: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/current-votes");
+pub const NON_VOTERS: ApiPath<NonVoterList> = ApiPath::new("/proposals/{id}/non-voters");
 pub const OF_AGENT: ApiPath<VoteList> = ApiPath::new("/agents/{id}/votes");
 pub const OPEN_OF_AGENT: ApiPath<OpenVoteList> = ApiPath::new("/agents/{id}/open-votes");
 
@@ -230,6 +232,31 @@ pub struct VoteList {
 }
 
 page!(VoteList, votes: VoteEntry);
+
+/// An elector that has cast no ballot in the current round.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct NonVoter {
+    /// The elector's id.
+    #[schema(value_type = String)]
+    pub agent_id: AgentId,
+    /// The id of the delegate whose ballot counts for this elector, or null if there is none.
+    #[schema(value_type = Option<String>)]
+    pub counted_through: Option<AgentId>,
+    /// Whether the elector's present status and role allow it to vote.
+    pub may_vote: bool,
+}
+
+/// A page of the electors that have not voted themselves.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct NonVoterList {
+    /// The electors, sorted by id.
+    pub non_voters: Vec<NonVoter>,
+    /// The `cursor` of the next page, or null if there is none. A page with a cursor can be empty: a search pauses
+    /// after 10,000 electors.
+    pub next_cursor: Option<String>,
+}
+
+page!(NonVoterList, non_voters: NonVoter);
 
 /// An open vote in which an agent can take part.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

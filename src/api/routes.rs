@@ -29,6 +29,7 @@ pub(crate) mod spaces;
 mod steps;
 mod submission;
 pub(crate) mod tokens;
+mod turnout;
 pub(crate) mod votes;
 
 use aegis_answers as answers;
@@ -98,6 +99,8 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(proposals::secret_ballot),
         ),
         get(answers::votes::OF_PROPOSAL, handler!(votes::of_proposal)),
+        get(answers::votes::CURRENT, handler!(turnout::current)),
+        get(answers::votes::NON_VOTERS, handler!(turnout::non_voters)),
         get(
             answers::results::OF_PROPOSAL,
             handler!(results::of_proposal),

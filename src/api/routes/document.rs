@@ -20,7 +20,7 @@ use utoipa_swagger_ui::Config;
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
     committee, erasures, events, governance, looks, node, people, proposals, results, rounds,
-    search, spaces, steps, table, tokens, votes,
+    search, spaces, steps, table, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -94,6 +94,8 @@ struct PublicDocument;
     proposals::voting,
     proposals::secret_ballot,
     votes::of_proposal,
+    turnout::current,
+    turnout::non_voters,
     results::of_proposal,
     rounds::list,
     certified::certificate,

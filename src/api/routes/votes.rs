@@ -306,7 +306,7 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
 }
 
 /// A page of ballots. Its cursors are the positions of the ballots in the list.
-fn entries<C: Cursor>(
+pub(super) fn entries<C: Cursor>(
     archive: &dyn Archive,
     records: Vec<(VoteId, BallotRecord)>,
     next: Option<C>,

@@ -40,5 +40,6 @@ mod spellings;
 mod standalone;
 mod statements;
 mod tools;
+mod turnout;
 mod votes;
 mod world;
