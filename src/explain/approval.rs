@@ -25,7 +25,7 @@ const VALUE_WIDTH_MIN: usize = 20;
 /// The widest name that values are aligned to. The value of a longer name starts on the next line.
 const NAME_WIDTH_MAX: usize = 16;
 /// The fields of a command that `aegis gate` describes, most important first, each with its label.
-const COMMAND: [(&str, &str); 12] = [
+pub const COMMAND: [(&str, &str); 12] = [
     ("program", "program"),
     ("arguments", "arguments"),
     ("folder", "folder"),
@@ -150,11 +150,20 @@ fn quoted(text: &str) -> String {
     lines.map(|line| format!("  | {line}\n")).collect()
 }
 
+/// Writes the program and its arguments as for a shell. Returns `None` if the action is not a command.
+#[must_use]
+pub fn command_line(action: &Map<String, Value>) -> Option<String> {
+    let program = action
+        .get("program")
+        .filter(|program| program.is_string())?;
+    let words = std::iter::once(program).chain(action.get("arguments")?.as_array()?);
+    Some(words.map(word).collect::<Vec<_>>().join(" "))
+}
+
 /// Formats the action that needs approval, under the first heading if it is a command. The fields of a command are
 /// sorted by importance.
 fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
-    let is_command = members.get("program").is_some_and(Value::is_string)
-        && members.get("arguments").is_some_and(Value::is_array);
+    let is_command = command_line(members).is_some();
     let known = COMMAND.iter().filter(|_| is_command);
     let known: Vec<_> = known
         .filter_map(|(name, label)| Some((*name, (*label).to_owned(), members.get(*name)?)))
@@ -214,7 +223,8 @@ fn put_members(text: &mut String, depth: usize, members: Vec<(String, &Value)>) 
 }
 
 /// Returns a field's name, in quotes if it could be mistaken for a name with a value.
-fn named(name: &str) -> String {
+#[must_use]
+pub fn named(name: &str) -> String {
     let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+~%=".contains(char);
     match !name.is_empty() && name.chars().all(is_plain) {
         true => name.to_owned(),
@@ -223,7 +233,8 @@ fn named(name: &str) -> String {
 }
 
 /// Quotes an item of a list as for a shell. This shows where each item begins and ends.
-fn word(item: &Value) -> String {
+#[must_use]
+pub fn word(item: &Value) -> String {
     let Value::String(item) = item else {
         return item.to_string();
     };

@@ -14,6 +14,17 @@ pub struct ClusterHealth {
     pub detail: String,
 }
 
+/// Names the option with which commands read from a node that is cut off.
+const WITH_STALE: &str = " with `--stale`";
+
+impl ClusterHealth {
+    /// The detail for people who use no command line.
+    #[must_use]
+    pub fn detail_without_options(&self) -> String {
+        self.detail.replace(WITH_STALE, "")
+    }
+}
+
 /// Summarises the answer of one node. `problems` is the number of things that are known to need attention.
 #[must_use]
 pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth {
@@ -37,7 +48,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
                 "Nothing can be decided now.",
                 format!(
                     "Too few voting nodes answer. Silent: {names}. Nothing is lost. The nodes that answer accept no writes, and can \
-                     be read with `--stale`. If the silent ones are only cut off, they may go on deciding."
+                     be read{WITH_STALE}. If the silent ones are only cut off, they may go on deciding."
                 ),
             ),
             Some(_) => bad(
@@ -50,7 +61,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
         true => format!("{count}."),
         false => format!(
             "{count}, and accept reads and writes. Silent: {names}. A node that is only cut off accepts no writes, \
-             and can be read with `--stale`."
+             and can be read{WITH_STALE}."
         ),
     };
     let survives = match (spare, spare_seats(status)) {
@@ -166,6 +177,7 @@ mod tests {
         ] {
             let health = cluster_health(&status(states, silent_seats), problems);
             assert!(health.headline.ends_with(expected), "{states}: {health:?}");
+            assert!(!health.detail_without_options().contains("--"));
             assert_eq!(health.is_good, expected.contains("healthy"), "{health:?}");
         }
     }

@@ -29,6 +29,21 @@ pub struct Funding {
     left_ppb: u128,
 }
 
+impl Funding {
+    /// The number of ballots that approve an option. `None` if it is not funded, since the count has no figure then.
+    #[must_use]
+    pub fn supporters(&self, option: OptionNo) -> Option<u64> {
+        let funded = self.funded.iter().find(|funded| funded.option == option);
+        funded.map(|funded| funded.supporters.heads)
+    }
+
+    /// Says how much of the budget is not spent.
+    #[must_use]
+    pub fn left(&self) -> String {
+        format!("{} of the budget is left.", votes(self.left_ppb))
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 struct FundedOption {
     option: OptionNo,
@@ -133,6 +148,26 @@ impl OptionCount {
             Self::Schulze(schulze) => schulze.winner(),
             Self::Funded(_) => None,
         }
+    }
+
+    /// Returns the options that were tied for the first place, including the winner. Empty if there was no such tie.
+    #[must_use]
+    pub fn tied_leaders(&self) -> &[OptionNo] {
+        let leaders = match self {
+            Self::Totals(totals) => Some(&totals.leaders),
+            Self::Schulze(schulze) => Some(&schulze.winners),
+            Self::Runoff(runoff) => {
+                let mut rounds = runoff.rounds.iter().rev();
+                let last = rounds.find_map(|round| round.elimination.as_ref());
+                let tied = last.and_then(|last| Some(&last.tie.as_ref()?.options));
+                // A tie among all remaining options is one for the first place.
+                let remaining = runoff.rounds.last().map_or(0, |last| last.continuing.len());
+                tied.filter(|tied| tied.len() > remaining)
+            }
+            Self::Funded(_) => None,
+        };
+        let tied = leaders.filter(|leaders| leaders.len() > 1);
+        tied.map_or(&[], Vec::as_slice)
     }
 
     /// Returns the leading option and the reason. Together they form a sentence.
@@ -432,6 +467,5 @@ fn not_funded(funding: &Funding, names: OptionNames<'_>) -> Vec<String> {
             names.list(&others)
         )
     });
-    let left = format!("{} of the budget is left.", votes(funding.left_ppb));
-    others.into_iter().chain([left]).collect()
+    others.into_iter().chain([funding.left()]).collect()
 }

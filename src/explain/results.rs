@@ -18,10 +18,67 @@ pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> &'static str {
     }
 }
 
-/// Writes a share from 0 to 1 as a percentage, truncated to one decimal.
+/// Shares that differ by less than this are equal, since the API truncates them to nine decimals.
+const TRUNCATION_PPB: u64 = 100;
+
+/// Writes a share from 0 to 1 as a percentage, rounded to one decimal.
 #[must_use]
-pub fn percent(Ppb(share): Ppb) -> String {
-    format!("{}.{} %", share / 10_000_000, share / 1_000_000 % 10)
+pub fn percent(share: Ppb) -> String {
+    rounded(share, 1)
+}
+
+/// Like [`percent`], but with more decimals if the share would otherwise look equal to the threshold.
+#[must_use]
+pub fn percent_beside(share: Ppb, threshold: Ppb) -> String {
+    let differs = share.0.abs_diff(threshold.0) >= TRUNCATION_PPB;
+    let is_clear = |decimals: &u32| rounded(share, *decimals) != rounded(threshold, *decimals);
+    let decimals = (1..=5).find(is_clear).filter(|_| differs);
+    rounded(share, decimals.unwrap_or(1))
+}
+
+fn rounded(Ppb(share): Ppb, decimals: u32) -> String {
+    let (unit, scale) = (10_u64.pow(7 - decimals), 10_u64.pow(decimals));
+    let units = share.saturating_add(unit / 2) / unit;
+    let width = decimals as usize;
+    format!("{}.{:0width$} %", units / scale, units % scale)
+}
+
+/// The shares of `for`, `against` and the abstentions in the voting power that decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DecidingShares {
+    pub favour: Ppb,
+    pub against: Ppb,
+    /// `None` if abstentions are left out.
+    pub abstain: Option<Ppb>,
+    /// Whether the share of `for` differs from its share of the ballots.
+    pub is_weighted: bool,
+}
+
+impl DecidingShares {
+    /// Returns `None` if no ballot decides.
+    #[must_use]
+    pub fn of(results: &ProposalResults) -> Option<Self> {
+        let counts_abstentions = results.abstain_in_threshold;
+        let shares = results.results.weighted_results;
+        let [favour, against, abstain] =
+            [shares.r#for, shares.against, shares.abstain].map(|share| u128::from(share.0.0));
+        let abstain = counts_abstentions.then_some(abstain);
+        let share = |part| Ppb::fraction(part, favour + against + abstain.unwrap_or(0));
+        let heads = deciding_ballots(results);
+        let by_heads = Ppb::fraction(results.results.breakdown.r#for.into(), heads.into());
+        (heads > 0).then(|| Self {
+            favour: share(favour),
+            against: share(against),
+            abstain: abstain.map(share),
+            is_weighted: by_heads.0.abs_diff(share(favour).0) >= TRUNCATION_PPB,
+        })
+    }
+}
+
+fn deciding_ballots(results: &ProposalResults) -> u64 {
+    let breakdown = results.results.breakdown;
+    let abstained = breakdown.abstain * u64::from(results.abstain_in_threshold);
+    breakdown.r#for + breakdown.against + abstained
 }
 
 /// Says how many of the counted votes are `for`, and how many are needed.
@@ -42,29 +99,18 @@ pub fn support(results: &ProposalResults) -> String {
         666_666_666 | 666_666_667 => "two thirds are needed".to_owned(),
         _ => format!("{} is needed", percent(needed)),
     };
-    let counts_abstentions = results.abstain_in_threshold;
-    let abstained = |abstained| if counts_abstentions { abstained } else { 0 };
-    let who = if counts_abstentions {
-        ""
-    } else {
-        " (abstentions left out)"
+    let who = match results.abstain_in_threshold {
+        true => "",
+        false => " (abstentions left out)",
     };
-    let all = breakdown.r#for + breakdown.against + abstained(breakdown.abstain);
-    if all == 0 {
+    let Some(shares) = DecidingShares::of(results) else {
         return format!("nobody voted for or against; {needed}");
-    }
-    let by_heads = Ppb::fraction(breakdown.r#for.into(), all.into());
-    let shares = count.weighted_results;
-    let [favour, against, abstain] =
-        [shares.r#for, shares.against, shares.abstain].map(|share| share.0.0);
-    let counted = u128::from(favour) + u128::from(against) + u128::from(abstained(abstain));
-    let by_power = Ppb::fraction(favour.into(), counted);
-    // Small differences mean nothing, since the API truncates shares to nine decimals.
-    if by_heads.0.abs_diff(by_power.0) < 100 {
-        let favour = breakdown.r#for;
+    };
+    if !shares.is_weighted {
+        let (favour, all) = (breakdown.r#for, deciding_ballots(results));
         return format!("{favour} of {all} voted for it{who}; {needed}");
     }
-    let share = percent(by_power);
+    let share = percent_beside(shares.favour, results.threshold.0);
     format!("the votes for it have {share} of the voting power{who}; {needed}")
 }
 
@@ -165,6 +211,21 @@ pub fn series_text(series: &SeriesPosition) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_rounded_share_never_looks_like_a_threshold_that_it_differs_from() {
+        let (half, two_thirds) = (Ppb(500_000_000), Ppb(666_666_667));
+        for (share, threshold, expected) in [
+            (666_666_666, half, "66.7 %"),
+            (666_666_666, two_thirds, "66.7 %"),
+            (666_600_000, two_thirds, "66.66 %"),
+            (500_000_000, half, "50.0 %"),
+            (500_040_000, half, "50.004 %"),
+            (1_000_000_000, half, "100.0 %"),
+        ] {
+            assert_eq!(percent_beside(Ppb(share), threshold), expected);
+        }
+    }
 
     #[test]
     fn a_recurring_vote_names_the_next_proposal() {

@@ -1,5 +1,45 @@
 //! Numbers and lists as people read them.
 
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+/// A text whose large numbers and decimals a script writes in the reader's locale. It must contain no words of users,
+/// since a year in them would be grouped too.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Template)]
+#[template(
+    ext = "html",
+    source = r#"{% for (words, number) in parts %}{{ words }}
+{%- if !number.is_empty() %}<data value="{{ number }}">{{ self::grouped(number) }}</data>{% endif %}{% endfor %}"#
+)]
+pub(crate) struct Figures {
+    /// Each number with the words before it. The last number is empty.
+    parts: Vec<(String, String)>,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Figures {}
+
+impl Figures {
+    pub(crate) fn of(text: impl ToString) -> Self {
+        let (mut parts, mut words) = (Vec::new(), String::new());
+        for word in text.to_string().split_inclusive(' ') {
+            let number = word.trim_start_matches(['(', '+']);
+            let number = number.trim_end_matches([' ', ')', '.', ',', ';']);
+            let is_number = number.bytes().all(|b| b.is_ascii_digit() || b == b'.');
+            let depends_on_locale = number.len() > 3 || number.contains('.');
+            match word.split_once(number) {
+                Some((before, after)) if is_number && depends_on_locale => {
+                    parts.push((words + before, number.to_owned()));
+                    words = after.to_owned();
+                }
+                _ => words.push_str(word),
+            }
+        }
+        parts.push((words, String::new()));
+        Self { parts }
+    }
+}
+
 /// Groups the digits before the decimal point, like `4,314.5`.
 pub(crate) fn grouped(number: &str) -> String {
     let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
@@ -29,22 +69,6 @@ pub(crate) fn listed<T: AsRef<str>>(names: &[T]) -> String {
     }
 }
 
-/// Joins the first `shown` names, and adds the number of the others.
-pub(crate) fn listed_up_to<T: AsRef<str>>(names: &[T], shown: usize) -> String {
-    match names.len().checked_sub(shown) {
-        None | Some(0) => listed(names),
-        Some(more) => {
-            let mut first: Vec<String> = names
-                .iter()
-                .take(shown)
-                .map(|name| name.as_ref().to_owned())
-                .collect();
-            first.push(format!("{more} more"));
-            listed(&first)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -63,11 +87,18 @@ mod tests {
     }
 
     #[test]
-    fn a_long_list_ends_with_the_number_of_the_others() {
+    fn only_numbers_that_differ_between_locales_are_marked() {
+        assert_eq!(
+            Figures::of("12 of 4314 (+0.5) <in> prop_1234, 66.7 %.").to_string(),
+            "12 of <data value=\"4314\">4,314</data> (+<data value=\"0.5\">0.5</data>) &#60;in&#62; prop_1234, \
+             <data value=\"66.7\">66.7</data> %."
+        );
+    }
+
+    #[test]
+    fn the_last_name_of_a_list_follows_and() {
         let names = ["ann", "ben", "cem", "dan"];
         assert_eq!(listed(&names[..1]), "ann");
         assert_eq!(listed(&names), "ann, ben, cem and dan");
-        assert_eq!(listed_up_to(&names, 4), "ann, ben, cem and dan");
-        assert_eq!(listed_up_to(&names, 2), "ann, ben and 2 more");
     }
 }

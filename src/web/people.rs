@@ -161,6 +161,11 @@ impl Shell {
             .map_or(DEFAULT_SPACE, |space| space.name.as_str())
     }
 
+    /// Whether the reader's role allows neither to vote nor to propose.
+    pub(crate) fn only_reads(&self) -> bool {
+        self.member.is_some() && !self.has_role(Role::Member)
+    }
+
     /// Whether the reader has this role or a higher one.
     pub(crate) fn has_role(&self, role: Role) -> bool {
         self.member.as_ref().is_some_and(|own| own.role >= role)

@@ -46,12 +46,15 @@ macro_rules! sources {
 }
 
 /// The modules that all pages have.
-const SHARED: [&str; 5] = sources![
+const SHARED: [&str; 8] = sources![
     "../../clients/js/errors.js",
     "../../clients/js/signing.js",
     "scripts/identity.js",
     "scripts/pass.js",
-    "scripts/reading.js"
+    "scripts/reading.js",
+    "scripts/locale.js",
+    "scripts/following.js",
+    "scripts/printing.js"
 ];
 
 impl Script {

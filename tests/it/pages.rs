@@ -142,28 +142,6 @@ fn a_member_adds_devices_and_revokes_a_lost_one() {
 }
 
 #[test]
-fn somebody_approves_a_command() {
-    let trial = Trial::start();
-    let mut gate = trial.command_of("demo-1");
-    gate.args(["gate", "--need", "1", "--of", "demo-voter"])
-        .args(["--reason", "Deploy the shop", "--", "/bin/echo"])
-        .args(["a b", "<b>"]);
-    let (mut gate, mut output) = Running::start(&mut gate);
-    completes(
-        &mut journey("approval.mjs", &[&trial.link]),
-        &[
-            "asked: demo-1 asks to do this, once",
-            r#"arguments: "a b\n<b>""#,
-            "answered: You have approved",
-        ],
-    );
-    let mut printed = String::new();
-    output.read_line(&mut printed).unwrap();
-    assert_eq!(printed, "a b <b>\n");
-    assert!(gate.0.wait().unwrap().success());
-}
-
-#[test]
 fn aegis_ui_signs_and_recounts_on_the_voters_machine() {
     let trial = Trial::start();
     let (_ui, output) = Running::start(trial.command_of("demo-1").arg("ui"));
@@ -233,6 +211,8 @@ macro_rules! journeys {
 }
 
 journeys! {
+    people_answer_requests_for_approval: "approval.mjs",
+    members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",
 }
 

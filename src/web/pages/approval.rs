@@ -1,57 +1,66 @@
 //! A request for approval, with exactly the action that is to be approved.
 
 use aegis_answers::approvals::{self, ApprovalDetails};
+use aegis_answers::governance;
+use aegis_answers::proposals::Proposal;
+use aegis_explain::approval::ApprovalEnding;
+use aegis_explain::sentence;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, Lapse, NamedRule, ProposalNo};
+use aegis_ledger::{AgentId, Lapse};
 use askama::Template;
 use jiff::Timestamp;
-use serde_json::{Map, Value};
 
+use super::action::ActionView;
+use super::answer::last_vote;
+use super::live::{Live, OFTEN, PageStage};
+use super::outcome::StateMark;
+use super::proof::Proof;
 use super::proposal::{SignedTexts, signed_members};
-use crate::api::{Api, ApiError, read};
+use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::{Moment, time_left};
 use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
 use crate::scripts::Script;
-
-/// The most important fields of an action. The page shows them before all others, in this order.
-const FIRST: [&str; 5] = ["program", "arguments", "folder", "machine", "user"];
-/// The long and less important fields of an action, which the page shows last.
-const LAST: [&str; 2] = ["environment", "PATH"];
 
 #[derive(Template)]
 #[template(path = "approval.html")]
 struct ApprovalPage {
     shell: Shell,
-    id: ProposalNo,
-    title: String,
-    description: String,
-    requester: String,
-    mark: &'static str,
-    state: &'static str,
+    id: String,
+    approval: ApprovalDetails,
+    requester: Person,
+    mark: StateMark,
+    /// Says how many have approved, or why the request has ended.
     progress: String,
+    /// The deadline and the time that is left, while approvers can answer.
     until: Option<(Moment, String)>,
     use_until: Option<Moment>,
-    rule: Option<NamedRule>,
-    action: Vec<(String, String)>,
+    used_at: Option<Moment>,
+    /// How the action ended, and who has reported that.
+    report: Option<(StateMark, Person, String)>,
+    action: ActionView,
     people: Vec<ApproverRow>,
-    is_pending: bool,
     /// The reader's own answer, or why the reader is not asked.
     own_answer: Option<OwnAnswer>,
+    /// The id of the reader's last vote. Empty if there is none.
+    own_vote: String,
     can_approve: bool,
     can_refuse: bool,
     /// The members of the document that approvers sign.
     signed: Vec<(String, String)>,
     /// The voting digest, which identifies the document and the terms.
     digest: String,
+    proof: Option<Proof>,
+    live: Live,
 }
 
 struct OwnAnswer {
     heading: &'static str,
-    detail: String,
+    detail: &'static str,
 }
 
 struct ApproverRow {
-    name: String,
+    person: Person,
     mark: &'static str,
     answer: String,
     reason: Option<String>,
@@ -60,111 +69,157 @@ struct ApproverRow {
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
-    id: ProposalNo,
+    proposal: Proposal,
 ) -> Result<HtmlPage, ApiError> {
+    let id = *proposal.proposal_id;
     let approval = read(api, approvals::READ.of(id)).await?;
-    let action = approval.action_fields();
-    let action =
-        action.map_err(|error| ApiError::unreadable("the action of an approval", &error))?;
-    let now = Timestamp::now();
-    let is_pending = approval.status == ApprovalStatus::Pending;
-    let (mark, state) = match approval.status.known() {
-        Some(ApprovalStatus::Pending) => ("is off", "Waits for answers"),
-        Some(ApprovalStatus::Approved) => ("is", "Approved, and not used yet"),
-        Some(ApprovalStatus::Used) => ("is", "Approved and used"),
-        _ if approval.withdrawn => ("is no", "Withdrawn before it was used"),
-        _ => ("is no", "Not approved"),
-    };
-    let approved = approval.valid_approvals();
+    let takes_answers = proposal.takes_ballots() && approval.status == ApprovalStatus::Pending;
     let reader = shell.reader.as_deref();
-    let is_among =
-        |ids: &[AgentId]| reader.is_some_and(|reader| ids.iter().any(|id| id.as_str() == reader));
-    let can_approve = is_pending && is_among(&approval.awaits);
-    let can_refuse = is_pending && (can_approve || is_among(&approval.approved_by));
-    let voting = match can_refuse {
-        true => Some(SignedTexts::read(api, id, false).await?),
+    let is_among = |ids: &[AgentId]| ids.iter().any(|id| Some(id.as_str()) == reader);
+    let may_answer = takes_answers && !shell.only_reads();
+    let can_approve = may_answer && is_among(&approval.awaits);
+    let can_refuse = can_approve || (may_answer && is_among(&approval.approved_by));
+    let (signed, digest) = match can_refuse {
+        true => {
+            let voting = SignedTexts::read(api, id, false).await?;
+            (signed_members(&voting, &["title"])?, voting.digest())
+        }
+        false => Default::default(),
+    };
+    let vote = last_vote(api, reader, &proposal).await?;
+    let proof = match proposal.state.outcome {
+        Some(_) => Some(Proof::read(api, &shell, &proposal, vote.as_ref()).await?),
+        None => None,
+    };
+    let script = match &proof {
+        Some(proof) => proof.script(),
+        None if can_refuse && !shell.signs => Script::Voting,
+        None => Script::Reading,
+    };
+    let approvers = [
+        &approval.approved_by,
+        &approval.refused_by,
+        &approval.awaits,
+    ];
+    let ids = approvers.into_iter().flatten().map(AgentId::as_str);
+    let report = match approval.status == ApprovalStatus::Used {
+        true => read_if_visible(api, governance::EFFECTIVENESS.of(id).stale()).await?,
         false => None,
     };
-    let (signed, digest) = match &voting {
-        Some(voting) => (
-            signed_members(voting, &["title", "description"])?,
-            voting.digest(),
-        ),
-        None => Default::default(),
-    };
-    let script = match can_refuse && !shell.signs {
-        true => Script::Voting,
-        false => Script::Reading,
-    };
-    let own_answer = reader.and_then(|reader| own_answer(&approval, reader));
+    let reporter = report.as_ref().map(|report| report.by.to_string());
+    let ids = ids
+        .chain(reporter.as_deref())
+        .chain([approval.requester.as_str()]);
+    let names = Names::read(api, ids).await?;
+    let action = ActionView::new(&approval);
+    let is_running =
+        approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
+    let is_usable = matches!(
+        approval.status.known(),
+        Some(ApprovalStatus::Pending | ApprovalStatus::Approved)
+    );
     let until = approval.until.timestamp();
+    let (mark, progress) = state(&approval, &proposal);
     let page = ApprovalPage {
-        people: people(&approval),
-        action: fields(&action),
+        id: id.to_string(),
+        requester: names.of(&approval.requester),
         mark,
-        state,
-        progress: format!("{approved} of {} approvals so far.", approval.need),
-        until: is_pending.then(|| (Moment(until), time_left(until, now))),
-        use_until: approval.use_until.map(Moment::from),
-        rule: approval.rule.map(NamedRule::from),
-        id,
-        title: approval.title,
-        description: approval.description,
-        requester: approval.requester,
-        is_pending,
-        own_answer,
+        progress,
+        until: takes_answers.then(|| (Moment(until), time_left(until, Timestamp::now()))),
+        use_until: approval.use_until.filter(|_| is_usable).map(Moment::from),
+        used_at: proposal.state.executed_at.map(Moment::from),
+        report: report.map(|report| {
+            let mark = match report.effective {
+                true => StateMark::good("Succeeded"),
+                false => StateMark::bad("Failed"),
+            };
+            (mark, names.of(&report.by), sentence(&report.report))
+        }),
+        action,
+        people: people(&approval, &names, takes_answers),
+        own_answer: reader.and_then(|reader| own_answer(&approval, reader, takes_answers)),
+        own_vote: vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
         can_approve,
         can_refuse,
         signed,
         digest,
+        live: Live {
+            pause: (is_usable || is_running || proof.as_ref().is_some_and(Proof::is_awaited))
+                .then_some(OFTEN),
+            feed: None,
+            stage: Some(PageStage {
+                name: proposal.state.outcome.is_some().to_string(),
+                news: "This request takes no more answers.",
+                link: "See the proof",
+            }),
+        },
+        proof,
+        approval,
         shell,
     };
     Ok(HtmlPage::render(200, &page, script, None))
 }
 
-/// Says what the reader has answered, and what that means.
-fn own_answer(approval: &ApprovalDetails, reader: &str) -> Option<OwnAnswer> {
-    let is_among = |ids: &[AgentId]| ids.iter().any(|id| id.as_str() == reader);
-    let approved = approval.valid_approvals();
-    let missing = usize::try_from(approval.need)
-        .unwrap_or(usize::MAX)
-        .saturating_sub(approved);
-    if is_among(&approval.refused_by) {
-        return Some(OwnAnswer {
-            heading: "You have refused",
-            detail: "That is final.".to_owned(),
-        });
-    }
-    if is_among(&approval.approved_by) {
-        return Some(OwnAnswer {
-            heading: "You have approved",
-            detail: match missing {
-                _ if approval.status != ApprovalStatus::Pending => String::new(),
-                0 => "Enough people have approved.".to_owned(),
-                1 => "One more person has to approve. Until then you can take it back.".to_owned(),
-                more => {
-                    format!("{more} more people have to approve. Until then you can take it back.")
-                }
-            },
-        });
-    }
-    (approval.requester == reader && approval.status == ApprovalStatus::Pending).then(|| {
-        OwnAnswer {
-            heading: "You asked for this",
-            detail: "Others decide.".to_owned(),
+/// Says where the request stands, in a few words and in a sentence.
+fn state(approval: &ApprovalDetails, proposal: &Proposal) -> (StateMark, String) {
+    let (approved, need) = (approval.valid_approvals(), approval.need);
+    let mark = match approval.status.known() {
+        Some(ApprovalStatus::Pending) if proposal.takes_ballots() => {
+            let progress = format!("{approved} of {need} approvals so far.");
+            return (StateMark::waiting("Waits for answers"), progress);
         }
-    })
+        Some(ApprovalStatus::Pending) => StateMark::waiting("Approved, and being checked"),
+        Some(ApprovalStatus::Approved) => StateMark::good("Approved, and not used yet"),
+        Some(ApprovalStatus::Used) => StateMark::good("Approved and used"),
+        Some(ApprovalStatus::Refused) | None => {
+            let (words, why) = match ApprovalEnding::of(approval, proposal.status.known()) {
+                ApprovalEnding::Refused => ("Refused", "It cannot be approved any more."),
+                ApprovalEnding::TooLate => ("Not approved", "Too few have answered in time."),
+                ApprovalEnding::Withdrawn => ("Withdrawn", "It was not used."),
+                ApprovalEnding::Void => (
+                    "Not valid",
+                    "Enough had approved, but the request was withdrawn, an approver has left, or the count has left \
+                     out an answer.",
+                ),
+            };
+            return (StateMark::bad(words), why.to_owned());
+        }
+    };
+    (mark, format!("{approved} approved, {need} needed."))
 }
 
-fn people(approval: &ApprovalDetails) -> Vec<ApproverRow> {
+/// Says what the reader has answered, and what that means.
+fn own_answer(approval: &ApprovalDetails, reader: &str, takes_answers: bool) -> Option<OwnAnswer> {
+    let is_among = |ids: &[AgentId]| ids.iter().any(|id| id.as_str() == reader);
+    let (heading, detail) = if is_among(&approval.refused_by) {
+        ("You have refused", "That is final.")
+    } else if is_among(&approval.approved_by) {
+        let changeable = "Until enough others have approved, you can still refuse.";
+        (
+            "You have approved",
+            if takes_answers { changeable } else { "" },
+        )
+    } else if approval.requester == reader && takes_answers {
+        ("You asked for this", "Others decide.")
+    } else {
+        return None;
+    };
+    Some(OwnAnswer { heading, detail })
+}
+
+fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec<ApproverRow> {
+    let silent = match takes_answers {
+        true => "has not answered",
+        false => "did not answer",
+    };
     let answers = [
         (&approval.approved_by, "is", "approved"),
         (&approval.refused_by, "is no", "refused"),
-        (&approval.awaits, "is off", "has not answered"),
+        (&approval.awaits, "is off", silent),
     ];
     let people = answers.into_iter().flat_map(|(ids, mark, answer)| {
         ids.iter().map(move |id| ApproverRow {
-            name: id.to_string(),
+            person: names.of(id),
             mark,
             answer: match approval.lapsed.get(id) {
                 None => answer.to_owned(),
@@ -182,55 +237,11 @@ fn people(approval: &ApprovalDetails) -> Vec<ApproverRow> {
 /// Explains why an approval no longer counts.
 fn why_lapsed(lapse: Option<Lapse>) -> &'static str {
     match lapse {
-        Some(Lapse::Removed) => "the agent was removed",
-        Some(Lapse::Suspended) => "the agent is suspended",
-        Some(Lapse::Reader) => "the agent is only a reader now",
-        Some(Lapse::LeftGroup) => "the agent has left the groups of the rule",
+        Some(Lapse::Removed) => "this member was removed",
+        Some(Lapse::Suspended) => "this member is suspended",
+        Some(Lapse::Reader) => "this member is only a reader now",
+        Some(Lapse::LeftGroup) => "this member has left the groups of the rule",
         Some(Lapse::KeyEnded) => "the key that signed has ended",
         None => "its reason has a newer version",
-    }
-}
-
-/// The fields of an action, the most important ones first.
-fn fields(action: &Map<String, Value>) -> Vec<(String, String)> {
-    let rank = |name: &str| match FIRST.iter().position(|first| *first == name) {
-        Some(rank) => rank,
-        None if LAST.contains(&name) => usize::MAX,
-        None => FIRST.len(),
-    };
-    let mut fields: Vec<_> = action.iter().collect();
-    fields.sort_by_key(|(name, _)| rank(name));
-    let fields = fields.into_iter();
-    fields
-        .map(|(name, value)| (name.clone(), written(value)))
-        .collect()
-}
-
-/// Writes a value without quotes if it is a text, and otherwise as JSON with a line for each part.
-fn written(value: &Value) -> String {
-    match value {
-        Value::String(text) => text.clone(),
-        Value::Array(parts) if parts.iter().all(Value::is_string) => {
-            parts.iter().map(written).collect::<Vec<_>>().join("\n")
-        }
-        value => serde_json::to_string_pretty(value).unwrap_or_else(|_| value.to_string()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn the_program_comes_first_and_the_environment_last() {
-        let action = json!({
-            "environment": {"STAGE": "x"}, "files": {}, "arguments": ["a b", "c"], "program": "./deploy",
-        });
-        let fields = fields(action.as_object().unwrap());
-        let names: Vec<_> = fields.iter().map(|(name, _)| name.as_str()).collect();
-        assert_eq!(names, ["program", "arguments", "files", "environment"]);
-        assert_eq!(fields[1].1, "a b\nc");
     }
 }

@@ -3,7 +3,8 @@
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_ledger::{Method, Terms};
 
-use super::text::option_name;
+use super::answer::option_name;
+use crate::numbers::Figures;
 
 /// The kind of answer that a voting method expects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +36,7 @@ const ENCRYPTED_HERE: &str = "Others can see your name and that you voted. Your 
 /// Says who can read an answer that a page from a node encrypts.
 const ENCRYPTED_IN_BROWSER: &str = "Others can see your name and that you voted. Your browser encrypts your answer, and \
     only the sum of all answers is decrypted. But whoever runs the node that serves this page could change the page and \
-    read your answer. If you do not trust them, vote with `aegis vote` or `aegis ui` on your own machine.";
+    read your answer. If you do not trust them, vote with the program Aegis on your own computer.";
 
 /// Everything that the template of the form needs.
 #[derive(Debug)]
@@ -52,7 +53,7 @@ pub(super) struct BallotView {
     pub(super) has_ties: bool,
     pub(super) has_confidence: bool,
     pub(super) credits: u32,
-    pub(super) budget: u64,
+    pub(super) budget: Figures,
     /// The names of the places in a ranking, separated by spaces.
     pub(super) places: String,
     /// Whether the voter can give a reason. In a secret vote, a reason could tell the answer.
@@ -133,7 +134,7 @@ impl BallotView {
             has_ties: method == Some(Method::Condorcet),
             has_confidence: method == Some(Method::ConfidenceWeighted),
             credits,
-            budget: terms.budget,
+            budget: Figures::of(terms.budget),
             places: (1..=options.len())
                 .map(ordinal)
                 .collect::<Vec<_>>()

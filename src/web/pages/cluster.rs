@@ -9,7 +9,8 @@ use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
 use askama::Template;
 use jiff::Timestamp;
 
-use super::decisions::status_text;
+use super::live::{Live, OFTEN};
+use super::outcome::status_text;
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
@@ -25,6 +26,7 @@ struct ClusterPage {
     proposals: Vec<(String, u64)>,
     findings: Vec<FindingRow>,
     status: ClusterStatus,
+    live: Live,
 }
 
 struct NodeRow {
@@ -103,6 +105,7 @@ pub(super) async fn page(
             .map(|(name, count)| (name.replace('_', " "), *count))
             .collect(),
         status,
+        live: Live::every(OFTEN),
         shell,
     };
     Ok(HtmlPage::render(200, &page, Script::Reading, None))

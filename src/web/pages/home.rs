@@ -1,18 +1,21 @@
 //! The first page: it lists the votes that wait for the reader, and recent decisions.
 
-use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::proposals;
 use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{Time, results};
-use aegis_ledger::{Approval, ProposalNo, ProposalType, Status};
+use aegis_ledger::{Approval, Principal, ProposalNo, ProposalType, Status};
 use askama::Template;
 use futures::future::try_join_all;
 use jiff::{SignedDuration, Timestamp};
 
-use super::decisions::{is_good, status_text};
-use super::text::{author_name, own_answer, result_summary};
+use super::answer::own_answer;
+use super::live::{Live, SELDOM};
+use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::{Moment, time_left};
+use crate::numbers::Figures;
 use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
 use crate::scripts::Script;
 
 /// The most open votes on the page.
@@ -33,7 +36,8 @@ struct HomePage {
     tasks: Vec<WaitingVote>,
     /// Open votes in which the reader has voted.
     changeable: Vec<WaitingVote>,
-    decided: Vec<DecisionRow>,
+    decided: Vec<ProposalRow>,
+    live: Live,
 }
 
 /// An open vote or a pending approval.
@@ -41,39 +45,17 @@ struct WaitingVote {
     id: ProposalNo,
     kind: &'static str,
     title: String,
+    /// The person with whose name the summary begins.
+    person: Option<Person>,
     summary: String,
-    progress: String,
+    progress: Figures,
     until: Option<Moment>,
     /// The time that is left, if the deadline is soon.
     left: Option<String>,
 }
 
-/// A past decision in the list.
-struct DecisionRow {
-    id: ProposalNo,
-    title: String,
-    outcome: String,
-    is_good: bool,
-    summary: String,
-    at: Option<Moment>,
-}
-
-impl From<Proposal> for DecisionRow {
-    fn from(proposal: Proposal) -> Self {
-        let outcome = proposal.state.outcome.as_ref();
-        Self {
-            is_good: is_good(outcome),
-            outcome: outcome.map(status_text).unwrap_or_default(),
-            summary: result_summary(&proposal),
-            at: proposal.state.closed_at.map(Moment::from),
-            id: *proposal.proposal_id,
-            title: proposal.core.title,
-        }
-    }
-}
-
 /// The proposals that were decided last.
-async fn decided(api: &dyn Api) -> Result<Vec<DecisionRow>, ApiError> {
+async fn decided(api: &dyn Api) -> Result<Vec<ProposalRow>, ApiError> {
     let list = results::DECISIONS.target().with("limit", DECIDED);
     let mut ids = Vec::new();
     for decision in visible_items(api, list).await? {
@@ -83,14 +65,17 @@ async fn decided(api: &dyn Api) -> Result<Vec<DecisionRow>, ApiError> {
         }
     }
     let proposals = ids.iter().map(|id| read(api, proposals::READ.of(id)));
-    let proposals = try_join_all(proposals).await?;
-    Ok(proposals.into_iter().map(DecisionRow::from).collect())
+    let mut proposals = try_join_all(proposals).await?;
+    // Another round may be open.
+    proposals.retain(|proposal| proposal.state.outcome.is_some());
+    ProposalRow::read_all(api, proposals).await
 }
 
 pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
     let now = Timestamp::now();
     let mut has_more = false;
-    let mut open: Vec<OpenVote> = match &shell.reader {
+    let voter = shell.reader.as_ref().filter(|_| !shell.only_reads());
+    let mut open: Vec<OpenVote> = match voter {
         Some(reader) => {
             let list = votes::OPEN_OF_AGENT.of(reader).with("limit", OPEN_SHOWN);
             let found = read(api, list).await?;
@@ -109,7 +94,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     };
     open.sort_by_key(|vote| vote.proposal.state.voting_deadline);
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
-    let heading = match (&shell.reader, tasks.len()) {
+    let heading = match (voter, tasks.len()) {
         (None, 0) => "Nothing is open for voting".to_owned(),
         (None, _) => "Open votes".to_owned(),
         (Some(_), 0) if has_more => "More votes are open".to_owned(),
@@ -118,43 +103,68 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         (Some(_), 1) => "One thing waits for you".to_owned(),
         (Some(_), count) => format!("{count} things wait for you"),
     };
+    let names = Names::read(
+        api,
+        open.iter()
+            .filter_map(|open| summary(open, voter.is_some()).0),
+    )
+    .await?;
+    let task = |open| task(open, voter.is_some(), &names, now);
     let page = HomePage {
+        live: Live::every(SELDOM),
         heading,
         has_more,
-        tasks: tasks.into_iter().map(|open| task(open, now)).collect(),
-        changeable: changeable.into_iter().map(|open| task(open, now)).collect(),
+        tasks: tasks.into_iter().map(task).collect(),
+        changeable: changeable.into_iter().map(task).collect(),
         decided: decided(api).await?,
         shell,
     };
     Ok(HtmlPage::render(200, &page, Script::Reading, None))
 }
 
-fn task(open: &OpenVote, now: Timestamp) -> WaitingVote {
+/// A sentence about an open vote, and the id of the person with whose name it begins.
+fn summary(open: &OpenVote, is_asked: bool) -> (Option<String>, String) {
     let proposal = &open.proposal;
-    let is_approval = proposal.r#type == ProposalType::Approval;
-    let until = proposal.state.voting_deadline.map(Time::timestamp);
-    let summary = match (&open.vote, &open.delegate) {
-        (Some(vote), _) => own_answer(vote, proposal),
-        (None, Some(delegate)) => format!("{delegate} votes for you unless you vote yourself."),
-        (None, None) if is_approval => {
+    let (id, words) = match (&open.vote, &open.delegate) {
+        (Some(vote), _) => return (None, own_answer(vote, proposal)),
+        (None, Some(delegate)) => (
+            delegate.to_string(),
+            "votes for you unless you vote yourself.",
+        ),
+        (None, None) if proposal.r#type == ProposalType::Approval => {
             let approval = serde_json::from_str::<Approval>(proposal.content.get());
             let requester = approval.map_or_else(
                 |_| proposal.author.to_string(),
                 |approval| approval.requester,
             );
-            format!("{requester} asks for your approval.")
+            match is_asked {
+                true => (requester, "asks for your approval."),
+                false => (requester, "asks for approval."),
+            }
         }
-        (None, None) => format!("{} proposes it.", author_name(&proposal.author)),
+        (None, None) if *proposal.author == Principal::Administrator => {
+            return (None, "An administrator proposes it.".to_owned());
+        }
+        (None, None) => (proposal.author.to_string(), "proposes it."),
     };
+    (Some(id), words.to_owned())
+}
+
+fn task(open: &OpenVote, is_asked: bool, names: &Names, now: Timestamp) -> WaitingVote {
+    let proposal = &open.proposal;
+    let is_approval = proposal.r#type == ProposalType::Approval;
+    let until = proposal.state.voting_deadline.map(Time::timestamp);
+    let (person, summary) = summary(open, is_asked);
     let voted = proposal.state.votes.total;
     WaitingVote {
         id: *proposal.proposal_id,
         kind: if is_approval { "Approval" } else { "Vote" },
         title: proposal.title.clone(),
+        person: person.map(|id| names.of(id)),
         summary,
         progress: match proposal.state.electorate_size {
-            Some(size) => format!("{voted} of {size} have voted"),
-            None => String::new(),
+            Some(size) => Figures::of(format!("{voted} of {size} have voted")),
+            None => Figures::default(),
         },
         until: until.map(Moment),
         left: until

@@ -1,18 +1,26 @@
 //! All pages, and the addresses at which they are.
 
+mod action;
+mod answer;
 mod approval;
 mod ballot;
 mod cluster;
+mod count;
 mod decisions;
 mod home;
 mod joining;
+mod live;
 mod members;
+mod minutes;
+mod outcome;
 mod progress;
+mod proof;
 mod proposal;
 mod proposing;
 mod result;
 mod search;
 mod text;
+mod voters;
 
 use aegis_answers::{node, proposals};
 use aegis_explain::sentence;
@@ -36,12 +44,16 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     };
     let place = match (first, second) {
         ("", None) => MenuPlace::ForYou,
-        ("decisions", None) | ("search", None | Some("results.csv")) => MenuPlace::Decisions,
+        ("decisions" | "minutes", None) | ("search", None | Some("results.csv")) => {
+            MenuPlace::Decisions
+        }
         ("members" | "people", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         ("members", Some(_)) => MenuPlace::Members,
-        (id, None | Some("count.csv")) if is_proposal(id) => MenuPlace::Decisions,
+        (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
+            MenuPlace::Decisions
+        }
         _ => return None,
     };
     let status = match read(api, node::STATUS.target()).await {
@@ -69,7 +81,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         }
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &request).await,
-        (MenuPlace::Decisions, id, Some(_)) => result::csv(api, id).await,
+        (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
+        (MenuPlace::Decisions, id, Some("count.csv")) => count::csv(api, id).await,
+        (MenuPlace::Decisions, id, Some(_)) => voters::page(api, shell.clone(), id, &request).await,
         (MenuPlace::Decisions, id, None) => about_proposal(api, shell.clone(), id).await,
     };
     Some(page.unwrap_or_else(|error| problem(shell, &error)))
@@ -98,7 +112,7 @@ fn is_proposal(id: &str) -> bool {
 async fn about_proposal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
     if proposal.r#type == ProposalType::Approval {
-        return approval::page(api, shell, *proposal.proposal_id).await;
+        return approval::page(api, shell, proposal).await;
     }
     match &proposal.state.outcome {
         Some(_) => result::page(api, shell, proposal).await,

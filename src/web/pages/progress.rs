@@ -1,47 +1,57 @@
-//! The turnout of an open vote. It contains nothing personal, so a node renders it once for all readers with the same
-//! rights.
+//! The parts of an open vote's page that change. They contain nothing that only one reader may see, so a node renders
+//! them once for all readers with the same rights.
 
-use std::collections::BTreeSet;
+use std::time::Duration;
 
-use aegis_answers::governance::{self, ProposalElector};
 use aegis_answers::proposals::{self, Proposal};
-use aegis_answers::{results, votes};
+use aegis_answers::results;
 use aegis_crypto::Digest;
-use aegis_ledger::{AgentId, ProposalNo, Standing};
 use askama::Template;
 use askama::filters::HtmlSafe;
+use jiff::Timestamp;
 
+use super::live::{Live, PageStage, PartsFeed};
+use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
-use crate::numbers::listed_up_to;
+use crate::moment::time_left;
+use crate::numbers::Figures;
 use crate::page::HtmlPage;
 
-/// Larger electorates are not listed, so that a vote with 100,000 electors opens as fast as one with ten.
-const LISTED_MAX: u64 = 60;
-/// The number of names that the page shows.
-const NAMES_SHOWN: usize = 12;
+/// While votes pour in, a page asks for its parts no more often than this.
+const PAUSE: Duration = Duration::from_millis(500);
 /// The number of squares in a row, and the size of a square with its gap.
 const SQUARES: usize = 12;
 const SQUARE: usize = 25;
 
-#[derive(Debug, Template)]
-#[template(path = "progress.html")]
+#[derive(Template)]
+#[template(
+    ext = "html",
+    source = r#"{{ live }}<span id="left" data-part>{{ left }}</span>{{ turnout }}{{ voters }}"#
+)]
 pub(super) struct VotingProgress {
-    id: String,
-    is_open: bool,
+    pub(super) live: Live,
+    /// Says how much time is left.
+    pub(super) left: String,
+    pub(super) turnout: Turnout,
+    pub(super) voters: Voters,
     /// Differs whenever the content differs.
     version: String,
-    turnout: String,
-    quorum: String,
+}
+
+#[derive(Template)]
+#[template(path = "turnout.html")]
+pub(super) struct Turnout {
+    heading: String,
+    quorum: Figures,
     pub(super) quorum_required: u64,
     chart: TurnoutChart,
-    awaited: Option<String>,
     is_hidden: bool,
     /// The votes for and against. Empty for a vote between options.
-    count: Vec<(&'static str, u64)>,
+    count: Vec<(&'static str, Figures)>,
 }
 
 /// A template escapes its own values.
-impl HtmlSafe for VotingProgress {}
+impl HtmlSafe for Turnout {}
 
 /// A square for each elector, or a bar if there are too many.
 #[derive(Debug)]
@@ -81,71 +91,71 @@ impl TurnoutChart {
     }
 }
 
-impl VotingProgress {
-    /// Reads the turnout of a proposal whose voting has opened.
-    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
-        let id = *proposal.proposal_id;
-        let results = read(api, results::OF_PROPOSAL.of(id).stale()).await?;
+impl Turnout {
+    async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
+        let results = read(api, results::OF_PROPOSAL.of(proposal.proposal_id).stale()).await?;
         let (size, count) = (results.electorate_size, &results.results);
-        let voted = count.total_votes;
-        let awaited = match size {
-            ..=LISTED_MAX => awaited(api, id, proposal.state.round).await?,
-            _ => None,
-        };
-        let breakdown = &count.breakdown;
-        let mut progress = Self {
-            id: id.to_string(),
-            is_open: proposal.state.outcome.is_none(),
-            version: String::new(),
-            turnout: format!("{voted} of {size} have voted"),
-            quorum: match count.quorum_required.saturating_sub(voted) {
+        let (voted, heads) = (count.total_votes, count.breakdown);
+        let sides = [
+            ("For", heads.r#for),
+            ("Against", heads.against),
+            ("Abstain", heads.abstain),
+        ];
+        Ok(Self {
+            heading: format!("{voted} of {size} have voted"),
+            quorum: Figures::of(match count.quorum_required.saturating_sub(voted) {
                 0 => "Enough have voted.".to_owned(),
+                _ if !proposal.takes_ballots() => "Too few have voted.".to_owned(),
                 1 => "One more has to vote.".to_owned(),
                 missing => format!("{missing} more have to vote."),
-            },
+            }),
             quorum_required: count.quorum_required,
             chart: TurnoutChart::new(voted, size),
-            awaited,
-            is_hidden: proposal.state.hidden,
+            is_hidden: results.hidden,
             count: match proposal.options().is_empty() {
-                true => vec![
-                    ("For", breakdown.r#for),
-                    ("Against", breakdown.against),
-                    ("Abstain", breakdown.abstain),
-                ],
+                true => sides.map(|(side, votes)| (side, Figures::of(votes))).into(),
                 false => Vec::new(),
             },
-        };
-        let version = Digest::of(format!("{progress:?}")).to_string();
-        progress.version = version.chars().take(16).collect();
-        Ok(progress)
+        })
     }
 }
 
-/// The electors who have not voted in this round.
-async fn awaited(api: &dyn Api, id: ProposalNo, round: u32) -> Result<Option<String>, ApiError> {
-    let electors = governance::ELECTORATE.of(id).with("limit", LISTED_MAX);
-    let electors = read(api, electors.stale()).await?.electors;
-    let votes = read(api, votes::OF_PROPOSAL.of(id).largest_pages().stale()).await?;
-    let votes = votes.votes.into_iter().filter(|vote| vote.round == round);
-    let voters: BTreeSet<AgentId> = votes.map(|vote| vote.voter).collect();
-    let may_vote = |elector: &ProposalElector| {
-        let status = elector.status.as_ref();
-        status.is_none_or(|status| {
-            matches!(
-                status.known(),
-                Some(Standing::Active | Standing::Restricted)
-            )
+impl VotingProgress {
+    /// Reads the progress of a proposal whose voting has opened.
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
+        let is_open = proposal.takes_ballots();
+        let left = match proposal.state.voting_deadline {
+            Some(until) if is_open => time_left(until.timestamp(), Timestamp::now()),
+            _ => "Voting has ended.".to_owned(),
+        };
+        let turnout = Turnout::read(api, proposal).await?;
+        let voters = Voters::read(api, proposal).await?;
+        let stage = format!("{} {is_open}", proposal.state.round);
+        let version = Digest::of(format!("{stage}{left}{turnout}{voters}")).to_string();
+        let version: String = version.chars().take(16).collect();
+        let live = Live {
+            pause: is_open.then_some(PAUSE),
+            feed: Some(PartsFeed {
+                address: format!("/{}/progress", proposal.proposal_id),
+                version: version.clone(),
+            }),
+            stage: Some(PageStage {
+                name: stage,
+                news: "Voting has ended.",
+                link: "See the result",
+            }),
+        };
+        Ok(Self {
+            live,
+            left,
+            turnout,
+            voters,
+            version,
         })
-    };
-    let awaited = electors
-        .iter()
-        .filter(|elector| may_vote(elector) && !voters.contains(&elector.agent_id));
-    let names: Vec<&str> = awaited.map(|elector| elector.agent_id.as_str()).collect();
-    Ok((!names.is_empty()).then(|| listed_up_to(&names, NAMES_SHOWN)))
+    }
 }
 
-/// Renders the turnout alone, for pages that refresh it. Returns its version as well.
+/// Renders the parts alone, for pages that refresh them. Returns their version as well.
 ///
 /// # Errors
 /// The API refuses the request, or voting has not opened.

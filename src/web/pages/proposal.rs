@@ -3,31 +3,33 @@
 use std::collections::BTreeMap;
 
 use aegis_answers::proposals::{self, Proposal, SecretVoting, Voting};
-use aegis_answers::votes::{self, VoteEntry};
 use aegis_answers::{Time, governance};
 use aegis_crypto::{Digest, canonicalize};
 use aegis_explain::results::series_text;
 use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence};
 use aegis_ledger::{ProposalNo, Status, Terms};
 use askama::Template;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
+use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView};
+use super::live::{Live, OFTEN, PageStage, SELDOM};
 use super::progress::VotingProgress;
-use super::text::{TextPart, author_name, own_answer, with_links};
-use crate::api::{Api, ApiError, read, visible_items};
-use crate::moment::{Moment, time_left};
+use super::text::{TextPart, with_links};
+use crate::api::{Api, ApiError, read};
+use crate::moment::Moment;
+use crate::numbers::Figures;
 use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
 use crate::scripts::Script;
 
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";
+const CANNOT_VOTE: &str = "You can read this, but not vote on it";
 /// The maximum depth of nested JSON values in a document.
 const DEPTH_MAX: u8 = 16;
-/// The members of a document that the page shows elsewhere, in words.
-const SHOWN_ELSEWHERE: [&str; 3] = ["title", "description", "justification"];
 
 #[derive(Template)]
 #[template(path = "proposal.html")]
@@ -35,19 +37,24 @@ struct ProposalPage {
     shell: Shell,
     id: String,
     title: String,
-    author: String,
-    /// The deadline, and the time that is left.
-    until: Option<(Moment, String)>,
+    author: Person,
+    /// When voting will open by itself.
+    opens: Option<Moment>,
+    until: Option<Moment>,
     remarks: Vec<String>,
     description: Vec<TextPart>,
     justification: Option<String>,
     own_vote: Option<OwnVoteView>,
-    delegated: Option<String>,
+    /// The member who votes for the reader unless the reader votes.
+    delegate: Option<Person>,
     ballot: Option<BallotView>,
     /// The reason why the reader cannot vote. `None` if there is a ballot.
     no_ballot: Option<NoBallot>,
+    /// `None` unless ballots can be cast.
     progress: Option<VotingProgress>,
-    rules: Vec<String>,
+    /// Refreshes the page while there is no `progress`.
+    waiting: Live,
+    rules: Vec<Figures>,
     /// All members of the document and the terms that are not shown in words, exactly as they are signed.
     signed: Vec<(String, String)>,
     /// The voting digest: it identifies the document and the terms.
@@ -55,15 +62,18 @@ struct ProposalPage {
 }
 
 /// The reader's own vote.
-pub(super) struct OwnVoteView {
-    pub(super) answer: String,
-    pub(super) reason: Option<String>,
-    pub(super) changeable: String,
+struct OwnVoteView {
+    id: String,
+    answer: String,
+    reason: Option<String>,
+    is_final: bool,
 }
 
 struct NoBallot {
     heading: &'static str,
-    detail: String,
+    detail: &'static str,
+    /// The exact reason, in the words of the API.
+    reason: Option<String>,
 }
 
 /// The document and the terms that voters sign.
@@ -104,22 +114,12 @@ struct PolicySettings {
     vote_change: bool,
 }
 
-/// The reader's last vote on a proposal, if there is one.
-pub(super) async fn last_vote(
-    api: &dyn Api,
-    reader: Option<&str>,
-    proposal: &Proposal,
-) -> Result<Option<VoteEntry>, ApiError> {
-    let Some(reader) = reader else {
-        return Ok(None);
-    };
-    let list = votes::OF_AGENT
-        .of(reader)
-        .with("proposal", proposal.proposal_id);
-    let mut votes = visible_items(api, list.largest_pages().stale())
-        .await?
-        .into_iter();
-    Ok(votes.rfind(|vote| vote.round == proposal.state.round))
+/// The description with its links. Empty if it only repeats the title, as `aegis propose` does by default.
+pub(super) fn description(proposal: &Proposal) -> Vec<TextPart> {
+    match proposal.description == proposal.title {
+        true => Vec::new(),
+        false => with_links(&proposal.description),
+    }
 }
 
 pub(super) async fn page(
@@ -127,39 +127,61 @@ pub(super) async fn page(
     shell: Shell,
     proposal: Proposal,
 ) -> Result<HtmlPage, ApiError> {
-    let now = Timestamp::now();
+    let state = &proposal.state;
+    let has_opened = state.voting_opened_at.is_some();
+    let names = Names::read(api, [&proposal.author]).await?;
+    let opens = state
+        .opens_at
+        .filter(|_| !has_opened && state.unopened.is_none());
+    let opens_soon = opens
+        .map(Time::timestamp)
+        .is_some_and(|opens| opens.duration_since(Timestamp::now()) < SignedDuration::from_mins(5));
     let mut page = ProposalPage {
         id: proposal.proposal_id.to_string(),
         title: proposal.title.clone(),
-        author: author_name(&proposal.author),
-        until: None,
+        author: names.of(&proposal.author),
+        opens: opens.map(Moment::from),
+        until: state.voting_deadline.map(Moment::from),
         remarks: remarks(&proposal),
-        description: with_links(&proposal.description),
+        description: description(&proposal),
         justification: proposal.justification.clone(),
         own_vote: None,
-        delegated: None,
+        delegate: None,
         ballot: None,
         no_ballot: None,
         progress: None,
+        waiting: Live {
+            stage: Some(PageStage::new(format!("waits {}", proposal.status))),
+            ..Live::every(if has_opened || opens_soon {
+                OFTEN
+            } else {
+                SELDOM
+            })
+        },
         rules: Vec::new(),
         signed: Vec::new(),
         digest: String::new(),
         shell,
     };
-    if let Some(closed) = proposal.state.secret_round.as_ref().and_then(closed_round) {
+    if let Some(closed) = state.secret_round.as_ref().and_then(closed_round) {
+        page.until = None;
         page.no_ballot = Some(NoBallot {
             heading: "You cannot vote now",
-            detail: sentence(&closed),
+            detail: "This round of voting has ended, and there is no result yet.",
+            reason: Some(sentence(&closed)),
         });
     }
     if proposal.takes_ballots() {
-        let voting = SignedTexts::read(api, *proposal.proposal_id, proposal.state.secret).await?;
+        let voting = SignedTexts::read(api, *proposal.proposal_id, state.secret).await?;
         let progress = VotingProgress::read(api, &proposal).await?;
-        let until = proposal.state.voting_deadline.map(Time::timestamp);
-        page.until = until.map(|until| (Moment(until), time_left(until, now)));
+        let shown_elsewhere: &[&str] = match page.description.is_empty() {
+            true => &["title", "justification"],
+            false => &["title", "description", "justification"],
+        };
         page.digest = voting.digest();
-        page.signed = signed_members(&voting, &SHOWN_ELSEWHERE)?;
-        page.rules = rules(&voting.terms, progress.quorum_required);
+        page.signed = signed_members(&voting, shown_elsewhere)?;
+        let rules = rules(&voting.terms, progress.turnout.quorum_required);
+        page.rules = rules.into_iter().map(Figures::of).collect();
         page.progress = Some(progress);
         page.add_ballot(api, &proposal, &voting.terms).await?;
     }
@@ -184,11 +206,19 @@ impl ProposalPage {
             self.no_ballot = Some(NoBallot {
                 heading: "This browser has no key of yours",
                 detail: "To vote, open this page in the browser in which you joined. Mail programs often have a browser \
-                         of their own: copy the link into yours."
-                    .to_owned(),
+                         of their own: copy the link into yours.",
+                reason: None,
             });
             return Ok(());
         };
+        if self.shell.only_reads() {
+            self.no_ballot = Some(NoBallot {
+                heading: CANNOT_VOTE,
+                detail: "You are a reader in this group. An owner can make you a member who votes.",
+                reason: None,
+            });
+            return Ok(());
+        }
         let asked = governance::ELECTORATE
             .of(proposal.proposal_id)
             .with("agent", &reader);
@@ -196,8 +226,12 @@ impl ProposalPage {
             Ok(found) => found.electors.into_iter().next(),
             Err(error) if error.code == NOT_ELIGIBLE || error.is_hidden() => {
                 self.no_ballot = Some(NoBallot {
-                    heading: "You can read this, but not vote on it",
-                    detail: sentence(&error.detail),
+                    heading: CANNOT_VOTE,
+                    detail: "You are not among those who decide this. Whoever joins after voting has opened takes part \
+                             from the next vote on.",
+                    reason: Some(
+                        sentence(&error.detail.replace(&reader, "this account")).replace('`', ""),
+                    ),
                 });
                 return Ok(());
             }
@@ -207,19 +241,14 @@ impl ProposalPage {
         let vote = last_vote(api, Some(&reader), proposal).await?;
         let is_final = vote.is_some() && !may_change;
         self.own_vote = vote.map(|vote| OwnVoteView {
+            id: vote.vote_id.to_string(),
             answer: own_answer(&vote, proposal),
             reason: vote.justification,
-            changeable: match may_change {
-                true => "You can change it until voting ends.".to_owned(),
-                false => "It is final.".to_owned(),
-            },
+            is_final,
         });
-        if self.own_vote.is_none() {
-            let delegate = elector
-                .as_ref()
-                .and_then(|elector| elector.delegate.as_ref());
-            self.delegated = delegate
-                .map(|delegate| format!("{delegate} votes for you unless you vote yourself."));
+        let delegate = elector.as_ref().and_then(|it| it.delegate.as_ref());
+        if let Some(delegate) = delegate.filter(|_| self.own_vote.is_none()) {
+            self.delegate = Some(Names::read(api, [delegate]).await?.of(delegate));
         }
         if !is_final {
             let credits = elector.map_or(0, |elector| elector.credits);
@@ -232,23 +261,22 @@ impl ProposalPage {
 
 /// Sentences about a proposal's schedule and settings.
 fn remarks(proposal: &Proposal) -> Vec<String> {
-    let opens = match (proposal.status.known(), proposal.state.opens_at) {
-        (Some(Status::Draft), Some(opens)) => Some(format!(
-            "Voting opens at {}.",
-            opens.timestamp().strftime("%Y-%m-%d %H:%M UTC")
-        )),
-        (Some(Status::Draft), None) => Some("Voting has not opened yet.".to_owned()),
-        _ => None,
-    };
+    let is_undated = proposal.status != Status::Voting && proposal.state.opens_at.is_none();
+    let opens = is_undated.then(|| "Voting has not opened yet.".to_owned());
     let unopened = proposal.state.unopened.as_ref();
     let unopened = unopened.map(|reason| format!("Voting could not open: {reason}."));
     let series = proposal.state.series.as_ref();
     let series = series.map(|series| format!("This vote repeats: {}.", series_text(series)));
-    let round = match proposal.state.secret_round.as_ref().and_then(repeated_round) {
+    let round = match proposal
+        .state
+        .secret_round
+        .as_ref()
+        .and_then(repeated_round)
+    {
         Some(why) => Some(sentence(&why)),
         None => (proposal.state.round > 1).then(|| {
             format!(
-                "This is round {}. The last one ended without a decision, so everybody votes again.",
+                "This is round {}, so everybody votes again.",
                 proposal.state.round
             )
         }),
@@ -258,7 +286,7 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         .secret
         .then(|| format!("This vote is {SECRET_VOTE}."));
     let chosen = proposal.has_chosen_electors();
-    let chosen = chosen.then(|| "The author chose the electors.".to_owned());
+    let chosen = chosen.then(|| "The author chose who votes on this.".to_owned());
     [opens, unopened, series, round, chosen, secret]
         .into_iter()
         .flatten()

@@ -1,13 +1,14 @@
 //! The results of a search.
 
 use aegis_answers::Target;
-use aegis_answers::search::{self, FoundAgent, SearchHit, SearchPassage, SearchResults};
+use aegis_answers::search::{self, SearchHit, SearchPassage, SearchResults};
 use askama::Template;
 
-use super::decisions::status_text;
+use super::outcome::StateMark;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::spreadsheet;
@@ -21,7 +22,7 @@ const ROWS_MAX: usize = 10_000;
 struct SearchPage {
     shell: Shell,
     query: String,
-    agents: Vec<FoundAgent>,
+    people: Vec<Person>,
     hits: Vec<FoundText>,
     /// Why nothing was searched, for example because there is no word.
     refusal: Option<String>,
@@ -30,16 +31,19 @@ struct SearchPage {
 }
 
 struct FoundText {
-    status: String,
+    status: StateMark,
     submitted: Moment,
+    /// The voter, if the text is the reason for a vote.
+    voter: Option<Person>,
     hit: SearchHit,
 }
 
-impl From<SearchHit> for FoundText {
-    fn from(hit: SearchHit) -> Self {
+impl FoundText {
+    fn new(hit: SearchHit, names: &Names) -> Self {
         Self {
-            status: status_text(&hit.status),
+            status: StateMark::of(&hit.status),
             submitted: hit.created_at.into(),
+            voter: hit.agent_id.as_ref().map(|id| names.of(id)),
             hit,
         }
     }
@@ -68,12 +72,16 @@ pub(super) async fn page(
     let next = next
         .as_deref()
         .map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
+    let found = agents.iter().map(|agent| &agent.agent_id);
+    let voters = hits.iter().filter_map(|hit| hit.agent_id.as_ref());
+    let names = Names::read(api, found.chain(voters)).await?;
+    let hits = hits.into_iter().map(|hit| FoundText::new(hit, &names));
     let page = SearchPage {
         download: link("/search/results.csv", &[("q", Some(&query))]),
         next,
         refusal,
-        agents,
-        hits: hits.into_iter().map(FoundText::from).collect(),
+        people: agents.iter().map(|it| names.of(&it.agent_id)).collect(),
+        hits: hits.collect(),
         query,
         shell,
     };

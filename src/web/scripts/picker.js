@@ -1,6 +1,7 @@
 // Lets the list of a picker follow what is typed into its search field. The chosen people stay in the list.
 
-import { fetchDocument, pause, showLocalTimes } from './reading.js';
+import { localise } from './locale.js';
+import { pause, requestPage } from './reading.js';
 
 // The search waits for a pause in typing of this length.
 const TYPING_MS = 150;
@@ -20,7 +21,7 @@ function showMatches(picker, found) {
     }
   }
   picker.querySelector('[role=status]')?.replaceChildren(found.querySelector('[role=status]')?.textContent ?? '');
-  showLocalTimes(picker);
+  localise(picker);
 }
 
 for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-picker]'))) {
@@ -30,7 +31,8 @@ for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelec
   search.addEventListener('input', async () => {
     const typed = search.value;
     await pause(TYPING_MS);
-    const found = typed === search.value && await fetchDocument(`/people?person-search=${encodeURIComponent(typed)}`);
+    const answer = typed === search.value && await requestPage(`/people?person-search=${encodeURIComponent(typed)}`);
+    const found = answer && (answer.status === 200 ? answer.response : null);
     document.querySelector('[data-offline]')?.toggleAttribute('hidden', found !== null);
     if (found && typed === search.value) {
       showMatches(picker, found);

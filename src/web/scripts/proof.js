@@ -4,8 +4,11 @@ import { Client } from '../../../clients/js/client.js';
 import { Invalid, Refused, Undecided } from '../../../clients/js/errors.js';
 import { readIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
-import { showState } from './reading.js';
-import { shownText } from './shown.js';
+import { pause, showState } from './reading.js';
+import { differences } from './shown.js';
+
+// While a result has no certificate, the page waits for it again after this time.
+const WAIT_AGAIN_MS = 5_000;
 
 /** @param {HTMLElement} proof */
 async function verifyShown(proof) {
@@ -14,8 +17,12 @@ async function verifyShown(proof) {
   const client = new Client(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
   const { statement, document: text } = decision;
-  const title = document.querySelector('h1')?.textContent;
-  if (statement.outcome !== proof.dataset.outcome || title !== shownText(text?.title)) {
+  // A result shows only some members of the document, and always its title.
+  const shown = Object.entries(text ?? {}).filter(([name]) => (
+    name !== 'options' && document.querySelector(`[data-signed="document.${CSS.escape(name)}"]`)
+  ));
+  const different = differences(document, /** @type {any} */ ({ document: { title: '', ...Object.fromEntries(shown) }, terms: {} }));
+  if (statement.outcome !== proof.dataset.outcome || different.length) {
     return 'wrong';
   }
   const vote = proof.dataset.vote;
@@ -26,12 +33,19 @@ async function verifyShown(proof) {
   return `proven ${known}${vote ? ' counted' : ''}`;
 }
 
-for (const proof of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-proof]'))) {
-  verifyShown(proof).catch((error) => {
-    console.error(error);
+/** @param {HTMLElement} proof */
+async function prove(proof) {
+  try {
+    showState(proof, await verifyShown(proof));
+  } catch (error) {
     if (error instanceof Undecided || (error instanceof Refused && error.code === 'not_certified')) {
-      return 'not-certified';
+      showState(proof, 'not-certified');
+      pause(WAIT_AGAIN_MS).then(() => prove(proof));
+    } else {
+      console.error(error);
+      showState(proof, error instanceof Invalid ? 'wrong' : 'unverified');
     }
-    return error instanceof Invalid ? 'wrong' : 'unverified';
-  }).then((states) => showState(proof, states));
+  }
 }
+
+document.querySelectorAll('[data-proof]').forEach((proof) => prove(/** @type {HTMLElement} */ (proof)));

@@ -75,7 +75,7 @@ function summarise(form) {
   /** @param {string} name @param {string | number} value */
   const fill = (name, value) => {
     for (const output of form.querySelectorAll(`[data-fill="${name}"]`)) {
-      output.textContent = String(value);
+      output.textContent = typeof value === 'number' ? value.toLocaleString(navigator.languages, { numberingSystem: 'latn' }) : value;
     }
   };
   fill('answer', written(answerOf(form)));
@@ -138,6 +138,23 @@ async function cast(form, answer, challenge) {
   return receipt !== undefined;
 }
 
+/** The id of the vote that the page shows as recorded. Empty if there is none. */
+const recordedVote = () => document.getElementById('recorded')?.dataset.vote ?? '';
+
+/**
+ * Says so if the voter has loaded the page again before the vote arrived. The browser's history remembers which vote was
+ * recorded when the sending began.
+ * @param {HTMLFormElement} form
+ */
+function showIfUnsent(form) {
+  const warning = /** @type {HTMLElement | null} */ (form.querySelector('[data-unsent]'));
+  if (warning && history.state?.replaces === recordedVote()) {
+    warning.hidden = false;
+    form.closest('details')?.setAttribute('open', '');
+    warning.focus();
+  }
+}
+
 /** @param {HTMLFormElement} form */
 function enableVoting(form) {
   let isUnsent = false;
@@ -184,6 +201,8 @@ function enableVoting(form) {
     }
     controls.forEach((control) => { control.disabled = true; });
     showState(form, 'sending');
+    form.querySelector('[data-unsent]')?.setAttribute('hidden', '');
+    history.replaceState({ replaces: recordedVote() }, '');
     const isRecorded = await cast(form, answer, challenge);
     controls.forEach((control) => { control.disabled = false; });
     if (isRecorded) {
@@ -192,11 +211,13 @@ function enableVoting(form) {
       history.replaceState(null, '', '#recorded');
       location.reload();
     } else {
+      history.replaceState(null, '');
       challenge?.prepare(answerOf(form));
     }
   });
   changed();
   isUnsent = false;
+  showIfUnsent(form);
 }
 
 document.querySelectorAll('form[data-ballot]').forEach((form) => enableVoting(/** @type {HTMLFormElement} */ (form)));

@@ -1,19 +1,67 @@
-// Somebody approves an action in a browser.
-//
-// usage: node approval.mjs LINK
+// Two people answer requests of `aegis gate` on their phones, and see what became of them.
 
-import { examine, finish, join, openWindow } from './browser.mjs';
+import assert from 'node:assert';
+import { examine, finish } from './browser.mjs';
+import { addAgent, addMember, createSpace, site } from './site.mjs';
 
-const [link] = process.argv.slice(2);
-const page = await openWindow();
-await join(page, link);
-await page.locator('li', { hasText: 'asks for your approval' }).getByRole('link').click();
-await page.getByRole('heading', { name: 'asks to do this, once' }).waitFor();
-console.log(`asked: ${await page.locator('h1').innerText()}`);
-console.log(`arguments: ${JSON.stringify(await page.locator('dt', { hasText: 'arguments' }).first().locator('xpath=following-sibling::dd[1]').innerText())}`);
-await examine(page, 'approval');
-await page.getByRole('button', { name: 'Approve' }).click();
-await page.getByRole('heading', { name: 'You have approved' }).waitFor();
-console.log('answered: You have approved');
-await examine(page, 'approved');
+const PHONE = { width: 375, height: 667 };
+
+const space = await createSpace();
+const [ann, ben, deployer] = await Promise.all([
+  addMember(space, 'Ann Müller'), addMember(space, '李小本'), addAgent(space, 'Deploy robot'),
+]);
+
+/** Asks both. Resolves to the output and the exit code of `aegis gate`. */
+const gate = (title, ...command) => (
+  deployer.run('gate', '--need', '2', '--of', `${ann.id},${ben.id}`, '--title', title, '--', ...command)
+    .then((output) => ({ output, code: 0 }), ({ stdout, code }) => ({ output: stdout.trim(), code }))
+);
+
+async function openRequest({ page }, title) {
+  await page.setViewportSize(PHONE);
+  const link = page.locator('li', { hasText: 'Deploy robot asks for your approval' }).getByRole('link', { name: title });
+  do await page.goto(site); while (!await link.isVisible());
+  await link.click();
+  await page.getByRole('heading', { name: 'Deploy robot asks to do this, once' }).waitFor();
+}
+
+async function approve({ page }) {
+  await page.getByRole('button', { name: 'Approve' }).click();
+  await page.getByRole('heading', { name: 'You have approved' }).waitFor();
+}
+
+const deployed = gate('Deploy the shop', '/bin/echo', 'a b', '<b>');
+await openRequest(ann, 'Deploy the shop');
+const action = await ann.page.getByRole('region', { name: 'What is approved' }).innerText();
+assert.match(action, /^\/bin\/echo 'a b' '<b>'\n.*Machine/s);
+assert.doesNotMatch(action, /PATH/);
+const button = await ann.page.getByRole('button', { name: 'Approve' }).boundingBox();
+assert(button.y < 1.25 * PHONE.height, `Approve is ${button.y} pixels down`);
+await examine(ann.page, 'approval');
+await approve(ann);
+await ann.page.getByText('1 of 2 approvals so far').waitFor();
+
+// Ann's page follows the request without a reload.
+await openRequest(ben, 'Deploy the shop');
+await approve(ben);
+assert.deepEqual(await deployed, { output: 'a b <b>', code: 0 });
+await ann.page.getByText('Deploy robot reports: The command ended with exit code 0.').waitFor();
+await ann.page.locator('#approvers').getByText('李小本 approved').waitFor();
+assert(await ann.page.getByText('Refuse', { exact: true }).isHidden());
+await ann.page.getByRole('link', { name: 'See the proof' }).click();
+await ann.page.getByText('Your vote was counted').waitFor();
+await examine(ann.page, 'approved');
+
+// Taking an approval back is a refusal, and needs a second step.
+const refused = gate('Drop the database', '/bin/echo', 'dropped');
+await openRequest(ann, 'Drop the database');
+await approve(ann);
+const confirm = ann.page.getByRole('button', { name: 'Yes, refuse' });
+assert(await confirm.isHidden());
+await ann.page.getByText('Refuse', { exact: true }).click();
+await examine(ann.page, 'refusing');
+await confirm.click();
+await ann.page.getByRole('heading', { name: 'You have refused' }).waitFor();
+assert.deepEqual(await refused, { output: '', code: 120 });
+await ann.page.getByText('It cannot be approved any more.').waitFor();
 await finish();

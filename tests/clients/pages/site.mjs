@@ -39,6 +39,16 @@ export async function addMember(space, name, { role, ...windowOptions } = {}) {
   return { id, name, page };
 }
 
+/** Registers a member who uses the command line, which is cheaper than a window. `run` runs a command as that member. */
+export async function addAgent(space, name) {
+  const local = randomBytes(8).toString('hex');
+  const key = `${local}.pem`;
+  const registered = await aegis('agent', 'register', local, '--space', space, '--name', name, '--key', key, '--json');
+  const id = JSON.parse(registered).agent_id;
+  const env = { ...process.env, AEGIS_AGENT: id, AEGIS_KEY_FILE: key, AEGIS_SPACE: space };
+  return { id, name, run: async (...words) => (await promisify(execFile)(binary, words, { env })).stdout.trim() };
+}
+
 function decoded(text, encoding) {
   if (encoding === 'base64') return Buffer.from(text, 'base64').toString();
   if (encoding !== 'quoted-printable') return text;

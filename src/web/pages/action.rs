@@ -1,0 +1,118 @@
+//! The action that approvers are asked to approve.
+
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_explain::approval::{COMMAND, command_line, named, word};
+use aegis_explain::capitalised;
+use askama::Template;
+use askama::filters::HtmlSafe;
+use serde_json::{Map, Value};
+
+/// The long fields of a command. Fields that `aegis gate` does not write are never folded.
+const FOLDED: [&str; 5] = [
+    "private_copy",
+    "files",
+    "found_at",
+    "secret_environment",
+    "environment",
+];
+
+/// An action as pairs of a name and a value.
+#[derive(Debug, Default, PartialEq, Eq, Template)]
+#[template(path = "action.html")]
+pub(super) struct ActionView {
+    /// The program with its arguments, if the action is a command.
+    pub(super) command: Option<String>,
+    shown: Vec<(String, String)>,
+    folded: Vec<(String, String)>,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for ActionView {}
+
+impl ActionView {
+    pub(super) fn new(approval: &ApprovalDetails) -> Self {
+        match approval.action_fields() {
+            Ok(fields) => Self::of(fields),
+            // A number can be too large to parse. The approvers then see the exact text.
+            Err(_) => Self {
+                shown: vec![("Action".to_owned(), approval.action.get().to_owned())],
+                ..Self::default()
+            },
+        }
+    }
+
+    fn of(mut fields: Map<String, Value>) -> Self {
+        let mut view = Self {
+            command: command_line(&fields),
+            ..Self::default()
+        };
+        for (name, label) in COMMAND.iter().filter(|_| view.command.is_some()) {
+            let list = match FOLDED.contains(name) {
+                true => &mut view.folded,
+                false => &mut view.shown,
+            };
+            let value = fields.remove(*name);
+            let value = value.filter(|_| !["program", "arguments"].contains(name));
+            list.extend(value.map(|value| (capitalised(label), written(&value))));
+        }
+        let others = fields.iter();
+        view.shown
+            .extend(others.map(|(name, value)| (named(name), written(value))));
+        view
+    }
+}
+
+/// Writes a text as it is, a list as for a shell, and an object with a line for each field.
+fn written(value: &Value) -> String {
+    let (parts, separator): (Vec<String>, _) = match value {
+        Value::String(text) => return text.clone(),
+        Value::Array(items) if !items.is_empty() => (items.iter().map(word).collect(), " "),
+        Value::Object(fields) if !fields.is_empty() => {
+            let line = |(name, value): (&String, _)| format!("{}: {}", named(name), word(value));
+            (fields.iter().map(line).collect(), "\n")
+        }
+        other => return other.to_string(),
+    };
+    parts.join(separator)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn view(action: &Value) -> ActionView {
+        ActionView::of(action.as_object().unwrap().clone())
+    }
+
+    fn pairs(pairs: &[(&str, &str)]) -> Vec<(String, String)> {
+        let owned = |&(name, value): &(&str, &str)| (name.to_owned(), value.to_owned());
+        pairs.iter().map(owned).collect()
+    }
+
+    #[test]
+    fn only_the_long_fields_of_a_command_are_folded() {
+        let action = json!({
+            "environment": {"STAGE": "x\nPATH: /"}, "arguments": ["a b", "c"], "program": "./deploy",
+            "machine": "build-7", "not_fixed": ["prod.db"], "pay": 100,
+        });
+        let expected = ActionView {
+            command: Some("./deploy 'a b' c".to_owned()),
+            shown: pairs(&[
+                ("Machine", "build-7"),
+                ("May change", "prod.db"),
+                ("pay", "100"),
+            ]),
+            folded: pairs(&[("Environment", r"STAGE: $'x\nPATH: /'")]),
+        };
+        assert_eq!(view(&action), expected);
+    }
+
+    #[test]
+    fn nothing_is_folded_in_other_actions() {
+        let view = view(&json!({"files": ["a"], "program": 1}));
+        assert_eq!(view.shown, pairs(&[("files", "a"), ("program", "1")]));
+        assert!(view.command.is_none() && view.folded.is_empty());
+    }
+}

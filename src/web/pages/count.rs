@@ -1,0 +1,364 @@
+//! The count of a vote that has ended: a table, a chart for run-offs, and sentences about them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_answers::proposals::{self, DocumentOption, Proposal};
+use aegis_answers::results::{self, ProposalResults};
+use aegis_answers::{governance, votes};
+use aegis_explain::results::{
+    DecidingShares, given_keys, percent, percent_beside, quorum, why_left_out, withheld,
+};
+use aegis_explain::{Figure, FigureColumn, FigureTable, Funding, OptionCount, SECRET_VOTE};
+use aegis_ledger::AgentId;
+use aegis_ledger::count::OptionNo;
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+use super::answer::option_name;
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
+use crate::chart::FlowChart;
+use crate::numbers::Figures;
+use crate::page::HtmlPage;
+use crate::people::{Names, Person};
+use crate::spreadsheet;
+
+/// The most voters that are listed because their ballots are left out.
+const LEFT_OUT_SHOWN: usize = 50;
+/// The result of a budget has no votes for options that are not funded. A page counts them in votes up to this size.
+const COUNTED_HERE_MAX: u64 = 500;
+const VOTES: &str = "Votes";
+
+/// The figures of a vote.
+pub(super) struct VoteCount {
+    pub(super) results: ProposalResults,
+    /// `None` if the vote has no options, its answers are hidden, or this version does not know its method.
+    by_option: Option<OptionCount>,
+    /// The ids and the names of the options, in the order of the count.
+    ids: Vec<String>,
+    names: Vec<String>,
+}
+
+impl VoteCount {
+    /// Returns `None` if voting never opened.
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Option<Self>, ApiError> {
+        if proposal.state.electorate_size.is_none() {
+            return Ok(None);
+        }
+        let results = read(api, results::OF_PROPOSAL.of(proposal.proposal_id).stale()).await?;
+        let full = results.options_result();
+        let full = full.map_err(|error| ApiError::unreadable("the result of a vote", &error))?;
+        let full = full.filter(|_| withheld(&results).is_none());
+        let options = full.iter().flat_map(|full| &full.rules.options);
+        let ids: Vec<String> = options.map(|option| option.id.clone()).collect();
+        let names = proposal.option_names();
+        let names = ids.iter().map(|id| option_name(&names, id).to_owned());
+        Ok(Some(Self {
+            by_option: full.and_then(|full| OptionCount::read(&full.count).ok()),
+            names: names.collect(),
+            ids,
+            results,
+        }))
+    }
+
+    /// The names of the funded options. `None` unless the vote shares a budget.
+    pub(super) fn funded(&self) -> Option<Vec<&str>> {
+        let OptionCount::Funded(funding) = self.by_option.as_ref()? else {
+            return None;
+        };
+        Some(self.names_of(|option| funding.supporters(option).is_some()))
+    }
+
+    /// The names of the options that were tied for the first place.
+    pub(super) fn tied(&self) -> Vec<&str> {
+        let tied = self.by_option.as_ref().map(OptionCount::tied_leaders);
+        self.names_of(|option| tied.is_some_and(|tied| tied.contains(&option)))
+    }
+
+    fn names_of(&self, is_wanted: impl Fn(OptionNo) -> bool) -> Vec<&str> {
+        let options = (0..).map(OptionNo).zip(&self.names);
+        let wanted = options.filter(|(option, _)| is_wanted(*option));
+        wanted.map(|(_, name)| name.as_str()).collect()
+    }
+
+    fn has_sides(&self) -> bool {
+        self.results.full_result.is_none() && withheld(&self.results).is_none()
+    }
+
+    /// The votes for and against and the abstentions, with a share for each.
+    fn sides(&self, heading: &str, shares: [Option<String>; 3]) -> FigureTable {
+        let heads = self.results.results.breakdown;
+        let heads = [heads.r#for, heads.against, heads.abstain];
+        FigureTable {
+            heading: "Answer",
+            rows: ["For", "Against", "Abstain"].map(str::to_owned).into(),
+            columns: vec![column(VOTES, heads.map(Some)), column(heading, shares)],
+        }
+    }
+
+    /// The sides with the shares that are compared with the threshold.
+    fn deciding_sides(&self) -> CountTable {
+        let shares = DecidingShares::of(&self.results);
+        let heading = match shares.is_some_and(|shares| shares.is_weighted) {
+            true => "Share by weight",
+            false => "Share",
+        };
+        let threshold = self.results.threshold.0;
+        let written = |share| percent_beside(share, threshold);
+        let cells = shares.map(|shares| {
+            let abstain = shares.abstain.map(percent);
+            [
+                Some(written(shares.favour)),
+                Some(written(shares.against)),
+                abstain,
+            ]
+        });
+        CountTable::new(self.sides(heading, cells.unwrap_or_default()), Some(1))
+    }
+
+    /// All options of a budget, the funded ones first. `approvals` are the votes of the others, if they are known.
+    fn budget(
+        &self,
+        proposal: &Proposal,
+        funding: &Funding,
+        approvals: Option<&BTreeMap<String, u64>>,
+    ) -> CountTable {
+        let cost = |id: &str| {
+            proposal.options().iter().find_map(|option| match option {
+                DocumentOption::Costly { cost, .. } if option.id() == id => Some(*cost),
+                _ => None,
+            })
+        };
+        let options = (0..).map(OptionNo).zip(self.ids.iter().zip(&self.names));
+        let options = options.map(|(option, (id, name))| {
+            let funded = funding.supporters(option);
+            let counted = approvals.map(|approvals| approvals.get(id).copied().unwrap_or(0));
+            (funded.is_some(), funded.or(counted), name, cost(id))
+        });
+        let mut options: Vec<_> = options.collect();
+        options.sort_by_key(|(is_funded, votes, ..)| std::cmp::Reverse((*is_funded, *votes)));
+        let yes_or_no = |is_funded| Some(if is_funded { "Yes" } else { "No" });
+        let table = FigureTable {
+            heading: "Option",
+            rows: options.iter().map(|option| option.2.clone()).collect(),
+            columns: vec![
+                column(VOTES, options.iter().map(|option| option.1)),
+                column("Cost", options.iter().map(|option| option.3)),
+                column("Funded", options.iter().map(|option| yes_or_no(option.0))),
+            ],
+        };
+        CountTable::new(table, approvals.map(|_| 0))
+    }
+}
+
+fn column<T: ToString>(heading: &str, cells: impl IntoIterator<Item = Option<T>>) -> FigureColumn {
+    let figure = |value: T| Figure {
+        value: value.to_string(),
+        gained: None,
+    };
+    FigureColumn {
+        heading: heading.to_owned(),
+        cells: cells.into_iter().map(|cell| cell.map(figure)).collect(),
+    }
+}
+
+/// The count as a page shows it.
+#[derive(Template)]
+#[template(path = "count.html")]
+pub(super) struct CountView {
+    /// Tells the table of this count from others on the page.
+    id: String,
+    table: Option<CountTable>,
+    /// Sentences that name options.
+    conclusions: Vec<String>,
+    sentences: Vec<Figures>,
+    left_out: Vec<(Person, &'static str)>,
+    left_out_count: u64,
+    pub(super) flow: Option<FlowChart>,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for CountView {}
+
+impl CountView {
+    pub(super) async fn read(
+        api: &dyn Api,
+        proposal: &Proposal,
+        count: &VoteCount,
+    ) -> Result<Self, ApiError> {
+        let results = &count.results;
+        let left_out = left_out(api, proposal, results).await?;
+        let names = Names::read(api, left_out.keys().take(LEFT_OUT_SHOWN)).await?;
+        let shown = left_out.iter().take(LEFT_OUT_SHOWN);
+        let mut view = Self {
+            id: proposal.proposal_id.to_string(),
+            table: count.has_sides().then(|| count.deciding_sides()),
+            conclusions: Vec::new(),
+            sentences: Vec::new(),
+            left_out: shown.map(|(id, why)| (names.of(id), *why)).collect(),
+            left_out_count: results.results.excluded,
+            flow: None,
+        };
+        let mut sentences = Vec::from_iter(withheld(results));
+        match &count.by_option {
+            None => {}
+            Some(OptionCount::Funded(funding)) => {
+                let approvals = approvals(api, results, &left_out).await?;
+                view.table = Some(count.budget(proposal, funding, approvals.as_ref()));
+                sentences.push(format!(
+                    "{} Every voter has a share of it, and an option is funded only if its supporters can still pay \
+                     for it.",
+                    funding.left()
+                ));
+                if approvals.is_none() {
+                    sentences.push("Only the votes of funded options are shown.".to_owned());
+                }
+            }
+            Some(by_option) => {
+                let sheet = by_option.sheet(&count.names);
+                let has_bars = matches!(by_option, OptionCount::Totals(_));
+                view.table = Some(CountTable::new(sheet.table, has_bars.then_some(0)));
+                view.conclusions = [sheet.conclusion, sheet.notes].concat();
+                if let OptionCount::Runoff(runoff) = by_option {
+                    view.flow = FlowChart::new(runoff, &count.names);
+                }
+            }
+        }
+        let abstained = results.results.breakdown.abstain;
+        let has_row = count.has_sides() || abstained == 0;
+        let more = [
+            Some(quorum(results).replace("elector", "voter")),
+            (!has_row).then(|| format!("{abstained} abstained.")),
+            results
+                .secret
+                .then(|| format!("The vote was {SECRET_VOTE}.")),
+            given_keys(results),
+        ];
+        let sentences = sentences.into_iter().chain(more.into_iter().flatten());
+        view.sentences = sentences.map(Figures::of).collect();
+        Ok(view)
+    }
+
+    pub(super) const fn has_table(&self) -> bool {
+        self.table.is_some()
+    }
+}
+
+/// The voters whose ballots count only for the quorum, each with the reason.
+async fn left_out(
+    api: &dyn Api,
+    proposal: &Proposal,
+    results: &ProposalResults,
+) -> Result<BTreeMap<AgentId, &'static str>, ApiError> {
+    if results.results.excluded == 0 {
+        return Ok(BTreeMap::new());
+    }
+    let list = governance::EVIDENCE.of(proposal.proposal_id);
+    let evidence = visible_items(api, list.largest_pages().stale()).await?;
+    let evidence = evidence.into_iter();
+    let excluding = evidence.filter(|piece| piece.excludes && piece.round == proposal.state.round);
+    Ok(excluding
+        .map(|piece| (piece.agent, why_left_out(&piece.kind)))
+        .collect())
+}
+
+/// Counts how many voters approve each option, also through a delegate. Returns `None` unless it can read all ballots
+/// with a single request.
+async fn approvals(
+    api: &dyn Api,
+    results: &ProposalResults,
+    left_out: &BTreeMap<AgentId, &'static str>,
+) -> Result<Option<BTreeMap<String, u64>>, ApiError> {
+    if results.electorate_size > COUNTED_HERE_MAX {
+        return Ok(None);
+    }
+    let id = results.proposal_id;
+    let Some(cast) = read_if_visible(api, votes::CURRENT.of(id).largest_pages().stale()).await?
+    else {
+        return Ok(None);
+    };
+    let absent = visible_items(api, votes::NON_VOTERS.of(id).largest_pages().stale()).await?;
+    let delegates = absent.iter().filter_map(|it| it.counted_through.as_ref());
+    let voters: Vec<&AgentId> = delegates
+        .chain(cast.votes.iter().map(|vote| &vote.voter))
+        .collect();
+    if u64::try_from(voters.len()) != Ok(results.results.total_votes) {
+        return Ok(None);
+    }
+    let ballots = cast.votes.iter();
+    let ballots: BTreeMap<_, _> = ballots.map(|vote| (&vote.voter, vote)).collect();
+    let counted = voters.iter().filter(|voter| !left_out.contains_key(voter));
+    let mut approvals = BTreeMap::new();
+    for vote in counted.filter_map(|voter| ballots.get(voter)) {
+        let approved: BTreeSet<_> = vote.approvals.iter().flatten().chain(&vote.vote).collect();
+        for option in approved {
+            *approvals.entry(option.clone()).or_default() += 1;
+        }
+    }
+    Ok(Some(approvals))
+}
+
+/// A table of figures, row by row.
+struct CountTable {
+    heading: &'static str,
+    columns: Vec<String>,
+    rows: Vec<CountRow>,
+}
+
+struct CountRow {
+    name: String,
+    /// The length of the row's bar in percent, if it has one.
+    bar: Option<String>,
+    cells: Vec<Figures>,
+}
+
+impl CountTable {
+    /// `bars` is the index of the column whose figures are also drawn as bars.
+    fn new(table: FigureTable, bars: Option<usize>) -> Self {
+        let length = |place: usize| {
+            let figure = table.columns.get(bars?)?.cells.get(place)?.as_ref()?;
+            figure.value.trim_end_matches(" %").parse::<f64>().ok()
+        };
+        let lengths = (0..table.rows.len()).filter_map(length);
+        let longest = lengths.fold(f64::MIN_POSITIVE, f64::max);
+        let rows = table.rows.iter().enumerate().map(|(place, name)| {
+            let cells = table.columns.iter().map(|column| {
+                let figure = column.cells.get(place).and_then(Option::as_ref);
+                figure.map_or_else(Figures::default, |figure| match &figure.gained {
+                    None => Figures::of(&figure.value),
+                    Some(gained) => Figures::of(format!("{} (+{gained})", figure.value)),
+                })
+            });
+            CountRow {
+                name: name.clone(),
+                bar: length(place).map(|length| format!("{:.0}", length / longest * 100.0)),
+                cells: cells.collect(),
+            }
+        });
+        Self {
+            heading: table.heading,
+            rows: rows.collect(),
+            columns: table.columns.into_iter().map(|it| it.heading).collect(),
+        }
+    }
+}
+
+/// The count as a file for spreadsheet programs.
+pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    let count = VoteCount::read(api, &proposal).await?;
+    let table = count.and_then(|count| match &count.by_option {
+        Some(by_option) => Some(by_option.sheet(&count.names).table),
+        None => count.has_sides().then(|| {
+            let shares = count.results.results.weighted_results;
+            let shares = [shares.r#for, shares.against, shares.abstain];
+            let shares = shares.map(|share| Some(percent(share.0)));
+            count.sides("Share of the voting power", shares)
+        }),
+    });
+    let table = table.ok_or_else(|| ApiError {
+        status: 404,
+        code: "hidden".to_owned(),
+        detail: "this vote has no count that can be shown".to_owned(),
+    })?;
+    Ok(HtmlPage::csv(spreadsheet::csv(&table)))
+}

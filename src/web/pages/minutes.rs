@@ -1,0 +1,198 @@
+//! The minutes: all decisions of a day or a period on one page, for printing.
+
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results;
+use aegis_ledger::{ProposalNo, ProposalType};
+use askama::Template;
+use jiff::civil::Date;
+use jiff::tz::{Offset, TimeZone};
+use jiff::{Timestamp, ToSpan as _};
+
+use super::count::{CountView, VoteCount};
+use super::outcome::Headline;
+use super::proposal::description;
+use super::text::TextPart;
+use crate::api::{Api, ApiError, read};
+use crate::moment::Moment;
+use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
+use crate::request::{BrowserRequest, link};
+use crate::scripts::Script;
+
+/// The most decisions on a page.
+const SHOWN: usize = 50;
+/// The most pages of the list of decisions that are read to find those of a period.
+const READS_MAX: usize = 100;
+/// Without dates, the minutes go back this many days.
+const DAYS_DEFAULT: i64 = 30;
+
+#[derive(Template)]
+#[template(path = "minutes.html")]
+struct MinutesPage {
+    shell: Shell,
+    period: Period,
+    items: Vec<MinutesItem>,
+    /// The address of the page with earlier decisions, if there may be any.
+    earlier: Option<String>,
+}
+
+struct MinutesItem {
+    id: ProposalNo,
+    title: String,
+    author: Person,
+    closed_at: Option<Moment>,
+    headline: Headline,
+    description: Vec<TextPart>,
+    count: CountView,
+    is_certified: bool,
+}
+
+/// Whole days in the reader's time zone.
+#[derive(Debug, PartialEq, Eq)]
+struct Period {
+    from: Date,
+    to: Date,
+    /// The distance of the reader's clock from UTC.
+    offset: Offset,
+}
+
+impl Period {
+    /// Reads the fields of the form. An empty or invalid field gets its default.
+    fn parse(request: &BrowserRequest<'_>, now: Timestamp) -> Self {
+        let seconds = request.parameter("offset").and_then(|it| it.parse().ok());
+        let offset = seconds.and_then(|seconds| Offset::from_seconds(seconds).ok());
+        let offset = offset.unwrap_or(Offset::UTC);
+        let date = |name| request.parameter(name)?.parse::<Date>().ok();
+        let to = date("to").unwrap_or_else(|| TimeZone::fixed(offset).to_datetime(now).date());
+        let from = date("from").unwrap_or_else(|| to.saturating_sub(DAYS_DEFAULT.days()));
+        Self {
+            from: from.min(to),
+            to: from.max(to),
+            offset,
+        }
+    }
+
+    fn day_of(&self, time: Timestamp) -> Date {
+        self.offset.to_datetime(time).date()
+    }
+}
+
+/// Finds the proposals that had a closing in a period, the last one first. Returns the cursor at which to go on as well.
+async fn closed_in(
+    api: &dyn Api,
+    period: &Period,
+    mut cursor: Option<String>,
+) -> Result<(Vec<ProposalNo>, Option<String>), ApiError> {
+    let mut found = Vec::new();
+    for _ in 0..READS_MAX {
+        let list = results::DECISIONS
+            .target()
+            .with("limit", SHOWN - found.len());
+        let page = read(api, list.with_some("cursor", cursor).stale()).await?;
+        for decision in page.decisions {
+            let day = period.day_of(decision.closed_at.timestamp());
+            if day < period.from {
+                return Ok((found, None));
+            }
+            if day <= period.to && !found.contains(&*decision.proposal_id) {
+                found.push(*decision.proposal_id);
+            }
+        }
+        cursor = page.next_cursor;
+        if cursor.is_none() || found.len() == SHOWN {
+            break;
+        }
+    }
+    Ok((found, cursor))
+}
+
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let period = Period::parse(request, Timestamp::now());
+    let (ids, cursor) = closed_in(api, &period, request.parameter("cursor")).await?;
+    let mut decided: Vec<Proposal> = Vec::new();
+    for id in ids.into_iter().rev() {
+        let proposal = read(api, proposals::READ.of(id).stale()).await?;
+        // A proposal with several rounds belongs to the day of its last one.
+        let day = proposal
+            .state
+            .closed_at
+            .map(|at| period.day_of(at.timestamp()));
+        if proposal.r#type != ProposalType::Approval && day.is_some_and(|day| day <= period.to) {
+            decided.push(proposal);
+        }
+    }
+    let names = Names::read(api, decided.iter().map(|proposal| &proposal.author)).await?;
+    let mut items = Vec::new();
+    for proposal in decided {
+        let Some(count) = VoteCount::read(api, &proposal).await? else {
+            continue;
+        };
+        items.push(MinutesItem {
+            id: *proposal.proposal_id,
+            author: names.of(&proposal.author),
+            closed_at: proposal.state.closed_at.map(Moment::from),
+            headline: Headline::new(&proposal, Some(&count)),
+            description: description(&proposal),
+            count: CountView::read(api, &proposal, &count).await?,
+            is_certified: proposal.state.certified,
+            title: proposal.core.title,
+        });
+    }
+    let earlier = cursor.map(|cursor| {
+        let (from, to) = (period.from.to_string(), period.to.to_string());
+        let offset = period.offset.seconds().to_string();
+        let fields = [
+            ("from", &from),
+            ("to", &to),
+            ("offset", &offset),
+            ("cursor", &cursor),
+        ];
+        link(
+            "/minutes",
+            &fields.map(|(name, value)| (name, Some(value.as_str()))),
+        )
+    });
+    let page = MinutesPage {
+        shell,
+        period,
+        items,
+        earlier,
+    };
+    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::civil::date;
+
+    use super::*;
+
+    fn period(query: &str) -> Period {
+        let request = BrowserRequest {
+            path: "minutes",
+            query,
+            reader: None,
+            signs: false,
+            form: None,
+        };
+        Period::parse(&request, "2027-03-31T23:30:00Z".parse().unwrap())
+    }
+
+    #[test]
+    fn a_period_has_the_days_of_the_readers_time_zone() {
+        let dates = |query| (period(query).from, period(query).to);
+        assert_eq!(dates(""), (date(2027, 3, 1), date(2027, 3, 31)));
+        assert_eq!(
+            dates("offset=7200&from=x"),
+            (date(2027, 3, 2), date(2027, 4, 1))
+        );
+        assert_eq!(
+            dates("from=2027-02-01&to=2027-01-01&offset=999999"),
+            (date(2027, 1, 1), date(2027, 2, 1))
+        );
+    }
+}

@@ -1,0 +1,238 @@
+//! Says in a few words where a proposal stands, and how it ended.
+
+use std::fmt::Display;
+
+use aegis_answers::proposals::Proposal;
+use aegis_answers::{Extensible, Time};
+use aegis_explain::results::{support, tie};
+use aegis_explain::{capitalised, sentence};
+use aegis_ledger::{Method, Outcome, ProposalType, Status};
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+use super::answer::option_name;
+use super::count::VoteCount;
+use crate::api::{Api, ApiError};
+use crate::moment::Moment;
+use crate::numbers::{Figures, listed};
+use crate::people::{Names, Person};
+
+/// A state as a shape and a word.
+#[derive(Clone, Debug, Template)]
+#[template(
+    ext = "html",
+    source = r#"<span class="{{ class }}">{{ words }}</span>"#
+)]
+pub(super) struct StateMark {
+    class: &'static str,
+    words: String,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for StateMark {}
+
+impl StateMark {
+    pub(super) fn good(words: impl Into<String>) -> Self {
+        Self::new("is", words)
+    }
+
+    pub(super) fn bad(words: impl Into<String>) -> Self {
+        Self::new("is no", words)
+    }
+
+    pub(super) fn waiting(words: impl Into<String>) -> Self {
+        Self::new("is off", words)
+    }
+
+    fn doubtful(words: impl Into<String>) -> Self {
+        Self::new("is late", words)
+    }
+
+    fn new(class: &'static str, words: impl Into<String>) -> Self {
+        let words = words.into();
+        Self { class, words }
+    }
+
+    /// Names a status as members would. The steps after an approval are all "Approved" to them.
+    pub(super) fn of(status: &Extensible<Status>) -> Self {
+        match status.known() {
+            Some(Status::Draft | Status::Review) => Self::waiting("Not open yet"),
+            Some(Status::Voting) => Self::waiting("Open"),
+            Some(
+                Status::Approved
+                | Status::Implementation
+                | Status::Executed
+                | Status::Monitoring
+                | Status::Closed,
+            ) => Self::good("Approved"),
+            Some(Status::Appealed) => Self::doubtful("Approved, under appeal"),
+            Some(Status::Escalated) => Self::doubtful("With the arbiter"),
+            Some(Status::Halted) => Self::doubtful("Stopped for review"),
+            Some(Status::NoConsensus) => Self::bad("No decision"),
+            Some(Status::Expired) => Self::bad("Never opened"),
+            Some(Status::Rejected | Status::NoQuorum | Status::Cancelled) | None => {
+                Self::bad(status_text(status))
+            }
+        }
+    }
+}
+
+/// Writes a status like `no_quorum` for people.
+pub(super) fn status_text(status: impl Display) -> String {
+    capitalised(&status.to_string().replace('_', " "))
+}
+
+/// The outcome at the top of a result.
+#[derive(Template)]
+#[template(
+    ext = "html",
+    source = r#"<p class="outcome">{{ mark }}</p>
+{%- if !options.is_empty() || !why.is_empty() %}<p>{{ options }}{% for sentence in why %} {{ sentence }}{% endfor %}</p>{% endif %}"#
+)]
+pub(super) struct Headline {
+    mark: StateMark,
+    /// A sentence that names options.
+    options: String,
+    why: Vec<Figures>,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Headline {}
+
+impl Headline {
+    /// `count` is `None` if voting never opened.
+    pub(super) fn new(proposal: &Proposal, count: Option<&VoteCount>) -> Self {
+        let mut mark = StateMark::of(&proposal.status);
+        let mut options = String::new();
+        let is_appealed = proposal.status == Status::Appealed;
+        if let Some((words, more)) = chosen(proposal, count) {
+            options = more;
+            match proposal.status.known() {
+                Some(Status::Cancelled) => options.clear(),
+                _ if is_appealed => mark.words = format!("{words}, under appeal"),
+                _ => mark.words = words,
+            }
+        }
+        let why = why(proposal, count).into_iter();
+        Self {
+            mark,
+            options,
+            why: why.map(|why| Figures::of(sentence(&why))).collect(),
+        }
+    }
+}
+
+/// Says which options an approved vote has chosen: in a few words, and in a sentence if there is more to say.
+fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, String)> {
+    if outcome_of(proposal) != Some(Outcome::Approved) {
+        return None;
+    }
+    if let Some(funded) = count.and_then(VoteCount::funded) {
+        let words = format!("{} of {} funded", funded.len(), proposal.options().len());
+        return Some((words, format!("Funded: {}.", listed(&funded))));
+    }
+    let names = proposal.option_names();
+    let winner = option_name(&names, proposal.state.winner.as_ref()?.as_str());
+    let tied = count.map(VoteCount::tied).unwrap_or_default();
+    Some(match tied.is_empty() {
+        true => (format!("{winner} wins"), String::new()),
+        false => (
+            format!("Tie between {}", listed(&tied)),
+            format!("By the rule for ties, {winner} wins."),
+        ),
+    })
+}
+
+fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
+    proposal.state.outcome.as_ref()?.known()
+}
+
+fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<String> {
+    let outcome = outcome_of(proposal);
+    let reason = match outcome {
+        Some(Outcome::NoQuorum) => "too few have voted",
+        Some(Outcome::Escalated) => "the vote did not decide, so an arbiter does",
+        Some(Outcome::Halted) => "too many votes are in doubt, so an administrator reviews them",
+        Some(Outcome::Expired) => "the time was over before voting opened",
+        Some(Outcome::Contested) => "the count has left out votes",
+        Some(Outcome::Approved) if proposal.status == Status::Cancelled => "it was approved first",
+        Some(Outcome::Approved | Outcome::Rejected | Outcome::NoConsensus) => {
+            let results = count.map(|count| &count.results);
+            let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());
+            let tie = sides.and_then(|results| tie(results, outcome));
+            let tie = tie.map(|tie| tie.replace('`', ""));
+            return sides.map(support).into_iter().chain(tie).collect();
+        }
+        _ => return Vec::new(),
+    };
+    vec![reason.to_owned()]
+}
+
+/// A proposal in a list.
+#[derive(Template)]
+#[template(path = "proposal-row.html")]
+pub(super) struct ProposalRow {
+    id: String,
+    title: String,
+    author: Person,
+    mark: StateMark,
+    /// A time, and the word before it.
+    at: Option<(&'static str, Moment)>,
+    summary: String,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for ProposalRow {}
+
+impl ProposalRow {
+    pub(super) async fn read_all(
+        api: &dyn Api,
+        proposals: Vec<Proposal>,
+    ) -> Result<Vec<Self>, ApiError> {
+        let names = Names::read(api, proposals.iter().map(|proposal| &proposal.author)).await?;
+        let mut rows = Vec::with_capacity(proposals.len());
+        for proposal in proposals {
+            // Only the full result says what a budget has funded.
+            let is_funded = proposal.method == Method::Budget
+                && outcome_of(&proposal) == Some(Outcome::Approved);
+            let count = match is_funded {
+                true => VoteCount::read(api, &proposal).await?,
+                false => None,
+            };
+            rows.push(Self {
+                id: proposal.proposal_id.to_string(),
+                author: names.of(&proposal.author),
+                mark: StateMark::of(&proposal.status),
+                at: time_of(&proposal).map(|(word, time)| (word, time.into())),
+                summary: summary(&proposal, count.as_ref()),
+                title: proposal.core.title,
+            });
+        }
+        Ok(rows)
+    }
+}
+
+fn time_of(proposal: &Proposal) -> Option<(&'static str, Time)> {
+    let state = &proposal.state;
+    match (state.closed_at, state.voting_opened_at) {
+        (Some(closed), _) => Some(("", closed)),
+        (None, Some(_)) => Some(("Until ", state.voting_deadline?)),
+        (None, None) => Some(("Opens ", state.opens_at?)),
+    }
+}
+
+/// Sums up a result in a sentence. Empty if there is none yet.
+fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
+    let votes = &proposal.state.votes;
+    let (favour, against) = (votes.heads.r#for, votes.heads.against);
+    match chosen(proposal, count) {
+        _ if proposal.state.outcome.is_none() || votes.total == 0 => String::new(),
+        Some((words, more)) if more.is_empty() => format!("{words}."),
+        Some((_, more)) => more,
+        None if proposal.r#type == ProposalType::Approval => {
+            format!("{favour} approved, {against} refused.")
+        }
+        None if favour + against > 0 => format!("{favour} for, {against} against."),
+        None => format!("{} voted.", votes.total),
+    }
+}

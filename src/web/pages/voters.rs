@@ -1,0 +1,194 @@
+//! Lists who has voted how, with their reasons, and who has not voted.
+//!
+//! The page of a vote has the beginning of these lists, so that a vote of 100,000 opens as fast as one of ten. The whole
+//! lists have pages of their own.
+
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::votes::{self, VoteEntry};
+use aegis_explain::results::percent;
+use aegis_ledger::{Method, Ppb};
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+use super::answer::answer;
+use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::numbers::Figures;
+use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
+use crate::request::{BrowserRequest, link};
+use crate::scripts::Script;
+
+/// The largest electorate whose members the page of a vote lists, and the most votes on that page.
+pub(super) const LISTED_MAX: u64 = 60;
+/// The number of people on a page of a whole list.
+const PEOPLE_PER_PAGE: u64 = 200;
+/// The page of a vote shows this many characters of a reason.
+const REASON_CHARS_MAX: usize = 400;
+
+/// The votes of the current round, and the electors who have not voted.
+#[derive(Default, Template)]
+#[template(path = "voters.html")]
+pub(super) struct Voters {
+    id: String,
+    is_open: bool,
+    votes: Vec<VoteRow>,
+    /// Whether there are more votes or longer reasons than are shown.
+    has_more_votes: bool,
+    /// The electors for whom a delegate has voted, each with that delegate.
+    delegated: Vec<(Person, Person)>,
+    absent: Vec<Person>,
+    /// Whether the electorate is too large to list those who have not voted.
+    links_to_absent: bool,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Voters {}
+
+struct VoteRow {
+    voter: Person,
+    answer: String,
+    /// The weight and the confidence, where they matter.
+    strength: Vec<Figures>,
+    reason: Option<String>,
+    is_reason_erased: bool,
+}
+
+impl Voters {
+    /// Reads the beginning of the lists of a proposal whose voting has opened.
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
+        let mut voters = Self::empty(proposal);
+        let next = voters.add_votes(api, proposal, LISTED_MAX, None).await?;
+        voters.has_more_votes = next.is_some();
+        for reason in voters.votes.iter_mut().flat_map(|vote| &mut vote.reason) {
+            if let Some((end, _)) = reason.char_indices().nth(REASON_CHARS_MAX) {
+                reason.replace_range(end.., " …");
+                voters.has_more_votes = true;
+            }
+        }
+        voters.links_to_absent = proposal.state.electorate_size > Some(LISTED_MAX);
+        if !voters.links_to_absent {
+            voters.add_absent(api, LISTED_MAX, None).await?;
+        }
+        Ok(voters)
+    }
+
+    fn empty(proposal: &Proposal) -> Self {
+        Self {
+            id: proposal.proposal_id.to_string(),
+            is_open: proposal.takes_ballots(),
+            ..Self::default()
+        }
+    }
+
+    /// Reads a page of the votes, unless they are hidden or secret. Returns the cursor of the next page.
+    async fn add_votes(
+        &mut self,
+        api: &dyn Api,
+        proposal: &Proposal,
+        limit: u64,
+        cursor: Option<String>,
+    ) -> Result<Option<String>, ApiError> {
+        if proposal.state.hidden || proposal.state.secret {
+            return Ok(None);
+        }
+        let list = votes::CURRENT.of(&self.id).with("limit", limit);
+        // Older nodes do not have this route.
+        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await?
+        else {
+            return Ok(None);
+        };
+        let names = Names::read(api, page.votes.iter().map(|vote| &vote.voter)).await?;
+        let rows = page.votes.into_iter().filter_map(|vote| {
+            Some(VoteRow {
+                voter: names.of(&vote.voter),
+                answer: answer(&vote, proposal)?,
+                strength: strength(&vote, proposal),
+                is_reason_erased: vote.justification.is_none()
+                    && vote.justification_sha256.is_some(),
+                reason: vote.justification,
+            })
+        });
+        self.votes = rows.collect();
+        if page.next_cursor.is_none() {
+            self.votes.sort_by(|a, b| a.voter.cmp(&b.voter));
+        }
+        Ok(page.next_cursor)
+    }
+
+    /// Reads a page of those who have not voted themselves. Returns the cursor of the next page.
+    async fn add_absent(
+        &mut self,
+        api: &dyn Api,
+        limit: u64,
+        cursor: Option<String>,
+    ) -> Result<Option<String>, ApiError> {
+        let list = votes::NON_VOTERS.of(&self.id).with("limit", limit);
+        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await?
+        else {
+            return Ok(None);
+        };
+        let people = page.non_voters.iter();
+        let ids = people.flat_map(|it| it.counted_through.iter().chain([&it.agent_id]));
+        let names = Names::read(api, ids).await?;
+        for elector in page.non_voters {
+            let person = names.of(&elector.agent_id);
+            match elector.counted_through {
+                Some(delegate) => self.delegated.push((person, names.of(delegate))),
+                None if elector.may_vote || !self.is_open => self.absent.push(person),
+                None => {}
+            }
+        }
+        self.delegated.sort();
+        self.absent.sort();
+        Ok(page.next_cursor)
+    }
+}
+
+fn strength(vote: &VoteEntry, proposal: &Proposal) -> Vec<Figures> {
+    const HUNDREDTH_PPB: u64 = 10_000_000;
+    let power = vote.power.0;
+    let rounded = power.0.saturating_add(HUNDREDTH_PPB / 2) / HUNDREDTH_PPB * HUNDREDTH_PPB;
+    let weight = aegis_explain::votes(rounded.into());
+    let weight = (power != Ppb::ONE).then(|| format!("weight {weight}"));
+    let is_sure = proposal.method == Method::ConfidenceWeighted;
+    let sure = is_sure.then(|| format!("{} sure", percent(vote.confidence.0)));
+    weight.into_iter().chain(sure).map(Figures::of).collect()
+}
+
+#[derive(Template)]
+#[template(path = "voter-list.html")]
+struct VoterListPage {
+    shell: Shell,
+    title: String,
+    voters: Voters,
+    next: Option<String>,
+}
+
+/// A page of the whole list of votes, or of those who have not voted.
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    id: &str,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    let mut voters = Voters::empty(&proposal);
+    let cursor = request.parameter("cursor");
+    let next = match request.path.ends_with("/votes") {
+        _ if proposal.state.electorate_size.is_none() => None,
+        true => {
+            voters
+                .add_votes(api, &proposal, PEOPLE_PER_PAGE, cursor)
+                .await?
+        }
+        false => voters.add_absent(api, PEOPLE_PER_PAGE, cursor).await?,
+    };
+    let address = format!("/{}", request.path);
+    let page = VoterListPage {
+        next: next.map(|cursor| link(&address, &[("cursor", Some(&cursor))])),
+        title: proposal.core.title,
+        voters,
+        shell,
+    };
+    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+}

@@ -1,0 +1,129 @@
+// Members follow a vote while others vote, and read results and minutes.
+
+import assert from 'node:assert';
+import { examine, finish } from './browser.mjs';
+import { addAgent, addMember, aegis, createSpace, site } from './site.mjs';
+
+const space = await createSpace();
+const [ann, ben, cem, dara, eve] = await Promise.all([
+  addMember(space, 'Ann Müller', { locale: 'de-DE', timezoneId: 'Europe/Berlin' }),
+  addAgent(space, '李小本'), addAgent(space, 'جميل حداد'), addAgent(space, 'Дарья Орлова'), addAgent(space, 'Eve <b>'),
+]);
+const { page } = ann;
+const propose = (title, ...options) => ben.run('propose', '--quiet', '--title', title, ...options);
+const between = (...voters) => ['--open', '--electorate', voters.map(({ id }) => id).join()];
+const textOf = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ');
+const heading = (name) => page.getByRole('heading', { name, exact: true });
+
+// An open vote lists the votes as they come in, and keeps what Ann is typing.
+await eve.run('act', 'delegate', dara.id);
+const roof = await propose('A new roof', '--description', 'The old one leaks.', '--open');
+await page.goto(`${site}/${roof}`);
+await page.getByText('Proposed by 李小本').waitFor();
+assert.match(await page.locator('time').first().innerText(), /^(Montag|Dienstag|Mittwoch|Donnerstag|Freitag|Samstag|Sonntag), \d/);
+await page.getByText('Give a reason').click();
+const reason = page.getByLabel('Your reason');
+await reason.fill('It drips');
+await ben.run('vote', roof, 'against', '--reason', 'An old reason');
+await ben.run('vote', roof, 'for', '--reason', 'I have seen the <attic>.');
+await dara.run('vote', roof, 'against');
+await page.getByText('3 of 5 have voted').waitFor();
+assert.equal(
+  await textOf('#voters'),
+  'Who voted how Дарья Орлова Against 李小本 For I have seen the <attic>. '
+  + 'Voted through a delegate Eve <b> through Дарья Орлова Not voted yet Ann Müller, جميل حداد',
+);
+await page.keyboard.type(' on my bed.');
+assert.equal(await reason.inputValue(), 'It drips on my bed.');
+await examine(page, 'open-vote');
+
+// A vote that was on its way during a reload is reported as not sent.
+async function vote() {
+  await page.getByLabel('For', { exact: true }).check();
+  await page.getByRole('button', { name: 'Vote', exact: true }).click();
+}
+await page.route('**/api/v1/consensus/votes', (route) => route.abort());
+await vote();
+await page.getByText('Not sent yet.').waitFor();
+await page.reload();
+await page.unrouteAll();
+await page.getByText('Your last answer was not sent').waitFor();
+await vote();
+await heading('Your vote is recorded').waitFor();
+assert(await page.getByText('Your last answer was not sent').isHidden());
+
+// The result, in a browser that translates everything that it may.
+await page.addInitScript(() => document.addEventListener('readystatechange', () => {
+  for (const element of document.querySelectorAll('h1, [data-signed]')) {
+    if (element.translate) element.textContent = 'Übersetzt';
+  }
+}));
+await cem.run('vote', roof, 'for');
+await page.getByRole('link', { name: 'See the result' }).click();
+await page.getByText('Your vote was counted').waitFor();
+assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it/);
+assert.match(await textOf('#count table'), /For 3 60,0 % Against 2 40,0 %/);
+await examine(page, 'result-in-space');
+await page.setViewportSize({ width: 375, height: 667 });
+const tops = [];
+for (const name of ['The count', 'The proposal', 'Your vote', 'This result is proven', 'Who voted how']) {
+  tops.push((await heading(name).boundingBox()).y);
+}
+assert.deepEqual(tops, tops.toSorted((a, b) => a - b));
+assert(tops[0] < 667 / 2 + 100, `the count is ${tops[0]} pixels down`);
+
+// Hidden answers appear when the result is certified.
+const hidden = await propose('A new chair', '--hide-results', ...between(ben, cem));
+await ben.run('vote', hidden, 'against', '--reason', 'Too soon');
+await page.goto(`${site}/${hidden}`);
+assert.equal(await textOf('#voters'), 'Not voted yet جميل حداد');
+assert.equal(await page.getByText('A new chair').filter({ visible: true }).count(), 1);
+await cem.run('vote', hidden, 'against');
+await page.getByRole('link', { name: 'See the result' }).click();
+await page.getByText('Too soon').waitFor();
+
+const [tie, budget, later] = await Promise.all([
+  propose('Drinks', '--method', 'ranked_choice', '--options', 'Tea,Cocoa', ...between(ben, cem)),
+  propose('The yard', '--method', 'budget', '--options', 'Trees=1500,Bench=900,Pond=2800', '--budget', '3000', ...between(ben, dara, eve)),
+  propose('Summer party', '--opens', '2099-07-03T22:01:00Z'),
+]);
+await Promise.all([
+  ben.run('vote', tie, 'Tea'), cem.run('vote', tie, 'Cocoa'),
+  ben.run('vote', budget, 'Trees'), dara.run('vote', budget, 'Trees,Pond').then(() => eve.run('vote', budget, 'Trees,Pond')),
+]);
+await page.goto(`${site}/${tie}`);
+assert.match(await textOf('#outcome'), /^Tie between Cocoa and Tea By the rule for ties, \w+ wins\.$/);
+await page.goto(`${site}/${budget}`);
+assert.equal(await textOf('#outcome'), '1 of 3 funded Funded: Trees.');
+assert.match(await textOf('#count tbody'), /^Trees 3 1\.500 Yes Pond 2 2\.800 No Bench 0 900 No/);
+await examine(page, 'budget-result');
+await page.goto(`${site}/${later}`);
+await page.getByText(/^Opens Samstag, 4\. Juli 2099 um 0?0:01\.$/).waitFor();
+
+await page.goto(`${site}/decisions`);
+const row = (title) => page.locator('main li', { hasText: title }).innerText();
+assert.match(await row('Summer party'), /Opens Samstag.*Proposed by 李小本/s);
+assert.match(await row('The yard'), /Funded: Trees\./);
+await examine(page, 'decisions-in-space');
+await page.getByRole('link', { name: 'Minutes' }).click();
+assert.match(await textOf('main'), /A new roof.*The old one leaks\. Approved.*A new chair.*Rejected/);
+await examine(page, 'minutes');
+await page.emulateMedia({ media: 'print' });
+assert.equal(await page.locator('nav, form, button').filter({ visible: true }).count(), 0);
+await page.emulateMedia({ media: null });
+
+await page.goto(`${site}/search?q=attic`);
+await page.getByText('reason of 李小本').waitFor();
+
+// A reader gets no ballot.
+const fence = await propose('A new fence', '--open');
+await aegis('space', 'role', ann.id, 'reader', '--space', space);
+await page.goto(`${site}/${fence}`);
+await heading('You can read this, but not vote on it').waitFor();
+assert.equal(await page.locator('form').count(), 0);
+
+// A page that cannot refresh itself says so.
+await page.goto(`${site}/cluster`);
+await page.context().setOffline(true);
+await page.getByText('This page may be out of date.').waitFor();
+await finish();
