@@ -196,7 +196,7 @@ async fn the_page_of_a_large_electorate_is_small() {
     let proposal = format!("/{}", world.propose().await);
     let (status, text) = page(&world, &proposal, "").await;
     assert_eq!(status, 200);
-    assert!(text.contains("0 of 1000 have voted"), "{text}");
+    assert!(text.contains(">1,000</data> have voted"), "{text}");
     assert!(
         !text.contains("a999") && text.len() < 60_000,
         "{}",

@@ -54,9 +54,10 @@ struct WaitingVote {
     left: Option<String>,
 }
 
-/// The proposals that were decided last.
-async fn decided(api: &dyn Api) -> Result<Vec<ProposalRow>, ApiError> {
+/// The proposals that were decided last, for a member of a space only in that space.
+async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiError> {
     let list = results::DECISIONS.target().with("limit", DECIDED);
+    let list = list.with_some("space", shell.space().map(|space| &space.name));
     let mut ids = Vec::new();
     for decision in visible_items(api, list).await? {
         // Each round of a proposal ends with a decision.
@@ -116,7 +117,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         has_more,
         tasks: tasks.into_iter().map(task).collect(),
         changeable: changeable.into_iter().map(task).collect(),
-        decided: decided(api).await?,
+        decided: decided(api, &shell).await?,
         shell,
     };
     Ok(HtmlPage::render(200, &page, Script::Reading, None))

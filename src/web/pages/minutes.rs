@@ -80,6 +80,7 @@ impl Period {
 /// Finds the proposals that had a closing in a period, the last one first. Returns the cursor at which to go on as well.
 async fn closed_in(
     api: &dyn Api,
+    shell: &Shell,
     period: &Period,
     mut cursor: Option<String>,
 ) -> Result<(Vec<ProposalNo>, Option<String>), ApiError> {
@@ -88,6 +89,7 @@ async fn closed_in(
         let list = results::DECISIONS
             .target()
             .with("limit", SHOWN - found.len());
+        let list = list.with_some("space", shell.space().map(|space| &space.name));
         let page = read(api, list.with_some("cursor", cursor).stale()).await?;
         for decision in page.decisions {
             let day = period.day_of(decision.closed_at.timestamp());
@@ -112,7 +114,7 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let period = Period::parse(request, Timestamp::now());
-    let (ids, cursor) = closed_in(api, &period, request.parameter("cursor")).await?;
+    let (ids, cursor) = closed_in(api, &shell, &period, request.parameter("cursor")).await?;
     let mut decided: Vec<Proposal> = Vec::new();
     for id in ids.into_iter().rev() {
         let proposal = read(api, proposals::READ.of(id).stale()).await?;

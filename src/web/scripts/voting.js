@@ -143,13 +143,18 @@ const recordedVote = () => document.getElementById('recorded')?.dataset.vote ?? 
 
 /**
  * Says so if the voter has loaded the page again before the vote arrived. The browser's history remembers which vote was
- * recorded when the sending began.
+ * recorded when the sending began, and the reason that the voter has typed.
  * @param {HTMLFormElement} form
  */
 function showIfUnsent(form) {
   const warning = /** @type {HTMLElement | null} */ (form.querySelector('[data-unsent]'));
   if (warning && history.state?.replaces === recordedVote()) {
     warning.hidden = false;
+    const reason = form.querySelector('textarea');
+    if (reason && history.state.reason) {
+      reason.value = history.state.reason;
+      reason.closest('details')?.setAttribute('open', '');
+    }
     form.closest('details')?.setAttribute('open', '');
     warning.focus();
   }
@@ -202,7 +207,7 @@ function enableVoting(form) {
     controls.forEach((control) => { control.disabled = true; });
     showState(form, 'sending');
     form.querySelector('[data-unsent]')?.setAttribute('hidden', '');
-    history.replaceState({ replaces: recordedVote() }, '');
+    history.replaceState({ replaces: recordedVote(), reason: form.querySelector('textarea')?.value }, '');
     const isRecorded = await cast(form, answer, challenge);
     controls.forEach((control) => { control.disabled = false; });
     if (isRecorded) {

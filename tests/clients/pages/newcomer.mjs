@@ -38,7 +38,7 @@ console.log('offline: Not sent yet.');
 await page.context().setOffline(false);
 await page.getByRole('heading', { name: 'Your vote' }).waitFor();
 const outcome = await page.locator('main .is').first().innerText();
-console.log(`voted: ${outcome}, ${await page.locator('section', { hasText: 'Your vote' }).last().locator('p').innerText()}`);
+console.log(`voted: ${outcome}, ${await page.locator('#own-vote p').innerText()}`);
 await page.getByText('Your vote was counted').waitFor();
 console.log(`proven: ${await page.locator('[data-proof] h2:visible').innerText()}`);
 await examine(page, 'result');

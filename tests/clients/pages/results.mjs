@@ -48,6 +48,7 @@ await page.getByText('Not sent yet.').waitFor();
 await page.reload();
 await page.unrouteAll();
 await page.getByText('Your last answer was not sent').waitFor();
+assert.equal(await reason.inputValue(), 'It drips on my bed.');
 await vote();
 await heading('Your vote is recorded').waitFor();
 assert(await page.getByText('Your last answer was not sent').isHidden());
