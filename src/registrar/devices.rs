@@ -19,11 +19,10 @@ use crate::invitation::Invitation;
 use crate::queue::{DeviceRequest, JoinRequest};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
+use crate::signed::{STATEMENT_SECONDS_MAX, not_signed};
 
 /// The waiting time of a new key.
 const WAIT: Duration = Duration::from_secs(86_400);
-/// The longest validity of a statement, in seconds. A link for another device is such a statement.
-const STATEMENT_SECONDS_MAX: i64 = 3_600;
 /// The interval at which the registrar looks for keys whose waiting time is over.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -77,10 +76,6 @@ struct WaitingDevice {
     from: i64,
 }
 
-fn not_signed(detail: &str) -> JoinRefusal {
-    refusal(StatusCode::FORBIDDEN, "not_signed", detail)
-}
-
 /// Adds, lists or refuses further devices. Returns those that wait.
 pub(crate) async fn devices(
     State(registrar): State<Arc<RegistrarServer>>,
@@ -98,11 +93,7 @@ pub(crate) async fn devices(
     if claims.aud != registrar.cluster_id {
         return Err(not_signed("the link is for another cluster"));
     }
-    let registered = registrar.registered(&claims.sub).await?;
-    let has_key = registered.is_some_and(|agent| agent.has(&claims.jwk.public_key().kid()));
-    if !has_key {
-        return Err(not_signed("the key that signed this was revoked"));
-    }
+    registrar.holder(&claims.sub, &claims.jwk).await?;
     match claims.command {
         DeviceCommand::List => {}
         DeviceCommand::Refuse(kid) => {

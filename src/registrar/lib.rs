@@ -20,6 +20,7 @@ mod registered;
 mod routes;
 mod serve;
 mod server;
+mod signed;
 
 pub use admission::JoinRules;
 pub use client::{JoinError, RegistrarClient, base_url};

@@ -19,6 +19,10 @@ impl RegisteredKeys {
         }
     }
 
+    pub(crate) fn into_agent(self) -> Agent {
+        self.0
+    }
+
     pub(crate) fn name(&self) -> &str {
         &self.0.name
     }

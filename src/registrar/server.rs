@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use aegis_answers::agents::AgentRegistration;
+use aegis_answers::spaces::Space;
 use aegis_answers::tokens::TokenRequest;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
@@ -20,10 +21,11 @@ use crate::messages::ClusterFacts;
 use crate::queue::JoinQueue;
 use crate::refusal::{JoinRefusal, refusal};
 use crate::registered::RegisteredKeys;
+use crate::signed::UsedStatements;
 
 /// A registrar that is ready to serve.
 pub struct RegistrarServer {
-    client: Client,
+    pub(crate) client: Client,
     pub(crate) cluster_id: Digest,
     pub(crate) key: SecretKey,
     newcomer: Option<(AgentId, SecretKey)>,
@@ -33,6 +35,7 @@ pub struct RegistrarServer {
     pub(crate) cluster: ClusterFacts,
     pub(crate) logins: Option<Logins>,
     pub(crate) queue: JoinQueue,
+    pub(crate) used_statements: UsedStatements,
     /// Held while a key is added, so that two requests cannot use the same invitation for different keys.
     adding: Mutex<()>,
 }
@@ -62,6 +65,7 @@ impl RegistrarServer {
             cluster,
             logins: None,
             queue,
+            used_statements: UsedStatements::default(),
             adding: Mutex::default(),
         }
     }
@@ -122,7 +126,7 @@ impl RegistrarServer {
         CorsLayer::new()
             .allow_origin(AllowOrigin::list(origin))
             .allow_methods([Method::GET, Method::POST])
-            .allow_headers([header::CONTENT_TYPE])
+            .allow_headers([header::CONTENT_TYPE, header::AUTHORIZATION])
     }
 
     /// Issues a token for an agent, if the registrar may do so.
@@ -145,6 +149,15 @@ impl RegistrarServer {
         id: &AgentId,
     ) -> Result<Option<RegisteredKeys>, ClientError> {
         RegisteredKeys::read(&self.client, id).await
+    }
+
+    /// The space of an agent; `None` for the space `default`, in which an id may also look as if it had a space.
+    pub(crate) async fn space_of(&self, agent: &AgentId) -> Result<Option<Space>, ClientError> {
+        let Some(id) = agent.space() else {
+            return Ok(None);
+        };
+        let spaces = self.client.spaces().await?;
+        Ok(spaces.into_iter().find(|space| space.id == id))
     }
 
     /// Registers an invited agent, or gives a registered agent another key. Returns false if the agent had the key

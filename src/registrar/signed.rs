@@ -1,0 +1,228 @@
+//! Requests that a member signs with one of their present keys.
+//!
+//! The header `Authorization: Aegis <statement>` contains the signature, so it is checked before the body is read. The
+//! statement names the request's whole URL and the digest of its body. So another server that gets it cannot pass it
+//! on to this registrar, and nobody can use it for another request. A registrar accepts each statement once.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use aegis_answers::agents::Agent;
+use aegis_crypto::{Digest, Jwk, Jws, Typ};
+use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
+use axum::body::{Body, Bytes, to_bytes};
+use axum::extract::{FromRequest, FromRequestParts, Request};
+use http::request::Parts;
+use http::{StatusCode, header};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+
+use crate::invitation::Invitation;
+use crate::refusal::{JoinRefusal, refusal};
+use crate::server::RegistrarServer;
+
+/// The longest validity of a statement, in seconds.
+pub(crate) const STATEMENT_SECONDS_MAX: i64 = 3_600;
+/// The most statements of one member that are used and have not expired.
+const USED_MAX: usize = 500;
+const JSON_BYTES_MAX: usize = 64 * 1024;
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RequestClaims {
+    /// The cluster's id.
+    aud: Digest,
+    /// The member's id.
+    sub: AgentId,
+    /// The request's URL, with its query.
+    url: String,
+    /// The digest of the request's body.
+    body: Digest,
+    /// The key that signs the statement.
+    jwk: Jwk,
+    /// A random text, which tells equal requests apart.
+    jti: String,
+    /// The time when the statement expires, in Unix seconds.
+    exp: i64,
+}
+
+pub(crate) fn not_signed(detail: &str) -> JoinRefusal {
+    refusal(StatusCode::FORBIDDEN, "not_signed", detail)
+}
+
+impl RequestClaims {
+    /// Checks everything about a statement that needs no data of the cluster.
+    fn verify(text: &str, cluster_id: Digest, url: &str, now: i64) -> Result<Self, JoinRefusal> {
+        let damaged = |_| not_signed("the request's signature is invalid");
+        let statement = Jws::parse(text, Typ::DEVICE, STATEMENT_BYTES_MAX).map_err(damaged)?;
+        let claims: Self = statement.claims().map_err(damaged)?;
+        statement.verify(claims.jwk.public_key()).map_err(damaged)?;
+        if claims.exp <= now || claims.exp - now > STATEMENT_SECONDS_MAX {
+            return Err(not_signed(
+                "the request has expired; check the date and time of your device",
+            ));
+        }
+        if claims.aud != cluster_id {
+            return Err(not_signed("the request is for another cluster"));
+        }
+        if claims.url != url {
+            let signed = &claims.url;
+            return Err(not_signed(&format!(
+                "the request was signed for {signed}, but this is {url}"
+            )));
+        }
+        Ok(claims)
+    }
+}
+
+/// The statements that were accepted and have not expired: for each member, the digests of their `jti` with their
+/// expiry times.
+#[derive(Default)]
+pub(crate) struct UsedStatements(Mutex<BTreeMap<AgentId, Vec<(Digest, i64)>>>);
+
+impl UsedStatements {
+    fn use_once(&self, claims: &RequestClaims, now: i64) -> Result<(), JoinRefusal> {
+        let mut members = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        members.retain(|_, used| {
+            used.retain(|(_, exp)| *exp > now);
+            !used.is_empty()
+        });
+        let (used, jti) = (
+            members.entry(claims.sub.clone()).or_default(),
+            Digest::of(&claims.jti),
+        );
+        if used.iter().any(|(earlier, _)| *earlier == jti) {
+            return Err(not_signed("this request was sent before"));
+        }
+        if used.len() >= USED_MAX {
+            let detail = "you have sent too many requests; try again in a few minutes";
+            return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
+        }
+        used.push((jti, claims.exp));
+        Ok(())
+    }
+}
+
+/// The head of a request whose signature is valid. Its body has not been read yet.
+pub(crate) struct SignedHead {
+    pub(crate) member: Agent,
+    body: Digest,
+}
+
+impl SignedHead {
+    /// Reads the body, and checks that it is the signed one.
+    pub(crate) async fn read(&self, body: Body, bytes_max: usize) -> Result<Bytes, JoinRefusal> {
+        let bytes = to_bytes(body, bytes_max).await.map_err(|_| {
+            let detail = format!("the body was cut short, or has more than {bytes_max} bytes");
+            refusal(StatusCode::BAD_REQUEST, "invalid_body", detail)
+        })?;
+        match Digest::of(&bytes) == self.body {
+            true => Ok(bytes),
+            false => Err(not_signed("the body is not the one that was signed")),
+        }
+    }
+}
+
+impl FromRequestParts<Arc<RegistrarServer>> for SignedHead {
+    type Rejection = JoinRefusal;
+
+    async fn from_request_parts(
+        head: &mut Parts,
+        registrar: &Arc<RegistrarServer>,
+    ) -> Result<Self, JoinRefusal> {
+        let authorization = head.headers.get(header::AUTHORIZATION);
+        let text = authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Aegis "));
+        let text = text.ok_or_else(|| not_signed("the request is not signed"))?;
+        let target = head.uri.path_and_query().map_or("", |path| path.as_str());
+        let url = format!("{}{target}", registrar.public_url);
+        let now = Invitation::until(Duration::ZERO);
+        let claims = RequestClaims::verify(text, registrar.cluster_id, &url, now)?;
+        let member = registrar.holder(&claims.sub, &claims.jwk).await?;
+        registrar.used_statements.use_once(&claims, now)?;
+        let body = claims.body;
+        Ok(Self { member, body })
+    }
+}
+
+/// A request with a JSON body that a member has signed.
+pub(crate) struct Signed<T> {
+    pub(crate) member: Agent,
+    pub(crate) body: T,
+}
+
+impl<T: DeserializeOwned> FromRequest<Arc<RegistrarServer>> for Signed<T> {
+    type Rejection = JoinRefusal;
+
+    async fn from_request(
+        request: Request,
+        registrar: &Arc<RegistrarServer>,
+    ) -> Result<Self, JoinRefusal> {
+        let (mut head, body) = request.into_parts();
+        let head = SignedHead::from_request_parts(&mut head, registrar).await?;
+        let body = serde_json::from_slice(&head.read(body, JSON_BYTES_MAX).await?);
+        let body = body.map_err(|error| refusal(StatusCode::BAD_REQUEST, "invalid_body", error))?;
+        let member = head.member;
+        Ok(Self { member, body })
+    }
+}
+
+impl RegistrarServer {
+    /// Returns the agent if it is still a member, and this is one of its present keys.
+    pub(crate) async fn holder(&self, id: &AgentId, key: &Jwk) -> Result<Agent, JoinRefusal> {
+        let registered = self.registered(id).await?;
+        let holder =
+            registered.filter(|agent| !agent.is_gone() && agent.has(&key.public_key().kid()));
+        let revoked = || not_signed("the key that signed this was revoked");
+        Ok(holder.ok_or_else(revoked)?.into_agent())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_crypto::{SecretKey, jws};
+    use serde_json::json;
+
+    use super::*;
+
+    const URL: &str = "https://vote.example.org/registrar/invitations?confirm=false";
+
+    /// A statement that expires at the time 1,000, names the key 1, and is signed with the key `signer`.
+    fn statement(signer: u8, jti: usize) -> String {
+        let jwk = Jwk::from(SecretKey::from_seed(&[1; 32]).public());
+        let claims = json!({
+            "aud": Digest::of("cluster"), "sub": "ann", "url": URL, "body": Digest::of("{}"), "jwk": jwk,
+            "jti": jti.to_string(), "exp": 1_000,
+        });
+        jws::sign(Typ::DEVICE, &SecretKey::from_seed(&[signer; 32]), &claims).unwrap()
+    }
+
+    #[test]
+    fn a_statement_is_valid_for_one_cluster_url_and_time() {
+        let is_valid = |signer, cluster: &str, url: &str, now| {
+            RequestClaims::verify(&statement(signer, 0), Digest::of(cluster), url, now).is_ok()
+        };
+        assert!(is_valid(1, "cluster", URL, 999));
+        assert!(!is_valid(2, "cluster", URL, 999));
+        assert!(!is_valid(1, "other", URL, 999));
+        assert!(!is_valid(1, "cluster", &URL.replace("false", "true"), 999));
+        assert!(!is_valid(1, "cluster", &URL.replace(".org", ".net"), 999));
+        assert!(!is_valid(1, "cluster", URL, 1_000));
+        assert!(!is_valid(1, "cluster", URL, 999 - STATEMENT_SECONDS_MAX));
+    }
+
+    #[test]
+    fn a_statement_works_once_and_a_member_has_a_limited_number() {
+        let used = UsedStatements::default();
+        let verified = RequestClaims::verify(&statement(1, 0), Digest::of("cluster"), URL, 1);
+        let mut claims = verified.ok().unwrap();
+        assert!(used.use_once(&claims, 1).is_ok());
+        assert!(used.use_once(&claims, 2).is_err());
+        for jti in 1..=USED_MAX {
+            claims.jti = jti.to_string();
+            assert_eq!(used.use_once(&claims, 2).is_ok(), jti < USED_MAX);
+        }
+        claims.exp = 2_000;
+        assert!(used.use_once(&claims, 1_000).is_ok());
+    }
+}
