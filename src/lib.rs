@@ -125,6 +125,7 @@ fn serve_registrar(service: HttpService) -> BoxFuture<'static, ()> {
     Box::pin(serve_standalone(
         "registrar",
         routes,
+        service.uploads,
         limits,
         listener,
         stop,

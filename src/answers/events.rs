@@ -113,6 +113,11 @@ events! {
         kid: Kid,
         by: Text<Principal>,
     }
+    /// An owner has asked for a link that gives a member another key.
+    KeyRequested = "key_requested" {
+        agent_id: AgentId,
+        by: AgentId,
+    }
     /// Texts will be erased at `due_at`.
     ErasureOrdered = "erasure_ordered" {
         erasure_id: Text<ErasureNo>,

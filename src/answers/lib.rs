@@ -17,6 +17,7 @@ pub mod committee;
 pub mod erasures;
 pub mod events;
 pub mod governance;
+pub mod invitations;
 pub mod looks;
 pub mod node;
 mod path;

@@ -16,6 +16,7 @@ mod document;
 pub(crate) mod erasures;
 pub(crate) mod events;
 pub(crate) mod governance;
+pub(crate) mod invitations;
 mod long_poll;
 mod looks;
 pub(crate) mod node;
@@ -203,6 +204,8 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::people::LIST, handler!(people::list)),
         get(answers::people::NAMES, handler!(people::names)),
         get(answers::people::GROUPS, handler!(people::groups)),
+        get(answers::invitations::LIST, handler!(invitations::list)),
+        get(answers::invitations::READ, handler!(invitations::read)),
         get(answers::tokens::LIST, handler!(tokens::list)),
         post(answers::tokens::ISSUE, json, handler!(tokens::issue)),
         delete(answers::tokens::REVOKE, handler!(tokens::revoke)),

@@ -13,10 +13,12 @@ use crate::settings::HttpLimits;
 use crate::shares::LimitedResource;
 
 /// Serves `app` until `stop` ends, and returns once all connections are closed. Request bodies must be JSON of at most
-/// 64 KiB. The app gets a request after its whole body has arrived.
+/// 64 KiB. The app gets a request after its whole body has arrived. The routes of `uploads` get the body as it arrives,
+/// and must limit its size and its time themselves.
 pub async fn serve_standalone(
     name: &'static str,
     app: axum::Router,
+    uploads: axum::Router,
     limits: HttpLimits,
     listener: TcpListener,
     stop: impl Future<Output = ()>,
@@ -26,7 +28,7 @@ pub async fn serve_standalone(
     let receive = from_fn(move |request, next| receive(limits, memory.clone(), request, next));
     let http = HttpServer {
         name,
-        app: app.layer(receive),
+        app: app.layer(receive).merge(uploads),
         limits,
         protocols: Protocols::new(&limits),
         security: None,

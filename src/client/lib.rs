@@ -22,6 +22,7 @@ mod erasures;
 mod error;
 pub mod follow;
 mod governance;
+mod invitations;
 mod node;
 mod nodes;
 mod numbering;

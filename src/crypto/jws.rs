@@ -65,6 +65,9 @@ impl Typ {
     /// A statement with which an agent adds another device, or refuses one. The registrar reads it.
     pub const DEVICE: Self = Self("aegis-device+jws");
 
+    /// A member's request to the registrar, such as one for an invitation.
+    pub const REQUEST: Self = Self("aegis-request+jws");
+
     /// The value of `typ` in the header.
     pub const fn as_str(self) -> &'static str {
         self.0

@@ -103,6 +103,10 @@ pub use people::custody::refusing_key;
 pub use people::deciders::OBJECTION_S;
 pub use people::groups::GROUPS_MAX;
 pub use people::guests::GuestKeyRecord;
+pub use people::invitations::record::{
+    InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation,
+};
+pub use people::invitations::{INVITATION_RULE, InvitationFault, SignedInvitation};
 pub use people::keys::KEYS_MAX;
 pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
 pub use reading::query;

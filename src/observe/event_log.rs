@@ -62,6 +62,9 @@ pub(crate) fn log_event(event: &Event) {
         EventKind::KeyAdded { agent, kid, by } => tracing::info!(
             target: EVENTS, event = "KEY_ADDED", principal = %by, agent = %agent, kid = %kid, index
         ),
+        EventKind::KeyRequested { agent, by } => tracing::info!(
+            target: EVENTS, event = "KEY_REQUESTED", principal = %by, agent = %agent, index
+        ),
         EventKind::ErasureOrdered { erasure, due } => tracing::info!(
             target: EVENTS, event = "ERASURE_ORDERED", principal = "system",
             erasure = %erasure, due = due.rfc3339(), index

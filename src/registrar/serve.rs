@@ -22,6 +22,8 @@ pub type ServeHttp = fn(HttpService) -> BoxFuture<'static, ()>;
 /// The input of an HTTP server.
 pub struct HttpService {
     pub routes: Router,
+    /// Routes that read their bodies themselves.
+    pub uploads: Router,
     pub listener: TcpListener,
     pub connections_max: usize,
     /// A client must send a request's head within this time, and then its body within the same time.
@@ -42,6 +44,7 @@ impl RegistrarServer {
         let registrar = Arc::new(self);
         let service = HttpService {
             routes: routes(Arc::clone(&registrar)),
+            uploads: Router::new(),
             listener,
             connections_max: CONNECTIONS_MAX,
             request_timeout: REQUEST_TIMEOUT,

@@ -55,7 +55,7 @@ impl RequestClaims {
     /// Checks everything about a statement that needs no data of the cluster.
     fn verify(text: &str, cluster_id: Digest, url: &str, now: i64) -> Result<Self, JoinRefusal> {
         let damaged = |_| not_signed("the request's signature is invalid");
-        let statement = Jws::parse(text, Typ::DEVICE, STATEMENT_BYTES_MAX).map_err(damaged)?;
+        let statement = Jws::parse(text, Typ::REQUEST, STATEMENT_BYTES_MAX).map_err(damaged)?;
         let claims: Self = statement.claims().map_err(damaged)?;
         statement.verify(claims.jwk.public_key()).map_err(damaged)?;
         if claims.exp <= now || claims.exp - now > STATEMENT_SECONDS_MAX {
@@ -194,7 +194,7 @@ mod tests {
             "aud": Digest::of("cluster"), "sub": "ann", "url": URL, "body": Digest::of("{}"), "jwk": jwk,
             "jti": jti.to_string(), "exp": 1_000,
         });
-        jws::sign(Typ::DEVICE, &SecretKey::from_seed(&[signer; 32]), &claims).unwrap()
+        jws::sign(Typ::REQUEST, &SecretKey::from_seed(&[signer; 32]), &claims).unwrap()
     }
 
     #[test]

@@ -81,6 +81,10 @@ fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, Archi
             kid,
             by: Text(by),
         },
+        EventKind::KeyRequested { agent, by } => EventDetails::KeyRequested {
+            agent_id: agent,
+            by,
+        },
         EventKind::ErasureOrdered { erasure, due } => EventDetails::ErasureOrdered {
             erasure_id: Text(erasure),
             due_at: Time(due),

@@ -240,6 +240,17 @@ fn schema(form: Form) -> Value {
         }
         Form::Name => component("Name"),
         Form::Role => json!({"type": "string", "enum": Role::ALL.map(Role::as_str)}),
+        Form::Digest => json!({"type": "string", "pattern": "^[0-9a-f]{64}$"}),
+        Form::Invitation => json!({
+            "type": "object",
+            "properties": {
+                "agent": schema(Form::Agent),
+                "digest": schema(Form::Digest),
+                "weight": schema(Form::Count),
+            },
+            "required": ["agent", "digest", "weight"],
+            "additionalProperties": false,
+        }),
         Form::List(form) => {
             json!({"type": "array", "items": schema(*form), "maxItems": ACT_LIST_MAX, "uniqueItems": true})
         }

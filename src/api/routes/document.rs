@@ -19,8 +19,8 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, looks, node, people, proposals, results, rounds,
-    search, spaces, steps, table, tokens, turnout, votes,
+    committee, erasures, events, governance, invitations, looks, node, people, proposals, results,
+    rounds, search, spaces, steps, table, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -149,6 +149,8 @@ struct PublicDocument;
     people::list,
     people::names,
     people::groups,
+    invitations::list,
+    invitations::read,
     tokens::list,
     tokens::issue,
     tokens::revoke,

@@ -28,9 +28,16 @@ async fn standalone_servers_limit_time_and_connections() {
         ..HttpLimits::default()
     };
     let (stop, stopped) = oneshot::channel::<()>();
-    let served = tokio::spawn(serve_standalone("test", app, limits, listener, async {
-        stopped.await.unwrap();
-    }));
+    let served = tokio::spawn(serve_standalone(
+        "test",
+        app,
+        axum::Router::new(),
+        limits,
+        listener,
+        async {
+            stopped.await.unwrap();
+        },
+    ));
     let begin = async |sent: &str| {
         let mut stream = TcpStream::connect(address).await.unwrap();
         stream.write_all(sent.as_bytes()).await.unwrap();

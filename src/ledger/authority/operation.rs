@@ -5,7 +5,7 @@
 //! declaration.
 
 use aegis_crypto::claims::Step;
-use aegis_crypto::{Jwk, Kid, canonicalize};
+use aegis_crypto::{Digest, Jwk, Kid, canonicalize};
 use serde::{Deserialize, Serialize};
 
 use crate::authority::permission::{PermissionSubject, Subject, forbidden};
@@ -88,6 +88,10 @@ pub enum Form {
     Erasure,
     /// Why texts are erased.
     Ground,
+    /// A SHA-256 digest in hexadecimal digits.
+    Digest,
+    /// A [signed invitation](crate::SignedInvitation).
+    Invitation,
     /// Up to [`ACT_LIST_MAX`] different values of one type.
     List(&'static Self),
 }
@@ -185,6 +189,7 @@ values! {
     Box<Policy>: Policy,
     Jwk: Key,
     Kid: Thumbprint,
+    Digest: Digest,
     Name: Name,
     Role: Role,
     ErasureNo: Erasure,

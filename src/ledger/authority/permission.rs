@@ -118,6 +118,7 @@ impl Ledger {
                     matches!(about, PermissionSubject::Agent(agent) if id == Some(agent));
                 is_administrator || *by == Principal::Registrar || is_agent
             }
+            AuthorizedGroup::Registrar => is_administrator || *by == Principal::Registrar,
             AuthorizedGroup::Decider => id.is_some_and(|id| self.decides(id)),
             AuthorizedGroup::Itself => {
                 matches!(about, PermissionSubject::Agent(agent) if id == Some(agent))

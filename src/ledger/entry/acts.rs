@@ -32,6 +32,7 @@ pub use crate::people::deciders::{NameDeciders, RefuseDeciders};
 pub use crate::people::delegations::{Delegate, DelegateUntil, Revoke, RevokeAll};
 pub use crate::people::emptied::RemoveSpace;
 pub use crate::people::groups::{JoinGroup, LeaveGroup};
+pub use crate::people::invitations::{RecordInvitations, RevokeInvitation, UseInvitation};
 pub use crate::people::keys::{AddKey, EndKey};
 pub use crate::people::names::{RenameAgent, RenameSpace};
 pub use crate::people::operators::{AppointOperator, DismissOperator};
@@ -171,6 +172,11 @@ acts! {
     SetLook,
     SetLogo,
     SetHostName,
+
+    // Invitations.
+    RecordInvitations,
+    RevokeInvitation,
+    UseInvitation,
 }
 
 impl Act {

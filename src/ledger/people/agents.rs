@@ -179,15 +179,20 @@ impl Ledger {
         }
         let mut receipts = Vec::with_capacity(registrations.len());
         for registration in registrations {
-            receipts.push(outcome_of(self.register(tx, registration))?);
+            receipts.push(outcome_of(self.register(
+                tx,
+                registration,
+                Role::default(),
+            ))?);
         }
         Ok(Receipt::Agents(receipts))
     }
 
-    fn register(
+    pub(crate) fn register(
         &mut self,
         tx: &mut Transaction<'_>,
         registration: Registration,
+        role: Role,
     ) -> Result<AgentReceipt, CommandError> {
         let no = AgentNo(self.core.agents.saturating_add(1));
         let id = match registration.id {
@@ -250,7 +255,7 @@ impl Ledger {
             metrics_power: Ppb(0),
             stake: None,
             more_keys: Vec::new(),
-            role: Role::default(),
+            role,
             groups: BTreeSet::new(),
             is_operator: false,
             given_keys: Vec::new(),

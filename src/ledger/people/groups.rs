@@ -105,6 +105,7 @@ impl Operation for LeaveGroup {
         )?;
         ledger.check_group_of_rule(tx, caller.by, &id, &group)?;
         let mut record = ledger.agent_record(tx, &id)?;
+        ledger.note_special_rights(tx, &id)?;
         record.groups.remove(&group);
         ledger.store_groups(tx, &record)
     }

@@ -8,6 +8,7 @@ pub(crate) mod delegations;
 pub(crate) mod emptied;
 pub(crate) mod groups;
 pub(crate) mod guests;
+pub(crate) mod invitations;
 pub(crate) mod keys;
 pub(crate) mod names;
 pub(crate) mod operators;

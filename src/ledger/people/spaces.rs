@@ -253,6 +253,7 @@ impl Operation for GrantRole {
             Reason::GrantRoles,
         )?;
         let mut record = ledger.agent_record(tx, &id)?;
+        ledger.note_special_rights(tx, &id)?;
         record.role = role;
         ledger.store_agent(tx, &record);
         if ledger.core.level.ignores_lapsed_approvals() {

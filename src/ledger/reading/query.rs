@@ -15,6 +15,7 @@ mod elector;
 mod governance;
 mod history;
 mod inclusion;
+mod invitations;
 mod live;
 mod log;
 mod panel;
@@ -81,6 +82,7 @@ pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_a
 pub use governance::{KeyedPage, appeal, delegations, detected, effectiveness, policies, settings};
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, inclusion};
+pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, EventsPage, audit, event_number, events, verify_audit};
 pub use panel::panel;

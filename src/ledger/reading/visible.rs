@@ -158,7 +158,7 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::Results
         | Table::PartialDecryptions
         | Table::Rulings => RowOwner::Closing(Ordinal(number()?)),
-        Table::Agents | Table::AgentSummaries => agent(key)?,
+        Table::Agents | Table::AgentSummaries | Table::Invitations => agent(key)?,
         Table::VotesByVoter => {
             let id = key::voter_of(key).ok_or_else(|| invalid_key(table, key))?;
             agent(id)?
@@ -236,7 +236,7 @@ fn space_prefix(table: Table, owner: &RowOwner, key: &[u8]) -> Option<Vec<u8>> {
     let first = id.space()?.first_agent();
     let head = match table {
         Table::VotesByVoter => key.get(..2)?,
-        Table::Agents | Table::AgentSummaries => &[],
+        Table::Agents | Table::AgentSummaries | Table::Invitations => &[],
         _ => return None,
     };
     Some([head, first.as_str().as_bytes()].concat())

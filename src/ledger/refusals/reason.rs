@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::look::colour::{Colour, ColourError};
 use crate::look::image::LogoError;
+use crate::people::invitations::InvitationFault;
 use crate::types::condition::{Condition, Field, Scalar};
 use crate::types::ids::{
     AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
@@ -711,6 +712,12 @@ pub enum Reason {
     NotAHostName,
     #[error("this host name leads to another space")]
     HostNameInUse,
+
+    // Invitations.
+    #[error("record, use or revoke this invitation")]
+    ChangeInvitations,
+    #[error("{0}")]
+    Invitation(InvitationFault),
 }
 
 /// A property of a space that can have a limit.

@@ -143,11 +143,13 @@ pub enum Table {
     Logos = 63,
     /// The spaces to which host names lead, by host name.
     HostNames = 64,
+    /// The invitations of agents, by id.
+    Invitations = 65,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 65] = [
+    pub const ALL: [Self; 66] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -213,6 +215,7 @@ impl Table {
         Self::Looks,
         Self::Logos,
         Self::HostNames,
+        Self::Invitations,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -297,6 +300,7 @@ impl Table {
             Self::Looks => "looks",
             Self::Logos => "logos",
             Self::HostNames => "host_names",
+            Self::Invitations => "invitations",
         }
     }
 

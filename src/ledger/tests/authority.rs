@@ -9,6 +9,7 @@ use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
 use serde_json::json;
 
+use crate::invitations::{inviting, using};
 use crate::requests::at_newest_level;
 use crate::world::*;
 
@@ -159,6 +160,10 @@ impl Scene {
             key: secret(place.key(98)).public().into(),
             attestation: None,
             proof: None,
+        });
+        self.admin(acts::RecordInvitations {
+            adds_keys: true,
+            ..inviting(&self.world, agent.clone(), "link")
         });
         let group: Name = "surgeons".parse().unwrap();
         self.admin(acts::JoinGroup {
@@ -530,6 +535,13 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let kid = secret(place.key(98)).public().kid();
             act(acts::EndKey { agent, kid })
         }
+        "record_invitations" => act(inviting(
+            &scene.world,
+            scene.id(place, STRANGER + 1),
+            "link",
+        )),
+        "revoke_invitation" => act(acts::RevokeInvitation { agent }),
+        "use_invitation" => act(using(&scene.world, agent, "link", place.key(99))),
         "create_space" => {
             let (space, public) = ("hall".parse().unwrap(), false);
             act(acts::CreateSpace { space, public })
@@ -689,6 +701,9 @@ fn is_declared(declared: &OperationSpec, who: TestCaller) -> bool {
         // Deciders are members of `default`.
         AuthorizedGroup::Decider => (&[], false),
         AuthorizedGroup::Owner => (&[OWNER], false),
+        AuthorizedGroup::Registrar => {
+            return matches!(who, TestCaller::Registrar | TestCaller::Administrator);
+        }
         AuthorizedGroup::Delegator => return takes_part,
         AuthorizedGroup::Proposer => return takes_part || who == TestCaller::Administrator,
         AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey

@@ -34,6 +34,7 @@ mod guests;
 mod hidden;
 mod histories;
 mod history;
+mod invitations;
 mod keys;
 mod levels;
 mod lifecycle;

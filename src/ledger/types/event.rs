@@ -72,6 +72,7 @@ impl EventKind {
             | Self::CommitteeFounded { .. }
             | Self::ErasureOrdered { .. }
             | Self::KeyAdded { .. }
+            | Self::KeyRequested { .. }
             | Self::TextsErased { .. } => return None,
             Self::VoteCast { vote, .. } => vote.proposal,
             Self::ProposalCreated { proposal, .. }
@@ -161,4 +162,6 @@ pub enum EventKind {
         kid: Kid,
         by: Principal,
     },
+    /// An owner asked for a link that gives a member another key.
+    KeyRequested { agent: AgentId, by: AgentId },
 }

@@ -83,6 +83,7 @@
 //! | the statements of a founding | are only in the log | are stored, and can include one about the tables |
 //! | the appointment of a committee by administrators | produces no event | produces an event |
 //! | new keys of agents | have no event | have an event |
+//! | invitations | are only in their links | are recorded, can be revoked, and can give a role |
 //! | a ballot with a key that somebody else added during the vote | counts like any other | is shown in the result, keeps the round open until its deadline, and replaces no secret ballot |
 //! | an encrypted ballot with the random number 0 | is accepted | is refused |
 //! | a secret vote with too few electors | is refused in the name of the policy | is refused in the name of secret votes |
@@ -401,6 +402,12 @@ impl Level {
     /// Returns true if new keys have an event, and if votes treat keys that somebody else added differently.
     #[must_use]
     pub fn watches_given_keys(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if invitations are recorded.
+    #[must_use]
+    pub fn records_invitations(self) -> bool {
         self >= Self::Six
     }
 

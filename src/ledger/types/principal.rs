@@ -112,6 +112,7 @@ pub enum AuthorizedGroup {
     Itself,
     /// An owner of the space; in `default`, administrators as long as it has no owner.
     Owner,
+    Registrar,
 }
 
 impl fmt::Display for AuthorizedGroup {
@@ -136,6 +137,7 @@ impl fmt::Display for AuthorizedGroup {
             Self::Operator => "an operator or an administrator",
             Self::Decider => "one of those who decide for the cluster",
             Self::Itself => "the agent itself",
+            Self::Registrar => "the registrar or an administrator",
             Self::Owner => {
                 "an owner of the space, or in `default` an administrator as long as nobody owns it"
             }

@@ -96,6 +96,7 @@ impl LedgerMetrics {
             | EventKind::HabitsFound { .. }
             | EventKind::ErasureOrdered { .. }
             | EventKind::KeyAdded { .. }
+            | EventKind::KeyRequested { .. }
             | EventKind::TextsErased { .. }
             | EventKind::CommitteeFounded { .. }
             | EventKind::ApprovalOverridden { .. } => {}

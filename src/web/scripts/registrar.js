@@ -17,7 +17,7 @@ export async function askRegistrar({ agent, cluster, pair, registrar }, path, co
   const body = isFile ? new Uint8Array(await content.arrayBuffer()) : utf8(JSON.stringify(content));
   const url = registrar.replace(/\/+$/, '') + path;
   const key = await Key.fromPair(pair);
-  const statement = await key.sign('aegis-device+jws', {
+  const statement = await key.sign('aegis-request+jws', {
     aud: cluster, sub: agent, url, body: await sha256(body), jwk: key.jwk, jti: crypto.randomUUID(),
     exp: Math.floor(Date.now() / 1000) + REQUEST_VALID_S,
   });

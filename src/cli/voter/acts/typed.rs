@@ -44,7 +44,7 @@ const DENIALS: [(&str, &str, &str); 3] = [
 /// The default values of arguments.
 const USUAL: [(&str, &str); 1] = [("round", "1")];
 /// Acts without a subcommand of `aegis act`. Other commands, or flags of other acts, send them.
-const ELSEWHERE: [&str; 14] = [
+const ELSEWHERE: [&str; 16] = [
     "correct_time",
     "delegate_until",
     "add_key",
@@ -59,6 +59,8 @@ const ELSEWHERE: [&str; 14] = [
     "set_look",
     "set_logo",
     "set_host_name",
+    "record_invitations",
+    "use_invitation",
 ];
 
 /// An act with the values of its arguments, each as JSON or as the path of a policy file.
@@ -185,7 +187,7 @@ fn json_of(form: Form, text: &str) -> Result<String, String> {
         Form::Proposal => quoted::<ProposalNo>(text),
         Form::Agent => quoted::<AgentId>(text),
         Form::Scope => quoted::<DelegationScope>(text),
-        Form::Text => quoted::<String>(text),
+        Form::Text | Form::Digest => quoted::<String>(text),
         Form::Name => quoted::<Name>(text),
         Form::Role => quoted::<Role>(text),
         Form::Erasure => quoted::<ErasureNo>(text),
@@ -211,7 +213,7 @@ fn json_of(form: Form, text: &str) -> Result<String, String> {
         Form::Time => parse_moment(text).map(|time| json!(time.to_string()).to_string()),
         Form::Category => parse_category(text).map(|category| json!(category).to_string()),
         Form::Key => parse_jwk(text).map(|key| json!(key).to_string()),
-        Form::Policy | Form::Truth => Ok(text.to_owned()),
+        Form::Policy | Form::Truth | Form::Invitation => Ok(text.to_owned()),
         Form::List(form) => {
             let values = text.split(',').filter(|value| !value.is_empty());
             let values: Result<Vec<_>, _> = values.map(|value| json_of(*form, value)).collect();

@@ -138,9 +138,12 @@ pub fn space_of_event(
     event: &EventKind,
 ) -> Result<Option<SpaceRecord>, ArchiveError> {
     match (event, event.proposal()) {
-        (EventKind::ApprovalOverridden { agent, .. } | EventKind::KeyAdded { agent, .. }, _) => {
-            space_of_agent(archive, agent)
-        }
+        (
+            EventKind::ApprovalOverridden { agent, .. }
+            | EventKind::KeyAdded { agent, .. }
+            | EventKind::KeyRequested { agent, .. },
+            _,
+        ) => space_of_agent(archive, agent),
         (EventKind::ErasureOrdered { erasure, .. } | EventKind::TextsErased { erasure, .. }, _) => {
             match super::erasure(archive, *erasure)?.map(|order| order.subject) {
                 Some(ErasureSubject::Agent(id, _)) => space_of_agent(archive, &id),

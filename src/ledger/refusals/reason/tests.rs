@@ -1044,6 +1044,11 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             RuleRequired,
             "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules",
         ),
+        (ChangeInvitations, "record, use or revoke this invitation"),
+        (
+            Invitation(InvitationFault::SpaceRemoved),
+            "the space of the invitation was removed",
+        ),
         (AllowSecretVotes, "allow secret votes"),
         (
             ChangeLook,

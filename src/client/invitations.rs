@@ -1,0 +1,30 @@
+//! Reads invitations.
+
+use aegis_answers::invitations::{self, AgentInvitations};
+use aegis_ledger::AgentId;
+
+use crate::error::ClientError;
+use crate::nodes::Client;
+
+impl Client {
+    /// Reads an agent's invitations. Returns `None` if none was recorded, or if the node is too old to record any.
+    pub async fn invitations_of(
+        &self,
+        id: &AgentId,
+    ) -> Result<Option<AgentInvitations>, ClientError> {
+        match self.read(&invitations::READ.of(id)).await {
+            Ok(answer) => Ok(Some(answer.value)),
+            Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Lists the invitations that the client may read. A node that is too old to record any has none.
+    pub async fn invitations(&self) -> Result<Vec<AgentInvitations>, ClientError> {
+        let list = invitations::LIST.target().largest_pages();
+        match self.read_all(&list).await {
+            Err(error) if error.refusal() == Some("not_found") => Ok(Vec::new()),
+            read => read,
+        }
+    }
+}

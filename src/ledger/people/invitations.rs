@@ -1,0 +1,348 @@
+//! Invitations: who asked for them, and whether they can still be used.
+//!
+//! The registrar signs an invitation and records its digest here. Registrars share no data, so this is how all of them
+//! learn that it was revoked, or that a newer one has replaced it. Names stay out of the ledger until people join.
+
+mod askers;
+pub(crate) mod record;
+
+use aegis_crypto::claims::RegistrationClaims;
+use aegis_crypto::{Digest, Jws, Typ};
+use serde::{Deserialize, Serialize};
+
+use crate::authority::operation::{ArgumentValue, Caller, Form, Operation, OperationSpec, input};
+use crate::authority::permission::{PermissionSubject, Subject};
+use crate::authority::signed::STATEMENT_BYTES_MAX;
+use crate::memory::state::Ledger;
+use crate::people::agents::{Registration, WEIGHT_MAX};
+use crate::people::keys::AddKey;
+use crate::refusals::answer::Receipt;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
+use crate::tables::archive::ArchiveError;
+use crate::tables::record::key;
+use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::event::EventKind;
+use crate::types::ids::{AgentId, LedgerTime};
+use crate::types::kinds::Role;
+use crate::types::level::Level;
+use crate::types::number::Ppb;
+use crate::types::principal::{AuthorizedGroup, Principal};
+use record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
+
+/// The `rule` of the refusals that have an [`InvitationFault`].
+pub const INVITATION_RULE: &str = "invitation";
+
+/// Why an invitation cannot be recorded, revoked or used. New variants are appended, since refusals are replicated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum InvitationFault {
+    #[error(
+        "whoever asked for the invitation is not an owner or a manager of this space at present"
+    )]
+    NotAManager,
+    #[error("only owners can give weights and ask for replacement keys")]
+    NotAnOwner,
+    #[error("only the operator can make or replace an invitation that gives a role")]
+    RoleByOperator,
+    #[error("an invitation can give a role only to a new member of a space other than `default`")]
+    RoleOutsideSpace,
+    #[error(
+        "only the operator can replace the keys of owners, operators, approvers, reviewers, arbiters and programs, \
+         and of people who had such rights in the last 30 days"
+    )]
+    SpecialRights,
+    #[error(
+        "this member has refused a new key in the last 30 days, so only the operator can give them one"
+    )]
+    RefusedLately,
+    #[error("the invitation was used, revoked or replaced, or it has expired")]
+    NotOpen,
+    #[error("the space of the invitation was removed")]
+    SpaceRemoved,
+}
+
+impl From<InvitationFault> for CommandError {
+    fn from(fault: InvitationFault) -> Self {
+        Refusal::violation(INVITATION_RULE, Reason::Invitation(fault)).into()
+    }
+}
+
+/// An invitation that the registrar has signed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SignedInvitation {
+    pub agent: AgentId,
+    /// SHA-256 of the signed invitation.
+    pub digest: Digest,
+    pub weight: u32,
+}
+
+impl ArgumentValue for SignedInvitation {
+    const FORM: Form = Form::Invitation;
+
+    fn subjects(&self) -> Vec<Subject> {
+        self.agent.subjects()
+    }
+
+    fn check(&self, _name: &str) -> Result<(), Refusal> {
+        if self.weight <= WEIGHT_MAX {
+            return Ok(());
+        }
+        let reason = Reason::Outside {
+            found: Ppb::whole(self.weight),
+            least: Ppb::ONE,
+            most: Ppb::whole(WEIGHT_MAX),
+        };
+        Err(Refusal::invalid("weight", reason))
+    }
+}
+
+input! {
+    /// Record invitations that the registrar has signed
+    ///
+    /// Each one ends the earlier invitation of its agent. If one is refused, none is recorded.
+    RecordInvitations {
+        /// The invitations.
+        invitations: Vec<SignedInvitation>,
+        /// Whether they give registered agents another key. Otherwise they are for new agents.
+        adds_keys: bool,
+        /// The owner or manager who asked for them, if it was not the operator.
+        asked_by: Option<AgentId>,
+        /// The role of the new agents in their space.
+        role: Role,
+        /// The time from which they cannot be used.
+        #[serde(with = "crate::refusals::moment")]
+        expires_at: LedgerTime,
+    }
+}
+
+impl Operation for RecordInvitations {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "record_invitations",
+            "POST /invitations",
+            AuthorizedGroup::Registrar,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let about = PermissionSubject::Nothing;
+        Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
+        let records = self.invitations.iter();
+        let records = records.map(|signed| self.record_with(ledger, tx, signed));
+        for record in records.collect::<Result<Vec<_>, _>>()? {
+            tx.put(key::agent(&record.agent), &record);
+            if let Some(by) = self.asked_by.clone().filter(|_| self.adds_keys) {
+                let agent = record.agent;
+                ledger.add_event(tx, EventKind::KeyRequested { agent, by });
+            }
+        }
+        Ok(Receipt::Done)
+    }
+}
+
+impl RecordInvitations {
+    /// Checks one invitation, and returns its agent's record with it.
+    fn record_with(
+        &self,
+        ledger: &Ledger,
+        tx: &Transaction<'_>,
+        signed: &SignedInvitation,
+    ) -> Result<InvitationsRecord, CommandError> {
+        let id = &signed.agent;
+        let purpose = if self.adds_keys {
+            ledger.present_agent(id)?;
+            InvitationPurpose::Key
+        } else if ledger.agents.get(id).is_some() {
+            return Err(Refusal::AgentExists { agent: id.clone() }.into());
+        } else {
+            InvitationPurpose::Join
+        };
+        let mut record = ledger.invitations_of(tx, id)?;
+        if self.role != Role::Member && (self.adds_keys || record.space.is_none()) {
+            return Err(InvitationFault::RoleOutsideSpace.into());
+        }
+        let invitation = RecordedInvitation {
+            digest: signed.digest,
+            purpose,
+            asked_by: self.asked_by.clone(),
+            role: self.role,
+            weight: signed.weight,
+            created_at: tx.time,
+            expires_at: self.expires_at,
+            end: None,
+        };
+        ledger.check_asker(tx, &record, &invitation)?;
+        // Nobody may replace an invitation for which they could not have asked.
+        if let Some(mut replaced) = record.open().cloned() {
+            replaced.asked_by.clone_from(&self.asked_by);
+            ledger.check_asker(tx, &record, &replaced)?;
+        }
+        record.push(invitation);
+        Ok(record)
+    }
+}
+
+input! {
+    /// Revoke an agent's invitation
+    ///
+    /// Its link then fails at every registrar. A member uses this to refuse a key that somebody has asked for.
+    RevokeInvitation {
+        /// The agent who was invited.
+        agent: AgentId,
+    }
+}
+
+impl Operation for RevokeInvitation {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "revoke_invitation",
+            "POST /invitations/{id}/revoke",
+            AuthorizedGroup::RegistrarOrAgent,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let id = &self.agent;
+        let about = PermissionSubject::Agent(id);
+        Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
+        let mut record = ledger.invitations_of(tx, id)?;
+        // Invitations that were made below level 6 have no record.
+        if record.invitations.is_empty() && ledger.agents.get(id).is_none() {
+            record.push(RecordedInvitation {
+                digest: Digest::ZERO,
+                purpose: InvitationPurpose::Join,
+                asked_by: None,
+                role: Role::Member,
+                weight: 1,
+                created_at: tx.time,
+                expires_at: tx.time,
+                end: None,
+            });
+        }
+        let end = match caller.by {
+            Principal::Agent(_) => InvitationEnd::Refused,
+            _ => InvitationEnd::Revoked,
+        };
+        record.open().ok_or(InvitationFault::NotOpen)?.end = Some((end, tx.time));
+        tx.put(key::agent(id), &record);
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Use a recorded invitation
+    ///
+    /// This registers the agent with the invitation's role and weight, or gives it another key.
+    UseInvitation {
+        /// The agent who was invited.
+        agent: AgentId,
+        /// SHA-256 of the signed invitation.
+        digest: Digest,
+        /// The name of a new agent.
+        name: String,
+        /// The registrar's signed statement that a key belongs to the agent.
+        attestation: String,
+        /// The same claims as in the attestation, signed with this key.
+        proof: String,
+    }
+}
+
+impl Operation for UseInvitation {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "use_invitation",
+            "POST /invitations/{id}/use",
+            AuthorizedGroup::Registrar,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let (id, about) = (self.agent.clone(), PermissionSubject::Nothing);
+        Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
+        let mut record = ledger.invitations_of(tx, &id)?;
+        let open = record.open();
+        let open = open.filter(|open| open.digest == self.digest && tx.time < open.expires_at);
+        let open = open.ok_or(InvitationFault::NotOpen)?;
+        open.end = Some((InvitationEnd::Used, tx.time));
+        let invitation = open.clone();
+        if ledger.spaces.space_of(&id).map(|space| &space.id) != record.space.as_ref() {
+            return Err(InvitationFault::SpaceRemoved.into());
+        }
+        ledger.check_asker(tx, &record, &invitation)?;
+        self.admit_key(ledger, tx, caller, &invitation)?;
+        tx.put(key::agent(&id), &record);
+        Ok(Receipt::Done)
+    }
+}
+
+impl UseInvitation {
+    /// Registers the attested key, for a new agent or as another key. Both verify the attestation.
+    fn admit_key(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+        invitation: &RecordedInvitation,
+    ) -> CommandResult {
+        let statement = Jws::parse(&self.attestation, Typ::REGISTRATION, STATEMENT_BYTES_MAX);
+        let claims = statement.and_then(|statement| ledger.core.level.claims(&statement));
+        let claims: RegistrationClaims = claims.map_err(|error| Refusal::bad_signature(&error))?;
+        let (attestation, proof) = (Some(self.attestation), Some(self.proof));
+        if invitation.purpose == InvitationPurpose::Key {
+            let added = AddKey {
+                agent: self.agent,
+                key: claims.jwk,
+                attestation,
+                proof,
+            };
+            return added.carry_out(ledger, tx, caller);
+        }
+        let registration = Registration {
+            id: Some(self.agent),
+            name: self.name,
+            agent_type: claims.agent_type,
+            key: claims.jwk,
+            weight: invitation.weight,
+            attestation,
+            proof,
+        };
+        ledger.register(tx, registration, invitation.role)?;
+        Ok(Receipt::Done)
+    }
+}
+
+impl Ledger {
+    /// Returns the record of an agent's invitations, which is empty if there are none.
+    fn invitations_of(
+        &self,
+        tx: &Transaction<'_>,
+        id: &AgentId,
+    ) -> Result<InvitationsRecord, ArchiveError> {
+        let empty = || InvitationsRecord {
+            agent: id.clone(),
+            space: self.spaces.space_of(id).map(|space| space.id.clone()),
+            invitations: Vec::new(),
+            had_special_rights_at: None,
+        };
+        Ok(tx.read(&key::agent(id))?.unwrap_or_else(empty))
+    }
+}

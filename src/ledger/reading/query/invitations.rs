@@ -1,0 +1,30 @@
+//! Queries on invitations.
+
+use super::rows::{Page, Rows};
+use crate::people::invitations::record::InvitationsRecord;
+use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::record::{Record as _, key};
+use crate::types::ids::AgentId;
+
+/// Returns the invitations of an agent, or `None` if none was recorded.
+pub fn invitations_of(
+    archive: &dyn Archive,
+    id: &AgentId,
+) -> Result<Option<InvitationsRecord>, ArchiveError> {
+    let record = InvitationsRecord::read(archive, &key::agent(id))?;
+    Ok(record.filter(|record| !record.invitations.is_empty()))
+}
+
+/// Lists the invitations of all agents, sorted by id. The list begins after `after`.
+pub fn invitations(
+    archive: &dyn Archive,
+    after: Option<&AgentId>,
+    limit: usize,
+) -> Result<Page<InvitationsRecord, AgentId>, ArchiveError> {
+    let rows = Rows::under(Table::Invitations, &[], after.map(key::agent).as_deref());
+    rows.page(archive, limit, |_, value| {
+        let record = InvitationsRecord::decode(value)?;
+        let is_listed = !record.invitations.is_empty();
+        Ok((record.agent.clone(), is_listed.then_some(record)))
+    })
+}
