@@ -1,6 +1,7 @@
 //! The errors of election files.
 
 use aegis_ledger::count::OPTIONS_MAX;
+use aegis_spreadsheets::{ForeignFile, SheetError, SheetFault};
 
 /// The longest quotation of the file in an error, in characters.
 const QUOTED_CHARS_MAX: usize = 40;
@@ -18,10 +19,8 @@ pub struct UncountableFile {
 pub(super) enum FileFault {
     #[error("the file is empty")]
     Empty,
-    #[error("this is {}; {}", .0.what, .0.way_out)]
-    Foreign(ForeignFile),
-    #[error("{label:?} is not a known encoding; use one like utf-8, windows-1252 or shift_jis")]
-    UnknownEncoding { label: String },
+    #[error(transparent)]
+    Unreadable(SheetFault),
     #[error("the text is not valid {encoding}; pass its encoding with --encoding")]
     Undecodable { encoding: &'static str },
     #[error(
@@ -93,14 +92,21 @@ pub(super) enum FileFault {
     Quotation,
 }
 
-/// A file of another kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct ForeignFile {
-    pub(super) what: &'static str,
-    pub(super) way_out: &'static str,
+impl From<SheetError> for UncountableFile {
+    fn from(error: SheetError) -> Self {
+        let fault = match error.fault {
+            SheetFault::Undecodable { encoding } => FileFault::Undecodable { encoding },
+            fault => FileFault::Unreadable(fault),
+        };
+        fault.at(error.line.unwrap_or(1))
+    }
 }
 
 impl FileFault {
+    pub(super) const fn foreign(file: ForeignFile) -> Self {
+        Self::Unreadable(SheetFault::Foreign(file))
+    }
+
     pub(super) const fn at(self, line: u64) -> UncountableFile {
         UncountableFile { line, fault: self }
     }

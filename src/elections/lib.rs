@@ -8,7 +8,7 @@
 //! | PrefLib: `.soc .soi .toc .toi .cat` | PrefLib, since September 2022 |
 //! | BLT: `.blt` | OpenSTV, Opavote, the tabulators of Scottish councils |
 //! | ABIF: `.abif` | abiftool |
-//! | tables: `.csv`, `.tsv`, `.txt` | spreadsheets, surveys, tabulators |
+//! | tables: `.csv`, `.tsv`, `.txt`, `.xlsx` | spreadsheets, surveys, tabulators |
 //!
 //! `Ballots::cast` and [`RankedBallots::until_overvote`] have the rules for ballots that were not filled in
 //! correctly. They are the same for all formats.
@@ -23,7 +23,6 @@ mod preflib;
 mod table;
 #[cfg(test)]
 mod tests;
-mod text;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io;
@@ -31,19 +30,24 @@ use std::path::{Path, PathBuf};
 
 use aegis_ledger::OptionId;
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
+use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 use unicode_normalization::UnicodeNormalization as _;
 
 use fault::FileFault;
 pub use fault::UncountableFile;
 
 /// The longest file that is read, in bytes.
-const FILE_BYTES_MAX: u64 = 256 << 20;
+const FILE_BYTES_MAX: usize = 256 << 20;
 /// The longest name of a candidate, in characters.
 const NAME_CHARS_MAX: usize = 100;
 /// The longest title, in characters. Longer ones are cut off.
 const TITLE_CHARS_MAX: usize = 200;
 /// The longest id that is made from a name, in characters.
 const ID_CHARS_MAX: usize = 40;
+const JSON: ForeignFile = ForeignFile {
+    what: "JSON, for which there is no common election format",
+    way_out: "export it as CSV, .blt or ABIF",
+};
 
 /// An election with all its ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,7 +116,7 @@ pub fn read(file: &Path, encoding: Option<&str>) -> Result<Election, ReadElectio
         source,
     };
     let bytes = std::fs::metadata(file).map_err(unreadable)?.len();
-    if bytes > FILE_BYTES_MAX {
+    if !usize::try_from(bytes).is_ok_and(|bytes| bytes <= FILE_BYTES_MAX) {
         return Err(ReadElectionError::TooLong { path, bytes });
     }
     let content = std::fs::read(file).map_err(unreadable)?;
@@ -121,10 +125,13 @@ pub fn read(file: &Path, encoding: Option<&str>) -> Result<Election, ReadElectio
 
 /// Parses the content of a file.
 pub fn parse(bytes: Vec<u8>, encoding: Option<&str>) -> Result<Election, UncountableFile> {
-    let (text, guess) = text::decode(bytes, encoding)?;
-    let text = text::without_fences(text);
-    let mut election = ElectionFormat::of(&text)?.parse(&text)?;
-    election.remarks.file.extend(guess);
+    let file = DecodedFile::read(bytes, encoding, FILE_BYTES_MAX)?;
+    let mut election = ElectionFormat::of(file.text())?.parse(&file)?;
+    let mut remark = file.origin().remark();
+    if let (Some(remark), FileOrigin::Text { .. }) = (&mut remark, file.origin()) {
+        remark.push_str(" You can also name the encoding with --encoding.");
+    }
+    election.remarks.file.extend(remark);
     Ok(election)
 }
 
@@ -157,22 +164,23 @@ impl ElectionFormat {
         } else if preflib::is_order(first) {
             Err(FileFault::Headless.at(at))
         } else if first.starts_with('<') {
-            Err(FileFault::Foreign(text::MARKUP).at(at))
+            Err(FileFault::foreign(ForeignFile::MARKUP).at(at))
         } else if abif::is_line(first) {
             Ok(Self::Abif)
         } else if first.starts_with(['{', '[']) {
-            Err(FileFault::Foreign(text::JSON).at(at))
+            Err(FileFault::foreign(JSON).at(at))
         } else {
             Ok(Self::Table)
         }
     }
 
-    fn parse(self, text: &str) -> Result<Election, UncountableFile> {
+    fn parse(self, file: &DecodedFile) -> Result<Election, UncountableFile> {
+        let text = file.text();
         match self {
             Self::Preflib => preflib::parse(text),
             Self::Blt => blt::parse(text),
             Self::Abif => abif::parse(text),
-            Self::Table => table::parse(text),
+            Self::Table => table::parse(file.sheet()),
         }
     }
 }

@@ -184,12 +184,8 @@ fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
 
 #[test]
 fn the_error_for_a_foreign_file_names_its_kind() {
-    let book = b"PK\x03\x04....xl/workbook.xml";
-    let sheet = b"PK\x03\x04mimetypeapplication/vnd.oasis.opendocument.spreadsheet";
     for (bytes, name, way_out) in [
-        (&book[..], "an Excel workbook (.xlsx)", "save it as CSV"),
-        (&sheet[..], "an OpenDocument spreadsheet", "save it as CSV"),
-        (b"%PDF-1.7", "a PDF", "ask for the ballots"),
+        (&b"%PDF-1.7"[..], "a PDF", "ask for the table"),
         (b"<!DOCTYPE html>", "a web page", "download the file itself"),
         (b"{\"candidates\": [1, 2]}", "JSON", "export it as CSV"),
         (

@@ -74,10 +74,12 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-crypto",
             "aegis-explain",
             "aegis-ledger",
+            "aegis-spreadsheets",
         ],
     ),
     ("aegis-files", &["aegis-crypto"]),
-    ("aegis-elections", &["aegis-ledger"]),
+    ("aegis-spreadsheets", &[]),
+    ("aegis-elections", &["aegis-ledger", "aegis-spreadsheets"]),
     (
         "aegis-mailing",
         &["aegis-crypto", "aegis-files", "aegis-ledger"],
@@ -104,6 +106,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-files",
             "aegis-ledger",
             "aegis-mailing",
+            "aegis-spreadsheets",
         ],
     ),
     (

@@ -14,16 +14,12 @@ mod heading;
 mod places;
 mod ranks;
 
-use csv::{ReaderBuilder, StringRecord};
+use aegis_spreadsheets::{Sheet, SheetRow};
 
 use super::fault::{FileFault, UncountableFile, number, quoted};
 use super::{Ballots, Election, bounds};
 use heading::{ChoiceColumns, rank};
 
-/// Characters that can separate cells.
-const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
-/// The number of rows from which the separator is detected.
-const SAMPLE_ROWS: usize = 50;
 /// Headings of columns whose numbers are not ranks.
 const NO_CANDIDATES: [&str; 11] = [
     "id",
@@ -43,10 +39,7 @@ const COUNTS: [&str; 4] = ["count", "ballots", "number of ballots", "number of v
 
 /// A table whose columns have been examined.
 struct ElectionTable<'t> {
-    text: &'t str,
-    separator: u8,
-    /// The number of lines in the file before `text`.
-    before: u64,
+    sheet: Sheet<'t>,
     /// The number of the line with the headings.
     head: u64,
     columns: Vec<Column>,
@@ -72,8 +65,8 @@ struct Cell {
     text: String,
 }
 
-pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
-    let table = ElectionTable::survey(text)?;
+pub(super) fn parse(sheet: Sheet<'_>) -> Result<Election, UncountableFile> {
+    let table = ElectionTable::survey(sheet)?;
     let headings = table.columns.iter();
     let places = ChoiceColumns::find(headings.map(|column| bounds::heading(&column.heading)));
     let has = |count: fn(&Column) -> u64| -> u64 {
@@ -94,42 +87,28 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
 }
 
 impl<'t> ElectionTable<'t> {
-    fn survey(text: &'t str) -> Result<Self, UncountableFile> {
-        // A first line like `sep=;` tells Excel the separator.
-        let hint = text
-            .strip_prefix("sep=")
-            .and_then(|rest| rest.split_once('\n'));
-        let (text, hinted, before) = match hint {
-            Some((hint, rest)) => (rest, hint.bytes().next(), 1),
-            None => (text, None, 0),
-        };
-        let separator = hinted.or_else(|| separator_of(text));
+    fn survey(sheet: Sheet<'t>) -> Result<Self, UncountableFile> {
         // A row with a single cell is a title above the table, unless all rows have only one cell.
-        let least = if separator.is_some() { 2 } else { 1 };
-        let separator = separator.unwrap_or(b',');
+        let least = if sheet.separator().is_some() { 2 } else { 1 };
         let mut table = Self {
-            text,
-            separator,
-            before,
+            sheet,
             head: 0,
             columns: Vec::new(),
             counts: None,
         };
         let (mut columns, mut head) = (Vec::<Column>::new(), None);
-        let mut last = (0, false);
         table.rows(|line, row| {
-            last = (line, row.as_slice().contains('\n'));
             if head.is_some() {
-                for (column, cell) in columns.iter_mut().zip(row) {
-                    column.examine_cell(content(cell), line);
+                for (column, cell) in columns.iter_mut().zip(row.cells()) {
+                    column.examine_cell(cell, line);
                 }
                 return Ok(());
             }
-            let filled = row.iter().filter(|cell| !cell.trim().is_empty()).count();
-            let is_remark = row.get(0).is_some_and(|cell| cell.starts_with('#')) && filled == 1;
+            let filled = row.filled();
+            let is_remark = row.cell(0).starts_with('#') && filled == 1;
             if !is_remark && filled >= least {
                 head = Some(line);
-                let headings = row.iter().map(|cell| content(cell).replace('\n', " "));
+                let headings = row.cells().map(|cell| cell.replace('\n', " "));
                 columns = headings
                     .map(|heading| Column {
                         heading,
@@ -139,10 +118,6 @@ impl<'t> ElectionTable<'t> {
             }
             Ok(())
         })?;
-        // If a closing quotation mark is missing, the rest of the file is in the last cell.
-        if last.1 && text.bytes().filter(|byte| *byte == b'"').count() % 2 == 1 {
-            return Err(FileFault::Quotation.at(last.0));
-        }
         let last = columns
             .iter()
             .rposition(|column| !column.heading.is_empty());
@@ -158,49 +133,34 @@ impl<'t> ElectionTable<'t> {
     /// not count, since spreadsheets write them below the data.
     fn rows(
         &self,
-        mut take: impl FnMut(u64, &StringRecord) -> Result<(), FileFault>,
+        mut take: impl FnMut(u64, &SheetRow) -> Result<(), FileFault>,
     ) -> Result<u64, UncountableFile> {
-        let mut builder = ReaderBuilder::new();
-        builder
-            .has_headers(false)
-            .flexible(true)
-            .delimiter(self.separator);
-        let mut reader = builder.from_reader(self.text.as_bytes());
-        let (mut row, mut empty, mut between) = (StringRecord::new(), 0, 0);
-        loop {
-            let line = self.before + reader.position().line();
-            let has_row = reader.read_record(&mut row);
-            if !has_row.map_err(|_| FileFault::Quotation.at(line))? {
-                return Ok(between);
-            }
-            if row.iter().all(|cell| cell.trim().is_empty()) {
-                empty += u64::from(row.len() > 1 && self.head > 0 && line > self.head);
+        let (mut rows, mut empty, mut between) = (self.sheet.rows(), 0, 0);
+        while let Some(row) = rows.next_row()? {
+            let line = row.line();
+            if row.is_blank() {
+                empty += u64::from(row.width() > 1 && self.head > 0 && line > self.head);
                 continue;
             }
             between += std::mem::take(&mut empty);
-            let line = self.before + row.position().map_or(0, csv::Position::line);
-            take(line, &row).map_err(|fault| fault.at(line))?;
+            take(line, row).map_err(|fault| fault.at(line))?;
         }
+        Ok(between)
     }
 
     /// Calls `take` for each ballot, with its number of voters. Blank ballots are only counted, in `ballots`.
     fn ballots(
         &self,
         ballots: &mut Ballots,
-        mut take: impl FnMut(u64, &StringRecord) -> Result<(), FileFault>,
+        mut take: impl FnMut(u64, &SheetRow) -> Result<(), FileFault>,
     ) -> Result<(), UncountableFile> {
         let blank = self.rows(|line, row| {
             if line <= self.head {
                 return Ok(());
             }
-            let count = self.counts.and_then(|at| row.get(at));
+            let count = self.counts.filter(|at| *at < row.width());
             let count = match count {
-                Some(count) => number(
-                    "the number of voters",
-                    content(count),
-                    1,
-                    u64::from(u32::MAX),
-                )?,
+                Some(at) => number("the number of voters", row.cell(at), 1, u64::from(u32::MAX))?,
                 None => 1,
             };
             take(count, row)
@@ -258,41 +218,4 @@ impl Column {
     fn is_called(&self, names: &[&str]) -> bool {
         names.contains(&self.heading.to_lowercase().as_str())
     }
-}
-
-/// Detects the separator: the one with which the most rows have the same number of cells, and of several, the one with the
-/// most cells. Returns `None` if every row has a single cell.
-fn separator_of(text: &str) -> Option<u8> {
-    let regularity = |separator: &u8| {
-        let mut builder = ReaderBuilder::new();
-        builder
-            .has_headers(false)
-            .flexible(true)
-            .delimiter(*separator);
-        let mut reader = builder.from_reader(text.as_bytes());
-        let widths = reader
-            .records()
-            .take(SAMPLE_ROWS)
-            .map_while(Result::ok)
-            .map(|row| row.len());
-        let widths: Vec<_> = widths.filter(|width| *width > 1).collect();
-        let alike = |width: &usize| widths.iter().filter(|other| *other == width).count();
-        widths.iter().map(|width| (alike(width), *width)).max()
-    };
-    let found = SEPARATORS
-        .iter()
-        .rev()
-        .filter_map(|separator| Some((regularity(separator)?, *separator)));
-    found
-        .max_by_key(|(regularity, _)| *regularity)
-        .map(|(_, separator)| separator)
-}
-
-/// Returns the text of a cell. The CSV parser leaves quotation marks that follow a space; they are removed here.
-fn content(cell: &str) -> &str {
-    let cell = cell.trim();
-    let inner = cell
-        .strip_prefix('"')
-        .and_then(|cell| cell.strip_suffix('"'));
-    inner.map_or(cell, str::trim)
 }

@@ -9,7 +9,7 @@ use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 
 use super::super::fault::{FileFault, UncountableFile};
 use super::super::name;
-use super::{Ballots, Election, ElectionTable, content};
+use super::{Ballots, Election, ElectionTable};
 
 /// The most different cells of a table: each candidate, and many combinations of candidates.
 const CELLS_MAX: usize = 4_096;
@@ -37,7 +37,7 @@ pub(super) fn parse(
     table.ballots(&mut ballots, |count, row| {
         let mut answers = Vec::with_capacity(columns.len());
         for column in columns {
-            let cell = content(row.get(*column).unwrap_or_default());
+            let cell = row.cell(*column);
             let known = cells.get(cell).copied();
             answers.push(match known {
                 Some(number) => number,

@@ -7,7 +7,7 @@ use aegis_ledger::count::OptionNo;
 use super::super::fault::{FileFault, UncountableFile};
 use super::super::{check_candidates, name};
 use super::heading::rank;
-use super::{Ballots, Column, Election, ElectionTable, NO_CANDIDATES, content};
+use super::{Ballots, Column, Election, ElectionTable, NO_CANDIDATES};
 
 /// The highest number that always counts as a rank. With more candidates, their number is the limit.
 const RANKS_LEAST: usize = 10;
@@ -32,9 +32,7 @@ pub(super) fn parse(table: &ElectionTable<'_>) -> Result<Election, UncountableFi
     let mut ballots = Ballots::default();
     let mut rows = HashMap::<Vec<u64>, u64>::new();
     table.ballots(&mut ballots, |count, row| {
-        let cells = columns
-            .iter()
-            .map(|column| content(row.get(*column).unwrap_or_default()));
+        let cells = columns.iter().map(|column| row.cell(*column));
         *rows
             .entry(cells.map(|cell| rank(cell).unwrap_or(0)).collect())
             .or_default() += count;

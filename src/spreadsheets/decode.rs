@@ -1,0 +1,106 @@
+//! Decodes text files: with or without a byte order mark, in UTF-8, UTF-16 or an older encoding, and with the line ends of
+//! any system.
+
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{DecoderResult, Encoding, UTF_8, UTF_16BE, UTF_16LE};
+
+use crate::error::{SheetError, SheetFault};
+use crate::foreign::ForeignFile;
+
+/// The number of bytes from which an older encoding is guessed.
+const SAMPLE_BYTES: usize = 64 << 10;
+
+/// Returns the encoding of a text, and whether it is a guess.
+pub(crate) fn encoding_of(
+    bytes: &[u8],
+    label: Option<&str>,
+) -> Result<(&'static Encoding, bool), SheetFault> {
+    let named = label.map(|label| {
+        Encoding::for_label(label.as_bytes()).ok_or_else(|| SheetFault::UnknownEncoding {
+            label: label.to_owned(),
+        })
+    });
+    let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
+    let known = marked.or(named.transpose()?).or_else(|| utf_16(bytes));
+    Ok(match known {
+        Some(encoding) => (encoding, false),
+        None if is_utf_8(bytes) => (UTF_8, false),
+        None => (guess(bytes), true),
+    })
+}
+
+/// Decodes a text, and converts all line ends to `\n`.
+pub(crate) fn text(bytes: Vec<u8>, encoding: &'static Encoding) -> Result<String, SheetError> {
+    let mut decoder = encoding.new_decoder_with_bom_removal();
+    let bytes_max = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+    let mut text = String::with_capacity(bytes_max.expect("the file's size is limited"));
+    let (result, _) = decoder.decode_to_string_without_replacement(&bytes, &mut text, true);
+    drop(bytes);
+    if text.contains('\0') {
+        return Err(SheetFault::Foreign(ForeignFile::BINARY).into());
+    }
+    if text.contains('\r') {
+        // Programs on Windows write `\r\r\n` if they convert line ends twice.
+        text = text.replace("\r\r\n", "\n").replace("\r\n", "\n");
+        text = text.replace('\r', "\n");
+    }
+    if result != DecoderResult::InputEmpty {
+        let line = text.split('\n').fold(0, |lines, _| lines + 1);
+        let encoding = encoding.name();
+        return Err(SheetFault::Undecodable { encoding }.at(line));
+    }
+    // Programs from the time of DOS end a file with this character.
+    text.truncate(text.trim_end_matches('\u{1a}').len());
+    Ok(without_fences(text))
+}
+
+/// Empties lines with three backticks, which stay when people copy a file from a chat or a README. The other lines keep
+/// their numbers.
+fn without_fences(text: String) -> String {
+    const FENCE: &str = "```";
+    if !text.contains(FENCE) {
+        return text;
+    }
+    let is_fence = |line: &str| line.trim_start().starts_with(FENCE);
+    let lines = text.split_inclusive('\n');
+    let lines = lines.map(|line| if is_fence(line) { "\n" } else { line });
+    lines.collect()
+}
+
+/// Whether a text was meant as UTF-8, even if it is damaged. In older encodings, few bytes form a character of UTF-8 by
+/// chance.
+fn is_utf_8(bytes: &[u8]) -> bool {
+    if str::from_utf8(bytes).is_ok() {
+        return true;
+    }
+    let (mut valid, mut invalid) = (0, 0);
+    for chunk in bytes.utf8_chunks() {
+        valid += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
+        invalid += usize::from(!chunk.invalid().is_empty());
+    }
+    valid >= invalid
+}
+
+fn guess(bytes: &[u8]) -> &'static Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    let lines = bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r'));
+    let sample = lines.filter(|line| !line.is_ascii()).flatten();
+    let sample: Vec<u8> = sample.copied().take(SAMPLE_BYTES).collect();
+    // A full sample may end within a character.
+    detector.feed(&sample, sample.len() < SAMPLE_BYTES);
+    detector.guess(None, Utf8Detection::Deny)
+}
+
+/// Detects UTF-16 without a byte order mark. No other text has bytes that are zero, and UTF-16 has one in every
+/// separator and line end.
+fn utf_16(bytes: &[u8]) -> Option<&'static Encoding> {
+    const LOOKED_AT: usize = 512;
+    let pairs = bytes.as_chunks::<2>().0.iter().take(LOOKED_AT);
+    let zeros = |place: usize| pairs.clone().filter(|pair| pair[place] == 0).count();
+    let (first, second) = (zeros(0), zeros(1));
+    let is_binary = pairs.clone().any(|pair| *pair == [0, 0]);
+    if is_binary || first == second {
+        return None;
+    }
+    Some(if first > second { UTF_16BE } else { UTF_16LE })
+}

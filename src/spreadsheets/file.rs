@@ -1,0 +1,110 @@
+//! Turns the bytes of a file into text. The content decides how, not the file's name.
+
+use crate::error::{SheetError, SheetFault};
+use crate::foreign::ForeignFile;
+use crate::sheet::Sheet;
+use crate::{decode, workbook};
+
+/// The text of a file. Its lines end with `\n`, and it has no null character. A workbook's sheet becomes CSV with a line
+/// for each row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DecodedFile {
+    text: String,
+    origin: FileOrigin,
+}
+
+/// The kind of file from which a text was read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FileOrigin {
+    Text {
+        encoding: &'static str,
+        /// Whether the encoding is only the most likely one, so that the user should check the result.
+        is_guessed: bool,
+    },
+    Workbook {
+        sheet: String,
+        /// The visible sheets after `sheet`, which were not read.
+        later_sheets: Vec<String>,
+        /// The number of cells in the longest row.
+        columns: usize,
+    },
+}
+
+impl DecodedFile {
+    /// Reads a text or an Excel workbook. `encoding` is the label that the user gave, if any. `bytes_max` limits both the
+    /// file and the text in a workbook's cells.
+    pub fn read(
+        bytes: Vec<u8>,
+        encoding: Option<&str>,
+        bytes_max: usize,
+    ) -> Result<Self, SheetError> {
+        if bytes.len() > bytes_max {
+            return Err(SheetFault::TooLarge { bytes_max }.into());
+        }
+        if let Some(foreign) = ForeignFile::by_signature(&bytes) {
+            return Err(SheetFault::Foreign(foreign).into());
+        }
+        if bytes.starts_with(b"PK\x03\x04") {
+            let sheet = workbook::read(&bytes, bytes_max)?;
+            let origin = FileOrigin::Workbook {
+                sheet: sheet.name,
+                later_sheets: sheet.later_sheets,
+                columns: sheet.columns,
+            };
+            let text = sheet.csv;
+            return Ok(Self { text, origin });
+        }
+        let (encoding, is_guessed) = decode::encoding_of(&bytes, encoding)?;
+        Ok(Self {
+            text: decode::text(bytes, encoding)?,
+            origin: FileOrigin::Text {
+                encoding: encoding.name(),
+                is_guessed,
+            },
+        })
+    }
+
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    #[must_use]
+    pub const fn origin(&self) -> &FileOrigin {
+        &self.origin
+    }
+
+    /// Returns the text as a table.
+    #[must_use]
+    pub fn sheet(&self) -> Sheet<'_> {
+        match self.origin {
+            FileOrigin::Text { .. } => Sheet::detect(&self.text),
+            FileOrigin::Workbook { columns, .. } => Sheet::of_workbook(&self.text, columns),
+        }
+    }
+}
+
+impl FileOrigin {
+    /// A sentence that tells the user about a choice that may have been wrong.
+    #[must_use]
+    pub fn remark(&self) -> Option<String> {
+        match self {
+            Self::Text {
+                encoding,
+                is_guessed: true,
+            } => Some(format!(
+                "The file does not name its encoding, and was read as {encoding}. If names look wrong, save it as \
+                 UTF-8."
+            )),
+            Self::Workbook {
+                sheet,
+                later_sheets,
+                ..
+            } if !later_sheets.is_empty() => Some(format!(
+                "Only the sheet \"{sheet}\" was read, not \"{}\".",
+                later_sheets.join("\", \"")
+            )),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! Splits a text into rows and cells, with the separator that its author used.
+
+use csv::{Reader, ReaderBuilder, StringRecord};
+
+use crate::error::{SheetError, SheetFault};
+
+/// The characters that can separate cells. If two fit equally well, the later one is chosen, since it is rarer within
+/// a cell.
+const SEPARATORS: [u8; 4] = [b'|', b',', b';', b'\t'];
+/// The separator is detected from this many rows.
+const SAMPLE_ROWS: usize = 50;
+/// The separator is detected from at most this many bytes.
+const SAMPLE_BYTES: usize = 1 << 20;
+
+/// A text with rows and cells.
+#[derive(Clone, Copy, Debug)]
+pub struct Sheet<'t> {
+    text: &'t str,
+    separator: Option<u8>,
+    /// Whether the file itself says how its cells are separated.
+    is_declared: bool,
+    /// The number of lines in the file before `text`.
+    lines_before: u64,
+}
+
+/// A row of a table.
+#[derive(Clone, Debug, Default)]
+pub struct SheetRow {
+    line: u64,
+    cells: StringRecord,
+}
+
+/// Reads the rows of a sheet, one at a time.
+pub struct SheetRows<'t> {
+    sheet: Sheet<'t>,
+    reader: Reader<&'t [u8]>,
+    row: SheetRow,
+}
+
+impl<'t> Sheet<'t> {
+    pub(crate) fn detect(text: &'t str) -> Self {
+        match declared_separator(text) {
+            Some((separator, text)) => Self {
+                text,
+                separator: Some(separator),
+                is_declared: true,
+                lines_before: 1,
+            },
+            None => Self {
+                text,
+                separator: likely_separator(text),
+                is_declared: false,
+                lines_before: 0,
+            },
+        }
+    }
+
+    pub(crate) fn of_workbook(csv: &'t str, columns: usize) -> Self {
+        Self {
+            text: csv,
+            separator: (columns > 1).then_some(b','),
+            is_declared: true,
+            lines_before: 0,
+        }
+    }
+
+    /// The character between cells, or `None` if every row is a single cell.
+    #[must_use]
+    pub fn separator(&self) -> Option<char> {
+        self.separator.map(char::from)
+    }
+
+    /// Returns the same text with each line as a single cell, or `None` if the file declares its separator.
+    #[must_use]
+    pub fn undivided(self) -> Option<Self> {
+        (!self.is_declared).then_some(Self {
+            separator: None,
+            ..self
+        })
+    }
+
+    #[must_use]
+    pub fn rows(self) -> SheetRows<'t> {
+        SheetRows {
+            sheet: self,
+            reader: reader(self.text.as_bytes(), self.separator),
+            row: SheetRow::default(),
+        }
+    }
+}
+
+impl SheetRows<'_> {
+    /// Returns the next row. Empty lines are skipped, but rows of empty cells are not.
+    pub fn next_row(&mut self) -> Result<Option<&SheetRow>, SheetError> {
+        let (start, line) = (self.offset(), self.reader.position().line());
+        let has_row = self.reader.read_record(&mut self.row.cells);
+        if !has_row.expect("the text is UTF-8 in memory, and its separator is ASCII") {
+            return Ok(None);
+        }
+        let read = &self.sheet.text.as_bytes()[start..self.offset()];
+        let empty_lines = read.iter().take_while(|byte| **byte == b'\n');
+        self.row.line = empty_lines.fold(self.sheet.lines_before + line, |line, _| line + 1);
+        if self.row.cells.as_slice().contains('\n') && !is_well_quoted(read, self.sheet.separator) {
+            return Err(SheetFault::Quotation.at(self.row.line));
+        }
+        Ok(Some(&self.row))
+    }
+
+    fn offset(&self) -> usize {
+        usize::try_from(self.reader.position().byte()).expect("the text is in memory")
+    }
+}
+
+impl SheetRow {
+    /// The number of the row's first line in the file, or its number in a workbook. It begins at 1.
+    #[must_use]
+    pub const fn line(&self) -> u64 {
+        self.line
+    }
+
+    /// Returns a cell without the spaces around it. A cell beyond the end of the row is empty.
+    #[must_use]
+    pub fn cell(&self, column: usize) -> &str {
+        self.cells.get(column).map_or("", content)
+    }
+
+    pub fn cells(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().map(content)
+    }
+
+    /// The number of cells, including empty ones.
+    #[must_use]
+    pub fn width(&self) -> usize {
+        self.cells.len()
+    }
+
+    /// The number of cells that are not empty.
+    #[must_use]
+    pub fn filled(&self) -> usize {
+        self.cells().filter(|cell| !cell.is_empty()).count()
+    }
+
+    #[must_use]
+    pub fn is_blank(&self) -> bool {
+        self.cells().all(str::is_empty)
+    }
+}
+
+fn reader(text: &[u8], separator: Option<u8>) -> Reader<&[u8]> {
+    let mut builder = ReaderBuilder::new();
+    builder.has_headers(false).flexible(true);
+    // A decoded text has no null character, so this separator never divides a line.
+    builder.delimiter(separator.unwrap_or(0)).from_reader(text)
+}
+
+/// Returns the text of a cell. The CSV parser leaves quotation marks that follow a space; they are removed here.
+fn content(cell: &str) -> &str {
+    let trimmed = cell.trim();
+    let inner = trimmed.strip_prefix('"').filter(|_| !cell.starts_with('"'));
+    let inner = inner.and_then(|inner| inner.strip_suffix('"'));
+    inner.map_or(trimmed, str::trim)
+}
+
+/// Whether every quoted cell of a row is closed at its end. Otherwise a stray quotation mark has swallowed the following
+/// rows, which the CSV parser accepts.
+fn is_well_quoted(row: &[u8], separator: Option<u8>) -> bool {
+    let ends_cell = |byte: u8| byte == b'\n' || Some(byte) == separator;
+    let (mut bytes, mut is_start) = (row.iter().copied().peekable(), true);
+    while let Some(byte) = bytes.next() {
+        if is_start && byte == b'"' {
+            loop {
+                if !bytes.any(|byte| byte == b'"') {
+                    return false;
+                }
+                if bytes.next_if_eq(&b'"').is_none() {
+                    break;
+                }
+            }
+            while bytes.next_if_eq(&b' ').is_some() {}
+            if bytes.peek().is_some_and(|next| !ends_cell(*next)) {
+                return false;
+            }
+        }
+        is_start = ends_cell(byte);
+    }
+    true
+}
+
+/// Reads a first line like `sep=;`, which tells Excel the separator. Also returns the text after it.
+fn declared_separator(text: &str) -> Option<(u8, &str)> {
+    let (line, rest) = text.split_once('\n')?;
+    let (key, value) = line.trim_start_matches('"').split_once('=')?;
+    let separator = value.bytes().next()?;
+    let is_separator = separator.is_ascii() && !separator.is_ascii_alphanumeric();
+    (key.eq_ignore_ascii_case("sep") && is_separator && separator != b'"')
+        .then_some((separator, rest))
+}
+
+/// Detects the separator: the one with which the most rows have the same number of cells, and of several, the one with the
+/// most cells. Returns `None` if every row has a single cell.
+fn likely_separator(text: &str) -> Option<u8> {
+    let sample = &text.as_bytes()[..text.len().min(SAMPLE_BYTES)];
+    let regularity = |separator: u8| {
+        let rows = reader(sample, Some(separator)).into_byte_records();
+        let rows = rows.take(SAMPLE_ROWS).map_while(Result::ok);
+        let widths: Vec<_> = rows.map(|row| row.len()).filter(|len| *len > 1).collect();
+        let alike = |width: &usize| widths.iter().filter(|other| *other == width).count();
+        widths.iter().map(|width| (alike(width), *width)).max()
+    };
+    let found = SEPARATORS.into_iter();
+    let found = found.filter_map(|separator| Some((regularity(separator)?, separator)));
+    let (_, separator) = found.max_by_key(|(regularity, _)| *regularity)?;
+    Some(separator)
+}
