@@ -10,6 +10,7 @@ mod admission;
 mod client;
 mod devices;
 mod invitation;
+pub mod lists;
 mod login;
 mod messages;
 mod pages;

@@ -1,0 +1,237 @@
+//! Finds the headings of a list below its titles, or the column with the names if there are no headings.
+
+use aegis_spreadsheets::{DecodedFile, FileOrigin, Sheet, SheetRow};
+
+use super::columns::{self, ColumnHeading, ListColumn};
+use super::error::{COLUMNS_MAX, UnreadableList};
+use super::headings::HeadingKind;
+use super::text::{address, cleaned, words};
+
+/// The headings must be among this many rows that are not blank.
+const HEAD_ROWS: usize = 30;
+/// The most rows of titles above a list with a single column. Further down, a heading is more likely a rare name.
+pub(super) const SHORT_TITLE_ROWS: usize = 3;
+/// Longer headings are cut off.
+const HEADING_CHARS_MAX: usize = 200;
+
+/// The arrangement of a list in its file.
+pub(super) struct ListLayout<'t> {
+    pub(super) sheet: Sheet<'t>,
+    pub(super) columns: Vec<ListColumn>,
+    /// The first rows that are not blank, including titles and headings.
+    pub(super) head: Vec<SheetRow>,
+    /// The positions of the headings in `head`. The range is empty if there are none.
+    pub(super) heading_rows: std::ops::Range<usize>,
+}
+
+/// One or two rows that may be the headings.
+struct HeadingRows {
+    rows: std::ops::Range<usize>,
+    headings: Vec<ColumnHeading>,
+}
+
+impl<'t> ListLayout<'t> {
+    pub(super) fn find(file: &'t DecodedFile) -> Result<Self, UnreadableList> {
+        let mut sheet = file.sheet();
+        let mut head = first_rows(sheet)?;
+        let mut found = best_headings(&head);
+        let has_one_column = match &found {
+            Some(found) => found.headings.len() == 1,
+            None => has_commas_within_names(file.text(), sheet, &head),
+        };
+        if let Some(undivided) = sheet.undivided().filter(|_| has_one_column) {
+            (sheet, head) = (undivided, first_rows(undivided)?);
+            found = best_headings(&head);
+        }
+        let HeadingRows { rows, mut headings } = match found {
+            Some(found) => found,
+            None => by_content(&head)?,
+        };
+        let line = head[rows.start].line();
+        // A workbook does not store empty headings, and no separator in a text can shift its cells.
+        if let FileOrigin::Workbook { columns, .. } = *file.origin() {
+            if columns > COLUMNS_MAX {
+                return Err(UnreadableList::TooManyColumns { line });
+            }
+            headings.resize(columns, ColumnHeading::default());
+        }
+        Ok(Self {
+            sheet,
+            columns: columns::of(&headings, line)?,
+            head,
+            heading_rows: rows,
+        })
+    }
+}
+
+fn first_rows(sheet: Sheet<'_>) -> Result<Vec<SheetRow>, UnreadableList> {
+    let (mut rows, mut head) = (sheet.rows(), Vec::new());
+    while head.len() < HEAD_ROWS
+        && let Some(row) = rows.next_row()?
+    {
+        if row.is_blank() {
+            continue;
+        }
+        if row.width() > COLUMNS_MAX {
+            return Err(UnreadableList::TooManyColumns { line: row.line() });
+        }
+        head.push(row.clone());
+    }
+    match head.is_empty() {
+        true => Err(UnreadableList::Empty),
+        false => Ok(head),
+    }
+}
+
+/// Returns the rows with the most known headings. Of equally good ones it takes the first, and two rows before one.
+fn best_headings(head: &[SheetRow]) -> Option<HeadingRows> {
+    let rows: Vec<_> = head.iter().map(headings_in).collect();
+    let mut candidates = Vec::new();
+    for (at, upper) in rows.iter().enumerate() {
+        let next = head.get(at + 1);
+        if let Some(lower) = rows.get(at + 1)
+            && next.is_some_and(|next| !has_address(next))
+            && let Some(headings) = merged(upper, lower)
+        {
+            let rows = at..at + 2;
+            candidates.push(HeadingRows { rows, headings });
+        }
+        let is_alone = head[at].filled() == 1;
+        let is_title = is_alone
+            && score(upper) == 1
+            && next.is_some_and(|next| next.cells().skip(1).any(is_data));
+        let is_person = has_address(&head[at]) || (is_alone && at > SHORT_TITLE_ROWS);
+        if !is_person && !is_title {
+            let (rows, headings) = (at..at + 1, upper.clone());
+            candidates.push(HeadingRows { rows, headings });
+        }
+    }
+    candidates.retain(|candidate| score(&candidate.headings) > 0);
+    let candidates = candidates.into_iter().rev();
+    candidates.max_by_key(|candidate| score(&candidate.headings))
+}
+
+fn headings_in(row: &SheetRow) -> Vec<ColumnHeading> {
+    let headings = row.cells().map(|cell| {
+        let start = cell.chars().take(HEADING_CHARS_MAX);
+        let start = start.map(|char| if char.is_control() { ' ' } else { char });
+        let text = cleaned(&start.collect::<String>());
+        let kind = HeadingKind::of(&text);
+        ColumnHeading { text, kind }
+    });
+    let mut headings: Vec<_> = headings.collect();
+    // "First" and "Last" are only names if both occur.
+    let called = |word: &str| headings.iter().position(|it| words(&it.text) == [word]);
+    if let (Some(first), Some(last)) = (called("first"), called("last")) {
+        headings[first].kind = Some(HeadingKind::FirstName);
+        headings[last].kind = Some(HeadingKind::LastName);
+    }
+    headings
+}
+
+/// Measures how much a row looks like headings.
+fn score(headings: &[ColumnHeading]) -> usize {
+    let filled = headings.iter().filter(|heading| !heading.text.is_empty());
+    let points = filled.enumerate().map(|(at, heading)| match heading.kind {
+        // After a name, "Member" is more likely a role.
+        Some(HeadingKind::Person) => usize::from(at == 0),
+        None | Some(HeadingKind::Shares | HeadingKind::Link) => 0,
+        Some(kind) if kind.is_name() => 3,
+        Some(_) => 2,
+    });
+    points.sum()
+}
+
+/// Combines two rows of headings, such as `Name,,Mail` above `First,Last,`. Returns `None` if the upper row is a title,
+/// or the lower one is a person.
+fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<ColumnHeading>> {
+    let filled = upper.iter().filter(|heading| !heading.text.is_empty());
+    if filled.count() < 2 && score(upper) < 2 {
+        return None;
+    }
+    let (none, mut adds_kind) = (ColumnHeading::default(), false);
+    let mut headings = Vec::new();
+    for at in 0..upper.len().max(lower.len()) {
+        let (above, below) = (
+            upper.get(at).unwrap_or(&none),
+            lower.get(at).unwrap_or(&none),
+        );
+        if below.text.is_empty() {
+            headings.push(above.clone());
+            continue;
+        }
+        let joined = format!("{} {}", above.text, below.text);
+        let joined_kind = HeadingKind::of(&joined).filter(|_| !above.text.is_empty());
+        let is_remark = below.text.starts_with(['(', '[']);
+        let kind = joined_kind.or(below.kind);
+        if kind.is_none() && !is_remark && above.kind.is_some_and(HeadingKind::is_name) {
+            return None;
+        }
+        adds_kind |= kind.is_some_and(|kind| kind != HeadingKind::Person);
+        let text = match joined_kind {
+            Some(_) => joined,
+            None => below.text.clone(),
+        };
+        let kind = kind.or(above.kind.filter(|_| is_remark));
+        headings.push(ColumnHeading { text, kind });
+    }
+    adds_kind.then_some(headings)
+}
+
+fn has_address(row: &SheetRow) -> bool {
+    row.cells().any(|cell| address(cell).is_some())
+}
+
+/// Whether a cell is an address, a number or the like, and so no part of a name.
+fn is_data(cell: &str) -> bool {
+    cell.contains(|char: char| char == '@' || char.is_ascii_digit())
+}
+
+/// Whether a list without headings has lines like `Lee, Ann`. Programs write no space after a separator.
+fn has_commas_within_names(text: &str, sheet: Sheet<'_>, head: &[SheetRow]) -> bool {
+    let lines = text.lines().filter(|line| !line.trim().is_empty());
+    let mut after_commas = lines
+        .take(HEAD_ROWS)
+        .flat_map(|line| line.split(',').skip(1));
+    sheet.separator() == Some(',')
+        && after_commas.all(|rest| rest.starts_with(' '))
+        && !head.iter().any(|row| row.cells().skip(1).any(is_data))
+}
+
+/// Finds the names and the mail addresses of a list without headings. The names must come first.
+fn by_content(head: &[SheetRow]) -> Result<HeadingRows, UnreadableList> {
+    let width = head.iter().map(SheetRow::width).max().unwrap_or_default();
+    let cells = |at| head.iter().map(move |row| row.cell(at));
+    let filled = |at| cells(at).filter(|cell| !cell.is_empty());
+    let mostly = |at, holds: fn(&str) -> bool| {
+        2 * filled(at).filter(|cell| holds(cell)).count() > filled(at).count()
+    };
+    let mut used = (0..width).filter(|at| filled(*at).next().is_some());
+    let name = used.next().ok_or(UnreadableList::Empty)?;
+    let others: Vec<_> = used.collect();
+    // A first row of headings in an unknown language has words where all others have data.
+    let has_other_headings = others.iter().any(|at| {
+        let mut below = cells(*at).skip(1).filter(|cell| !cell.is_empty());
+        let top = head[0].cell(*at);
+        let is_odd = !top.is_empty() || head[0].width() == 1;
+        is_odd && !is_data(top) && below.clone().next().is_some() && below.all(is_data)
+    });
+    let are_names = mostly(name, |cell| {
+        cell.contains(char::is_alphabetic) && !cell.contains('@')
+    });
+    // Beside a single word, another word may be the rest of the name.
+    let are_whole =
+        mostly(name, |cell| cell.contains(' ')) || others.iter().all(|at| mostly(*at, is_data));
+    if !others.is_empty() && (has_other_headings || !are_names || !are_whole) {
+        let line = head[0].line();
+        return Err(UnreadableList::NoNameColumn { line });
+    }
+    let mut headings = vec![ColumnHeading::default(); width];
+    headings[name].kind = Some(HeadingKind::FullName);
+    let is_mail = |at: &&usize| mostly(**at, |cell| address(cell).is_some());
+    if let Some(mail) = others.iter().find(is_mail) {
+        headings[*mail].kind = Some(HeadingKind::Mail);
+    }
+    let rows = 0..0;
+    Ok(HeadingRows { rows, headings })
+}

@@ -1,0 +1,307 @@
+//! Reads all rows of a list, and describes what was understood.
+
+use std::collections::HashMap;
+
+use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
+use serde::Serialize;
+
+use super::columns::{ListColumn, Meaning};
+use super::error::{BYTES_MAX, ROWS_MAX, RefusedRow, RowFault, UnreadableList};
+use super::headings::{HeadingKind, is_title};
+use super::layout::{ListLayout, SHORT_TITLE_ROWS};
+use super::person::{ListedPerson, cells};
+use super::text::{address, lines, quoted};
+
+/// The people in a list, and the rows that were refused.
+#[derive(Clone, Debug)]
+pub struct MemberList {
+    pub(super) understood: Understood,
+    pub(super) people: Vec<ListedPerson>,
+    pub(super) refused: Vec<RefusedRow>,
+    /// All columns, including empty ones.
+    pub(super) columns: Vec<ListColumn>,
+}
+
+/// Describes how a list was read, so that the user can check it before anybody is invited.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Understood {
+    /// The kind of file, like "a table with semicolons, in UTF-8".
+    pub format: String,
+    /// The columns that are not empty.
+    pub columns: Vec<ListColumn>,
+    /// Whole sentences about choices that may have been wrong.
+    pub notes: Vec<String>,
+}
+
+/// Collects the people of a list, row by row.
+struct ListReader<'l> {
+    layout: &'l ListLayout<'l>,
+    is_encoding_guessed: bool,
+    people: Vec<ListedPerson>,
+    refused: Vec<RefusedRow>,
+    /// The line of the last row that was not blank.
+    previous_line: u64,
+    /// Whether a person so far had nothing but a name.
+    has_bare_names: bool,
+    is_column_filled: Vec<bool>,
+    skipped: Vec<u64>,
+    without_address: Vec<u64>,
+    without_weight: Vec<u64>,
+}
+
+impl MemberList {
+    /// Reads CSV, an Excel workbook, or a name on each line. `encoding` is the label that the user gave, if any.
+    pub fn read(bytes: Vec<u8>, encoding: Option<&str>) -> Result<Self, UnreadableList> {
+        let file = DecodedFile::read(bytes, encoding, BYTES_MAX)?;
+        if let Some(kind) = other_format(file.text()) {
+            return Err(UnreadableList::NotATable(kind));
+        }
+        let layout = ListLayout::find(&file)?;
+        let mut reader = ListReader::new(&layout, file.origin());
+        let mut rows = layout.sheet.rows();
+        while let Some(row) = rows.next_row()? {
+            reader.take(row);
+            if reader.people.len() + reader.refused.len() > ROWS_MAX {
+                return Err(UnreadableList::TooManyRows);
+            }
+        }
+        if reader.people.is_empty() && reader.refused.is_empty() {
+            return Err(UnreadableList::Empty);
+        }
+        Ok(reader.finish(file.origin()))
+    }
+}
+
+fn other_format(text: &str) -> Option<&'static str> {
+    let start = text.trim_start();
+    let after_bracket = start.strip_prefix('[').map(str::trim_start);
+    if start.starts_with('<') {
+        Some("a web page or XML")
+    } else if start.starts_with('{') || after_bracket.is_some_and(|it| it.starts_with(['{', '"'])) {
+        Some("JSON")
+    } else if start.starts_with("BEGIN:VCARD") {
+        Some("an address book (vCard)")
+    } else {
+        None
+    }
+}
+
+impl<'l> ListReader<'l> {
+    fn new(layout: &'l ListLayout<'l>, origin: &FileOrigin) -> Self {
+        Self {
+            layout,
+            is_encoding_guessed: matches!(
+                origin,
+                FileOrigin::Text {
+                    is_guessed: true,
+                    ..
+                }
+            ),
+            people: Vec::new(),
+            refused: Vec::new(),
+            previous_line: 0,
+            has_bare_names: false,
+            is_column_filled: vec![false; layout.columns.len()],
+            skipped: Vec::new(),
+            without_address: Vec::new(),
+            without_weight: Vec::new(),
+        }
+    }
+
+    fn take(&mut self, row: &SheetRow) {
+        if row.is_blank() {
+            return;
+        }
+        let line = row.line();
+        match self.person(row) {
+            Ok(Some(person)) => self.add(person, row),
+            Ok(None) => {}
+            Err(reason) => self.refused.push(RefusedRow { line, reason }),
+        }
+        self.previous_line = line;
+    }
+
+    /// Returns `None` for a title or for headings.
+    fn person(&mut self, row: &SheetRow) -> Result<Option<ListedPerson>, RowFault> {
+        let columns = &self.layout.columns;
+        let headings = &self.layout.head[self.layout.heading_rows.clone()];
+        if headings.iter().any(|heading| heading.line() == row.line()) {
+            return Ok(None);
+        }
+        let is_above = headings.first().is_some_and(|top| row.line() < top.line());
+        if is_above && cells(row, columns, Meaning::Mail).any(|cell| address(cell).is_some()) {
+            return Err(RowFault::AboveHeadings);
+        }
+        // Lists that were joined, or printed on several pages, repeat their headings.
+        let repeats = |heading: &SheetRow| {
+            let is_same = |(at, cell): (usize, &str)| {
+                let again = row.cell(at).trim_start_matches('\u{feff}');
+                again.eq_ignore_ascii_case(cell)
+            };
+            heading.cells().enumerate().all(is_same)
+        };
+        if is_above || headings.iter().any(repeats) {
+            self.skipped.push(row.line());
+            return Ok(None);
+        }
+        let person = ListedPerson::read(row, columns, self.is_encoding_guessed)?;
+        let is_heading = !headings.is_empty()
+            && person.mail.is_none()
+            && row.cells().filter_map(HeadingKind::of).count() > 1
+            && cells(row, columns, Meaning::Name).all(|name| HeadingKind::of(name).is_some());
+        if is_heading || self.is_apart(row) || (headings.is_empty() && self.is_title(row)) {
+            return Err(RowFault::NotAPerson(quoted(&person.name)));
+        }
+        if headings.is_empty() && person.name.matches(',').count() > 1 {
+            return Err(RowFault::NotAName(quoted(&person.name)));
+        }
+        Ok(Some(person))
+    }
+
+    /// Whether a row is a single cell after an empty line, below people who all have more.
+    fn is_apart(&self, row: &SheetRow) -> bool {
+        let follows_gap = row.line() > self.previous_line + 1;
+        follows_gap && !self.has_bare_names && !self.people.is_empty() && row.filled() == 1
+    }
+
+    /// Whether a row at the top of a list without headings has a word like "members", or is set off by the only gap.
+    fn is_title(&self, row: &SheetRow) -> bool {
+        let head = &self.layout.head;
+        let mut top = head.iter().take(SHORT_TITLE_ROWS);
+        let Some(at) = top.position(|top| top.line() == row.line()) else {
+            return false;
+        };
+        let mut gaps = (1..head.len()).filter(|at| head[*at].line() > head[at - 1].line() + 1);
+        let is_set_off = match (gaps.next(), gaps.next()) {
+            (Some(gap), None) => at < gap && gap <= SHORT_TITLE_ROWS && head.len() > 2 * gap,
+            _ => false,
+        };
+        row.filled() == 1 && (is_set_off || row.cells().any(is_title))
+    }
+
+    fn add(&mut self, person: ListedPerson, row: &SheetRow) {
+        let columns = &self.layout.columns;
+        let has = |meaning| columns.iter().any(|column| column.meaning == meaning);
+        if person.mail.is_none() && has(Meaning::Mail) {
+            self.without_address.push(person.line);
+        }
+        if person.weight.is_none() && has(Meaning::Weight) {
+            self.without_weight.push(person.line);
+        }
+        for (is_filled, cell) in self.is_column_filled.iter_mut().zip(row.cells()) {
+            *is_filled |= !cell.is_empty();
+        }
+        self.has_bare_names |= row.filled() == 1;
+        self.people.push(person);
+    }
+
+    fn finish(mut self, origin: &FileOrigin) -> MemberList {
+        let namesakes = self.refuse_repeated();
+        let mut notes: Vec<_> = origin.remark().into_iter().collect();
+        if self.layout.heading_rows.is_empty() {
+            notes
+                .push("The list has no headings, so its first row is read as a person.".to_owned());
+        }
+        for (numbers, note) in [
+            (&self.skipped, "Titles and repeated headings were skipped"),
+            (
+                &self.without_address,
+                "The mail address is missing or not valid",
+            ),
+            (
+                &self.without_weight,
+                "The weight is missing, and is taken as 1",
+            ),
+            (&namesakes, "Different people have the same name"),
+        ] {
+            if !numbers.is_empty() {
+                notes.push(format!("{note}: {}.", lines(numbers)));
+            }
+        }
+        notes.extend(self.unused_columns());
+        let mut columns = self.layout.columns.clone();
+        let mut shown = Vec::new();
+        for (at, column) in columns.iter_mut().enumerate() {
+            if column.heading.is_empty() && !self.is_column_filled[at] {
+                column.is_kept = false;
+                continue;
+            }
+            if column.heading.is_empty() {
+                column.heading = format!("Column {}", at + 1);
+            }
+            shown.push(column.clone());
+        }
+        MemberList {
+            understood: Understood {
+                format: format_of(origin, self.layout.sheet.separator()),
+                columns: shown,
+                notes,
+            },
+            people: self.people,
+            refused: self.refused,
+            columns,
+        }
+    }
+
+    /// Refuses rows that repeat a person. Returns the lines of those who only share a name.
+    fn refuse_repeated(&mut self) -> Vec<u64> {
+        let (mut seen, mut by_name) = (HashMap::new(), HashMap::<_, Vec<u64>>::new());
+        self.people.retain(|person| {
+            let (line, name) = (person.line, person.name.to_lowercase());
+            let fingerprint = person.fingerprint();
+            let details = fingerprint.mail.unwrap_or(fingerprint.row);
+            let key = (name.clone(), details, person.id.clone());
+            let first = *seen.entry(key).or_insert(line);
+            if first == line {
+                by_name.entry(name).or_default().push(line);
+            } else {
+                let reason = RowFault::RepeatedPerson(first);
+                self.refused.push(RefusedRow { line, reason });
+            }
+            first == line
+        });
+        let shared = by_name.into_values().filter(|lines| lines.len() > 1);
+        let mut namesakes: Vec<_> = shared.flatten().collect();
+        namesakes.sort_unstable();
+        namesakes
+    }
+
+    /// Points out columns that the user may expect to be used.
+    fn unused_columns(&self) -> Vec<String> {
+        let columns = &self.layout.columns;
+        let lacks = |meaning| columns.iter().all(|column| column.meaning != meaning);
+        let first = self.people.first().into_iter();
+        let others = columns.iter().zip(first.flat_map(ListedPerson::cells));
+        let others = others.filter(|(column, _)| column.meaning == Meaning::Other);
+        let notes = others.filter_map(|(ListColumn { heading, .. }, cell)| {
+            if lacks(Meaning::Weight) && HeadingKind::of(heading) == Some(HeadingKind::Shares) {
+                return Some(format!(
+                    "Everybody gets one vote. To weight votes by \"{heading}\", rename that column to \"Weight\"."
+                ));
+            }
+            (lacks(Meaning::Mail) && address(cell).is_some()).then(|| {
+                format!(
+                    "The addresses under \"{heading}\" are not used. If they are the members' own, rename that \
+                     column to \"Email\"."
+                )
+            })
+        });
+        notes.collect()
+    }
+}
+
+fn format_of(origin: &FileOrigin, separator: Option<char>) -> String {
+    let encoding = match origin {
+        FileOrigin::Workbook { sheet, .. } => {
+            return format!("an Excel workbook, sheet \"{}\"", quoted(sheet));
+        }
+        FileOrigin::Text { encoding, .. } => encoding,
+    };
+    match separator {
+        None => format!("a name on each line, in {encoding}"),
+        Some(',') => format!("a table with commas, in {encoding}"),
+        Some(';') => format!("a table with semicolons, in {encoding}"),
+        Some('\t') => format!("a table with tabs, in {encoding}"),
+        Some(other) => format!("a table with {other:?} between cells, in {encoding}"),
+    }
+}

@@ -1,0 +1,95 @@
+//! Cleans and compares the texts in a list's cells.
+
+use unicode_normalization::UnicodeNormalization as _;
+
+/// The longest quotation of a cell in a message, in characters.
+const QUOTED_CHARS_MAX: usize = 60;
+/// The longest mail address (RFC 5321).
+const ADDRESS_BYTES_MAX: usize = 254;
+
+/// Returns the start of a cell for a message.
+pub(super) fn quoted(cell: &str) -> String {
+    let shown = cell.chars().filter(|char| !is_invisible(*char));
+    let shown = shown.map(|char| if char.is_control() { ' ' } else { char });
+    shown.take(QUOTED_CHARS_MAX).collect()
+}
+
+/// Removes what comes along when people copy a text: invisible characters, repeated spaces, and the separate accents of
+/// macOS.
+pub(super) fn cleaned(cell: &str) -> String {
+    let composed: String;
+    let text = if cell.is_ascii() {
+        cell
+    } else {
+        composed = cell
+            .chars()
+            .filter(|char| !is_invisible(*char))
+            .nfc()
+            .collect();
+        &composed
+    };
+    let words = text.trim().split([' ', '\u{a0}', '\u{202f}']);
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+    words.join(" ")
+}
+
+/// The joiners U+200C and U+200D are not among these, since Persian and Indian names need them.
+const fn is_invisible(char: char) -> bool {
+    matches!(char, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'
+        | '\u{2066}'..='\u{2069}' | '\u{feff}')
+}
+
+/// Returns the words of a text in lower case, without accents and punctuation.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let lower = text.to_lowercase();
+    let plain = match lower.is_ascii() {
+        true => lower,
+        false => {
+            let is_accent = |char: &char| matches!(char, '\u{300}'..='\u{36f}');
+            lower.nfkd().filter(|char| !is_accent(char)).collect()
+        }
+    };
+    let is_mark = unicode_normalization::char::is_combining_mark;
+    let words = plain.split(|char: char| !char.is_alphanumeric() && !is_mark(char));
+    let words = words.filter(|word| !word.is_empty());
+    words.map(str::to_owned).collect()
+}
+
+/// Returns the mail address in a cell like `ann@example.org` or `Ann <ann@example.org>`, if there is exactly one.
+pub(super) fn address(cell: &str) -> Option<&str> {
+    let address = named_address(cell).map_or(cell, |(_, address)| address);
+    let address = address.strip_prefix("mailto:").unwrap_or(address);
+    let (user, host) = address.split_once('@')?;
+    let fits = |part: &str, marks: &str| {
+        let is_plain = |char: char| char.is_alphanumeric() || marks.contains(char);
+        let mut labels = part.split('.');
+        labels.all(|label| !label.is_empty() && label.chars().all(is_plain))
+    };
+    let is_address = address.len() <= ADDRESS_BYTES_MAX
+        && fits(user, "!#$%&'*+-/=?^_`{|}~")
+        && fits(host, "-")
+        && host.contains('.');
+    is_address.then_some(address)
+}
+
+/// Splits `Ann <ann@example.org>`, as mail programs copy it.
+pub(super) fn named_address(cell: &str) -> Option<(&str, &str)> {
+    let (name, address) = cell.strip_suffix('>')?.split_once('<')?;
+    let name = name.trim().trim_matches('"');
+    (address.contains('@') && !name.contains('@')).then_some((name, address.trim()))
+}
+
+/// Names some lines, like `lines 3, 4 and 9`.
+pub(super) fn lines(numbers: &[u64]) -> String {
+    const NAMED_MAX: usize = 8;
+    let named = numbers.iter().take(NAMED_MAX);
+    let mut named: Vec<_> = named.map(u64::to_string).collect();
+    if numbers.len() > NAMED_MAX {
+        named.push(format!("{} more", numbers.len() - NAMED_MAX));
+    }
+    let last = named.pop().unwrap_or_default();
+    match named.is_empty() {
+        true => format!("line {last}"),
+        false => format!("lines {} and {last}", named.join(", ")),
+    }
+}
