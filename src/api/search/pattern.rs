@@ -1,7 +1,8 @@
 //! The words of a search, and how they are compared with texts.
 //!
 //! Upper and lower case, accents and punctuation do not matter. A word matches the beginning of a word, so `vote` finds
-//! `votes`. In scripts without spaces between words, it matches anywhere.
+//! `votes`. In scripts without spaces between words, it matches anywhere. In Arabic and Hebrew, it also matches after an
+//! article or a preposition that is written as part of the word.
 
 use std::ops::Range;
 
@@ -11,6 +12,11 @@ use unicode_normalization::char::is_combining_mark;
 /// The longest text that can be searched for, in characters.
 const CHARS_MAX: usize = 200;
 const PARTS_MAX: usize = 10;
+/// The articles, conjunctions and prepositions that Arabic and Hebrew join to the following word.
+const JOINED_PREFIXES: [&str; 20] = [
+    "ال", "وال", "بال", "كال", "فال", "لل", "و", "ب", "ل", "ف", "ה", "ו", "ב", "ל", "מ", "ש", "וה",
+    "מה", "שה", "וב",
+];
 
 /// The error of a text that cannot be searched for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -72,14 +78,28 @@ impl SearchPattern {
 fn find_word(folded: &str, part: &str) -> Option<usize> {
     let is_anywhere = part.chars().next().is_some_and(has_no_spaces);
     let mut places = folded.match_indices(part).map(|(place, _)| place);
-    places
-        .find(|place| is_anywhere || *place == 0 || folded.as_bytes().get(place - 1) == Some(&b' '))
+    places.find(|place| {
+        let (before, after) = (&folded[..*place], &folded[place + part.len()..]);
+        (is_anywhere || begins_word(before)) && !after.starts_with(completes_letter)
+    })
+}
+
+fn begins_word(before: &str) -> bool {
+    let is_start = |before: &str| before.is_empty() || before.ends_with(' ');
+    let follows = |prefix: &&str| before.strip_suffix(prefix).is_some_and(is_start);
+    is_start(before) || JOINED_PREFIXES.iter().any(follows)
+}
+
+/// Whether a character turns the one before it into another letter: a Japanese voicing mark, or the final consonant of a
+/// Korean syllable.
+fn completes_letter(character: char) -> bool {
+    matches!(character, '\u{3099}' | '\u{309a}' | '\u{11a8}'..='\u{11ff}')
 }
 
 /// Whether a character belongs to a script that has no spaces between words: Thai, Lao, Burmese, Khmer, Chinese or
-/// Japanese.
+/// Japanese. Korean counts too, since it joins nouns without a space.
 fn has_no_spaces(character: char) -> bool {
-    matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}'
+    matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1100}'..='\u{11ff}' | '\u{1780}'..='\u{17ff}'
         | '\u{3040}'..='\u{30ff}' | '\u{3400}'..='\u{9fff}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
 }
 
@@ -93,7 +113,7 @@ pub(crate) fn fold(text: &str) -> String {
 }
 
 fn fold_character(character: char, into: &mut String) {
-    let mut add = |character: char| match character.is_alphanumeric() {
+    let mut add = |character: char| match character.is_alphanumeric() || is_mark(character) {
         true => into.push(character),
         false if into.ends_with(' ') => {}
         false => into.push(' '),
@@ -102,9 +122,41 @@ fn fold_character(character: char, into: &mut String) {
         return add(character.to_ascii_lowercase());
     }
     // Upper case first, since some letters have several lower-case forms.
-    let upper = character.nfkd().filter(|part| !is_combining_mark(*part));
+    let upper = character.nfkd().filter(|part| !is_accent(*part));
     let upper = upper.flat_map(char::to_uppercase);
-    upper.flat_map(char::to_lowercase).for_each(add);
+    for letter in upper.flat_map(char::to_lowercase) {
+        match plain_spelling(letter) {
+            Some(plain) => plain.chars().for_each(&mut add),
+            None => add(letter),
+        }
+    }
+}
+
+fn is_mark(character: char) -> bool {
+    !character.is_ascii() && is_combining_mark(character)
+}
+
+/// Whether people leave a mark out when they type: accents, the vowel points of Hebrew and Arabic, the nukta, and
+/// variation selectors. Other marks, such as the vowels of Indian scripts, make another word.
+fn is_accent(character: char) -> bool {
+    is_mark(character)
+        && matches!(character, '\u{300}'..='\u{8ff}' | '\u{93c}' | '\u{1ab0}'..='\u{1aff}'
+            | '\u{1dc0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe2f}' | '\u{e0100}'..='\u{e01ef}')
+}
+
+/// Returns how people type a Latin letter that Unicode does not split into a plain letter and an accent.
+const fn plain_spelling(letter: char) -> Option<&'static str> {
+    Some(match letter {
+        'ł' => "l",
+        'ø' => "o",
+        'đ' | 'ð' => "d",
+        'ħ' => "h",
+        'ŧ' => "t",
+        'æ' => "ae",
+        'œ' => "oe",
+        'þ' => "th",
+        _ => return None,
+    })
 }
 
 /// Converts a range of the folded text to a range of the original.
@@ -153,6 +205,20 @@ mod tests {
             ("公園", "新しい公園のベンチ", Some("公園")),
             ("길", "새 길", Some("길")),
             ("3.5", "3.5 t", Some("3")),
+            ("Lodzi", "w Łodzi", Some("Łodzi")),
+            ("Tromso", "i Tromsø", Some("Tromsø")),
+            ("\"Da Nang\"", "ở Đà Nẵng", Some("Đà Nẵng")),
+            ("oeuvre", "une Œuvre", Some("Œuvre")),
+            ("حديقة", "في الحديقة", Some("حديقة")),
+            ("ديقة", "في الحديقة", None),
+            ("גינה", "על הגינה", Some("גינה")),
+            ("벤치", "공원벤치를", Some("벤치")),
+            ("벤치", "벤칭", None),
+            ("किताब", "एक किताब", Some("किताब")),
+            ("कुतुब", "एक किताब", None),
+            ("ガス", "都市ｶﾞｽ", Some("ｶﾞｽ")),
+            ("カス", "ガス", None),
+            ("スカ", "スガ", None),
         ] {
             assert_eq!(found(pattern, text), expected, "{pattern} in {text}");
         }
