@@ -1,7 +1,7 @@
 //! Reads the API's answers.
 
 use aegis_answers::{Page, Raw, Target};
-use aegis_ledger::{Act, ProposalNo};
+use aegis_ledger::{Act, OPERATIONS, ProposalNo};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use serde::de::DeserializeOwned;
@@ -41,6 +41,15 @@ impl ApiError {
     /// Whether the object does not exist, or must not be shown to the reader.
     pub(crate) fn is_hidden(&self) -> bool {
         matches!(self.status, 401 | 403 | 404)
+    }
+
+    /// The error for something that does not exist, or must not be shown to the reader.
+    pub(crate) fn hidden() -> Self {
+        Self {
+            status: 404,
+            code: "not_found".to_owned(),
+            detail: "there is no such page".to_owned(),
+        }
     }
 
     /// An answer that this version cannot read.
@@ -85,30 +94,11 @@ pub(crate) async fn visible_items<P: Page + DeserializeOwned>(
     Ok(page.map(|page| page.into_parts().0).unwrap_or_default())
 }
 
-/// The method and path to which a page's script sends an act.
+/// The method and path to which a page's script sends a signed command.
 pub(crate) fn act_route(name: &str) -> String {
-    let act = Act::ALL.iter().find(|act| act.name == name);
-    let (method, path) = act.expect("templates name only declared acts").route();
+    let found = (Act::ALL.iter().chain(&OPERATIONS)).find(|operation| operation.name == name);
+    let (method, path) = found
+        .expect("templates name only declared commands")
+        .route();
     format!("{method} {path}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_form_sends_its_act_to_the_route_of_this_act() {
-        let templates = concat!(
-            include_str!("templates/member.html"),
-            include_str!("templates/members.html")
-        );
-        let forms: Vec<_> = templates.split("data-act=\"").skip(1).collect();
-        assert!(!forms.is_empty());
-        for form in forms {
-            let (name, rest) = form.split_once('"').unwrap();
-            let route = format!(r#" data-route="{{{{ crate::api::act_route("{name}") }}}}""#);
-            assert!(rest.starts_with(&route), "{name}");
-            assert!(act_route(name).contains(" /"), "{name}");
-        }
-    }
 }

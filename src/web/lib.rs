@@ -5,6 +5,7 @@
 //! key, sign, verify, and show times in the reader's time zone.
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod act_form;
 mod api;
 mod chart;
 mod moment;

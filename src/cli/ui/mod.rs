@@ -274,6 +274,16 @@ impl UiServer {
         Ok(format!("/{}#recorded", fields.proposal))
     }
 
+    async fn remove(&self, agent: AgentId) -> Result<(), Failure> {
+        let command = aegis_ledger::Ordered::RemoveAgent {
+            agent: agent.clone(),
+        };
+        let key = self.orderer.key_for(None, self.client(), &command).await?;
+        let signer = key.signer();
+        self.client().remove_agent(&agent, signer.as_ref()).await?;
+        Ok(())
+    }
+
     /// Signs a governance command. The fields of the form are the members of its document.
     async fn act(&self, form: &str) -> Result<String, Failure> {
         let mut members: Map<String, Value> = form_urlencoded::parse(form.as_bytes())
@@ -289,6 +299,12 @@ impl UiServer {
             Some(agent) => format!("/members/{agent}"),
             None => "/members".to_owned(),
         };
+        if name == "remove_agent" {
+            let agent = members.remove("agent").unwrap_or_default();
+            self.remove(serde_json::from_value(agent).map_err(Failure::context("the form"))?)
+                .await?;
+            return Ok(page);
+        }
         let document = Map::from_iter([(name.to_owned(), members.into())]);
         let act: Act =
             serde_json::from_value(document.into()).map_err(Failure::context("the form"))?;

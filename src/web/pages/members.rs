@@ -1,171 +1,181 @@
-//! The members: their roles, their groups, and who votes for whom.
+//! The members of a space, and the pages on which they are looked after.
 
-use std::collections::BTreeMap;
+mod delegating;
+mod member;
 
-use aegis_answers::Extensible;
-use aegis_answers::agents::{self, Agent};
-use aegis_answers::erasures::{self, Erasure, ErasureStatus};
-use aegis_answers::governance::{self, Delegation};
-use aegis_ledger::{AgentId, DelegationScope, Name, Role, Standing};
+use aegis_answers::people::{self, Group, NamedAgent};
+use aegis_ledger::{Name, Role, Standing};
 use askama::Template;
 
-use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
-use crate::moment::Moment;
-use crate::numbers::listed;
+use crate::api::{Api, ApiError, read_if_visible, visible_items};
+use crate::numbers::grouped;
 use crate::page::{HtmlPage, Shell};
+use crate::people::Person;
+use crate::picker::{Picker, search_words};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use delegating::OwnDelegations;
 
-/// The number of members on a page. With more, the page would be too large for a slow connection.
-const MEMBERS_SHOWN: usize = 50;
+/// The number of members and of groups on a page. With more, the page would be too large for a slow connection.
+const MEMBERS_SHOWN: usize = 40;
+const GROUPS_SHOWN: usize = 30;
+
+/// Whether a path is that of one of these pages.
+pub(super) fn serves(path: &str) -> bool {
+    matches!(
+        path.split('/').collect::<Vec<_>>()[..],
+        ["members" | "people" | "delegate"] | ["members", _] | ["members", _, "role" | "remove"]
+    )
+}
+
+pub(super) async fn respond(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    match request.path.split('/').collect::<Vec<_>>()[..] {
+        ["people"] => Picker::matches(api, &shell, request).await,
+        ["delegate"] => delegating::page(api, shell, request).await,
+        [_, id] => member::page(api, shell, id).await,
+        [_, id, "role"] => member::ask_about_role(api, shell, id, request).await,
+        [_, id, "remove"] => member::ask_about_removal(api, shell, id).await,
+        _ => list(api, shell, request).await,
+    }
+}
+
+/// The script of a page whose forms sign commands.
+const fn acting_script(shell: &Shell) -> Script {
+    match shell.member.is_some() && !shell.signs {
+        true => Script::Acting,
+        false => Script::Reading,
+    }
+}
+
+/// The name of a role, and what it allows.
+const fn role_words(role: Role) -> (&'static str, &'static str) {
+    match role {
+        Role::Reader => ("Reader", "reads, but cannot vote or propose"),
+        Role::Member => ("Member", "votes and proposes"),
+        Role::Manager => ("Manager", "also invites people and manages groups"),
+        Role::Owner => ("Owner", "also gives roles and removes members"),
+    }
+}
+
+/// A member's role, and what limits it.
+fn standing(agent: &NamedAgent) -> String {
+    let role = match agent.role.known() {
+        Some(role) => role_words(role).0.to_owned(),
+        None => agent.role.to_string(),
+    };
+    match agent.status.known() {
+        Some(Standing::Active) => role,
+        Some(Standing::Restricted) => format!("{role}, may not propose"),
+        Some(Standing::Quarantined | Standing::Escalated) => format!("{role}, suspended"),
+        Some(Standing::Removed | Standing::Terminated) => "No longer a member".to_owned(),
+        None => format!("{role}, {}", agent.status),
+    }
+}
 
 #[derive(Template)]
 #[template(path = "members.html")]
 struct MembersPage {
     shell: Shell,
-    members: Vec<MemberRow>,
+    selection: MemberSelection,
+    count: String,
+    members: Vec<NamedAgent>,
+    has_groups: bool,
+    has_weights: bool,
+    groups: Vec<Group>,
     next: Option<String>,
-    /// The reader's own delegations: the scope as the API names it, its name for people, and the delegate.
-    own_delegations: Vec<(String, String, AgentId)>,
+    /// `None` unless the reader is a member of this space.
+    delegations: Option<OwnDelegations>,
 }
 
-#[derive(Template)]
-#[template(path = "member.html")]
-struct MemberPage {
-    shell: Shell,
-    member: Agent,
-    /// Whether the reader may change roles and groups.
-    is_manager: bool,
-    is_owner: bool,
-    /// Whether the reader may order that the member's texts are erased.
-    may_erase: bool,
-    /// The orders to erase the member's texts.
-    erasures: Vec<Erasure>,
-    delegates: Vec<String>,
+/// Which members the reader has asked for.
+struct MemberSelection {
+    /// Another space than the reader's own.
+    space: Option<String>,
+    words: String,
+    group: Option<Name>,
 }
 
-fn due(erasure: &Erasure) -> Moment {
-    erasure.due_at.into()
+impl MemberSelection {
+    fn address(&self, group: Option<&Name>, cursor: Option<&str>) -> String {
+        let parameters = [
+            ("space", self.space.as_deref()),
+            ("q", Some(self.words.as_str()).filter(|q| !q.is_empty())),
+            ("group", group.map(Name::as_str)),
+            ("cursor", cursor),
+        ];
+        link("/members", &parameters)
+    }
+
+    /// The address of the same search in a group, and whether that is this page.
+    fn filter(&self, group: Option<&Name>) -> (String, bool) {
+        (self.address(group, None), group == self.group.as_ref())
+    }
 }
 
-struct MemberRow {
-    id: String,
-    name: String,
-    role: String,
-    groups: String,
-    delegates: String,
+impl MembersPage {
+    fn filters(&self) -> Vec<(String, (String, bool))> {
+        let groups = self.groups.iter().map(|group| {
+            let name = format!("{} ({})", group.name, group.members);
+            (name, self.selection.filter(Some(&group.name)))
+        });
+        let all = ("Everybody".to_owned(), self.selection.filter(None));
+        std::iter::once(all).chain(groups).collect()
+    }
 }
 
-pub(super) async fn page(
+fn person(agent: &NamedAgent) -> Person {
+    agent.into()
+}
+
+async fn list(
     api: &dyn Api,
     shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
-    let list = agents::LIST.target().with("limit", MEMBERS_SHOWN);
-    let agents = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
-    let list = governance::DELEGATIONS.target().largest_pages().stale();
-    let found = read_if_visible(api, list).await?;
-    let is_complete = found
-        .as_ref()
-        .is_none_or(|found| found.next_cursor.is_none());
-    let own = match &shell.reader {
-        Some(reader) => delegations_of(api, reader).await?,
-        None => Vec::new(),
+    let selection = MemberSelection {
+        space: (request.parameter("space")).filter(|space| space != shell.space_name()),
+        words: search_words(&request.parameter("q").unwrap_or_default()),
+        group: (request.parameter("group")).and_then(|group| group.parse().ok()),
     };
-    let own = own.into_iter();
-    let own = own.map(|Delegation { scope, to, .. }| (scope.to_string(), scope_name(&scope), to));
-    let mut delegations: BTreeMap<AgentId, Vec<String>> = BTreeMap::new();
-    for Delegation {
-        from, scope, to, ..
-    } in found.into_iter().flat_map(|found| found.delegations)
-    {
-        let to = match scope.known() {
-            Some(DelegationScope::All) => to.to_string(),
-            _ => format!("{to} ({})", scope_name(&scope)),
-        };
-        delegations.entry(from).or_default().push(to);
-    }
-    let present = agents.agents.into_iter();
-    let present = present.filter(|agent| {
-        !matches!(
-            agent.status.known(),
-            Some(Standing::Removed | Standing::Terminated)
-        )
+    let space = selection.space.as_deref().unwrap_or(shell.space_name());
+    let list = people::LIST.target().with("space", space);
+    let list = list
+        .with("q", &selection.words)
+        .with_some("group", selection.group.as_ref())
+        .with_some("cursor", request.parameter("cursor"));
+    let found = read_if_visible(api, list.with("limit", MEMBERS_SHOWN)).await?;
+    let (members, total, cursor) = found.map_or((Vec::new(), 0, None), |found| {
+        (found.people, found.total, found.next_cursor)
     });
-    let rows = present.map(|agent| MemberRow {
-        role: match agent.role.map(|role| role.to_string()).unwrap_or_default() {
-            role if agent.status == Standing::Active => role,
-            role => format!("{role}, {}", agent.status),
-        },
-        groups: listed(&agent.groups.iter().map(Name::as_str).collect::<Vec<_>>()),
-        delegates: match delegations.get(&agent.agent_id) {
-            Some(to) => listed(to),
-            None if is_complete => String::new(),
-            None => "see their page".to_owned(),
-        },
-        id: agent.agent_id.to_string(),
-        name: agent.name,
-    });
+    let groups = people::GROUPS.target().with("space", space);
+    let groups = visible_items(api, groups.with("limit", GROUPS_SHOWN).stale()).await?;
+    let delegations = match (&shell.member, &selection.space) {
+        (Some(own), None) => Some(OwnDelegations::read(api, &own.person.id).await?),
+        _ => None,
+    };
     let page = MembersPage {
-        members: rows.collect(),
-        next: agents
-            .next_cursor
-            .map(|cursor| link("/members", &[("cursor", Some(&cursor))])),
-        own_delegations: own.collect(),
+        count: match total {
+            0 if selection.words.is_empty() => "There is nobody here that you can see.".to_owned(),
+            0 => "Nobody has this name.".to_owned(),
+            1 => "1 member".to_owned(),
+            _ => format!("{} members", grouped(&total.to_string())),
+        },
+        next: cursor.map(|cursor| selection.address(selection.group.as_ref(), Some(&cursor))),
+        has_groups: members.iter().any(|member| !member.groups.is_empty()),
+        has_weights: members.iter().any(|member| member.weight != 1),
+        members,
+        groups,
+        selection,
+        delegations,
         shell,
     };
-    let script = match page.shell.reader.is_some() && !page.shell.signs {
-        true => Script::Acting,
-        false => Script::Reading,
-    };
-    Ok(HtmlPage::render(200, &page, script, None))
-}
-
-async fn delegations_of(api: &dyn Api, agent: &str) -> Result<Vec<Delegation>, ApiError> {
-    let list = governance::DELEGATIONS.target().with("from", agent);
-    visible_items(api, list.with("limit", 100)).await
-}
-
-/// Names the proposals to which a delegation applies.
-fn scope_name(scope: &Extensible<DelegationScope>) -> String {
-    match scope.to_string().split_once(':') {
-        None => "everything".to_owned(),
-        Some((_, name)) => format!("{} proposals", name.replace('_', " ")),
-    }
-}
-
-/// The page of one member.
-pub(super) async fn member(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
-    let member = read(api, agents::READ.of(id)).await?;
-    let delegations = delegations_of(api, id).await?.into_iter();
-    let delegates =
-        delegations.map(|Delegation { scope, to, .. }| format!("{to} on {}", scope_name(&scope)));
-    let reader = match &shell.reader {
-        Some(reader) => read_if_visible(api, agents::READ.of(reader)).await?,
-        None => None,
-    };
-    let role = reader.and_then(|reader| reader.role?.known());
-    let is_owner = role == Some(Role::Owner);
-    let may_erase = shell.erases_texts && (is_owner || shell.reader.as_deref() == Some(id));
-    let erasures = match may_erase {
-        true => {
-            let list = erasures::LIST.target().largest_pages().with("agent", id);
-            read(api, list).await?.erasures
-        }
-        false => Vec::new(),
-    };
-    let page = MemberPage {
-        is_manager: is_owner || role == Some(Role::Manager),
-        is_owner,
-        may_erase,
-        erasures,
-        delegates: delegates.collect(),
-        member,
-        shell,
-    };
-    let script = match (page.is_manager || may_erase) && !page.shell.signs {
-        true => Script::Acting,
-        false => Script::Reading,
+    let script = match &page.delegations {
+        Some(own) if !own.given.is_empty() => acting_script(&page.shell),
+        _ => Script::Reading,
     };
     Ok(HtmlPage::render(200, &page, script, None))
 }

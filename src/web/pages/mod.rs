@@ -30,7 +30,6 @@ use askama::Template;
 use crate::api::{Api, ApiError, read};
 use crate::page::{HtmlPage, MenuPlace, Shell};
 use crate::people::SignedInMember;
-use crate::picker::Picker;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
@@ -47,10 +46,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("decisions" | "minutes", None) | ("search", None | Some("results.csv")) => {
             MenuPlace::Decisions
         }
-        ("members" | "people", None) => MenuPlace::Members,
+        _ if members::serves(request.path) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
-        ("members", Some(_)) => MenuPlace::Members,
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
             MenuPlace::Decisions
         }
@@ -70,9 +68,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
-        (MenuPlace::Members, "people", _) => Picker::matches(api, &shell, &request).await,
-        (MenuPlace::Members, _, None) => members::page(api, shell.clone(), &request).await,
-        (MenuPlace::Members, _, Some(id)) => members::member(api, shell.clone(), id).await,
+        (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "join", _) => Ok(joining::join(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "propose", _) => proposing::page(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, ..) => joining::keys(api, shell.clone(), &request).await,

@@ -1,0 +1,188 @@
+//! Letting somebody else vote. A vote keeps the delegations with which it opened, so the pages list the open votes that a
+//! change does not reach.
+
+use aegis_answers::governance::{self, Delegation};
+use aegis_answers::{Extensible, votes};
+use aegis_ledger::{DelegationScope, ProposalNo, ProposalType, Role};
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+use super::acting_script;
+use crate::api::{Api, ApiError, read, visible_items};
+use crate::moment::Moment;
+use crate::page::{HtmlPage, Shell};
+use crate::people::{Names, Person};
+use crate::picker::{Picker, PickerField};
+use crate::request::BrowserRequest;
+use crate::scripts::Script;
+
+const OPEN_VOTES_SHOWN: usize = 30;
+const DELEGATE: PickerField = PickerField {
+    name: "to",
+    legend: "Who votes for you?",
+    is_multiple: false,
+};
+/// The scopes that the form offers, as the API names them and for people.
+const SCOPES: [(&str, &str); 4] = [
+    ("all", "Everything"),
+    ("category:critical", "Critical proposals"),
+    ("category:standard", "Standard proposals"),
+    ("type:decision", "Decisions"),
+];
+
+/// A delegation that somebody has given.
+pub(super) struct GivenDelegation {
+    pub(super) scope: String,
+    /// The proposals to which it applies, in words.
+    pub(super) subject: String,
+    pub(super) to: Person,
+    pub(super) until: Option<Moment>,
+}
+
+impl GivenDelegation {
+    pub(super) async fn read_all(api: &dyn Api, from: &str) -> Result<Vec<Self>, ApiError> {
+        let list = governance::DELEGATIONS.target().with("from", from);
+        let given = visible_items(api, list).await?;
+        let names = Names::read(api, given.iter().map(|given| &given.to)).await?;
+        let describe = |given: Delegation| Self {
+            scope: given.scope.to_string(),
+            subject: subject(&given.scope),
+            to: names.of(&given.to),
+            until: given.until.map(Moment::from),
+        };
+        Ok(given.into_iter().map(describe).collect())
+    }
+}
+
+fn subject(scope: &Extensible<DelegationScope>) -> String {
+    match scope.to_string().split_once(':') {
+        None => "everything".to_owned(),
+        Some((_, name)) => format!("{} proposals", name.replace('_', " ")),
+    }
+}
+
+/// The open votes in which the reader has not voted.
+#[derive(Template)]
+#[template(path = "unanswered.html")]
+pub(super) struct UnansweredVotes {
+    /// Nobody else votes for the reader in these.
+    own: Vec<(ProposalNo, String)>,
+    delegated: Vec<(ProposalNo, String, Person)>,
+    has_more: bool,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for UnansweredVotes {}
+
+impl UnansweredVotes {
+    async fn read(api: &dyn Api, reader: &str) -> Result<Self, ApiError> {
+        let list = votes::OPEN_OF_AGENT.of(reader);
+        let found = read(api, list.with("limit", OPEN_VOTES_SHOWN)).await?;
+        let mut open = found.open_votes;
+        open.retain(|open| open.vote.is_none() && open.proposal.r#type != ProposalType::Approval);
+        let delegates: Vec<_> = open
+            .iter()
+            .filter_map(|open| open.delegate.clone())
+            .collect();
+        let names = Names::read(api, delegates).await?;
+        let (mut own, mut delegated) = (Vec::new(), Vec::new());
+        for open in open {
+            let (id, title) = (*open.proposal.proposal_id, open.proposal.core.title);
+            match open.delegate {
+                Some(delegate) => delegated.push((id, title, names.of(delegate))),
+                None => own.push((id, title)),
+            }
+        }
+        Ok(Self {
+            own,
+            delegated,
+            has_more: found.next_cursor.is_some(),
+        })
+    }
+
+    pub(super) const fn has_delegate(&self) -> bool {
+        !self.delegated.is_empty()
+    }
+}
+
+/// Who votes for the reader, and where nobody does.
+pub(super) struct OwnDelegations {
+    pub(super) given: Vec<GivenDelegation>,
+    pub(super) open: UnansweredVotes,
+}
+
+impl OwnDelegations {
+    pub(super) async fn read(api: &dyn Api, reader: &str) -> Result<Self, ApiError> {
+        let given = GivenDelegation::read_all(api, reader);
+        let (given, open) = futures::try_join!(given, UnansweredVotes::read(api, reader))?;
+        Ok(Self { given, open })
+    }
+}
+
+#[derive(Template)]
+#[template(path = "delegate.html")]
+struct DelegatePage {
+    shell: Shell,
+    picker: Picker,
+    scope: String,
+    is_nobody_chosen: bool,
+}
+
+#[derive(Template)]
+#[template(path = "delegate-question.html")]
+struct DelegateQuestion {
+    shell: Shell,
+    to: Person,
+    scope: String,
+    subject: String,
+    is_reader: bool,
+    open: UnansweredVotes,
+}
+
+/// The form in which the reader chooses a delegate or, once it is filled in, the question whether to do so.
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let Some(reader) = shell
+        .reader
+        .clone()
+        .filter(|_| shell.has_role(Role::Member))
+    else {
+        return Err(ApiError::hidden());
+    };
+    let scope = request.parameter("scope");
+    let scope = scope.and_then(|scope| scope.parse::<DelegationScope>().ok());
+    let is_sent = scope.is_some() && !DELEGATE.is_searching(request.query);
+    let scope = scope.unwrap_or_default();
+    let chosen = DELEGATE.chosen(request.query).pop().filter(|_| is_sent);
+    let names = Names::read(api, &chosen).await?;
+    let delegate = chosen.and_then(|id| names.agent(&id));
+    // A link must not make somebody of another space look like a member with the same name.
+    let delegate = delegate.filter(|to| to.space.as_ref() == shell.space());
+    let Some(to) = delegate else {
+        let picker = Picker::read(api, &shell, DELEGATE, request.query).await?;
+        let page = DelegatePage {
+            shell,
+            picker: picker.without(&reader),
+            scope: scope.to_string(),
+            is_nobody_chosen: is_sent,
+        };
+        return Ok(HtmlPage::render(200, &page, Script::Picking, None));
+    };
+    let page = DelegateQuestion {
+        to: to.into(),
+        scope: scope.to_string(),
+        subject: subject(&scope.into()),
+        is_reader: to.role == Role::Reader,
+        open: UnansweredVotes::read(api, &reader).await?,
+        shell,
+    };
+    Ok(HtmlPage::render(
+        200,
+        &page,
+        acting_script(&page.shell),
+        None,
+    ))
+}

@@ -1,0 +1,212 @@
+//! The page of one member, and the questions before somebody's role changes or somebody is removed.
+
+use aegis_answers::erasures::{self, Erasure, ErasureStatus};
+use aegis_answers::people::{self, Group, NamedAgent};
+use aegis_answers::{Decimal, agents, governance, spaces};
+use aegis_ledger::{Name, PowerSource, Role, Standing};
+use askama::Template;
+
+use super::delegating::GivenDelegation;
+use super::{acting_script, role_words, standing};
+use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::moment::Moment;
+use crate::page::{HtmlPage, Shell};
+use crate::people::{Person, groups};
+use crate::request::{BrowserRequest, link};
+
+/// The most groups that the field for a group suggests.
+const GROUPS_SUGGESTED: usize = 50;
+
+/// A member, and what the reader may do with it.
+pub(super) struct ShownMember {
+    pub(super) agent: NamedAgent,
+    pub(super) person: Person,
+    pub(super) is_reader: bool,
+    /// The reader's role, if both are present members of the same space.
+    own_role: Option<Role>,
+}
+
+impl ShownMember {
+    pub(super) async fn read(api: &dyn Api, shell: &Shell, id: &str) -> Result<Self, ApiError> {
+        // Browsers may encode the colons of an id.
+        let id = id.replace("%3A", ":");
+        // Unlike other names, this one is read from the leader: the reader may just have changed the member.
+        let found = read(api, people::NAMES.target().with("ids", &id)).await?;
+        let agent = found.people.into_iter().next();
+        let agent = agent.ok_or_else(ApiError::hidden)?;
+        let is_present = !agent.status.known().is_some_and(Standing::is_final);
+        let own = shell.member.as_ref();
+        let own = own.filter(|own| is_present && own.space == agent.space);
+        Ok(Self {
+            person: Person::from(&agent),
+            is_reader: shell.reader.as_deref() == Some(agent.agent_id.as_str()),
+            own_role: own.map(|own| own.role),
+            agent,
+        })
+    }
+
+    /// Whether the reader has at least this role in the member's space.
+    pub(super) fn allows(&self, role: Role) -> bool {
+        self.own_role.is_some_and(|own| own >= role)
+    }
+
+    /// Whether the reader may change what only the member and owners may.
+    fn is_own_or_owned(&self) -> bool {
+        self.allows(Role::Owner) || (self.is_reader && self.allows(Role::Reader))
+    }
+
+    pub(super) fn address(&self) -> String {
+        format!("/members/{}", self.person.id)
+    }
+
+    fn group_address(&self, group: &Name) -> String {
+        let space = self.agent.space.as_ref().map(|space| space.name.as_str());
+        let space = space.unwrap_or(aegis_ledger::DEFAULT_SPACE);
+        let parameters = [("space", Some(space)), ("group", Some(group.as_str()))];
+        link("/members", &parameters)
+    }
+
+    /// Each role with its words, and whether the member has it.
+    fn roles(&self) -> [(Role, (&'static str, &'static str), bool); 4] {
+        Role::ALL.map(|role| (role, role_words(role), self.agent.role == role))
+    }
+}
+
+#[derive(Template)]
+#[template(path = "member.html")]
+struct MemberPage {
+    shell: Shell,
+    member: ShownMember,
+    joined: Moment,
+    reputation: Option<Decimal>,
+    delegations: Vec<GivenDelegation>,
+    /// The groups of the space to which a manager can add the member.
+    other_groups: Vec<Group>,
+    /// The orders to erase the member's texts. `None` if the reader may not give one.
+    erasures: Option<Vec<Erasure>>,
+}
+
+fn due(erasure: &Erasure) -> Moment {
+    erasure.due_at.into()
+}
+
+pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
+    let member = ShownMember::read(api, &shell, id).await?;
+    let id = member.person.id.as_str();
+    let mut other_groups = match member.allows(Role::Manager) {
+        true => groups(api, &shell).await?,
+        false => Vec::new(),
+    };
+    other_groups.retain(|group| !member.agent.groups.contains(&group.name));
+    other_groups.truncate(GROUPS_SUGGESTED);
+    // Owners can also erase the texts of former members.
+    let is_owner = shell.has_role(Role::Owner) && shell.space() == member.agent.space.as_ref();
+    let erasures = match shell.erases_texts && (is_owner || member.is_reader) {
+        true => {
+            let list = erasures::LIST.target().largest_pages().with("agent", id);
+            Some(read(api, list).await?.erasures)
+        }
+        false => None,
+    };
+    let page = MemberPage {
+        joined: member.agent.registered_at.into(),
+        reputation: reputation(api, &member.agent).await?,
+        delegations: GivenDelegation::read_all(api, id).await?,
+        other_groups,
+        erasures,
+        member,
+        shell,
+    };
+    Ok(HtmlPage::render(
+        200,
+        &page,
+        acting_script(&page.shell),
+        None,
+    ))
+}
+
+/// A member's reputation, if it is the member's voting power in some votes. Elsewhere it would only mark those who have
+/// voted with the minority.
+async fn reputation(api: &dyn Api, member: &NamedAgent) -> Result<Option<Decimal>, ApiError> {
+    let policies = read_if_visible(api, governance::POLICIES.target().stale()).await?;
+    let mut policies = policies.map(|found| found.policies).unwrap_or_default();
+    policies.retain(|found| found.policy.power == PowerSource::Reputation);
+    let chosen = match member.space.as_ref().filter(|_| !policies.is_empty()) {
+        Some(space) => read(api, spaces::READ.of(&space.name)).await?.policies,
+        None => std::collections::BTreeMap::new(),
+    };
+    let applies = policies.iter().any(|found| {
+        let mut categories = found.categories.iter();
+        chosen.values().any(|name| *name == found.policy.name)
+            || categories.any(|category| !chosen.contains_key(category))
+    });
+    Ok(match applies {
+        true => Some(
+            read(api, agents::READ.of(&member.agent_id))
+                .await?
+                .reputation,
+        ),
+        false => None,
+    })
+}
+
+#[derive(Template)]
+#[template(path = "role-question.html")]
+struct RoleQuestion {
+    shell: Shell,
+    member: ShownMember,
+    role: Role,
+    allowed: &'static str,
+}
+
+pub(super) async fn ask_about_role(
+    api: &dyn Api,
+    shell: Shell,
+    id: &str,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let member = ShownMember::read(api, &shell, id).await?;
+    let role = request.parameter("role").and_then(|role| role.parse().ok());
+    let Some(role) = role.filter(|role| member.allows(Role::Owner) && member.agent.role != *role)
+    else {
+        return page(api, shell, id).await;
+    };
+    let page = RoleQuestion {
+        allowed: role_words(role).1,
+        shell,
+        member,
+        role,
+    };
+    Ok(HtmlPage::render(
+        200,
+        &page,
+        acting_script(&page.shell),
+        None,
+    ))
+}
+
+#[derive(Template)]
+#[template(path = "removal-question.html")]
+struct RemovalQuestion {
+    shell: Shell,
+    member: ShownMember,
+}
+
+pub(super) async fn ask_about_removal(
+    api: &dyn Api,
+    shell: Shell,
+    id: &str,
+) -> Result<HtmlPage, ApiError> {
+    let member = ShownMember::read(api, &shell, id).await?;
+    // An owner who removed itself could leave the space without one.
+    if !member.allows(Role::Owner) || member.is_reader {
+        return page(api, shell, id).await;
+    }
+    let page = RemovalQuestion { shell, member };
+    Ok(HtmlPage::render(
+        200,
+        &page,
+        acting_script(&page.shell),
+        None,
+    ))
+}
