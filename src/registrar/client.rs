@@ -12,7 +12,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::{Invitation, NotEnrolled};
-use crate::messages::{Enrolled, JoinWithInvitation, JoinWithoutInvitation, RequestStatus};
+use crate::messages::{
+    Enrolled, JoinAnswer, JoinWithInvitation, JoinWithoutInvitation, RequestStatus,
+};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// The longest answer that a registrar may send, in bytes. The answer contains the genesis document.
@@ -34,6 +36,10 @@ pub enum JoinError {
         url: String,
         source: serde_json::Error,
     },
+    #[error(
+        "the key works two days after the link was opened, or when an operator approves it; run the same command again then"
+    )]
+    Waiting,
     /// The text is the registrar's reason.
     #[error("{0}")]
     Refused(String),
@@ -101,7 +107,10 @@ impl RegistrarClient {
             invitation: text,
             proof: proof.expect("claims have only members that serialize"),
         };
-        let enrolled: Enrolled = self.ask("/join", &request).await?;
+        let enrolled = match self.ask("/join", &request).await? {
+            JoinAnswer::Enrolled(enrolled) => enrolled,
+            JoinAnswer::Waiting { .. } => return Err(JoinError::Waiting),
+        };
         let genesis = enrolled.cluster.genesis.as_ref();
         if genesis.is_some_and(|genesis| Digest::of(genesis) != invitation.aud) {
             return Err(JoinError::OtherCluster);

@@ -12,12 +12,11 @@ use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
 use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
 use axum::Json;
 use axum::extract::State;
-use http::StatusCode;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::queue::{DeviceRequest, JoinRequest};
-use crate::refusal::{JoinRefusal, refusal};
+use crate::refusal::JoinRefusal;
 use crate::server::RegistrarServer;
 use crate::signed::{STATEMENT_SECONDS_MAX, not_signed};
 
@@ -108,6 +107,7 @@ pub(crate) async fn devices(
                 agent: claims.sub.clone(),
                 from: Invitation::until(WAIT),
                 proof: proof.ok_or_else(|| not_signed("the new key is missing"))?,
+                replacement: None,
             };
             let (_, registration) = registrar.accept_device(&device).await?;
             let kid = registration.jwk.public_key().kid();
@@ -119,7 +119,8 @@ pub(crate) async fn devices(
         .await?;
     let waiting = registrar.queue.waiting()?.into_iter();
     let devices = waiting.filter_map(|(kid, request)| {
-        let device = request.device.filter(|device| device.agent == claims.sub)?;
+        let is_own = request.is_device_of(&claims.sub);
+        let device = request.device.filter(|_| is_own)?;
         Some(WaitingDevice {
             kid,
             from: device.from,
@@ -138,19 +139,7 @@ impl RegistrarServer {
     ) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
         let registered = self.registered(&device.agent).await?;
         let registered = registered.ok_or_else(|| not_signed("the agent was removed"))?;
-        let unknown = || {
-            let detail = "this version of the registrar does not know the agent's type";
-            refusal(StatusCode::BAD_GATEWAY, "cluster", detail)
-        };
-        let invitation = Invitation {
-            aud: self.cluster_id,
-            agent_id: device.agent.clone(),
-            name: registered.name().to_owned(),
-            r#type: registered.agent_type().ok_or_else(unknown)?,
-            exp: Invitation::until(WAIT),
-            kid: None,
-            keys: Some(registered.keys()),
-        };
+        let invitation = registered.invitation(self.cluster_id, WAIT)?;
         let (text, now) = (
             invitation.sign(&self.key),
             Invitation::until(Duration::ZERO),
@@ -168,10 +157,11 @@ impl RegistrarServer {
         let now = Invitation::until(Duration::ZERO);
         let mut outcome = Ok(());
         for (kid, request) in self.queue.waiting()? {
-            let Some(device) = request.device.filter(|device| device.from <= now) else {
+            let is_wanted = |device: &DeviceRequest| agent.is_none_or(|id| device.agent == *id);
+            let Some(device) = request.device.filter(is_wanted) else {
                 continue;
             };
-            if agent.is_some_and(|agent| device.agent != *agent) {
+            if self.refuse_if_ended(&kid, &device).await? || device.from > now {
                 continue;
             }
             match self.register_device(device).await {
@@ -190,7 +180,13 @@ impl RegistrarServer {
 
     async fn register_device(&self, device: DeviceRequest) -> Result<(), JoinRefusal> {
         let (invitation, claims) = self.accept_device(&device).await?;
-        self.register(&invitation, &claims, device.proof).await?;
+        match device.replacement {
+            Some(link) => {
+                self.use_invitation(&invitation, link.digest, &claims, device.proof)
+                    .await?
+            }
+            None => self.register(&invitation, &claims, device.proof).await?,
+        };
         Ok(())
     }
 

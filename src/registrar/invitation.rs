@@ -2,7 +2,7 @@
 //! signed with the registrar's key.
 //!
 //! An invitation names the agent's id, and the ledger never registers an id twice. So each invitation works once, even
-//! after a restart of the registrar, and no list of used ones is needed.
+//! if the ledger has no record of it. Released clients refuse unknown claims, so newer ones are left out where possible.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -33,6 +33,20 @@ pub struct Invitation {
     /// only while the agent has exactly these keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keys: Option<Digest>,
+    /// The agent's voting weight.
+    #[serde(default = "one", skip_serializing_if = "is_one")]
+    pub weight: u32,
+    /// The owner who asked for this link, if its key replaces a lost one and has to wait.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub asked_by: Option<AgentId>,
+}
+
+const fn one() -> u32 {
+    1
+}
+
+const fn is_one(weight: &u32) -> bool {
+    *weight == 1
 }
 
 /// The reason why an invitation was not accepted.
@@ -72,6 +86,8 @@ impl Invitation {
             exp: Self::until(lasting),
             kid: None,
             keys: None,
+            weight: 1,
+            asked_by: None,
         }
     }
 
@@ -81,14 +97,11 @@ impl Invitation {
         let registered = RegisteredKeys::read(client, &self.agent_id).await?;
         Ok(Self {
             keys: registered.as_ref().map(RegisteredKeys::keys),
+            weight: registered
+                .as_ref()
+                .map_or(self.weight, RegisteredKeys::weight),
             ..self
         })
-    }
-
-    /// Signs the invitation, and returns its link to the registrar at `public_url`.
-    #[must_use]
-    pub fn link(&self, public_url: &str, registrar: &SecretKey) -> String {
-        format!("{public_url}/join#{}", self.sign(registrar))
     }
 
     /// The expiry time of an invitation that is valid for this long from now, in Unix seconds.
@@ -117,7 +130,7 @@ impl Invitation {
             aud: self.aud,
             agent_id: self.agent_id.to_string(),
             agent_type: self.r#type,
-            weight: NumberText::from(1),
+            weight: NumberText::from(u64::from(self.weight)),
             jwk: *key,
             iat: None,
         }
@@ -181,6 +194,8 @@ mod tests {
             exp: 1_000,
             kid: None,
             keys: None,
+            weight: 1,
+            asked_by: None,
         }
     }
 
@@ -205,6 +220,24 @@ mod tests {
         );
         let stolen = accept(&given, &proof(&given, 2, 3), 999);
         assert!(matches!(stolen, Err(NotEnrolled::Proof(_))), "{stolen:?}");
+    }
+
+    #[test]
+    fn an_invitation_of_weight_1_has_the_claims_of_released_versions() {
+        let names = |invitation: Invitation| {
+            let claims = serde_json::to_value(invitation).unwrap();
+            let mut names: Vec<_> = claims.as_object().unwrap().keys().cloned().collect();
+            names.sort();
+            names.join(" ")
+        };
+        assert_eq!(names(invitation()), "agent_id aud exp kid name type");
+        let heavy = Invitation {
+            weight: 3,
+            ..invitation()
+        };
+        let light = proof(&invitation(), 2, 2);
+        assert_eq!(accept(&heavy, &light, 1), Err(NotEnrolled::OtherClaims));
+        assert_eq!(names(heavy), "agent_id aud exp kid name type weight");
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! How people and programs join a cluster: the server of `aegis registrar`, and the client of `aegis join`.
 //!
 //! The registrar is a process of its own, and its key is not on any node. A new agent gets an invitation from an
-//! operator or by logging in, creates a key, and proves that it holds the key. The registrar attests the key and
-//! registers the agent.
+//! operator, an owner or a manager, or by logging in, creates a key, and proves that it holds the key. The registrar
+//! attests the key and registers the agent.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -10,14 +10,21 @@ mod admission;
 mod client;
 mod devices;
 mod invitation;
+mod invitees;
+mod inviter;
+mod inviting;
+mod joining;
 pub mod lists;
 mod login;
 mod messages;
+mod owners;
 mod pages;
 mod provider;
 mod queue;
 mod refusal;
 mod registered;
+mod replacement;
+mod roster;
 mod routes;
 mod serve;
 mod server;
@@ -26,9 +33,13 @@ mod signed;
 pub use admission::JoinRules;
 pub use client::{JoinError, RegistrarClient, base_url};
 pub use invitation::{Invitation, NotEnrolled};
+pub use invitees::{Invitee, Invitees};
+pub use inviter::{InviteError, Inviter};
 pub use login::Logins;
 pub use messages::{ClusterFacts, Enrolled};
 pub use provider::{Provider, ProviderError, ProviderSetupError};
-pub use queue::{DeviceRequest, Invitee, JoinQueue, JoinRequest, QueueError};
+pub use queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError};
+pub use replacement::ReplacementLink;
+pub use roster::Roster;
 pub use serve::{HttpService, ServeHttp};
 pub use server::RegistrarServer;

@@ -37,6 +37,17 @@ pub struct Enrolled {
     pub cluster: ClusterFacts,
 }
 
+/// The answer to a request with an invitation.
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+pub(crate) enum JoinAnswer {
+    Enrolled(Enrolled),
+    /// The key of a replacement link works from this time on, in Unix seconds.
+    Waiting {
+        from: i64,
+    },
+}
+
 /// A request to join without an invitation.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -2,20 +2,21 @@
 //!
 //! A file is named by the thumbprint of the requester's key, so a repeated request is the same request.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_crypto::claims::AgentType;
-use aegis_crypto::{Digest, Kid, SecretKey};
+use aegis_crypto::{Digest, Kid};
 use aegis_files::secret::{self, SecretError};
 use aegis_files::state::{self, StateError};
 use aegis_ledger::AgentId;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
+use crate::invitees::Invitees;
+use crate::replacement::ReplacementLink;
 
 /// The most pending requests.
 const WAITING_MAX: usize = 1_000;
@@ -24,8 +25,8 @@ const APPROVED_FOR: Duration = Duration::from_secs(30 * 86_400);
 const REQUEST: &str = "request";
 const REFUSED: &str = "refused";
 const INVITATION: &str = "invitation";
-/// The kind of a file that says whom an invitation was for. An agent's id names it.
-const INVITEE: &str = "invitee";
+/// The kind of a file with the key that has opened a replacement link. The link's digest names it.
+const CLAIMED: &str = "claimed";
 /// The file with the registrar's public URL.
 const ADDRESS: &str = "address";
 
@@ -50,9 +51,21 @@ pub struct DeviceRequest {
     pub(crate) from: i64,
     /// The registration for the registrar to attest, signed with the new key.
     pub(crate) proof: String,
+    /// Set if an owner asked for the key, and not the member.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replacement: Option<ReplacementLink>,
 }
 
 impl JoinRequest {
+    /// The invitation that approves the request of a new agent. Only its key can use it.
+    #[must_use]
+    pub fn invitation(self, kid: Kid, cluster_id: Digest, id: AgentId) -> Invitation {
+        Invitation {
+            kid: Some(kid),
+            ..Invitation::new(cluster_id, id, self.name, self.r#type, APPROVED_FOR)
+        }
+    }
+
     pub(crate) fn of_device(device: DeviceRequest) -> Self {
         Self {
             name: device.agent.to_string(),
@@ -61,26 +74,10 @@ impl JoinRequest {
         }
     }
 
-    /// Whether the request is for another device of this agent.
+    /// Whether this agent has made the request, for another device.
     pub(crate) fn is_device_of(&self, agent: &AgentId) -> bool {
         let device = self.device.as_ref();
-        device.is_some_and(|device| device.agent == *agent)
-    }
-}
-
-/// Somebody who was invited.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Invitee {
-    /// The display name.
-    pub name: String,
-    /// The time until which the invitation is valid, in Unix seconds.
-    pub(crate) until: i64,
-}
-
-impl Invitee {
-    #[must_use]
-    pub fn has_expired(&self) -> bool {
-        self.until <= Invitation::until(Duration::ZERO)
+        device.is_some_and(|device| device.agent == *agent && device.replacement.is_none())
     }
 }
 
@@ -170,32 +167,18 @@ impl JoinQueue {
         Ok(state::read_json(&self.file(kid, kind))?)
     }
 
-    /// The request of a key that an operator can approve: a pending one, or one that was refused.
+    /// The request of a key that an operator can approve: a pending one, or a refused one that replaces no key.
     pub fn approvable(&self, kid: &Kid) -> Result<JoinRequest, QueueError> {
-        match self.asked(kid)? {
-            Some(request) => Ok(request),
-            None => self.refused(kid)?.ok_or(QueueError::UnknownRequest(*kid)),
-        }
-    }
-
-    /// Approves the request of a new agent. Only its key can use the invitation.
-    pub fn approve(
-        &self,
-        kid: &Kid,
-        request: JoinRequest,
-        cluster_id: Digest,
-        id: AgentId,
-        registrar: &SecretKey,
-    ) -> Result<(), QueueError> {
-        let invitation = Invitation {
-            kid: Some(*kid),
-            ..Invitation::new(cluster_id, id, request.name, request.r#type, APPROVED_FOR)
-        };
-        self.invite(kid, &invitation.sign(registrar))
+        let replaces = |device: &DeviceRequest| device.replacement.is_some();
+        let refused = self.refused(kid)?;
+        let refused = refused.filter(|request| !request.device.as_ref().is_some_and(replaces));
+        self.asked(kid)?
+            .or(refused)
+            .ok_or(QueueError::UnknownRequest(*kid))
     }
 
     /// Answers a request with an invitation, even if it was refused before.
-    fn invite(&self, kid: &Kid, invitation: &str) -> Result<(), QueueError> {
+    pub fn invite(&self, kid: &Kid, invitation: &str) -> Result<(), QueueError> {
         secret::create(&self.file(kid, INVITATION), invitation)?;
         for kind in [REQUEST, REFUSED] {
             state::remove(&self.file(kid, kind))?;
@@ -214,36 +197,19 @@ impl JoinQueue {
         Ok(state::remove(&self.file(kid, REQUEST))?)
     }
 
-    /// Remembers whom an invitation is for.
-    pub fn note_invitee(&self, invitation: &Invitation) -> Result<(), QueueError> {
-        let invitee = Invitee {
-            name: invitation.name.clone(),
-            until: invitation.exp,
-        };
-        // An id can contain characters that file systems do not allow in names.
-        let name = format!("{}.{INVITEE}", hex::encode(invitation.agent_id.as_str()));
-        Ok(state::write_json(&self.0.join(name), &invitee)?)
+    /// Reserves a replacement link for a key. Returns false if another key has opened it.
+    pub(crate) fn claim(&self, link: Digest, kid: &Kid) -> Result<bool, QueueError> {
+        let file = self.0.join(format!("{link}.{CLAIMED}"));
+        match secret::create(&file, kid.as_str()) {
+            Err(SecretError::Exists { .. }) => Ok(secret::read(&file)?.trim() == kid.as_str()),
+            created => Ok(created.map(|()| true)?),
+        }
     }
 
-    /// Everybody who was invited, sorted by id.
-    pub fn invitees(&self) -> Result<BTreeMap<AgentId, Invitee>, QueueError> {
-        let unreadable = || StateError::at(&self.0);
-        let mut invitees = BTreeMap::new();
-        for entry in fs::read_dir(&self.0).map_err(unreadable())? {
-            let path = entry.map_err(unreadable())?.path();
-            if path.extension().is_none_or(|kind| kind != INVITEE) {
-                continue;
-            }
-            let id = path.file_stem().and_then(|id| id.to_str());
-            let id = id.and_then(|id| String::from_utf8(hex::decode(id).ok()?).ok());
-            let Some(id) = id.and_then(|id| id.parse().ok()) else {
-                continue;
-            };
-            let text = fs::read_to_string(&path).map_err(unreadable())?;
-            let invitee = serde_json::from_str(&text).map_err(StateError::at(&path))?;
-            invitees.insert(id, invitee);
-        }
-        Ok(invitees)
+    /// The people who were invited with this folder.
+    #[must_use]
+    pub fn invitees(&self) -> Invitees {
+        Invitees(self.0.clone())
     }
 
     /// Refuses a request. The requester learns this when asking again.
@@ -277,6 +243,8 @@ impl JoinQueue {
 
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::SecretKey;
+
     use super::*;
 
     #[test]

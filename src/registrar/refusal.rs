@@ -1,11 +1,13 @@
 //! The registrar's answers to requests that fail.
 
 use aegis_client::ClientError;
+use aegis_ledger::INVITATION_RULE;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use serde_json::json;
 
 use crate::invitation::NotEnrolled;
+use crate::inviter::InviteError;
 use crate::provider::chain;
 use crate::queue::QueueError;
 
@@ -19,6 +21,11 @@ pub(crate) struct JoinRefusal {
 impl JoinRefusal {
     pub(crate) fn detail(&self) -> &str {
         &self.detail
+    }
+
+    #[cfg(test)]
+    pub(crate) const fn code(&self) -> &'static str {
+        self.code
     }
 
     /// Whether the same request would be refused again.
@@ -49,6 +56,20 @@ pub(crate) fn refusal(
     }
 }
 
+pub(crate) fn used() -> JoinRefusal {
+    let detail = "the invitation has already been used; ask for another one, or log in again";
+    refusal(StatusCode::CONFLICT, "used", detail)
+}
+
+impl From<InviteError> for JoinRefusal {
+    fn from(error: InviteError) -> Self {
+        match error {
+            InviteError::Cluster(error) => error.into(),
+            error => refusal(StatusCode::INTERNAL_SERVER_ERROR, "internal", chain(&error)),
+        }
+    }
+}
+
 impl From<NotEnrolled> for JoinRefusal {
     fn from(error: NotEnrolled) -> Self {
         refusal(StatusCode::FORBIDDEN, "not_invited", error)
@@ -59,7 +80,13 @@ impl From<ClientError> for JoinRefusal {
     fn from(error: ClientError) -> Self {
         match error {
             ClientError::Refused(problem) => {
-                refusal(StatusCode::CONFLICT, "refused", problem.detail)
+                // The rule's name means nothing to members.
+                let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: "));
+                refusal(
+                    StatusCode::CONFLICT,
+                    "refused",
+                    detail.unwrap_or(&problem.detail),
+                )
             }
             error => refusal(StatusCode::BAD_GATEWAY, "cluster", error),
         }

@@ -1,10 +1,15 @@
 //! Looks up an agent that is already registered.
 
+use std::time::Duration;
+
 use aegis_answers::agents::Agent;
 use aegis_client::{Client, ClientError};
-use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, Kid};
 use aegis_ledger::{AgentId, Standing};
+use http::StatusCode;
+
+use crate::invitation::Invitation;
+use crate::refusal::{JoinRefusal, refusal};
 
 /// A registered agent, with its present and former keys.
 pub(crate) struct RegisteredKeys(Agent);
@@ -23,13 +28,26 @@ impl RegisteredKeys {
         self.0
     }
 
-    pub(crate) fn name(&self) -> &str {
-        &self.0.name
+    pub(crate) const fn weight(&self) -> u32 {
+        self.0.weight
     }
 
-    /// The agent's type; `None` if this version does not know it.
-    pub(crate) const fn agent_type(&self) -> Option<AgentType> {
-        self.0.r#type.known()
+    /// An invitation that gives the agent another key.
+    pub(crate) fn invitation(
+        &self,
+        cluster_id: Digest,
+        lasting: Duration,
+    ) -> Result<Invitation, JoinRefusal> {
+        let r#type = self.0.r#type.known().ok_or_else(|| {
+            let detail = "this version of the registrar does not know the agent's type";
+            refusal(StatusCode::BAD_GATEWAY, "cluster", detail)
+        })?;
+        let (id, name) = (self.0.agent_id.clone(), self.0.name.clone());
+        Ok(Invitation {
+            keys: Some(self.keys()),
+            weight: self.weight(),
+            ..Invitation::new(cluster_id, id, name, r#type, lasting)
+        })
     }
 
     /// Whether the agent was removed for good.

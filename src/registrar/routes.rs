@@ -18,13 +18,15 @@ use http::{HeaderMap, HeaderValue, StatusCode, header};
 
 use crate::devices::devices;
 use crate::invitation::Invitation;
+use crate::joining::join;
 use crate::login::{LoginError, Logins, presentable};
-use crate::messages::{Enrolled, JoinWithInvitation, JoinWithoutInvitation, RequestStatus};
+use crate::messages::{JoinWithoutInvitation, RequestStatus};
 use crate::pages::{ErrorPage, LOG_IN, escaped, page};
 use crate::queue::{JoinRequest, QueueError};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::registered::RegisteredKeys;
 use crate::server::RegistrarServer;
+use crate::{inviting, owners};
 
 /// How long an invitation is valid that a person gets by logging in.
 const INVITED_BY_LOGIN: Duration = Duration::from_secs(3_600);
@@ -43,8 +45,21 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .route("/requests", post(request))
         .route("/requests/{kid}", get(requested))
         .route("/devices", post(devices))
+        .route("/invitations", post(inviting::typed))
+        .route("/invitations/list", post(owners::list))
+        .route("/invitations/renew", post(owners::renew))
+        .route("/invitations/revoke", post(owners::revoke))
+        .route("/invitations/replace-key", post(owners::replace_key))
         .fallback(async || ErrorPage::not_found())
         .layer(cors)
+        .with_state(registrar)
+}
+
+/// The routes that read their bodies themselves, after they have checked the signature.
+pub(crate) fn uploads(registrar: Arc<RegistrarServer>) -> Router {
+    Router::new()
+        .route("/invitations/upload", post(inviting::uploaded))
+        .layer(registrar.allow_cluster_page())
         .with_state(registrar)
 }
 
@@ -69,36 +84,6 @@ async fn front(State(registrar): State<Arc<RegistrarServer>>) -> Response {
 async fn invited(State(registrar): State<Arc<RegistrarServer>>) -> Result<Redirect, ErrorPage> {
     let page = registrar.join_page().ok_or_else(ErrorPage::not_found)?;
     Ok(Redirect::to(&page))
-}
-
-/// Lets an agent join with an invitation.
-async fn join(
-    State(registrar): State<Arc<RegistrarServer>>,
-    Json(coming): Json<JoinWithInvitation>,
-) -> Result<(StatusCode, Json<Enrolled>), JoinRefusal> {
-    let now = Invitation::until(Duration::ZERO);
-    let JoinWithInvitation { invitation, proof } = coming;
-    let accepted = Invitation::accept(
-        &invitation,
-        &proof,
-        &registrar.key,
-        registrar.cluster_id,
-        now,
-    );
-    let (invitation, claims) = accepted?;
-    let is_new = registrar.register(&invitation, &claims, proof).await?;
-    registrar.queue.forget(&claims.jwk.public_key().kid())?;
-    // Everybody can read the proof of a registered key, so it must not be enough to get a token.
-    let token = match is_new {
-        true => registrar.token_for(&invitation.agent_id).await?,
-        false => None,
-    };
-    let enrolled = Enrolled {
-        agent_id: invitation.agent_id,
-        token,
-        cluster: registrar.cluster.clone(),
-    };
-    Ok((StatusCode::CREATED, Json(enrolled)))
 }
 
 fn logins(registrar: &RegistrarServer) -> Result<&Logins, ErrorPage> {
@@ -180,6 +165,8 @@ async fn callback(
         exp: Invitation::until(INVITED_BY_LOGIN),
         kid: None,
         keys: registered.as_ref().map(RegisteredKeys::keys),
+        weight: registered.as_ref().map_or(1, RegisteredKeys::weight),
+        asked_by: None,
     };
     let greeting = match registered {
         None => format!("You are invited, {}.", plain(&invitation.name)),
@@ -188,7 +175,8 @@ async fn callback(
              Revoke a lost key with `aegis agent end-key`."
         ),
     };
-    let link = invitation.link(&registrar.public_url, &registrar.key);
+    let inviter = registrar.inviter();
+    let link = inviter.link(&inviter.sign_latest(invitation).await.map_err(away)?);
     let shown = page(
         StatusCode::OK,
         &format!(
@@ -230,14 +218,16 @@ async fn requested(
     };
     let kid: Kid = kid.parse().map_err(|_| missing())?;
     let asked = registrar.queue.asked(&kid)?;
-    if let Some(device) = asked.as_ref().and_then(|asked| asked.device.as_ref()) {
+    if let Some(device) = asked.and_then(|asked| asked.device) {
         registrar
             .register_waiting_devices(Some(&device.agent))
             .await?;
-        return Ok(Json(RequestStatus { invitation: None }));
+        if registrar.queue.asked(&kid)?.is_some() || registrar.queue.refused(&kid)?.is_none() {
+            return Ok(Json(RequestStatus { invitation: None }));
+        }
     }
     let invitation = registrar.queue.invitation(&kid)?;
-    if invitation.is_none() && asked.is_none() {
+    if invitation.is_none() && registrar.queue.asked(&kid)?.is_none() {
         return match registrar.queue.refused(&kid)? {
             Some(request) if request.device.is_some() => Err(refusal(
                 StatusCode::FORBIDDEN,

@@ -8,7 +8,7 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use tokio::net::TcpListener;
 
-use crate::routes::routes;
+use crate::routes::{routes, uploads};
 use crate::server::RegistrarServer;
 
 /// The most connections at a time, from the proxy or from clients on this machine.
@@ -44,7 +44,7 @@ impl RegistrarServer {
         let registrar = Arc::new(self);
         let service = HttpService {
             routes: routes(Arc::clone(&registrar)),
-            uploads: Router::new(),
+            uploads: uploads(Arc::clone(&registrar)),
             listener,
             connections_max: CONNECTIONS_MAX,
             request_timeout: REQUEST_TIMEOUT,

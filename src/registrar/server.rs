@@ -10,16 +10,18 @@ use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, SecretKey, Typ, jws};
 use aegis_ledger::acts::AddKey;
 use aegis_ledger::{AgentId, Principal, SpaceId};
-use http::{HeaderValue, Method, StatusCode, header};
+use http::{HeaderValue, Method, header};
 use reqwest::Url;
 use tokio::sync::Mutex;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
 use crate::invitation::Invitation;
+use crate::inviter::Inviter;
 use crate::login::Logins;
 use crate::messages::ClusterFacts;
+use crate::owners::BusySpaces;
 use crate::queue::JoinQueue;
-use crate::refusal::{JoinRefusal, refusal};
+use crate::refusal::{JoinRefusal, used};
 use crate::registered::RegisteredKeys;
 use crate::signed::UsedStatements;
 
@@ -36,13 +38,11 @@ pub struct RegistrarServer {
     pub(crate) logins: Option<Logins>,
     pub(crate) queue: JoinQueue,
     pub(crate) used_statements: UsedStatements,
+    pub(crate) busy_spaces: BusySpaces,
+    /// Held during an upload, since reading a list can take 500 MB.
+    pub(crate) uploading: Mutex<()>,
     /// Held while a key is added, so that two requests cannot use the same invitation for different keys.
     adding: Mutex<()>,
-}
-
-fn used() -> JoinRefusal {
-    let detail = "the invitation has already been used; ask for another one, or log in again";
-    refusal(StatusCode::CONFLICT, "used", detail)
 }
 
 impl RegistrarServer {
@@ -66,6 +66,8 @@ impl RegistrarServer {
             logins: None,
             queue,
             used_statements: UsedStatements::default(),
+            busy_spaces: BusySpaces::default(),
+            uploading: Mutex::default(),
             adding: Mutex::default(),
         }
     }
@@ -101,7 +103,25 @@ impl RegistrarServer {
         let invitation = Invitation::new(self.cluster_id, agent, name, kind, lasting);
         let invitation = invitation.for_present_keys(&self.client).await?;
         let page = self.join_page().unwrap_or_default();
-        Ok(format!("{page}#{}", invitation.sign(&self.key)))
+        let signed = self.inviter().sign_latest(invitation).await?;
+        Ok(format!("{page}#{signed}"))
+    }
+
+    /// Invites in the operator's name.
+    pub(crate) fn inviter(&self) -> Inviter<'_> {
+        Inviter {
+            client: &self.client,
+            key: &self.key,
+            queue: &self.queue,
+            cluster_id: self.cluster_id,
+            public_url: &self.public_url,
+            asker: None,
+        }
+    }
+
+    pub(crate) fn attest(&self, claims: &RegistrationClaims) -> String {
+        let attestation = jws::sign(Typ::REGISTRATION, &self.key, claims);
+        attestation.expect("claims have only members that serialize")
     }
 
     /// The address of the cluster for browsers: the first of its endpoints.
@@ -160,7 +180,7 @@ impl RegistrarServer {
         Ok(spaces.into_iter().find(|space| space.id == id))
     }
 
-    /// Registers an invited agent, or gives a registered agent another key. Returns false if the agent had the key
+    /// Registers an agent or another key without a recorded invitation. Returns false if the agent had the key
     /// already, for example because the first answer was lost.
     pub(crate) async fn register(
         &self,
@@ -168,16 +188,14 @@ impl RegistrarServer {
         claims: &RegistrationClaims,
         proof: String,
     ) -> Result<bool, JoinRefusal> {
-        let attestation = jws::sign(Typ::REGISTRATION, &self.key, claims);
-        let attestation = attestation.expect("claims have only members that serialize");
         let id = &invitation.agent_id;
         let registration = AgentRegistration {
             agent_id: id.clone(),
             name: invitation.name.clone(),
             r#type: invitation.r#type,
             public_key: claims.jwk,
-            weight: 1,
-            attestation: Some(attestation),
+            weight: invitation.weight,
+            attestation: Some(self.attest(claims)),
             proof: Some(proof),
         };
         match self.client.register(&registration).await {

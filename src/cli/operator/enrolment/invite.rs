@@ -1,13 +1,14 @@
 //! `aegis registrar invite` and `invited`: invites one person or a whole list, and shows who has joined.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use aegis_answers::invitations::InvitationState;
 use aegis_client::Client;
 use aegis_explain::time::{local, parse_seconds};
-use aegis_ledger::AgentId;
-use aegis_registrar::{Invitation, JoinQueue, base_url};
+use aegis_ledger::{AgentId, Role};
+use aegis_registrar::{Invitation, Inviter, JoinQueue, base_url};
 use clap::Args;
 use csv::{ReaderBuilder, StringRecord, Trim};
 use reqwest::Url;
@@ -47,6 +48,9 @@ pub(crate) struct InviteArgs {
     /// The type of the new agent
     #[arg(long = "type", value_enum, default_value_t = AgentKind::Human)]
     kind: AgentKind,
+    /// The new agent's role in its space: reader, member, manager or owner. Needs --space
+    #[arg(long, default_value = "member", conflicts_with = "file")]
+    role: Role,
     /// How long the link works, like 12h or 7d
     #[arg(long = "for", value_name = "TIME", value_parser = parse_seconds, default_value = "7d")]
     seconds: u64,
@@ -124,9 +128,16 @@ impl InviteArgs {
         );
         let invitation = Invitation::new(cluster_id, id, name, self.kind.into(), lasting);
         let invitation = invitation.for_present_keys(client).await?;
-        let link = invitation.link(url, &self.key.read()?);
-        JoinQueue::open(&self.dir)?.note_invitee(&invitation)?;
-        Ok((invitation.agent_id, link))
+        let inviter = Inviter {
+            client,
+            key: &self.key.read()?,
+            queue: &JoinQueue::open(&self.dir)?,
+            cluster_id,
+            public_url: url,
+            asker: None,
+        };
+        let id = invitation.agent_id.clone();
+        Ok((id, inviter.invite(invitation, self.role).await?))
     }
 }
 
@@ -185,8 +196,15 @@ fn parse_people(text: &str) -> Result<Vec<ListedPerson>, csv::Error> {
 
 /// Lists everybody who was invited, and whether they have joined.
 pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
-    let invitees = JoinQueue::open(dir)?.invitees()?;
-    let agents = context.client()?.agents().await?;
+    let invitees = JoinQueue::open(dir)?.invitees().all();
+    let invitees = invitees.map_err(Failure::failed)?;
+    let client = context.client()?;
+    let (agents, recorded) = (client.agents().await?, client.invitations().await?);
+    let revoked = recorded.into_iter().filter(|recorded| {
+        let latest = recorded.invitations.last();
+        latest.is_some_and(|latest| latest.state == InvitationState::Revoked)
+    });
+    let revoked: BTreeSet<_> = revoked.map(|recorded| recorded.agent_id).collect();
     let agents: BTreeMap<_, _> = agents
         .into_iter()
         .map(|agent| (agent.agent_id, agent.registered_at))
@@ -195,6 +213,7 @@ pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(),
         let joined = agents.get(&id).copied();
         let state = match joined {
             Some(at) => format!("joined {}", local(at.timestamp())),
+            None if revoked.contains(&id) => "not joined; the invitation was revoked".to_owned(),
             None if invitee.has_expired() => "not joined; the invitation has expired".to_owned(),
             None => "not joined yet".to_owned(),
         };

@@ -135,6 +135,7 @@ impl From<JoinError> for Failure {
     fn from(error: JoinError) -> Self {
         match error {
             JoinError::Unreachable { .. } => Self::new(Exit::Unreachable, error),
+            JoinError::Waiting => Self::new(Exit::Negative, error),
             error => Self::failed(error),
         }
     }

@@ -2,6 +2,7 @@
 
 mod invite;
 mod join;
+mod revoke;
 mod serve;
 
 use std::path::{Path, PathBuf};
@@ -10,7 +11,7 @@ use aegis_client::Client;
 use aegis_crypto::{Kid, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::AgentId;
-use aegis_registrar::{JoinQueue, QueueError};
+use aegis_registrar::{InviteError, Inviter, JoinQueue, QueueError};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -22,6 +23,7 @@ use crate::terminal::table::TextTable;
 use crate::terminal::thumbprint;
 use invite::InviteArgs;
 pub(crate) use join::{JoinArgs, join};
+use revoke::RevokeArgs;
 use serve::EnrolmentServeArgs;
 pub(crate) use serve::note_for_operator;
 
@@ -34,6 +36,8 @@ pub(crate) enum RegistrarCommand {
     Serve(Box<EnrolmentServeArgs>),
     /// Print a link with which one person or program can join once, or links for a whole list
     Invite(InviteArgs),
+    /// Revoke an invitation, so that its link fails at every registrar
+    Revoke(RevokeArgs),
     /// List everybody who was invited, and whether they have joined
     Invited {
         /// The folder in which the registrar keeps requests to join
@@ -92,6 +96,7 @@ pub(crate) async fn run(
     match command {
         RegistrarCommand::Serve(args) => args.serve(context).await,
         RegistrarCommand::Invite(args) => args.run(context).await,
+        RegistrarCommand::Revoke(args) => args.run(context).await,
         RegistrarCommand::Invited { dir } => invite::invited(context, dir).await,
         RegistrarCommand::Pending { dir } => pending(context, dir),
         RegistrarCommand::Approve { kid, dir, key, id } => {
@@ -108,7 +113,16 @@ pub(crate) async fn run(
             let client = context.client()?;
             let id = id_of(&client, id.as_ref()).await?;
             let cluster_id = client.cluster_id().await?;
-            queue.approve(kid, asking, cluster_id, id.clone(), &key.read()?)?;
+            let inviter = Inviter {
+                client: &client,
+                key: &key.read()?,
+                queue: &queue,
+                cluster_id,
+                public_url: DEFAULT_URL,
+                asker: None,
+            };
+            let invitation = asking.invitation(*kid, cluster_id, id.clone());
+            queue.invite(kid, &inviter.sign_latest(invitation).await?)?;
             let words = format!("approved; {id} joins when the requester runs `aegis join` again");
             context.console.line(words)
         }
@@ -142,20 +156,39 @@ impl From<QueueError> for Failure {
     }
 }
 
+impl From<InviteError> for Failure {
+    fn from(error: InviteError) -> Self {
+        match error {
+            InviteError::Cluster(error) => error.into(),
+            error => Self::failed(error),
+        }
+    }
+}
+
 fn pending(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
     let waiting = JoinQueue::open(dir)?.waiting()?;
     if context.wants_json() {
         let rows = waiting.iter().map(|(kid, asking)| {
             let device = asking.device.as_ref();
             let agent = device.map(|device| &device.agent);
-            json!({"kid": kid, "name": asking.name, "type": asking.r#type, "adds_key_to": agent})
+            let asked_by = device.and_then(|device| Some(&device.replacement.as_ref()?.asked_by));
+            json!({
+                "kid": kid, "name": asking.name, "type": asking.r#type, "adds_key_to": agent,
+                "asked_by": asked_by,
+            })
         });
         return context.console.json(&rows.collect::<Vec<_>>());
     }
     let mut table = TextTable::new(&["KEY", "TYPE", "NAME"]);
     for (kid, asking) in waiting {
         let name = match &asking.device {
-            Some(device) => format!("{} (another device)", device.agent),
+            Some(device) => match &device.replacement {
+                Some(link) => format!(
+                    "{} (a replacement, asked for by {})",
+                    device.agent, link.asked_by
+                ),
+                None => format!("{} (another device)", device.agent),
+            },
             None => asking.name.clone(),
         };
         table.row(&[&kid, &asking.r#type.as_str(), &name]);

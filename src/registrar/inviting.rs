@@ -1,0 +1,330 @@
+//! The routes with which owners and managers invite people, by typing their names or by uploading a list.
+//!
+//! A page sends the same request twice: first to show what was understood, and then to confirm it. So the registrar keeps
+//! nothing in between.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_crypto::claims::AgentType;
+use aegis_ledger::{AgentId, Role};
+use axum::Json;
+use axum::body::Body;
+use axum::extract::{Query, State};
+use http::{HeaderMap, StatusCode, header};
+use serde::{Deserialize, Serialize};
+use tokio::time::timeout;
+
+use crate::invitees::INVITEES_MAX;
+use crate::inviter::in_background;
+use crate::lists::{BYTES_MAX, ListPlan, MemberList, PlanRules, PlannedRow, RowStep, Understood};
+use crate::owners::{INVITED_FOR, SpaceManager};
+use crate::refusal::{JoinRefusal, refusal};
+use crate::roster::Roster;
+use crate::server::RegistrarServer;
+use crate::signed::{Signed, SignedHead};
+
+/// How long an upload waits for the one before it.
+const TURN_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a file may take to arrive.
+const UPLOAD_TIMEOUT: Duration = Duration::from_secs(120);
+const PEOPLE_SHOWN_MAX: usize = 1_000;
+const PROBLEMS_SHOWN_MAX: usize = 100;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TypedPeople {
+    people: Vec<TypedPerson>,
+    confirm: bool,
+    /// Whether to invite people although others with their names are known.
+    #[serde(default)]
+    namesakes: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TypedPerson {
+    name: String,
+    weight: Option<u32>,
+    email: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct UploadQuery {
+    confirm: bool,
+}
+
+/// A list with what its sender wants.
+struct ListRequest {
+    list: MemberList,
+    confirm: bool,
+    namesakes: bool,
+    is_typed: bool,
+}
+
+/// What a list would do, or has done.
+#[derive(Serialize)]
+pub(crate) struct ListOutcome {
+    understood: Vec<String>,
+    problems: Vec<String>,
+    problem_count: usize,
+    counts: RowCounts,
+    people: Vec<ShownPerson>,
+    /// The confirmed list with the links, as CSV for Excel.
+    table: Option<String>,
+}
+
+#[derive(Serialize)]
+struct RowCounts {
+    new: usize,
+    invited: usize,
+    member: usize,
+    removed: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+enum RowState {
+    /// The person gets an invitation.
+    New,
+    /// The person has an open invitation already.
+    Invited,
+    Member,
+    Removed,
+}
+
+impl RowState {
+    fn of(row: &PlannedRow, roster: &Roster) -> Self {
+        match row.step {
+            RowStep::Joined | RowStep::AddKey => Self::Member,
+            RowStep::Removed => Self::Removed,
+            RowStep::InviteAgain if roster.keeps_invitation(row) => Self::Invited,
+            RowStep::Invite | RowStep::InviteAgain => Self::New,
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct ShownPerson {
+    line: u64,
+    name: String,
+    weight: u32,
+    email: Option<String>,
+    state: RowState,
+    agent_id: Option<AgentId>,
+    link: Option<String>,
+}
+
+fn unreadable(error: impl ToString) -> JoinRefusal {
+    refusal(StatusCode::UNPROCESSABLE_ENTITY, "unreadable_list", error)
+}
+
+/// Writes typed people as a list, so they get the same checks as uploaded ones.
+fn as_csv(people: &[TypedPerson]) -> String {
+    let quoted = |text: &str| format!("\"{}\"", text.replace('"', "\"\""));
+    let rows = people.iter().map(|person| {
+        let (name, email) = (quoted(&person.name), person.email.as_deref().map(quoted));
+        let weight = person.weight.map(|weight| weight.to_string());
+        format!(
+            "{name},{},{}\n",
+            email.unwrap_or_default(),
+            weight.unwrap_or_default()
+        )
+    });
+    format!("name,email,weight\n{}", rows.collect::<String>())
+}
+
+pub(crate) async fn typed(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<TypedPeople>,
+) -> Result<Json<ListOutcome>, JoinRefusal> {
+    let manager = SpaceManager::of(&registrar, member).await?;
+    let request = ListRequest {
+        list: MemberList::read(as_csv(&body.people).into(), None).map_err(unreadable)?,
+        confirm: body.confirm,
+        namesakes: body.namesakes,
+        is_typed: true,
+    };
+    to_the_end(async move { request.answer(&registrar, &manager).await }).await
+}
+
+pub(crate) async fn uploaded(
+    State(registrar): State<Arc<RegistrarServer>>,
+    signed: SignedHead,
+    Query(UploadQuery { confirm }): Query<UploadQuery>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<Json<ListOutcome>, JoinRefusal> {
+    let manager = SpaceManager::of(&registrar, signed.member.clone()).await?;
+    let declared = headers.get(header::CONTENT_LENGTH);
+    let declared = declared.and_then(|value| value.to_str().ok()?.parse::<usize>().ok());
+    if declared.is_some_and(|bytes| bytes > BYTES_MAX) {
+        let detail = format!("the file is larger than {} MB", BYTES_MAX >> 20);
+        return Err(refusal(StatusCode::PAYLOAD_TOO_LARGE, "too_large", detail));
+    }
+    to_the_end(async move {
+        let turn = timeout(TURN_TIMEOUT, registrar.uploading.lock()).await;
+        let _turn = turn.map_err(|_| {
+            let detail = "another list is being read; try again in a moment";
+            refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail)
+        })?;
+        let bytes = timeout(UPLOAD_TIMEOUT, signed.read(body, BYTES_MAX)).await;
+        let bytes = bytes.map_err(|_| {
+            let detail = format!(
+                "the file did not arrive within {} s",
+                UPLOAD_TIMEOUT.as_secs()
+            );
+            refusal(StatusCode::REQUEST_TIMEOUT, "request_timeout", detail)
+        })??;
+        let list = in_background(move || MemberList::read(bytes.into(), None)).await;
+        let request = ListRequest {
+            list: list.map_err(unreadable)?,
+            confirm,
+            namesakes: false,
+            is_typed: false,
+        };
+        request.answer(&registrar, &manager).await
+    })
+    .await
+}
+
+/// Finishes the work even if the browser is closed. Otherwise half of a list could be invited, and an upload that is still
+/// being read would give up its turn.
+async fn to_the_end(
+    work: impl Future<Output = Result<ListOutcome, JoinRefusal>> + Send + 'static,
+) -> Result<Json<ListOutcome>, JoinRefusal> {
+    match tokio::spawn(work).await {
+        Ok(outcome) => outcome.map(Json),
+        Err(error) => Err(refusal(
+            StatusCode::INTERNAL_SERVER_ERROR,
+            "internal",
+            error,
+        )),
+    }
+}
+
+impl ListRequest {
+    async fn answer(
+        self,
+        registrar: &RegistrarServer,
+        manager: &SpaceManager,
+    ) -> Result<ListOutcome, JoinRefusal> {
+        let (space, inviter) = (&manager.space, manager.inviter(registrar));
+        let _turn = registrar.busy_spaces.enter(&space.id)?;
+        let roster = inviter.roster(Some(&space.id)).await?;
+        let known = match self.namesakes {
+            true => Vec::new(),
+            false => roster.known(),
+        };
+        let rules = PlanRules {
+            space: Some(space.id.clone()),
+            adds_keys: false,
+            allows_weights: manager.agent.has_role(Role::Owner),
+        };
+        let plan = in_background(move || self.list.plan(&known, &rules)).await;
+        check_room(manager, &roster, &plan)?;
+        let links = match (self.confirm, plan.refused.len()) {
+            (false, _) => Vec::new(),
+            (true, 0) => {
+                let invited = inviter.invite_list(&plan, &roster, AgentType::Human, INVITED_FOR);
+                invited.await?
+            }
+            (true, _) => {
+                let detail = "nobody was invited; correct the doubtful rows first";
+                return Err(refusal(
+                    StatusCode::UNPROCESSABLE_ENTITY,
+                    "doubtful_rows",
+                    detail,
+                ));
+            }
+        };
+        let mut outcome = ListOutcome::new(&plan, &roster, &links, self.is_typed);
+        if self.confirm {
+            outcome.table = Some(in_background(move || plan.table(&links).for_excel()).await);
+        }
+        Ok(outcome)
+    }
+}
+
+/// Refuses a list whose new people could not all join, or whose names would not fit in the registrar's folder.
+fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Result<(), JoinRefusal> {
+    let (space, new) = (&manager.space, plan.count(RowStep::Invite));
+    let free = space
+        .quota
+        .members
+        .map(|max| max.saturating_sub(space.members));
+    let free = free.map_or(usize::MAX, |free| free as usize);
+    let free = free.min(INVITEES_MAX.saturating_sub(roster.invitees.len()));
+    if new <= free {
+        return Ok(());
+    }
+    let detail =
+        format!("the space has room for {free} more people, not for {new}; ask the operator");
+    Err(refusal(StatusCode::CONFLICT, "space_full", detail))
+}
+
+fn sentences(understood: &Understood) -> Vec<String> {
+    let columns = understood
+        .columns
+        .iter()
+        .filter(|column| !column.heading.is_empty());
+    let columns = columns.map(|column| format!("Column “{}”: {}.", column.heading, column.meaning));
+    let format = format!("The file is {}.", understood.format);
+    [format]
+        .into_iter()
+        .chain(columns)
+        .chain(understood.notes.clone())
+        .collect()
+}
+
+impl ListOutcome {
+    fn new(
+        plan: &ListPlan,
+        roster: &Roster,
+        links: &[Option<(AgentId, String)>],
+        is_typed: bool,
+    ) -> Self {
+        // Typed people have no row of headings.
+        let line = |line: u64| line.saturating_sub(is_typed.into());
+        let count = |state| {
+            plan.rows
+                .iter()
+                .filter(|row| RowState::of(row, roster) == state)
+                .count()
+        };
+        let problems = plan.refused.iter().take(PROBLEMS_SHOWN_MAX);
+        let people = plan.rows.iter().take(PEOPLE_SHOWN_MAX).enumerate();
+        let people = people.map(|(place, row)| {
+            let (id, link) = links.get(place).cloned().flatten().unzip();
+            let known = row.id.clone().filter(|_| row.step != RowStep::Invite);
+            ShownPerson {
+                line: line(row.person.line),
+                name: row.person.name.clone(),
+                weight: row.person.weight.unwrap_or(1),
+                email: row.person.mail.clone(),
+                state: RowState::of(row, roster),
+                agent_id: id.or(known),
+                link,
+            }
+        });
+        Self {
+            understood: match is_typed {
+                true => Vec::new(),
+                false => sentences(&plan.understood),
+            },
+            problems: problems
+                .map(|row| format!("Line {}: {}", line(row.line), row.reason))
+                .collect(),
+            problem_count: plan.refused.len(),
+            counts: RowCounts {
+                new: count(RowState::New),
+                invited: count(RowState::Invited),
+                member: count(RowState::Member),
+                removed: count(RowState::Removed),
+            },
+            people: people.collect(),
+            table: None,
+        }
+    }
+}

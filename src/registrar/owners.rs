@@ -1,0 +1,259 @@
+//! The routes with which owners and managers look after the invitations of their space.
+//!
+//! The ledger decides what they may ask for. The checks here protect what only the registrar has: names and links.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use aegis_answers::agents::Agent;
+use aegis_answers::invitations::{self, InvitationEntry, InvitationState};
+use aegis_answers::spaces::Space;
+use aegis_client::Client;
+use aegis_crypto::claims::AgentType;
+use aegis_ledger::{AgentId, InvitationFault, InvitationPurpose, Role, SpaceId};
+use axum::Json;
+use axum::extract::State;
+use http::StatusCode;
+use serde::{Deserialize, Serialize};
+
+use crate::invitation::Invitation;
+use crate::inviter::Inviter;
+use crate::refusal::{JoinRefusal, refusal};
+use crate::server::RegistrarServer;
+use crate::signed::Signed;
+
+/// How long the invitations of owners and managers are valid.
+pub(crate) const INVITED_FOR: Duration = Duration::from_secs(14 * 86_400);
+/// How long a replacement link can be opened.
+const REPLACEMENT_FOR: Duration = Duration::from_secs(7 * 86_400);
+
+/// An owner or a manager of a space other than `default`.
+pub(crate) struct SpaceManager {
+    pub(crate) agent: Agent,
+    pub(crate) space: Space,
+    /// A client that reads only this space.
+    client: Client,
+}
+
+fn forbidden(detail: impl ToString) -> JoinRefusal {
+    refusal(StatusCode::FORBIDDEN, "forbidden", detail)
+}
+
+fn conflict(detail: impl ToString) -> JoinRefusal {
+    refusal(StatusCode::CONFLICT, "refused", detail)
+}
+
+fn unknown() -> JoinRefusal {
+    let detail = "nobody with this id was invited to your space";
+    refusal(StatusCode::NOT_FOUND, "unknown_agent", detail)
+}
+
+impl SpaceManager {
+    pub(crate) async fn of(registrar: &RegistrarServer, agent: Agent) -> Result<Self, JoinRefusal> {
+        let may_act = agent.status.known().is_some_and(|status| status.may_vote());
+        if !may_act || !(agent.has_role(Role::Owner) || agent.has_role(Role::Manager)) {
+            return Err(forbidden("only owners and managers look after invitations"));
+        }
+        let space = registrar.space_of(&agent.agent_id).await?;
+        let space =
+            space.ok_or_else(|| forbidden("only the operator invites to the space `default`"))?;
+        let client = registrar.client.in_space(&space.space);
+        Ok(Self {
+            agent,
+            space,
+            client,
+        })
+    }
+
+    pub(crate) fn inviter<'a>(&'a self, registrar: &'a RegistrarServer) -> Inviter<'a> {
+        Inviter {
+            client: &self.client,
+            asker: Some(&self.agent.agent_id),
+            ..registrar.inviter()
+        }
+    }
+
+    fn check_is_here(&self, id: &AgentId) -> Result<(), JoinRefusal> {
+        match id.space().is_some_and(|space| space == self.space.id) {
+            true => Ok(()),
+            false => Err(unknown()),
+        }
+    }
+
+    /// The latest invitation of somebody in this space. Fails unless this manager could have asked for it.
+    async fn latest_of(&self, id: &AgentId) -> Result<InvitationEntry, JoinRefusal> {
+        self.check_is_here(id)?;
+        let recorded = self.client.invitations_of(id).await?;
+        let latest = recorded.and_then(|mut recorded| recorded.invitations.pop());
+        let latest = latest.ok_or_else(unknown)?;
+        if latest.role != Role::Member {
+            return Err(forbidden(InvitationFault::RoleByOperator));
+        }
+        let is_plain = latest.weight == 1 && latest.purpose == InvitationPurpose::Join;
+        match is_plain || self.agent.has_role(Role::Owner) {
+            true => Ok(latest),
+            false => Err(forbidden(InvitationFault::NotAnOwner)),
+        }
+    }
+}
+
+/// The spaces in which people are being invited. Two requests at once could both find that somebody is new.
+#[derive(Clone, Default)]
+pub(crate) struct BusySpaces(Arc<Mutex<BTreeSet<SpaceId>>>);
+
+/// Keeps a space busy until it is dropped.
+pub(crate) struct SpaceTurn(BusySpaces, SpaceId);
+
+impl BusySpaces {
+    pub(crate) fn enter(&self, space: &SpaceId) -> Result<SpaceTurn, JoinRefusal> {
+        let mut busy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if !busy.insert(space.clone()) {
+            let detail = "other people are being invited to your space; try again in a moment";
+            return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
+        }
+        Ok(SpaceTurn(self.clone(), space.clone()))
+    }
+}
+
+impl Drop for SpaceTurn {
+    fn drop(&mut self) {
+        let mut busy = self.0.0.lock().unwrap_or_else(PoisonError::into_inner);
+        busy.remove(&self.1);
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct InviteePageRequest {
+    cursor: Option<String>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct InviteePage {
+    invitations: Vec<LatestInvitation>,
+    next_cursor: Option<String>,
+}
+
+#[derive(Serialize)]
+struct LatestInvitation {
+    agent_id: AgentId,
+    /// `None` if another registrar has made the invitation.
+    name: Option<String>,
+    #[serde(flatten)]
+    entry: InvitationEntry,
+    /// Only for whoever asked for the invitation, and only while it is open.
+    link: Option<String>,
+}
+
+/// Lists the latest invitation of each person in the space.
+pub(crate) async fn list(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<InviteePageRequest>,
+) -> Result<Json<InviteePage>, JoinRefusal> {
+    let manager = SpaceManager::of(&registrar, member).await?;
+    let inviter = manager.inviter(&registrar);
+    let page = invitations::LIST.target().largest_pages();
+    let page = page.with_some("cursor", body.cursor);
+    let page = manager.client.read(&page).await?.value;
+    let invitees = inviter.invitees(Some(&manager.space.id)).await?;
+    let invitations = page.agents.into_iter().filter_map(|mut recorded| {
+        let (id, entry) = (recorded.agent_id, recorded.invitations.pop()?);
+        let invitee = invitees.get(&id);
+        Some(LatestInvitation {
+            name: invitee.map(|invitee| invitee.name.clone()),
+            link: invitee.and_then(|invitee| inviter.open_link(&id, invitee, &entry)),
+            agent_id: id,
+            entry,
+        })
+    });
+    let mut invitations: Vec<_> = invitations.collect();
+    invitations.sort_by_cached_key(|latest| latest.name.as_deref().map(str::to_lowercase));
+    Ok(Json(InviteePage {
+        invitations,
+        next_cursor: page.next_cursor,
+    }))
+}
+
+/// A request or an answer that is about one person.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AboutPerson {
+    agent_id: AgentId,
+}
+
+#[derive(Serialize)]
+pub(crate) struct NewLink {
+    agent_id: AgentId,
+    link: String,
+}
+
+/// Makes a new link for somebody who has not joined. The earlier one ends.
+pub(crate) async fn renew(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<AboutPerson>,
+) -> Result<Json<NewLink>, JoinRefusal> {
+    let (manager, agent_id) = (SpaceManager::of(&registrar, member).await?, body.agent_id);
+    let _turn = registrar.busy_spaces.enter(&manager.space.id)?;
+    let latest = manager.latest_of(&agent_id).await?;
+    if registrar.registered(&agent_id).await?.is_some() {
+        return Err(conflict("this person has joined already"));
+    }
+    let inviter = manager.inviter(&registrar);
+    let invitee = inviter
+        .invitees(Some(&manager.space.id))
+        .await?
+        .remove(&agent_id);
+    let invitee = invitee.filter(|invitee| invitee.r#type == AgentType::Human);
+    let invitee =
+        invitee.ok_or_else(|| conflict("only whoever made this invitation can renew it"))?;
+    let (cluster_id, id) = (registrar.cluster_id, agent_id.clone());
+    let invitation = Invitation {
+        weight: latest.weight,
+        ..Invitation::new(cluster_id, id, invitee.name, invitee.r#type, INVITED_FOR)
+    };
+    let link = inviter.invite(invitation, Role::Member).await?;
+    Ok(Json(NewLink { agent_id, link }))
+}
+
+pub(crate) async fn revoke(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<AboutPerson>,
+) -> Result<Json<AboutPerson>, JoinRefusal> {
+    let manager = SpaceManager::of(&registrar, member).await?;
+    let latest = manager.latest_of(&body.agent_id).await?;
+    match latest.state.known() {
+        Some(InvitationState::Used) => {
+            return Err(conflict("the invitation has already been used"));
+        }
+        Some(InvitationState::Revoked | InvitationState::Refused) => {}
+        // Otherwise one owner could keep another from getting a key.
+        _ if latest.purpose == InvitationPurpose::Key && latest.asked_by.is_none() => {
+            return Err(forbidden("only the operator can revoke this link"));
+        }
+        _ => registrar.inviter().revoke(body.agent_id.clone()).await?,
+    }
+    Ok(Json(body))
+}
+
+/// Makes a link for a member who has lost their only device.
+pub(crate) async fn replace_key(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<AboutPerson>,
+) -> Result<Json<NewLink>, JoinRefusal> {
+    let (manager, agent_id) = (SpaceManager::of(&registrar, member).await?, body.agent_id);
+    if !manager.agent.has_role(Role::Owner) {
+        return Err(forbidden(InvitationFault::NotAnOwner));
+    }
+    manager.check_is_here(&agent_id)?;
+    let registered = registrar.registered(&agent_id).await?.ok_or_else(unknown)?;
+    let invitation = Invitation {
+        asked_by: Some(manager.agent.agent_id.clone()),
+        ..registered.invitation(registrar.cluster_id, REPLACEMENT_FOR)?
+    };
+    let link = manager
+        .inviter(&registrar)
+        .invite(invitation, Role::Member)
+        .await?;
+    Ok(Json(NewLink { agent_id, link }))
+}

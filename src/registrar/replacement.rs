@@ -1,0 +1,75 @@
+//! Keys for members who have lost their only device.
+//!
+//! An owner asks for the link, and could open it too. So its key waits for two days, unless an operator approves it. The
+//! request is in the ledger, where the member sees it and can refuse it.
+
+use std::time::Duration;
+
+use aegis_crypto::claims::RegistrationClaims;
+use aegis_crypto::{Digest, Kid};
+use aegis_ledger::AgentId;
+use serde::{Deserialize, Serialize};
+
+use crate::invitation::Invitation;
+use crate::joining::LinkState;
+use crate::queue::{DeviceRequest, JoinRequest};
+use crate::refusal::{JoinRefusal, used};
+use crate::server::RegistrarServer;
+
+const WAIT: Duration = Duration::from_secs(2 * 86_400);
+/// How long the ledger keeps a replacement open after its link has expired, in seconds: the waiting time, and a day for
+/// a registrar that is down.
+pub(crate) const REPLACEMENT_OPEN_S: i64 = 3 * 86_400;
+
+/// The link with which a waiting key came.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ReplacementLink {
+    pub(crate) digest: Digest,
+    /// The owner who asked for the link.
+    pub asked_by: AgentId,
+}
+
+impl RegistrarServer {
+    /// Lets the key of a replacement link wait. Returns the time from which it works, in Unix seconds.
+    pub(crate) fn queue_replacement(
+        &self,
+        link: ReplacementLink,
+        agent: AgentId,
+        claims: &RegistrationClaims,
+        proof: String,
+    ) -> Result<i64, JoinRefusal> {
+        let kid = claims.jwk.public_key().kid();
+        if !self.queue.claim(link.digest, &kid)? {
+            return Err(used());
+        }
+        let device = DeviceRequest {
+            agent,
+            from: Invitation::until(WAIT),
+            proof,
+            replacement: Some(link),
+        };
+        let from = device.from;
+        self.queue.ask(&kid, &JoinRequest::of_device(device))?;
+        // The key may have been waiting already.
+        let waiting = self.queue.asked(&kid)?.and_then(|asked| asked.device);
+        Ok(waiting.map_or(from, |waiting| waiting.from))
+    }
+
+    /// Refuses a waiting key whose replacement link has ended. Returns true if it did.
+    pub(crate) async fn refuse_if_ended(
+        &self,
+        kid: &Kid,
+        device: &DeviceRequest,
+    ) -> Result<bool, JoinRefusal> {
+        let Some(link) = &device.replacement else {
+            return Ok(false);
+        };
+        match self.link_state(&device.agent, link.digest).await {
+            Ok(LinkState::Open | LinkState::Used) => return Ok(false),
+            Err(refusal) if !refusal.is_final() => return Err(refusal),
+            Ok(LinkState::Unrecorded) | Err(_) => self.queue.refuse(kid)?,
+        }
+        Ok(true)
+    }
+}
