@@ -451,6 +451,17 @@ export class Client {
   }
 
   /**
+   * Signs a step of a proposal, like `open` or `cancel`, and returns the proposal's new status.
+   * @param {string} proposal
+   * @param {string} step
+   * @returns {Promise<string>}
+   */
+  async step(proposal, step) {
+    const claims = { aud: await this.#id(), command: step, proposal };
+    return (await this.#sendSigned(pathOf(proposal, step), 'aegis-command+jws', claims, {})).status;
+  }
+
+  /**
    * Sends a request again after `Unanswered`. It takes effect only once.
    * @param {Request} request
    * @returns {Promise<any>}

@@ -134,6 +134,7 @@ for (const isLie of [false, true]) {
 const asked = await first.askApproval('Pay', { pay: 100 }, ['demo-2', 'demo-3'], 2, 60);
 await third.refuse(await third.read(asked.id), { reason: 'Too much' });
 console.log('refused:', await fault(() => first.awaitApproval(asked)));
+assert.equal(await first.step(await first.propose({ ...drinks, title: 'Too late' }), 'cancel'), 'cancelled');
 
 loses = 1;
 await first.act('delegate', 'POST /delegations', { to: 'demo-2', scope: 'all' });

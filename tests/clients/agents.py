@@ -154,6 +154,7 @@ for pretends in (False, True):
 asked = first.ask_approval("Pay", {"pay": 100}, ["demo-2", "demo-3"], 2, 60)
 third.refuse(third.read(asked.id), reason="Too much")
 print("refused:", fault(lambda: first.await_approval(asked)))
+assert first.step(first.propose({**drinks, "title": "Too late"}), "cancel") == "cancelled"
 
 Between.loses = 1
 first.act("delegate", "POST /delegations", {"to": "demo-2", "scope": "all"})

@@ -178,6 +178,13 @@ export class Client {
      */
     act(command: string, route: string, members: Members, inPath?: Members): Promise<any>;
     /**
+     * Signs a step of a proposal, like `open` or `cancel`, and returns the proposal's new status.
+     * @param {string} proposal
+     * @param {string} step
+     * @returns {Promise<string>}
+     */
+    step(proposal: string, step: string): Promise<string>;
+    /**
      * Sends a request again after `Unanswered`. It takes effect only once.
      * @param {Request} request
      * @returns {Promise<any>}

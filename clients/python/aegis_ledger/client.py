@@ -324,6 +324,11 @@ class Client:
         claims = {"aud": self._id(), "command": "act", "digest": digest}
         return self._send_signed(route, "aegis-command+jws", claims, members)
 
+    def step(self, proposal: str, step: str) -> str:
+        """Signs a step of a proposal, like `open` or `cancel`, and returns the proposal's new status."""
+        claims = {"aud": self._id(), "command": step, "proposal": proposal}
+        return str(self._send_signed(_path(proposal, step), "aegis-command+jws", claims, {})["status"])
+
     def send(self, request: Request) -> Any:
         """Sends a request again after `Unanswered`. It takes effect only once."""
         return json.loads(self._ask(request) or "null")
