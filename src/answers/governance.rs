@@ -12,6 +12,7 @@ use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 use crate::path::ApiPath;
+use crate::spaces::Space;
 use crate::values::{Decimal, Extensible, Text, Time};
 use crate::{page, schema};
 
@@ -90,6 +91,19 @@ impl<'de> Deserialize<'de> for PolicyInForce {
 pub struct PolicyList {
     /// The newest version of each policy, by name.
     pub policies: Vec<PolicyInForce>,
+}
+
+impl PolicyList {
+    /// Returns the policy of a category: the choice of the space, or else that of the cluster.
+    #[must_use]
+    pub fn into_policy_of(self, category: Category, space: Option<&Space>) -> Option<Policy> {
+        let chosen = space.and_then(|space| space.policies.get(&category.into()));
+        let used = self.policies.into_iter().find(|used| match chosen {
+            Some(name) => used.policy.name == *name,
+            None => used.categories.contains(&category.into()),
+        });
+        used.map(|used| used.policy)
+    }
 }
 
 /// A setting that a decision made.

@@ -1,5 +1,6 @@
 //! Proposals, and what voters read before they sign a ballot.
 
+mod draft;
 pub(crate) mod secret;
 
 use std::collections::BTreeMap;
@@ -17,6 +18,7 @@ use serde_json::Value;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
+pub use self::draft::{DraftSettings, ProposalDraft, parse_share};
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
@@ -33,6 +35,9 @@ pub const BALLOT: ApiPath<BallotForm> = ApiPath::new("/proposals/{id}/ballot");
 pub const TERMS: ApiPath<Terms> = ApiPath::new("/proposals/{id}/terms");
 pub const VOTING: ApiPath<Voting> = ApiPath::new("/proposals/{id}/voting");
 pub const SECRET_BALLOT: ApiPath<SecretVoting> = ApiPath::new("/proposals/{id}/secret-ballot");
+
+/// The longest name of a currency that is shown with a sum.
+pub const CURRENCY_CHARS_MAX: usize = 12;
 
 /// A filter for the list of proposals. The node checks the words, since it may know more of them than this version.
 #[derive(Clone, Copy, Debug, Default)]
@@ -211,6 +216,17 @@ impl ProposalCore {
         let names = names.iter().flatten().filter_map(Value::as_str);
         let ids = self.options().iter().map(DocumentOption::id);
         ids.zip(names.map(str::to_owned)).collect()
+    }
+
+    /// The currency of the budget and of the costs, if the author has named one.
+    #[must_use]
+    pub fn currency(&self) -> Option<String> {
+        #[derive(Deserialize)]
+        struct Budget {
+            currency: String,
+        }
+        let budget = serde_json::from_str::<Budget>(self.content.get()).ok()?;
+        (budget.currency.chars().count() <= CURRENCY_CHARS_MAX).then_some(budget.currency)
     }
 
     /// Returns true if the author has named or filtered the electors. Approvers do not count as electors here.

@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::proposals::ProposalSubmitted;
+use aegis_answers::proposals::{
+    self, DocumentOption, DraftSettings, ProposalDraft, ProposalSubmitted,
+};
 use aegis_client::{Answer, Client, DOCUMENT_DEPTH_MAX, Signer};
 use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
-use aegis_ledger::{
-    AgentId, Category, Document, Method, Name, OptionId, ProposalType, Ratio, Refusal,
-};
+use aegis_ledger::{AgentId, Category, Document, Method, Name, OptionId, ProposalType, Refusal};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
 use serde_json::value::{RawValue, to_raw_value};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::connection::context::Context;
@@ -126,7 +126,7 @@ struct Flags {
     /// What is proposed, in one line
     #[arg(long, required_unless_present = "file")]
     title: Option<String>,
-    /// A longer description; by default the title
+    /// A longer description, which pages show as Markdown; by default the title
     #[arg(long, value_name = "TEXT")]
     description: Option<String>,
     /// What kind of decision it is, by default `decision`; some types change the cluster when they are approved (see
@@ -152,7 +152,7 @@ struct Flags {
     method: Option<String>,
     /// The options to choose from, like tea,coffee; with --budget also their costs, like bench=60,park=300
     #[arg(long, value_name = "ID[=COST]", value_delimiter = ',', requires = "method", value_parser = parse_option)]
-    options: Vec<Value>,
+    options: Vec<DocumentOption>,
     /// With --method budget: how much the chosen options can cost together
     #[arg(long, value_name = "SUM", requires = "options", hide_short_help = true)]
     budget: Option<u64>,
@@ -216,7 +216,7 @@ impl TypedValueParser for NameParser {
 }
 
 /// Parses an option, such as `tea`, or `bench=60` with its cost.
-fn parse_option(text: &str) -> Result<Value, String> {
+fn parse_option(text: &str) -> Result<DocumentOption, String> {
     let (id, cost) = match text.split_once('=') {
         None => (text, None),
         Some((id, cost)) => (id, Some(cost.trim())),
@@ -225,24 +225,16 @@ fn parse_option(text: &str) -> Result<Value, String> {
         "an option has 1 to 64 of A-Z a-z 0-9 . _ : - and begins with a letter or digit".to_owned()
     })?;
     let Some(cost) = cost else {
-        return Ok(json!(id.as_str()));
+        return Ok(DocumentOption::Named(id));
     };
     let cost: u64 = cost
         .parse()
         .map_err(|_| "a cost is a whole number".to_owned())?;
-    Ok(json!({"id": id.as_str(), "cost": cost}))
+    Ok(DocumentOption::Costly { cost, id })
 }
 
-/// Parses a share. In a document it is a number, or a string if it is a fraction like 2/3.
 fn parse_share(text: &str) -> Result<Value, String> {
-    let text = text.trim();
-    let share = match text.strip_suffix('%') {
-        Some(percent) => format!("{}/100", percent.trim()),
-        None => text.to_owned(),
-    };
-    let known: Result<Ratio, _> = share.parse();
-    known.map_err(|_| "use a share like 0.5, 2/3, 75% or 1".to_owned())?;
-    Ok(serde_json::from_str(&share).unwrap_or(json!(share)))
+    proposals::parse_share(text).ok_or_else(|| "use a share like 0.5, 2/3, 75% or 1".to_owned())
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Result<(), Failure> {
@@ -253,7 +245,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     }
     let text = match &args.file {
         Some(path) => text_file::read(path, FILE_BYTES_MAX)?,
-        None => args.flags.document(args.settings.metadata())?,
+        None => args.flags.document(args.settings.settings())?,
     };
     if args.print {
         let document = canonical(&text)?;
@@ -383,46 +375,35 @@ impl Flags {
         Ok(())
     }
 
-    fn document(&self, metadata: Option<Value>) -> Result<String, Failure> {
-        let title = self.title.as_deref().unwrap_or_default();
-        let description = self.description.as_deref().unwrap_or(title);
-        let kind = self.kind.as_deref().unwrap_or("decision");
-        let content = self.content.as_deref().unwrap_or("{}");
+    fn document(&self, settings: DraftSettings) -> Result<String, Failure> {
+        let title = self.title.clone().unwrap_or_default();
+        let content = self.content.as_deref();
+        let content = content.map(|content| json_flag("content", content));
         let groups = Some(&self.group).filter(|groups| !groups.is_empty());
         let groups = groups.map(|groups| Ok(json!({"groups": groups})));
         let electorate = self.electorate.as_deref().map(parse_electorate).or(groups);
-        let options = Some(&self.options).filter(|options| !options.is_empty());
-        let members = [
-            ("title", Some(json!(title))),
-            ("description", Some(json!(description))),
-            ("type", Some(json!(kind))),
-            ("content", Some(json_flag("content", content)?)),
-            ("action", self.action.as_ref().map(|it| json!(it))),
-            ("target", self.target.as_ref().map(|it| json!(it))),
-            ("category", self.category.as_ref().map(|it| json!(it))),
-            ("method", self.method.as_ref().map(|it| json!(it))),
-            ("options", options.map(|it| json!(it))),
-            ("budget", self.budget.map(|it| json!(it))),
-            ("consensus_threshold", self.threshold.clone()),
-            ("quorum", self.quorum.clone()),
-            ("max_rounds", self.rounds.map(|it| json!(it))),
-            ("electorate", electorate.transpose()?),
-            ("voting_period_s", self.period.map(|it| json!(it))),
-            (
-                "voting_deadline",
-                self.deadline.map(|it| json!(it.to_string())),
-            ),
-            (
-                "justification",
-                self.justification.as_ref().map(|it| json!(it)),
-            ),
-            ("open", self.open.then_some(json!(true))),
-            ("metadata", metadata),
-        ];
-        let members = members
-            .into_iter()
-            .filter_map(|(name, value)| Some((name.to_owned(), value?)));
-        Ok(Value::Object(members.collect::<Map<_, _>>()).to_string())
+        let draft = ProposalDraft {
+            description: self.description.clone().unwrap_or_else(|| title.clone()),
+            title,
+            kind: self.kind.clone(),
+            content: content.transpose()?,
+            action: self.action.clone(),
+            target: self.target.clone(),
+            category: self.category.clone(),
+            method: self.method.clone(),
+            options: self.options.clone(),
+            budget: self.budget,
+            threshold: self.threshold.clone(),
+            quorum: self.quorum.clone(),
+            rounds: self.rounds,
+            electorate: electorate.transpose()?,
+            period_s: self.period,
+            deadline: self.deadline,
+            justification: self.justification.clone(),
+            opens_at_once: self.open,
+            settings,
+        };
+        Ok(draft.into_document().to_string())
     }
 }
 
@@ -465,7 +446,7 @@ mod tests {
         let words = ["aegis", "propose", "--title", "Lunch"].iter().chain(words);
         match crate::args::Args::try_parse_from(words)?.command {
             crate::args::CliCommand::Propose(args) => {
-                let document = args.flags.document(args.settings.metadata());
+                let document = args.flags.document(args.settings.settings());
                 Ok(serde_json::from_str(&document.unwrap()).unwrap())
             }
             other => panic!("{other:?}"),
@@ -593,7 +574,8 @@ mod tests {
 
     #[test]
     fn a_proposal_needs_only_a_title() {
-        let document: Value = serde_json::from_str(&flags().document(None).unwrap()).unwrap();
+        let document: Value =
+            serde_json::from_str(&flags().document(DraftSettings::default()).unwrap()).unwrap();
         assert_eq!(
             document,
             json!({"title": "Lunch", "description": "Lunch", "type": "decision", "content": {}})
@@ -614,7 +596,8 @@ mod tests {
             open: true,
             ..flags()
         };
-        let document: Value = serde_json::from_str(&flags.document(None).unwrap()).unwrap();
+        let document: Value =
+            serde_json::from_str(&flags.document(DraftSettings::default()).unwrap()).unwrap();
         assert_eq!(
             document,
             json!({
@@ -630,7 +613,7 @@ mod tests {
         };
         assert!(
             flags
-                .document(None)
+                .document(DraftSettings::default())
                 .unwrap()
                 .contains(r#""voting_deadline":"2027-01-01T00:00:00Z""#)
         );
@@ -655,7 +638,10 @@ mod tests {
             content: Some("{".into()),
             ..flags()
         };
-        assert_eq!(flags.document(None).unwrap_err().exit(), Exit::Usage);
+        assert_eq!(
+            flags.document(DraftSettings::default()).unwrap_err().exit(),
+            Exit::Usage
+        );
         assert_eq!(parse_electorate("{").unwrap_err().exit(), Exit::Usage);
     }
 }

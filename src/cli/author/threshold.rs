@@ -21,23 +21,14 @@ pub(super) async fn complete(client: &Client, text: String) -> Result<String, Fa
 /// Returns the policy that applies to a document: the choice of its space, or else that of the cluster.
 async fn policy_of(client: &Client, document: &Document) -> Result<Policy, Failure> {
     let category = document.category;
-    let chosen = match &document.space {
-        Some(id) => {
-            let own = client
-                .spaces()
-                .await?
-                .into_iter()
-                .find(|space| space.id == *id);
-            own.and_then(|mut space| space.policies.remove(&category.into()))
-        }
-        None => None,
+    let spaces = match document.space {
+        Some(_) => client.spaces().await?,
+        None => Vec::new(),
     };
-    let policies = client.policies().await?.value.policies;
-    let used = policies.into_iter().find(|used| match &chosen {
-        Some(name) => used.policy.name == *name,
-        None => used.categories.contains(&category.into()),
-    });
-    used.map(|used| used.policy).ok_or_else(|| {
+    let mut spaces = spaces.iter();
+    let space = spaces.find(|space| Some(&space.id) == document.space.as_ref());
+    let policies = client.policies().await?.value;
+    policies.into_policy_of(category, space).ok_or_else(|| {
         let what = format!(
             "the node names no policy for the category {}",
             category.as_str()

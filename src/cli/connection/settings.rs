@@ -1,11 +1,11 @@
 //! The flags of `aegis propose` for settings that need a newer cluster level.
 
+use aegis_answers::proposals::DraftSettings;
 use aegis_client::Client;
 use aegis_explain::time::{local, parse_moment};
-use aegis_ledger::Interval;
+use aegis_ledger::{AnswerVisibility, Interval};
 use clap::Args;
 use jiff::{Span, Timestamp};
-use serde_json::{Map, Value, json};
 
 use crate::terminal::failure::{Exit, Failure};
 
@@ -46,32 +46,23 @@ pub(crate) struct SettingFlags {
 }
 
 impl SettingFlags {
-    /// Builds the document's `metadata`. Returns `None` if no setting is given.
-    pub(crate) fn metadata(&self) -> Option<Value> {
-        let time = |time: Timestamp| json!(time.to_string());
-        let repeats = self.every.map(|every| {
-            members([
-                ("every", Some(json!(every))),
-                ("times", self.times.map(|times| json!(times))),
-                ("until", self.until.map(time)),
-            ])
-        });
-        let results = match (self.secret, self.hide_results) {
-            (true, _) => Some("secret"),
-            (false, true) => Some("at_end"),
-            (false, false) => None,
-        };
-        let settings = members([
-            ("opens_at", self.opens.map(time)),
-            ("results", results.map(|results| json!(results))),
-            ("repeats", repeats.map(Value::Object)),
-        ]);
-        (!settings.is_empty()).then(|| json!({"aegis": settings}))
+    pub(crate) const fn settings(&self) -> DraftSettings {
+        DraftSettings {
+            opens_at: self.opens,
+            results: match (self.secret, self.hide_results) {
+                (true, _) => AnswerVisibility::Secret,
+                (false, true) => AnswerVisibility::AtEnd,
+                (false, false) => AnswerVisibility::Always,
+            },
+            every: self.every,
+            times: self.times,
+            until: self.until,
+        }
     }
 
     /// Fails if the cluster would ignore the settings.
     pub(crate) async fn check_level(&self, client: &Client) -> Result<(), Failure> {
-        if self.metadata().is_none() {
+        if self.settings().metadata().is_none() {
             return Ok(());
         }
         let status = client.status().await?.value;
@@ -106,12 +97,6 @@ impl SettingFlags {
         let opens = self.opens?;
         Some(format!("voting opens by itself at {}", local(opens)))
     }
-}
-
-fn members<const N: usize>(members: [(&str, Option<Value>); N]) -> Map<String, Value> {
-    let members = members.into_iter();
-    let members = members.filter_map(|(name, value)| Some((name.to_owned(), value?)));
-    members.collect()
 }
 
 /// Parses the time between two votes: a number with a single unit, like 14d.
