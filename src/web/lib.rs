@@ -20,5 +20,5 @@ mod spreadsheet;
 
 pub use api::{Api, ApiError, RecountVerdict};
 pub use page::HtmlPage;
-pub use pages::{DraftError, draft, progress, refused, respond};
+pub use pages::{SignedForm, progress, refused, respond};
 pub use request::BrowserRequest;

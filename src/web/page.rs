@@ -170,7 +170,7 @@ impl HtmlPage {
 }
 
 /// Replaces characters that could hide other text or change its order. `shown` in `scripts/shown.js` does the same.
-fn visible(html: &str) -> String {
+pub(crate) fn visible(html: &str) -> String {
     let html = html.replace("\r\n", "\n");
     let is_hidden = |char: char| {
         (char.is_control() && !matches!(char, '\n' | '\t'))

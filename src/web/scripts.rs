@@ -26,8 +26,12 @@ pub(crate) enum Script {
     Joining,
     /// Manages the keys of this browser.
     Keys,
+    /// Keeps what is typed into the form for a proposal.
+    Writing,
     /// Signs and sends a proposal.
     Proposing,
+    /// Cancels or opens a proposal, appeals, or decides an appeal.
+    Stepping,
     /// Signs and sends governance commands.
     Acting,
     /// Searches for people while their names are typed.
@@ -64,6 +68,7 @@ impl Script {
             join(&sources![
                 "../../clients/js/client.js",
                 "scripts/sending.js",
+                "scripts/markdown.js",
                 "scripts/shown.js",
                 "scripts/ranking.js",
                 "scripts/voting.js"
@@ -77,6 +82,7 @@ impl Script {
                 "scripts/challenge.js",
                 "../../clients/js/client.js",
                 "scripts/sending.js",
+                "scripts/markdown.js",
                 "scripts/shown.js",
                 "scripts/ranking.js",
                 "scripts/voting.js"
@@ -86,6 +92,7 @@ impl Script {
             join(&sources![
                 "../../clients/js/verifying.js",
                 "../../clients/js/client.js",
+                "scripts/markdown.js",
                 "scripts/shown.js",
                 "scripts/proof.js"
             ])
@@ -100,11 +107,23 @@ impl Script {
                 "scripts/keys.js"
             ])
         });
+        static WRITING: LazyLock<Module> =
+            LazyLock::new(|| join(&sources!["scripts/picker.js", "scripts/writing.js"]));
+        static STEPPING: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "../../clients/js/client.js",
+                "scripts/sending.js",
+                "scripts/stepping.js"
+            ])
+        });
         static PROPOSING: LazyLock<Module> = LazyLock::new(|| {
             join(&sources![
                 "../../clients/js/client.js",
                 "scripts/sending.js",
+                "scripts/markdown.js",
                 "scripts/shown.js",
+                "scripts/settings.js",
+                "scripts/writing.js",
                 "scripts/proposing.js"
             ])
         });
@@ -123,7 +142,9 @@ impl Script {
             Self::Verifying => &VERIFYING,
             Self::Joining => &JOINING,
             Self::Keys => &KEYS,
+            Self::Writing => &WRITING,
             Self::Proposing => &PROPOSING,
+            Self::Stepping => &STEPPING,
             Self::Acting => &ACTING,
             Self::Picking => &PICKING,
         }
@@ -199,7 +220,9 @@ mod tests {
             Script::Verifying,
             Script::Joining,
             Script::Keys,
+            Script::Writing,
             Script::Proposing,
+            Script::Stepping,
             Script::Acting,
             Script::Picking,
         ] {

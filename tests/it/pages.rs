@@ -215,6 +215,7 @@ journeys! {
     people_answer_requests_for_approval: "approval.mjs",
     members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",
+    members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

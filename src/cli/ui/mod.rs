@@ -18,8 +18,8 @@ use std::time::Duration;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
-use aegis_ledger::{Act, AgentId};
-use aegis_web::{BrowserRequest, DraftError, HtmlPage};
+use aegis_ledger::{Act, AgentId, Ordered};
+use aegis_web::{BrowserRequest, HtmlPage, SignedForm};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
@@ -160,10 +160,18 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
         return refuse("the form is too long");
     };
     let form = String::from_utf8_lossy(&form).into_owned();
+    if let Some(asked) = SignedForm::parse(path, &form) {
+        return match server.send(asked).await {
+            Ok(next) => Redirect::to(&next).into_response(),
+            Err(failure) => {
+                let form = SignedForm::with_refusal(&form, &failure.to_string());
+                server.show(path, "", Some(&form)).await
+            }
+        };
+    }
     let done = match path {
         "/vote" => server.vote(&form).await,
         "/act" => server.act(&form).await,
-        "/propose/send" => server.propose(&form).await,
         _ => return server.show(path, "", Some(&form)).await,
     };
     match done {
@@ -312,16 +320,33 @@ impl UiServer {
         Ok(page)
     }
 
-    async fn propose(&self, form: &str) -> Result<String, Failure> {
-        let document = aegis_web::draft(form).map_err(|DraftError(errors)| {
-            Failure::say(crate::terminal::failure::Exit::Failed, errors.join(" "))
-        })?;
-        let signer = Signer {
-            id: &self.agent,
-            key: &self.key,
-        };
-        let document = document_of(self.client(), Some(&self.agent), &document).await?;
-        let answer = self.client().submit_signed(&document, signer).await?;
-        Ok(format!("/{}", answer.proposal_id))
+    /// Signs a proposal, one of its steps, or an act about an appeal. Returns the page to show next.
+    async fn send(&self, form: SignedForm) -> Result<String, Failure> {
+        let client = self.client();
+        match form {
+            SignedForm::Proposal(document) => {
+                let signer = Signer {
+                    id: &self.agent,
+                    key: &self.key,
+                };
+                let document = document_of(client, Some(&self.agent), &document).await?;
+                let answer = client.submit_signed(&document, signer).await?;
+                Ok(format!("/{}", answer.proposal_id))
+            }
+            SignedForm::Step {
+                proposal,
+                step,
+                next,
+            } => {
+                let command = Ordered::Step { proposal, step };
+                let key = self.orderer.key_for(None, client, &command).await?;
+                client.step(proposal, step, key.signer().as_ref()).await?;
+                Ok(next)
+            }
+            SignedForm::Act { act, next } => {
+                self.orderer.act(None, client, *act).await?;
+                Ok(next)
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ use futures::future::try_join_all;
 use jiff::{SignedDuration, Timestamp};
 
 use super::answer::own_answer;
+use super::appeal::WaitingAppeals;
 use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, visible_items};
@@ -36,6 +37,7 @@ struct HomePage {
     tasks: Vec<WaitingVote>,
     /// Open votes in which the reader has voted.
     changeable: Vec<WaitingVote>,
+    appeals: WaitingAppeals,
     decided: Vec<ProposalRow>,
     live: Live,
 }
@@ -95,7 +97,8 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     };
     open.sort_by_key(|vote| vote.proposal.state.voting_deadline);
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
-    let heading = match (voter, tasks.len()) {
+    let appeals = WaitingAppeals::read(api, &shell).await?;
+    let heading = match (voter, tasks.len() + appeals.count()) {
         (None, 0) => "Nothing is open for voting".to_owned(),
         (None, _) => "Open votes".to_owned(),
         (Some(_), 0) if has_more => "More votes are open".to_owned(),
@@ -118,6 +121,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         tasks: tasks.into_iter().map(task).collect(),
         changeable: changeable.into_iter().map(task).collect(),
         decided: decided(api, &shell).await?,
+        appeals,
         shell,
     };
     Ok(HtmlPage::render(200, &page, Script::Reading, None))

@@ -9,9 +9,8 @@ use jiff::tz::{Offset, TimeZone};
 use jiff::{Timestamp, ToSpan as _};
 
 use super::count::{CountView, VoteCount};
+use super::markdown::Description;
 use super::outcome::Headline;
-use super::proposal::description;
-use super::text::TextPart;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
@@ -42,7 +41,7 @@ struct MinutesItem {
     author: Person,
     closed_at: Option<Moment>,
     headline: Headline,
-    description: Vec<TextPart>,
+    description: Description,
     count: CountView,
     is_certified: bool,
 }
@@ -138,7 +137,7 @@ pub(super) async fn page(
             author: names.of(&proposal.author),
             closed_at: proposal.state.closed_at.map(Moment::from),
             headline: Headline::new(&proposal, Some(&count)),
-            description: description(&proposal),
+            description: Description::of(&proposal),
             count: CountView::read(api, &proposal, &count).await?,
             is_certified: proposal.state.certified,
             title: proposal.core.title,

@@ -2,14 +2,17 @@
 
 mod action;
 mod answer;
+mod appeal;
 mod approval;
 mod ballot;
 mod cluster;
 mod count;
 mod decisions;
+mod follow_up;
 mod home;
 mod joining;
 mod live;
+mod markdown;
 mod members;
 mod minutes;
 mod outcome;
@@ -19,12 +22,14 @@ mod proposal;
 mod proposing;
 mod result;
 mod search;
+mod signed_form;
+mod steps;
 mod text;
 mod voters;
 
 use aegis_answers::{node, proposals};
 use aegis_explain::sentence;
-use aegis_ledger::ProposalType;
+use aegis_ledger::{ProposalType, Step};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read};
@@ -33,7 +38,7 @@ use crate::people::SignedInMember;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
-pub use proposing::{DraftError, draft};
+pub use signed_form::SignedForm;
 
 /// Renders the page at an address. Returns `None` if there is none.
 pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlPage> {
@@ -52,18 +57,23 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
             MenuPlace::Decisions
         }
+        (id, Some("appeal" | "cancel" | "open")) if is_proposal(id) => MenuPlace::Decisions,
         _ => return None,
+    };
+    let fail = |shell, error: &ApiError| match (first, request.form) {
+        ("propose", Some(form)) => proposing::unanswered(shell, form, error),
+        _ => problem(shell, error),
     };
     let status = match read(api, node::STATUS.target()).await {
         Ok(status) => Some(status),
         // People must be able to join and to sign in before they may read anything.
         Err(error) if place == MenuPlace::Elsewhere && error.is_hidden() => None,
-        Err(error) => return Some(problem(Shell::new(None, &request, place), &error)),
+        Err(error) => return Some(fail(Shell::new(None, &request, place), &error)),
     };
     let mut shell = Shell::new(status.as_ref(), &request, place);
     match SignedInMember::read(api, request.reader).await {
         Ok(member) => shell.member = member,
-        Err(error) => return Some(problem(shell, &error)),
+        Err(error) => return Some(fail(shell, &error)),
     }
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
@@ -78,11 +88,20 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
+        (MenuPlace::Decisions, id, Some("appeal")) => {
+            appeal::page(api, shell.clone(), id, &request).await
+        }
+        (MenuPlace::Decisions, id, Some("cancel")) => {
+            steps::page(api, shell.clone(), (id, Step::Cancel), &request).await
+        }
+        (MenuPlace::Decisions, id, Some("open")) => {
+            steps::page(api, shell.clone(), (id, Step::Open), &request).await
+        }
         (MenuPlace::Decisions, id, Some("count.csv")) => count::csv(api, id).await,
         (MenuPlace::Decisions, id, Some(_)) => voters::page(api, shell.clone(), id, &request).await,
         (MenuPlace::Decisions, id, None) => about_proposal(api, shell.clone(), id).await,
     };
-    Some(page.unwrap_or_else(|error| problem(shell, &error)))
+    Some(page.unwrap_or_else(|error| fail(shell, &error)))
 }
 
 /// Renders the page for something that the cluster or the server has refused to do.

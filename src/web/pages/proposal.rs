@@ -15,9 +15,10 @@ use serde_json::value::RawValue;
 
 use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView};
+use super::follow_up::FollowUp;
 use super::live::{Live, OFTEN, PageStage, SELDOM};
+use super::markdown::Description;
 use super::progress::VotingProgress;
-use super::text::{TextPart, with_links};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::numbers::Figures;
@@ -42,7 +43,8 @@ struct ProposalPage {
     opens: Option<Moment>,
     until: Option<Moment>,
     remarks: Vec<String>,
-    description: Vec<TextPart>,
+    description: Description,
+    follow_up: FollowUp,
     justification: Option<String>,
     own_vote: Option<OwnVoteView>,
     /// The member who votes for the reader unless the reader votes.
@@ -114,14 +116,6 @@ struct PolicySettings {
     vote_change: bool,
 }
 
-/// The description with its links. Empty if it only repeats the title, as `aegis propose` does by default.
-pub(super) fn description(proposal: &Proposal) -> Vec<TextPart> {
-    match proposal.description == proposal.title {
-        true => Vec::new(),
-        false => with_links(&proposal.description),
-    }
-}
-
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
@@ -143,7 +137,8 @@ pub(super) async fn page(
         opens: opens.map(Moment::from),
         until: state.voting_deadline.map(Moment::from),
         remarks: remarks(&proposal),
-        description: description(&proposal),
+        description: Description::of(&proposal),
+        follow_up: FollowUp::read(api, &shell, &proposal).await?,
         justification: proposal.justification.clone(),
         own_vote: None,
         delegate: None,

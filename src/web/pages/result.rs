@@ -9,11 +9,11 @@ use askama::Template;
 
 use super::answer::{answer, last_vote, own_answer};
 use super::count::{CountView, VoteCount};
+use super::follow_up::FollowUp;
 use super::live::{Live, OFTEN, PageStage, SELDOM};
+use super::markdown::Description;
 use super::outcome::Headline;
 use super::proof::Proof;
-use super::proposal::description;
-use super::text::TextPart;
 use super::voters::Voters;
 use crate::api::{Api, ApiError, visible_items};
 use crate::moment::Moment;
@@ -32,7 +32,8 @@ struct ResultPage {
     headline: Headline,
     /// `None` if voting never opened.
     count: Option<CountView>,
-    description: Vec<TextPart>,
+    description: Description,
+    follow_up: FollowUp,
     own_vote: Option<OwnVote>,
     proof: Proof,
     voters: Voters,
@@ -84,7 +85,8 @@ pub(super) async fn page(
         round: proposal.state.round,
         headline: Headline::new(&proposal, count.as_ref()),
         count: count_view,
-        description: description(&proposal),
+        description: Description::of(&proposal),
+        follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,
         voters,
         series: series.map(|series| sentence(&series_text(series))),

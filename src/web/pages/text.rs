@@ -15,12 +15,8 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
         let start = bare.trim_start_matches(['(', '<', '"', '\'']);
         // Addresses cannot contain these characters.
         let start = start.split(['"', '<', '>']).next().unwrap_or_default();
-        let start = start.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
-        let address = if start.starts_with("https://") || start.starts_with("http://") {
-            Some(start.to_owned())
-        } else {
-            super::is_proposal(start).then(|| format!("/{start}"))
-        };
+        let start = without_punctuation(start);
+        let address = address_of(start);
         let mut put = |text: &str, address: Option<String>| match parts.last_mut() {
             _ if text.is_empty() => {}
             Some(last) if last.address.is_none() && address.is_none() => last.text.push_str(text),
@@ -40,6 +36,23 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
         }
     }
     parts
+}
+
+/// Returns the address to which a word leads, if it is a web address or the id of a proposal.
+pub(super) fn address_of(word: &str) -> Option<String> {
+    match word.starts_with("https://") || word.starts_with("http://") {
+        true => Some(word.to_owned()),
+        false => super::is_proposal(word).then(|| format!("/{word}")),
+    }
+}
+
+/// Removes the punctuation after a word. A parenthesis stays if it closes one within the word.
+fn without_punctuation(word: &str) -> &str {
+    let bare = word.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
+    let closing = word[bare.len()..].bytes().take_while(|byte| *byte == b')');
+    let open = bare.matches('(').count();
+    let open = open.saturating_sub(bare.matches(')').count());
+    &word[..bare.len() + closing.take(open).count()]
 }
 
 #[cfg(test)]

@@ -1,20 +1,21 @@
-// Signs a proposal that its author has checked, and opens voting.
+// Signs a proposal that its author has checked.
 
-import { differences } from './shown.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
+import { showsSettings } from './settings.js';
+import { differences } from './shown.js';
 
-/** @param {HTMLFormElement} form */
-function enableProposing(form) {
+/**
+ * @param {HTMLFormElement} form
+ * @param {HTMLButtonElement} button has the document as its value
+ */
+function enableProposing(form, button) {
   // The cluster creates the proposal only once, however often it is sent with this name.
   const name = crypto.randomUUID();
-  form.addEventListener('submit', async (event) => {
-    if (/** @type {HTMLButtonElement | null} */ (event.submitter)?.name === 'change') {
-      return;
-    }
+  button.addEventListener('click', async (event) => {
     event.preventDefault();
-    const text = JSON.parse(form.dataset.document ?? '');
-    if (differences(document, { id: '', document: text, terms: {}, ballot: {} }).length) {
+    const text = JSON.parse(button.value);
+    if (differences(document, { id: '', document: text, terms: {}, ballot: {} }).length || !showsSettings(document, text)) {
       showState(form, 'different');
       return;
     }
@@ -31,4 +32,6 @@ function enableProposing(form) {
   });
 }
 
-document.querySelectorAll('form[data-document]').forEach((form) => enableProposing(/** @type {HTMLFormElement} */ (form)));
+for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('button[name=document]'))) {
+  enableProposing(/** @type {HTMLFormElement} */ (button.form), button);
+}

@@ -1,6 +1,7 @@
 // Compares what a page shows with what the voter would sign.
 
 import { canonical } from '../../../clients/js/signing.js';
+import { showsMarkdown } from './markdown.js';
 
 /** @typedef {import('../../../clients/js/client.js').Proposal} Proposal */
 
@@ -18,6 +19,28 @@ export function shownText(value) {
 }
 
 /**
+ * @param {ParentNode} page
+ * @param {string} name
+ */
+const signedElements = (page, name) => [...page.querySelectorAll(`[data-signed="${CSS.escape(name)}"]`)];
+
+/**
+ * Returns whether the page shows the description of a document. One that is empty or repeats the title can be left out.
+ * @param {ParentNode} page
+ * @param {Record<string, any>} document
+ */
+export function showsDescription(page, { type, title, description }) {
+  const elements = signedElements(page, 'document.description');
+  const text = shownText(description);
+  // Approvals are never Markdown.
+  const shows = (/** @type {Element} */ element) => (
+    type !== 'approval' && element.matches('.prose')
+      ? element.checkVisibility?.() !== false && showsMarkdown(element, text) : element.textContent === text
+  );
+  return elements.length ? elements.every(shows) : ['', title].includes(description);
+}
+
+/**
  * Returns the names of all members of the document and the terms that the page does not show exactly.
  * @param {ParentNode} page
  * @param {Proposal} proposal
@@ -30,7 +53,10 @@ export function differences(page, { document, terms }) {
   const names = document.content?.alternatives?.length === ids.length ? document.content.alternatives : ids;
   const options = ids.map((/** @type {string} */ id, /** @type {number} */ index) => [`option.${id}`, names[index]]);
   const isShown = (/** @type {any[]} */ [name, value]) => {
-    const elements = [...page.querySelectorAll(`[data-signed="${CSS.escape(name)}"]`)];
+    if (name === 'document.description') {
+      return showsDescription(page, document);
+    }
+    const elements = signedElements(page, name);
     return elements.length > 0 && elements.every((element) => element.textContent === shownText(value));
   };
   return [...members, ...options].filter((member) => !isShown(member)).map(([name]) => name);

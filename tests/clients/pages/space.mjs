@@ -11,7 +11,7 @@ const stranger = await openWindow();
 await page.goto(`${site}/propose`);
 await page.getByLabel('Title').fill('A new roof');
 await page.getByRole('button', { name: 'Check' }).click();
-await page.getByText(`Everybody in ${space} decides`).waitFor();
+await page.getByText(`Everybody in ${space}`).waitFor();
 await examine(page, 'check-in-space');
 await page.getByRole('button', { name: 'Open voting' }).click();
 await page.waitForURL(/prop_/);

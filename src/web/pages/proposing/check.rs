@@ -1,0 +1,191 @@
+//! The page on which an author checks a proposal and signs it.
+
+use aegis_answers::proposals::{DocumentOption, ProposalDraft};
+use aegis_answers::{governance, node, spaces};
+use aegis_crypto::{Digest, canonicalize};
+use aegis_explain::{SECRET_VOTE, rules, sentence};
+use aegis_ledger::{AnswerVisibility, Document, Level, Policy, Terms};
+use askama::Template;
+use serde_json::{Value, json};
+
+use super::choices::{KINDS, words};
+use super::drafting::FieldError;
+use super::fields::ProposalFields;
+use super::settings::{SettingRow, SettingRows, SettingValue};
+use super::sums::written_sum;
+use crate::api::{Api, ApiError, read};
+use crate::page::{HtmlPage, Shell};
+use crate::pages::markdown::Description;
+use crate::people::Names;
+use crate::scripts::Script;
+
+/// The maximum depth of nested JSON values in a document.
+const DEPTH_MAX: u8 = 16;
+/// The members of a document that the page shows as texts.
+const TEXTS: [&str; 3] = ["title", "description", "justification"];
+
+#[derive(Template)]
+#[template(path = "check.html")]
+struct CheckPage<'f> {
+    shell: Shell,
+    fields: &'f ProposalFields,
+    title: String,
+    description: Description,
+    justification: Option<String>,
+    kind: &'static str,
+    options: Vec<CheckedOption>,
+    budget: Option<String>,
+    currency: Option<String>,
+    settings: Vec<SettingRow>,
+    /// A warning about secret votes.
+    warning: Option<String>,
+    /// The words on the button that signs.
+    action: &'static str,
+    /// The document as the author signs it, except for the salt.
+    document: String,
+    /// The members of the document that are not texts.
+    signed: Vec<(String, String)>,
+}
+
+struct CheckedOption {
+    id: String,
+    name: String,
+    cost: Option<String>,
+}
+
+/// Renders the page, unless it is already certain that the cluster would refuse the proposal or ignore a part of it.
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: &Shell,
+    fields: &ProposalFields,
+    draft: ProposalDraft,
+) -> Result<Result<HtmlPage, FieldError>, ApiError> {
+    if draft.settings.metadata().is_some() && !reads_settings(api).await? {
+        let error = "A later start, hidden answers and repeated votes need a newer version of this cluster.";
+        return Ok(Err(FieldError::general(error)));
+    }
+    let mut document = draft.clone().into_document();
+    if let Some(space) = shell.space() {
+        document["space"] = json!(space.id);
+    }
+    let text = canonical(&document);
+    let parsed = match Document::read(&text) {
+        Ok(parsed) => parsed,
+        Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
+    };
+    let policy = policy_of(api, shell, &parsed).await?;
+    if parsed
+        .quorum
+        .is_some_and(|asked| asked < policy.quorum_minimum)
+    {
+        let least = policy.quorum_minimum.ceil_of(100);
+        return Ok(Err(FieldError {
+            field: "quorum",
+            text: format!(
+                "You can only ask for more voters than the rules do. Enter {least} % or more, or nothing."
+            ),
+        }));
+    }
+    let text = match parsed.may_need_threshold() {
+        true => parsed.with_threshold_of(&text, &policy),
+        false => text,
+    };
+    let document: Value = serde_json::from_str(&text).expect("a document is JSON");
+    let names = Names::read(api, fields.all("who")).await?;
+    let settings = SettingRows {
+        document: &document,
+        is_own: shell.signs,
+        rows: Vec::new(),
+    };
+    let is_secret = draft.settings.results == AnswerVisibility::Secret;
+    let page = CheckPage {
+        shell: shell.clone(),
+        fields,
+        description: Description::new(&draft.title, &draft.description),
+        kind: words(KINDS, fields.kind()).unwrap_or_default(),
+        options: options(&draft.options, &document["content"]["alternatives"]),
+        budget: draft.budget.map(written_sum),
+        currency: document["content"]["currency"].as_str().map(str::to_owned),
+        settings: settings.list(&names, shell.space(), usual_rule(&policy)),
+        warning: is_secret.then(|| format!("This vote is {SECRET_VOTE}.")),
+        action: match (draft.opens_at_once, draft.settings.opens_at) {
+            (true, _) => "Open voting",
+            (false, Some(_)) => "Schedule voting",
+            (false, None) => "Publish the draft",
+        },
+        signed: signed_members(&document),
+        document: text,
+        title: draft.title,
+        justification: draft.justification,
+    };
+    let script = match shell.signs {
+        true => Script::Writing,
+        false => Script::Proposing,
+    };
+    Ok(Ok(HtmlPage::render(200, &page, script, None)))
+}
+
+async fn reads_settings(api: &dyn Api) -> Result<bool, ApiError> {
+    let level = read(api, node::STATUS.target()).await?.level;
+    Ok(level.is_some_and(|level| level.number >= Level::Three.number()))
+}
+
+async fn policy_of(api: &dyn Api, shell: &Shell, document: &Document) -> Result<Policy, ApiError> {
+    let space = match shell.space() {
+        Some(space) => Some(read(api, spaces::READ.of(&space.name)).await?),
+        None => None,
+    };
+    let policies = read(api, governance::POLICIES.target()).await?;
+    let policy = policies.into_policy_of(document.category, space.as_ref());
+    policy.ok_or_else(|| ApiError {
+        status: 500,
+        code: "internal".to_owned(),
+        detail: "the node names no rules for this kind of proposal".to_owned(),
+    })
+}
+
+/// Says how a policy decides a vote that has no method of its own.
+fn usual_rule(policy: &Policy) -> String {
+    let terms = Terms {
+        policy: policy.to_canonical(),
+        method: policy.method.as_str().to_owned(),
+        threshold: policy.threshold.to_string(),
+        power: policy.power.as_str().to_owned(),
+        max_rounds: 1,
+        critical: false,
+        options: Vec::new(),
+        budget: 0,
+        electorate_root: Digest::ZERO,
+        deadline_ms: 0,
+        joint_key: None,
+    };
+    rules(&terms, 1).join(" ")
+}
+
+fn options(options: &[DocumentOption], names: &Value) -> Vec<CheckedOption> {
+    let options = options.iter().enumerate();
+    let options = options.map(|(place, option)| CheckedOption {
+        id: option.id().to_owned(),
+        name: names[place].as_str().unwrap_or(option.id()).to_owned(),
+        cost: match option {
+            DocumentOption::Costly { cost, .. } => Some(written_sum(*cost)),
+            DocumentOption::Named(_) => None,
+        },
+    });
+    options.collect()
+}
+
+fn signed_members(document: &Value) -> Vec<(String, String)> {
+    let members = document.as_object().into_iter().flatten();
+    let members = members.filter(|(name, _)| !TEXTS.contains(&name.as_str()));
+    let members = members.map(|(name, value)| {
+        let text = value.as_str().map(str::to_owned);
+        let text = text.unwrap_or_else(|| canonical(value));
+        (format!("document.{name}"), text)
+    });
+    members.collect()
+}
+
+fn canonical(value: &Value) -> String {
+    canonicalize(&value.to_string(), DEPTH_MAX).expect("the document is JSON and not deep")
+}

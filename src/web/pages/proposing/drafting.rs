@@ -1,0 +1,474 @@
+//! Turns the fields of the form into a proposal, or says what is wrong with each of them.
+
+use std::collections::BTreeSet;
+
+use aegis_answers::proposals::{
+    CURRENCY_CHARS_MAX, DocumentOption, DraftSettings, ProposalDraft, parse_share,
+};
+use aegis_ledger::{AnswerVisibility, Choice, OptionId, REPEATS_MAX};
+use jiff::Timestamp;
+use serde_json::{Map, Value, json};
+
+use super::choices::{CATEGORIES, Choices, MAJORITIES, RANKINGS, UNTIL, words};
+use super::fields::ProposalFields;
+use super::sums::{TypedSum, split_sum};
+
+const TITLE_CHARS_MAX: usize = 200;
+/// The longest id of an option, in characters.
+const OPTION_ID_CHARS_MAX: usize = 40;
+/// The methods whose result follows from the sums of the ballots. No others can be secret.
+const SECRET_METHODS: [&str; 4] = ["simple_majority", "super_majority", "plurality", "approval"];
+
+/// Something that the author has to correct.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct FieldError {
+    /// The field to correct. Empty if the error is about the whole proposal.
+    pub(super) field: &'static str,
+    pub(super) text: String,
+}
+
+impl FieldError {
+    pub(super) fn general(text: impl Into<String>) -> Self {
+        Self {
+            field: "",
+            text: text.into(),
+        }
+    }
+}
+
+/// Builds a proposal. All errors are reported at once.
+pub(super) fn draft(
+    fields: &ProposalFields,
+    now: Timestamp,
+) -> Result<ProposalDraft, Vec<FieldError>> {
+    let mut drafter = Drafter {
+        fields,
+        draft: ProposalDraft::default(),
+        errors: Vec::new(),
+    };
+    drafter.texts();
+    drafter.answers();
+    drafter.schedule(now);
+    drafter.electors();
+    drafter.rules();
+    drafter.series(now);
+    match drafter.errors.is_empty() {
+        true => Ok(drafter.draft),
+        false => Err(drafter.errors),
+    }
+}
+
+struct Drafter<'f> {
+    fields: &'f ProposalFields,
+    draft: ProposalDraft,
+    errors: Vec<FieldError>,
+}
+
+impl<'f> Drafter<'f> {
+    fn refuse(&mut self, field: &'static str, text: impl Into<String>) {
+        let text = text.into();
+        self.errors.push(FieldError { field, text });
+    }
+
+    /// Parses a field unless it is empty.
+    fn optional<T>(
+        &mut self,
+        field: &'static str,
+        parse: impl FnOnce(&str) -> Option<T>,
+        error: &str,
+    ) -> Option<T> {
+        let typed = Some(self.fields.get(field)).filter(|typed| !typed.is_empty())?;
+        let value = parse(typed);
+        if value.is_none() {
+            self.refuse(field, error);
+        }
+        value
+    }
+
+    /// The value of a list to choose from, unless that is the usual one.
+    fn chosen(&self, field: &str, choices: Choices) -> Option<String> {
+        let value = self.fields.get(field);
+        let is_known = !value.is_empty() && words(choices, value).is_some();
+        is_known.then(|| value.to_owned())
+    }
+
+    fn texts(&mut self) {
+        // A pasted title can contain tabs.
+        let title = self.fields.get("title").replace(char::is_control, " ");
+        match title.chars().count() {
+            0 => self.refuse("title", "Enter a title."),
+            found if found > TITLE_CHARS_MAX => self.refuse(
+                "title",
+                format!("The title has {found} characters. Shorten it to {TITLE_CHARS_MAX}."),
+            ),
+            _ => {}
+        }
+        self.draft.title = title;
+        self.fields
+            .get("text")
+            .clone_into(&mut self.draft.description);
+        let why = self.fields.get("why");
+        self.draft.justification = (!why.is_empty()).then(|| why.to_owned());
+    }
+
+    fn answers(&mut self) {
+        let kind = self.fields.kind();
+        self.draft.method = match kind {
+            "sides" => self.chosen("majority", MAJORITIES),
+            "ranking" => self
+                .chosen("ranking", RANKINGS)
+                .or_else(|| Some("ranked_choice".to_owned())),
+            method => Some(method.to_owned()),
+        };
+        if kind == "sides" {
+            return;
+        }
+        let lines = self.fields.typed("options").lines().map(str::trim);
+        let lines = (1_usize..).zip(lines).filter(|(_, line)| !line.is_empty());
+        if lines.clone().count() < 2 {
+            self.refuse("options", "Give at least two options.");
+        }
+        let (mut names, mut sums, mut ids) = (Vec::new(), Vec::new(), BTreeSet::new());
+        for (number, line) in lines {
+            let (name, cost) = match kind {
+                "budget" => self.costly_option(number, line),
+                _ => (line, None),
+            };
+            if names.contains(&name) {
+                let error = format!("Line {number} of the options repeats “{name}”.");
+                self.refuse("options", error);
+            }
+            names.push(name);
+            let id = option_id(name, names.len(), &mut ids);
+            self.draft.options.push(match cost {
+                Some(TypedSum { amount: cost, .. }) => DocumentOption::Costly { cost, id },
+                None => DocumentOption::Named(id),
+            });
+            sums.extend(cost.map(|cost| (number, cost)));
+        }
+        let mut content = Map::new();
+        let ids = self.draft.options.iter().map(DocumentOption::id);
+        if ids.ne(names.iter().copied()) {
+            content.insert("alternatives".to_owned(), json!(names));
+        }
+        if kind == "budget"
+            && let Some(currency) = self.budget(&sums)
+        {
+            content.insert("currency".to_owned(), json!(currency));
+        }
+        self.draft.content = Some(content.into());
+    }
+
+    fn costly_option(&mut self, number: usize, line: &'f str) -> (&'f str, Option<TypedSum<'f>>) {
+        let advice = match split_sum(line, self.fields.get("currency")) {
+            Some(("", _)) => "has no name. Write it before the cost",
+            Some((name, cost)) => return (name, Some(cost)),
+            None => "needs a cost at its end: a whole number above 0, without cents",
+        };
+        let error =
+            format!("Line {number} of the options, “{line}”, {advice}, like “Trees: 1500”.");
+        self.refuse("options", error);
+        (line, None)
+    }
+
+    /// Reads the budget, and compares it with the cost on each line. Returns the currency.
+    fn budget(&mut self, costs: &[(usize, TypedSum<'f>)]) -> Option<&'f str> {
+        let named = self.fields.get("currency");
+        if named.chars().count() > CURRENCY_CHARS_MAX {
+            self.refuse("currency", "Give a short currency, like € or CHF.");
+        }
+        let budget = split_sum(self.fields.get("budget"), named);
+        let budget = budget.and_then(|(name, sum)| name.is_empty().then_some(sum));
+        self.draft.budget = budget.map(|budget| budget.amount);
+        if budget.is_none() {
+            let error = "Enter the budget as a whole number above 0, like 5000.";
+            self.refuse("budget", error);
+        }
+        let sums = budget.iter().chain(costs.iter().map(|(_, cost)| cost));
+        let typed = sums.filter_map(|sum| sum.currency);
+        let mut currencies = (!named.is_empty())
+            .then_some(named)
+            .into_iter()
+            .chain(typed);
+        let currency = currencies.next();
+        if let Some(currency) = currency
+            && let Some(other) = currencies.find(|other| !other.eq_ignore_ascii_case(currency))
+        {
+            let error =
+                format!("Some sums are in {currency} and others in {other}. Use only one of them.");
+            self.refuse("currency", error);
+        }
+        for (number, cost) in costs {
+            if budget.is_some_and(|budget| cost.amount > budget.amount) {
+                let error = format!(
+                    "Line {number} of the options costs {}, which is more than the whole budget.",
+                    cost.amount
+                );
+                self.refuse("options", error);
+            }
+        }
+        currency
+    }
+
+    /// Reads a time that must be later than `earliest`. `event` is what happens then, and `after` names `earliest`.
+    fn time_after(
+        &mut self,
+        field: &'static str,
+        event: &str,
+        (earliest, after): (Timestamp, &str),
+    ) -> Option<Timestamp> {
+        let time = self.fields.time(field);
+        match time {
+            None => self.refuse(field, format!("Enter the day and the time when {event}.")),
+            Some(time) if time <= earliest => {
+                self.refuse(field, format!("The time when {event} must be {after}."));
+            }
+            Some(_) => {}
+        }
+        time
+    }
+
+    /// The time at which the first vote opens, and the words for a later time.
+    fn opening(&self, now: Timestamp) -> (Timestamp, &'static str) {
+        match self.draft.settings.opens_at {
+            Some(opens) if opens > now => (opens, "after voting opens"),
+            _ => (now, "in the future"),
+        }
+    }
+
+    fn schedule(&mut self, now: Timestamp) {
+        match self.fields.get("start") {
+            "later" => {
+                let opens = self.time_after("opens", "voting opens", self.opening(now));
+                self.draft.settings.opens_at = opens;
+            }
+            "draft" => {}
+            _ => self.draft.opens_at_once = true,
+        }
+        let period = self.fields.period();
+        if period == UNTIL {
+            self.draft.deadline = self.time_after("closes", "voting ends", self.opening(now));
+        } else {
+            self.draft.period_s = period.parse().ok();
+        }
+    }
+
+    fn electors(&mut self) {
+        let who = BTreeSet::from_iter(self.fields.all("who"));
+        let mut filter = Map::new();
+        if self.fields.has("group") {
+            filter.insert("groups".to_owned(), json!(self.fields.all("group")));
+        }
+        if self.fields.has("people") {
+            filter.insert("types".to_owned(), json!(["human"]));
+        }
+        match (who.is_empty(), filter.is_empty()) {
+            (true, true) => {}
+            (false, true) => self.draft.electorate = Some(json!(who)),
+            (true, false) => self.draft.electorate = Some(filter.into()),
+            (false, false) => self.refuse(
+                "electors",
+                "You have chosen members by name and also in another way. Use only one way.",
+            ),
+        }
+    }
+
+    fn rules(&mut self) {
+        self.draft.category = self.chosen("category", CATEGORIES);
+        if self.draft.category.is_some() && self.fields.kind() != "sides" {
+            let error = "A vote between options is always ordinary. Ask for or against instead.";
+            self.refuse("category", error);
+        }
+        let error = "Write how many must vote like 50 % or 2/3.";
+        self.draft.quorum = self.optional("quorum", share, error);
+        let error = "Write the rounds as a number, like 2.";
+        self.draft.rounds = self.optional("rounds", |typed| typed.parse().ok(), error);
+        let method = self.draft.method.clone();
+        if method.as_deref() == Some("confidence_weighted") {
+            let error = "Write the share that a side needs like 75 % or 2/3.";
+            self.draft.threshold = self.optional("threshold", share, error);
+        }
+        self.draft.settings.results = match self.fields.get("results") {
+            "at_end" => AnswerVisibility::AtEnd,
+            "secret" => AnswerVisibility::Secret,
+            _ => AnswerVisibility::Always,
+        };
+        let can_be_secret = method.is_none_or(|method| SECRET_METHODS.contains(&method.as_str()));
+        if self.draft.settings.results == AnswerVisibility::Secret && !can_be_secret {
+            let error = "A vote that is counted in this way cannot be secret. You can hide the answers until voting ends.";
+            self.refuse("results", error);
+        }
+    }
+
+    fn series(&mut self, now: Timestamp) {
+        let unit = self.fields.get("unit");
+        let interval = |typed: &str| {
+            let count = typed.parse::<u32>().ok().filter(|count| *count > 0)?;
+            serde_json::from_value(json!({ unit: count })).ok()
+        };
+        let error = "Write how often the vote repeats as a number, like 2.";
+        let Some(every) = self.optional("every", interval, error) else {
+            return;
+        };
+        let times = |typed: &str| {
+            typed
+                .parse()
+                .ok()
+                .filter(|times| (2..=REPEATS_MAX).contains(times))
+        };
+        let error = format!("The number of votes must be from 2 to {REPEATS_MAX}.");
+        let times = self.optional("times", times, &error);
+        let until = match (self.fields.has("times"), self.fields.has("until")) {
+            (true, false) => None,
+            (false, true) => self.time_after("until", "the votes stop", self.opening(now)),
+            _ => {
+                let error = "Give either the number of votes, or the time when they stop.";
+                self.refuse("times", error);
+                None
+            }
+        };
+        if self.fields.get("period") == UNTIL {
+            let error =
+                "A vote that repeats cannot end at one time. Choose how many days it lasts.";
+            self.refuse("period", error);
+        }
+        if self.draft.settings.results == AnswerVisibility::Secret {
+            self.refuse("results", "A secret vote cannot repeat.");
+        }
+        self.draft.settings = DraftSettings {
+            every: Some(every),
+            times,
+            until,
+            ..self.draft.settings
+        };
+    }
+}
+
+/// Reads a share. A whole number is a percentage.
+fn share(typed: &str) -> Option<Value> {
+    match typed.bytes().all(|byte| byte.is_ascii_digit()) {
+        true => parse_share(&format!("{typed}%")),
+        false => parse_share(typed),
+    }
+}
+
+/// Derives an id from an option's name. The ledger accepts only ASCII letters, digits and a few signs.
+fn option_id(name: &str, place: usize, taken: &mut BTreeSet<OptionId>) -> OptionId {
+    let words = name.split(|char: char| !char.is_ascii_alphanumeric());
+    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+    let words = words.join("-").to_lowercase();
+    let own = words.chars().take(OPTION_ID_CHARS_MAX).collect();
+    let numbered = (place..).map(|number| format!("option-{number}"));
+    // `for`, `against` and `abstain` have a meaning of their own on ballots.
+    let ids = std::iter::once(own).chain(numbered);
+    let ids = ids.filter(|id: &String| Choice::parse(id).is_none());
+    let mut ids = ids.filter_map(|id| id.parse::<OptionId>().ok());
+    ids.find(|id| taken.insert(id.clone()))
+        .expect("there are more numbers than options")
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_ledger::{Document, Level, ProposalSettings};
+    use jiff::tz::TimeZone;
+
+    use super::*;
+
+    fn drafted(form: &str) -> Result<Value, Vec<FieldError>> {
+        let berlin = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
+        let now = "2027-01-01T00:00:00Z".parse().unwrap();
+        let document = draft(&ProposalFields::parse(form, berlin), now)?.into_document();
+        let read = Document::read(&document.to_string()).unwrap();
+        ProposalSettings::read(read.settings.as_deref(), Level::LATEST).unwrap();
+        Ok(document)
+    }
+
+    fn refused_fields(form: &str) -> Vec<&'static str> {
+        let errors = drafted(form).unwrap_err().into_iter();
+        errors.map(|error| error.field).collect()
+    }
+
+    #[test]
+    fn a_proposal_needs_only_a_title() {
+        let expected = json!({
+            "title": "Tea", "description": "", "type": "decision", "open": true, "content": {},
+            "voting_period_s": 604_800,
+        });
+        assert_eq!(drafted("title=Tea").unwrap(), expected);
+    }
+
+    #[test]
+    fn every_setting_reaches_the_document() {
+        let form = "title=Tea&text=a%0D%0Ab&why=Thirst&period=86400&start=later&opens=2027-02-01T09:00&group=board\
+                    &people=yes&majority=confidence_weighted&threshold=3/4&category=significant&quorum=50&rounds=2\
+                    &results=at_end&every=2&unit=weeks&times=5";
+        let settings = json!({
+            "opens_at": "2027-02-01T08:00:00Z", "results": "at_end", "repeats": {"every": {"weeks": 2}, "times": 5},
+        });
+        let expected = json!({
+            "title": "Tea", "description": "a\nb", "justification": "Thirst", "type": "decision", "content": {},
+            "voting_period_s": 86_400, "electorate": {"groups": ["board"], "types": ["human"]},
+            "method": "confidence_weighted", "consensus_threshold": "3/4", "category": "significant",
+            "quorum": "50/100", "max_rounds": 2, "metadata": {"aegis": settings},
+        });
+        assert_eq!(drafted(form).unwrap(), expected);
+        let document = drafted("title=Tea&who=ben&who=ann&start=draft").unwrap();
+        assert_eq!(document["electorate"], json!(["ann", "ben"]));
+        assert_eq!(document.get("open"), None);
+    }
+
+    #[test]
+    fn a_time_has_the_offset_of_its_own_day() {
+        let form =
+            "title=Tea&start=later&opens=2027-03-27T20:00&period=until&closes=2027-03-28T20:00";
+        let document = drafted(form).unwrap();
+        let opens = &document["metadata"]["aegis"]["opens_at"];
+        assert_eq!(opens, "2027-03-27T19:00:00Z");
+        assert_eq!(document["voting_deadline"], "2027-03-28T18:00:00Z");
+        let document = drafted(&format!("{form}&closes-instant=2027-03-29T00:00:00.000Z"));
+        assert_eq!(document.unwrap()["voting_deadline"], "2027-03-29T00:00:00Z");
+    }
+
+    #[test]
+    fn options_get_ids_from_their_names() {
+        let form = "title=Tea&kind=ranking&options=Option+2%0A%E5%B1%B1%0AFor%0ANorth+gate!";
+        let document = drafted(form).unwrap();
+        let ids = json!(["option-2", "option-3", "option-4", "north-gate"]);
+        assert_eq!(document["options"], ids);
+        let names = json!(["Option 2", "山", "For", "North gate!"]);
+        assert_eq!(document["content"]["alternatives"], names);
+        let document = drafted("title=Tea&kind=plurality&options=a%0Ab").unwrap();
+        assert_eq!(document["content"], json!({}));
+    }
+
+    #[test]
+    fn a_budget_takes_its_currency_from_the_sums() {
+        let form = "title=Yard&kind=budget&budget=4.000&options=Trees+1+500%0ARoof+3000+€";
+        let document = drafted(form).unwrap();
+        let options = json!([{"id": "trees", "cost": 1_500}, {"id": "roof", "cost": 3_000}]);
+        assert_eq!(document["options"], options);
+        assert_eq!(document["budget"], 4_000);
+        assert_eq!(document["content"]["currency"], "€");
+        assert_eq!(refused_fields(&format!("{form}&currency=$")), ["currency"]);
+    }
+
+    #[test]
+    fn an_error_names_its_line() {
+        let form = "title=Yard&kind=budget&budget=90&options=%0ABench+60%0A%0ATrees+12.50%0ABench+7%0ARoof+100";
+        let errors = drafted(form).unwrap_err().into_iter();
+        let lines: Vec<_> = errors.map(|error| error.text[..6].to_owned()).collect();
+        assert_eq!(lines, ["Line 4", "Line 5", "Line 6"]);
+    }
+
+    #[test]
+    fn all_errors_are_reported_at_once() {
+        let form = "kind=ranking&options=a&period=until&closes=2026-01-01T00:00&who=ann&group=board&category=critical\
+                    &quorum=150&results=secret";
+        let expected = [
+            "title", "options", "closes", "electors", "category", "quorum", "results",
+        ];
+        assert_eq!(refused_fields(form), expected);
+        let form = "title=Tea&start=later&opens=2027-02-02T00:00&period=until&closes=2027-02-01T00:00&every=1&unit=days";
+        assert_eq!(refused_fields(form), ["closes", "times", "period"]);
+    }
+}

@@ -1,0 +1,129 @@
+//! The fields of the form for a proposal, as they were typed.
+
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::TimeZone;
+
+use super::choices::{KINDS, USUAL_PERIOD_S, words};
+
+/// The fields that most proposals leave empty. The form folds them away.
+const FURTHER_SETTINGS: [&str; 9] = [
+    "start",
+    "results",
+    "majority",
+    "category",
+    "quorum",
+    "rounds",
+    "every",
+    "why",
+    "threshold",
+];
+/// The fields that say what to do with the form, and are not part of it.
+const COMMANDS: [&str; 4] = ["change", "document", "refusal", "search-in"];
+
+#[derive(Clone, Debug)]
+pub(super) struct ProposalFields {
+    fields: Vec<(String, String)>,
+    /// The time zone of times that come without an instant, because the browser runs no script.
+    zone: TimeZone,
+}
+
+impl ProposalFields {
+    pub(super) fn parse(form: &str, zone: TimeZone) -> Self {
+        let mut fields = Self {
+            fields: Vec::new(),
+            zone,
+        };
+        for (name, value) in form_urlencoded::parse(form.as_bytes()) {
+            if !COMMANDS.contains(&&*name) {
+                fields.add(&name, value.replace("\r\n", "\n"));
+            }
+        }
+        fields
+    }
+
+    pub(super) fn add(&mut self, name: &str, value: impl ToString) {
+        let value = value.to_string();
+        if !value.trim().is_empty() {
+            self.fields.push((name.to_owned(), value));
+        }
+    }
+
+    pub(super) fn add_time(&mut self, name: &str, time: Timestamp) {
+        let local = time.to_zoned(self.zone.clone());
+        self.add(name, local.strftime("%Y-%m-%dT%H:%M"));
+        self.add(&instant_field(name), time);
+    }
+
+    /// All fields that are not empty.
+    pub(super) fn pairs(&self) -> &[(String, String)] {
+        &self.fields
+    }
+
+    pub(super) fn encoded(&self) -> String {
+        let mut form = form_urlencoded::Serializer::new(String::new());
+        form.extend_pairs(&self.fields).finish()
+    }
+
+    /// The value of a field with the white space around it, so that lines keep their numbers.
+    pub(super) fn typed(&self, name: &str) -> &str {
+        let found = self.fields.iter().find(|(found, _)| found == name);
+        found.map_or("", |(_, value)| value)
+    }
+
+    pub(super) fn get(&self, name: &str) -> &str {
+        self.typed(name).trim()
+    }
+
+    pub(super) fn has(&self, name: &str) -> bool {
+        !self.get(name).is_empty()
+    }
+
+    /// The values of a field that can repeat.
+    pub(super) fn all(&self, name: &str) -> Vec<&str> {
+        let found = self.fields.iter().filter(|(found, _)| found == name);
+        found.map(|(_, value)| value.as_str()).collect()
+    }
+
+    pub(super) fn kind(&self) -> &str {
+        let kind = self.get("kind");
+        words(KINDS, kind).map_or("sides", |_| kind)
+    }
+
+    pub(super) fn period(&self) -> String {
+        match self.get("period") {
+            "" => USUAL_PERIOD_S.to_string(),
+            period => period.to_owned(),
+        }
+    }
+
+    /// The instant into which the page's script has converted a local time. Only the browser knows the reader's time
+    /// zone, and its offset on that day.
+    pub(super) fn instant(&self, name: &str) -> &str {
+        self.get(&instant_field(name))
+    }
+
+    pub(super) fn time(&self, name: &str) -> Option<Timestamp> {
+        let local: DateTime = self.get(name).parse().ok()?;
+        let in_zone = || self.zone.to_timestamp(local).ok();
+        self.instant(name).parse().ok().or_else(in_zone)
+    }
+
+    pub(super) fn zone_name(&self) -> &str {
+        self.zone.iana_name().unwrap_or("that of this computer")
+    }
+
+    pub(super) fn has_further_settings(&self) -> bool {
+        let is_set = |name: &&str| self.has(name);
+        FURTHER_SETTINGS.iter().any(is_set) || self.get("ranking") == "condorcet"
+    }
+
+    pub(super) fn has_electors(&self) -> bool {
+        let names = ["who", "who-search", "group", "people"];
+        names.iter().any(|name| self.has(name))
+    }
+}
+
+fn instant_field(name: &str) -> String {
+    format!("{name}-instant")
+}

@@ -1,0 +1,188 @@
+//! Puts each setting of a document into words, for its author to check.
+//!
+//! The words follow from the document and not from the form. Each value names its place in the document, and
+//! `scripts/settings.js` refuses to sign unless the values and the document agree.
+
+use aegis_answers::people::NamedSpace;
+use aegis_explain::time::local;
+use jiff::Timestamp;
+use serde_json::Value;
+
+use super::choices::{
+    CATEGORIES, Choices, MAJORITIES, OTHER_METHODS, RANKINGS, RESULTS, STARTS, counted,
+    period_words, words,
+};
+use super::sums::written_sum;
+use crate::moment::Moment;
+use crate::people::{Names, Person};
+
+/// A line in the list of settings.
+pub(super) struct SettingRow {
+    pub(super) label: &'static str,
+    /// The place of the value in the document. `None` if the row says what applies without a setting.
+    pub(super) path: Option<String>,
+    pub(super) value: SettingValue,
+    /// More about the value.
+    pub(super) note: String,
+}
+
+pub(super) enum SettingValue {
+    Words(String),
+    Time(Moment),
+    People(Vec<Person>),
+}
+
+/// Lists the settings of a document, except for its options.
+pub(super) struct SettingRows<'d> {
+    pub(super) document: &'d Value,
+    /// Whether this machine is the reader's own, and so has the reader's time zone.
+    pub(super) is_own: bool,
+    pub(super) rows: Vec<SettingRow>,
+}
+
+impl SettingRows<'_> {
+    /// `rule` says how a vote without a method of its own is decided.
+    pub(super) fn list(
+        mut self,
+        names: &Names,
+        space: Option<&NamedSpace>,
+        rule: String,
+    ) -> Vec<SettingRow> {
+        self.electors(names, space);
+        self.schedule();
+        self.rules(rule);
+        self.rows
+    }
+
+    fn electors(&mut self, names: &Names, space: Option<&NamedSpace>) {
+        const LABEL: &str = "Who decides";
+        let before = self.rows.len();
+        self.add(LABEL, "electorate", |ids| {
+            let mut people: Vec<_> = texts(ids)?.into_iter().map(|id| names.of(id)).collect();
+            people.sort();
+            Some(SettingValue::People(people))
+        });
+        self.add_words("Groups that decide", "electorate/groups", |groups| {
+            Some(texts(groups)?.join(", "))
+        });
+        self.add_words(LABEL, "electorate/types", |_| {
+            Some("Only people".to_owned())
+        });
+        if self.rows.len() == before {
+            let space = space.map_or_else(String::new, |space| format!(" in {}", space.name));
+            self.add_usual(LABEL, format!("Everybody{space}"));
+        }
+    }
+
+    fn schedule(&mut self) {
+        const OPENS: &str = "Voting opens";
+        let start = |value| words(STARTS, value).map(str::to_owned);
+        if !self.add_words(OPENS, "open", |_| start(""))
+            && !self.add_time(OPENS, "metadata/aegis/opens_at")
+        {
+            self.add_usual(OPENS, start("draft").unwrap_or_default());
+        }
+        self.add_words("Voting lasts", "voting_period_s", |seconds| {
+            seconds.as_u64().map(period_words)
+        });
+        self.add_time("Voting ends", "voting_deadline");
+        let every = self.document.pointer("/metadata/aegis/repeats/every");
+        for unit in every
+            .and_then(Value::as_object)
+            .into_iter()
+            .flat_map(|every| every.keys())
+        {
+            let path = format!("metadata/aegis/repeats/every/{unit}");
+            self.add_words("It repeats after", &path, |count| {
+                Some(counted(count.as_u64()?, unit))
+            });
+        }
+        self.add_words("Votes in all", "metadata/aegis/repeats/times", number);
+        self.add_time("The votes stop", "metadata/aegis/repeats/until");
+    }
+
+    fn rules(&mut self, rule: String) {
+        if !self.add_choice("The answers are", "metadata/aegis/results", &[RESULTS]) {
+            self.add_usual("The answers are", words(RESULTS, "").unwrap_or_default());
+        }
+        self.add_choice("Importance", "category", &[CATEGORIES]);
+        if !self.add_choice("Counting", "method", &[MAJORITIES, RANKINGS, OTHER_METHODS]) {
+            self.add_usual("Counting", rule);
+        }
+        self.add_words("A side needs", "consensus_threshold", share);
+        self.add_words("Must vote, at least", "quorum", share);
+        self.add_words("Rounds, at most", "max_rounds", number);
+    }
+
+    /// Adds a row if the document has the setting, and returns whether it has.
+    fn add(
+        &mut self,
+        label: &'static str,
+        path: &str,
+        show: impl FnOnce(&Value) -> Option<SettingValue>,
+    ) -> bool {
+        let Some(value) = self.document.pointer(&format!("/{path}")).and_then(show) else {
+            return false;
+        };
+        // Without a script, the page shows times in UTC, although they were typed in local time.
+        let note = match &value {
+            SettingValue::Time(Moment(time)) if self.is_own => format!("({})", local(*time)),
+            _ => String::new(),
+        };
+        self.rows.push(SettingRow {
+            label,
+            path: Some(path.to_owned()),
+            value,
+            note,
+        });
+        true
+    }
+
+    fn add_words(
+        &mut self,
+        label: &'static str,
+        path: &str,
+        show: impl FnOnce(&Value) -> Option<String>,
+    ) -> bool {
+        self.add(label, path, |value| show(value).map(SettingValue::Words))
+    }
+
+    fn add_choice(&mut self, label: &'static str, path: &str, lists: &[Choices]) -> bool {
+        self.add_words(label, path, |value| {
+            let found = lists.iter().find_map(|list| words(list, value.as_str()?));
+            found.map(str::to_owned)
+        })
+    }
+
+    fn add_time(&mut self, label: &'static str, path: &str) -> bool {
+        self.add(label, path, |time| {
+            let time: Timestamp = time.as_str()?.parse().ok()?;
+            Some(SettingValue::Time(Moment(time)))
+        })
+    }
+
+    fn add_usual(&mut self, label: &'static str, words: impl Into<String>) {
+        self.rows.push(SettingRow {
+            label,
+            path: None,
+            value: SettingValue::Words(words.into()),
+            note: String::new(),
+        });
+    }
+}
+
+fn texts(list: &Value) -> Option<Vec<&str>> {
+    list.as_array()?.iter().map(Value::as_str).collect()
+}
+
+fn number(number: &Value) -> Option<String> {
+    number.as_u64().map(written_sum)
+}
+
+fn share(share: &Value) -> Option<String> {
+    let Some(fraction) = share.as_str() else {
+        return Some(share.to_string());
+    };
+    let percent = fraction.strip_suffix("/100");
+    Some(percent.map_or_else(|| fraction.to_owned(), |percent| format!("{percent} %")))
+}

@@ -1,0 +1,116 @@
+//! The forms about a proposal that `aegis ui` signs, since its pages need no script.
+
+use aegis_explain::sentence;
+use aegis_ledger::acts::{Appeal, DecideAppeal};
+use aegis_ledger::{Act, ProposalNo, Step};
+
+use crate::request::BrowserRequest;
+
+const REFUSAL: &str = "refusal";
+
+/// What the reader asks the server to sign. `next` is the page to show afterwards.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SignedForm {
+    /// The document that the author has checked.
+    Proposal(String),
+    Step {
+        proposal: ProposalNo,
+        step: Step,
+        next: String,
+    },
+    Act {
+        act: Box<Act>,
+        next: String,
+    },
+}
+
+impl SignedForm {
+    /// Reads a form that was sent to a path. Returns `None` if there is nothing to sign.
+    #[must_use]
+    pub fn parse(path: &str, form: &str) -> Option<Self> {
+        if path == "/propose" {
+            return field(form, "document").map(Self::Proposal);
+        }
+        let (id, page) = path.strip_prefix('/')?.split_once('/')?;
+        let proposal: ProposalNo = id.parse().ok()?;
+        let next = match field(form, "copy") {
+            Some(_) => format!("/propose?copy={proposal}"),
+            None => format!("/{proposal}"),
+        };
+        let step = match page {
+            "cancel" => Step::Cancel,
+            "open" => Step::Open,
+            "appeal" => {
+                let act = Box::new(appeal_act(proposal, form)?);
+                return Some(Self::Act { act, next });
+            }
+            _ => return None,
+        };
+        Some(Self::Step {
+            proposal,
+            step,
+            next,
+        })
+    }
+
+    /// Adds the reason why a form was refused. Its page then shows the reason, and all that was typed.
+    #[must_use]
+    pub fn with_refusal(form: &str, reason: &str) -> String {
+        let mut refusal = form_urlencoded::Serializer::new(String::new());
+        format!("{form}&{}", refusal.append_pair(REFUSAL, reason).finish())
+    }
+}
+
+fn appeal_act(proposal: ProposalNo, form: &str) -> Option<Act> {
+    let text = |name| field(form, name).map(|text| text.replace("\r\n", "\n").trim().to_owned());
+    if let Some(grounds) = text("grounds") {
+        return Some(Appeal { proposal, grounds }.into());
+    }
+    let decision = DecideAppeal {
+        proposal,
+        revote: field(form, "revote")?.parse().ok()?,
+        reason: text("reason")?,
+    };
+    Some(decision.into())
+}
+
+/// The value of a field in a URL-encoded form.
+pub(super) fn field(form: &str, name: &str) -> Option<String> {
+    let mut fields = form_urlencoded::parse(form.as_bytes());
+    let (_, value) = fields.find(|(found, _)| found == name)?;
+    Some(value.into_owned())
+}
+
+/// Says why the form of a request was refused, if this server has tried to sign it.
+pub(super) fn refusal(request: &BrowserRequest<'_>) -> Option<String> {
+    let reason = field(request.form.filter(|_| request.signs)?, REFUSAL)?;
+    Some(format!("This was not accepted. {}", sentence(&reason)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_button_that_signs_sends_a_proposal() {
+        assert_eq!(SignedForm::parse("/propose", "title=Tea&change=yes"), None);
+        let signed = SignedForm::parse("/propose", "title=Tea&document=%7B%7D");
+        assert_eq!(signed, Some(SignedForm::Proposal("{}".to_owned())));
+    }
+
+    #[test]
+    fn a_reviewer_must_choose_a_decision() {
+        assert_eq!(SignedForm::parse("/prop_7/appeal", "reason=Late"), None);
+        let decision = DecideAppeal {
+            proposal: ProposalNo(7),
+            revote: true,
+            reason: "Late".to_owned(),
+        };
+        let expected = SignedForm::Act {
+            act: Box::new(decision.into()),
+            next: "/prop_7".to_owned(),
+        };
+        let signed = SignedForm::parse("/prop_7/appeal", "reason=Late&revote=true");
+        assert_eq!(signed, Some(expected));
+    }
+}

@@ -1,0 +1,75 @@
+//! The pages on which an author cancels a proposal, or opens voting on a draft.
+
+use aegis_answers::proposals::{self, Proposal};
+use aegis_ledger::{ProposalNo, ProposalType, Role, Status, Step};
+use askama::Template;
+
+use super::signed_form::refusal;
+use crate::api::{Api, ApiError, read};
+use crate::page::{HtmlPage, Shell};
+use crate::request::BrowserRequest;
+use crate::scripts::Script;
+
+#[derive(Template)]
+#[template(path = "step.html")]
+struct StepPage {
+    shell: Shell,
+    id: ProposalNo,
+    title: String,
+    step: Step,
+    is_possible: bool,
+    can_be_copied: bool,
+    /// The number of people who have voted.
+    voters: u64,
+    /// Whether the next vote of the series is planned already. `None` outside of a series.
+    series_goes_on: Option<bool>,
+    refusal: Option<String>,
+}
+
+/// Whether the reader can take a step now: as the author, or as a manager of the proposal's space.
+pub(super) fn can_take(step: Step, shell: &Shell, proposal: &Proposal) -> bool {
+    let is_author = shell.reader.as_deref() == Some(&proposal.author.to_string());
+    let is_here = shell.space().map(|space| &space.id) == proposal.space.as_ref();
+    let is_draft = matches!(
+        proposal.status.known(),
+        Some(Status::Draft | Status::Review)
+    );
+    let is_due = match step {
+        // A vote that is planned opens by itself.
+        Step::Open => is_draft && proposal.state.opens_at.is_none(),
+        _ => is_draft || proposal.takes_ballots(),
+    };
+    is_due && (is_author || (is_here && shell.has_role(Role::Manager)))
+}
+
+/// Whether the form for proposals can express this one, and the reader may use the form.
+pub(super) fn can_copy(shell: &Shell, proposal: &Proposal) -> bool {
+    let is_decision = proposal.r#type == ProposalType::Decision && proposal.action.is_none();
+    is_decision && shell.has_role(Role::Member)
+}
+
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    (id, step): (&str, Step),
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    let series = proposal.state.series.as_ref();
+    let page = StepPage {
+        id: *proposal.proposal_id,
+        is_possible: can_take(step, &shell, &proposal),
+        can_be_copied: can_copy(&shell, &proposal),
+        voters: proposal.state.votes.total,
+        series_goes_on: series.map(|series| series.next.is_some()),
+        refusal: refusal(request),
+        title: proposal.core.title,
+        step,
+        shell,
+    };
+    let script = match page.is_possible && !page.shell.signs {
+        true => Script::Stepping,
+        false => Script::Reading,
+    };
+    Ok(HtmlPage::render(200, &page, script, None))
+}

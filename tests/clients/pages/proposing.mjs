@@ -1,0 +1,177 @@
+// A member proposes with every kind of setting, loses nothing on the way, cancels and copies. Another member appeals
+// against a decision, and the owner decides.
+
+import assert from 'node:assert';
+import { examine, finish } from './browser.mjs';
+import { addMember, aegis, createSpace, site } from './site.mjs';
+
+const space = await createSpace();
+const [ann, omar, yuki] = await Promise.all([
+  addMember(space, 'Ann Müller', { timezoneId: 'Europe/Berlin' }),
+  addMember(space, 'عمر حداد'),
+  addMember(space, '山田 雪', { role: 'owner' }),
+]);
+const { page } = ann;
+const press = (name, on = page) => on.getByRole('button', { name, exact: true }).click();
+const check = () => press('Check before you open it');
+const field = (label) => page.getByLabel(label, { exact: true });
+const checked = () => page.getByText('nobody can change it').waitFor();
+const signed = async (name) => {
+  await press(name);
+  await page.waitForURL(/prop_\d+$/);
+  const id = new URL(page.url()).pathname.slice(1);
+  return { id, ...JSON.parse(await aegis('proposals', 'show', id, '--json')) };
+};
+
+// Summer time begins on the last Sunday of March, and ends on the last Sunday of October.
+const lastSunday = (year, month) => new Date(Date.UTC(year, month, 31 - new Date(Date.UTC(year, month, 31)).getUTCDay()));
+const year = new Date().getUTCFullYear();
+const change = [lastSunday(year, 2), lastSunday(year, 9), lastSunday(year + 1, 2)].find((day) => day - Date.now() > 3 * 86_400_000);
+const [saturday, sunday] = [change - 86_400_000, change].map((day) => new Date(day).toISOString().slice(0, 10));
+const [opensUtc, closesUtc] = change.getUTCMonth() === 2 ? [19, 18] : [18, 19];
+
+const TEXT = `## The plan
+
+We have **4,000 €** for the yard. See [the offers](https://example.org/offers "not binding").
+
+- Trees give shade
+- The roof leaks
+
+3. First this
+7. Then that
+
+> <b hidden>Not</b> free
+
+نحتاج إلى سقف جديد.`;
+
+await page.goto(`${site}/propose`);
+await examine(page, 'propose');
+await field('Title').fill('The **yard**');
+await field('Text').fill(TEXT);
+await field('Share a budget between options').check();
+await field('Options').fill('Trees 1 500\nRoof 3000 €\nBench 12.50');
+await field('Budget').fill('4,000');
+await field('How long can people vote?').selectOption('Until a time that I choose');
+await field('Voting ends').fill(`${sunday}T20:00`);
+await page.getByText('Let only some members decide').click();
+await field(ann.name).check();
+await field('Search by name').fill('عمر');
+await field(yuki.name).waitFor({ state: 'detached' });
+await field(omar.name).check();
+await page.getByText('More settings').click();
+await field('When does voting open?').selectOption('At a time that I choose');
+await field('Voting opens').fill(`${saturday}T20:00`);
+await field('Who sees the answers?').selectOption('Hidden until voting ends');
+await field('How many must vote?').fill('75');
+await check();
+await page.getByRole('link', { name: 'Line 3 of the options, “Bench 12.50”' }).click();
+assert(await field('Options').evaluate((options) => options === document.activeElement));
+await examine(page, 'propose-error');
+await field('Options').fill('Trees 1 500\nRoof 3000 €');
+
+// Neither an expired read pass nor Back loses anything.
+await page.context().clearCookies();
+await check();
+await checked();
+await page.goBack();
+await page.waitForFunction((text) => document.querySelector('#text')?.value === text, TEXT);
+assert(await field(omar.name).isChecked());
+assert.equal(await field('Voting ends').inputValue(), `${sunday}T20:00`);
+await check();
+await checked();
+await examine(page, 'check');
+
+assert.equal(await page.locator('h1').innerText(), 'The **yard**');
+const description = page.locator('.prose');
+assert.equal(await description.getByRole('heading').innerText(), 'The plan');
+assert.equal(await description.getByRole('link').innerText(), 'https://example.org/offers');
+assert.match(await description.innerText(), /"not binding"[^]*<b hidden>Not<\/b> free/);
+assert(await description.locator('p').last().evaluate((paragraph) => paragraph.matches(':dir(rtl)')));
+const settings = await page.locator('#settings').innerText();
+for (const shown of ['4\u202f000 €', ann.name, omar.name, 'Saturday', 'Sunday', 'Hidden until voting ends', '75 %']) {
+  assert(settings.includes(shown), `${shown} is not in ${settings}`);
+}
+
+// The page shows something else than what would be signed.
+for (const selector of ['.prose strong', '[data-setting$=results]', '[data-setting="cost/roof"]']) {
+  const element = page.locator(selector);
+  const shown = await element.textContent();
+  await element.evaluate((changed) => { changed.textContent = '400'; });
+  await press('Schedule voting');
+  await page.getByText('nothing was signed').waitFor();
+  await element.evaluate((changed, text) => {
+    changed.textContent = text;
+    document.querySelector('[data-state=different]').hidden = true;
+  }, shown);
+}
+const yard = await signed('Schedule voting');
+assert.equal(yard.description, TEXT);
+assert.equal(Date.parse(yard.opens_at), Date.parse(`${saturday}T${opensUtc}:00Z`));
+assert.equal(Date.parse(yard.voting_deadline), Date.parse(`${sunday}T${closesUtc}:00Z`));
+assert.deepEqual(yard.electorate, [ann.id, omar.id].sort());
+assert.deepEqual(yard.options, [{ cost: 1500, id: 'trees' }, { cost: 3000, id: 'roof' }]);
+
+// Only the author and the owner can cancel. A copy has the same texts and settings.
+await omar.page.goto(`${site}/${yard.id}/cancel`);
+await omar.page.getByText('You cannot do this now').waitFor();
+await page.getByRole('link', { name: 'Cancel this proposal' }).click();
+await examine(page, 'cancel');
+await press('Cancel and propose a copy');
+await page.getByText(`This is a copy of ${yard.id}`).waitFor();
+await check();
+await checked();
+assert.equal(await page.locator('#settings').innerText(), settings);
+assert.equal(JSON.parse(await aegis('proposals', 'show', yard.id, '--json')).status, 'cancelled');
+
+// The rules refuse a second round. The author corrects that, and publishes a draft.
+await press('Change it');
+await field('For or against').check();
+await field('When does voting open?').selectOption('When I open it');
+await field('How many rounds at most?').fill('2');
+await check();
+await press('Publish the draft');
+await page.getByText('This was not accepted').waitFor();
+await press('Change it');
+await field('How many rounds at most?').fill('');
+await check();
+const { id } = await signed('Publish the draft');
+await page.getByRole('link', { name: 'Open voting' }).click();
+await press('Open voting');
+await page.waitForURL(`${site}/${id}`);
+
+// A browser that translates changes all text that is not marked.
+await omar.page.goto(`${site}/${id}`);
+for (const voter of [page, omar.page]) {
+  await voter.getByLabel('For', { exact: true }).check();
+  const vote = await voter.getByRole('button', { name: 'Vote', exact: true }).elementHandle();
+  await voter.evaluate(() => {
+    const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      if (texts.currentNode.parentElement.translate) texts.currentNode.data = texts.currentNode.data.replace(/\w+/g, 'mot');
+    }
+  });
+  await vote.click();
+  await voter.getByRole('heading', { name: 'Your vote' }).waitFor();
+}
+
+await omar.page.getByRole('link', { name: 'Appeal against this decision' }).click();
+await omar.page.getByLabel('Your grounds').fill('The offers <b>were</b> not sent.');
+await omar.page.reload();
+await examine(omar.page, 'appeal');
+await press('Appeal', omar.page);
+await omar.page.getByText('Approved, under appeal').waitFor();
+assert.match(await omar.page.locator('#appeal').innerText(), /عمر حداد has appealed\s+The offers <b>were<\/b> not sent\.\s+Reviewers decide until/);
+await examine(omar.page, 'under-appeal');
+
+await yuki.page.goto(site);
+await examine(yuki.page, 'home-of-reviewer');
+await yuki.page.locator('section', { hasText: 'Appeals for you to decide' }).getByRole('link').click();
+await yuki.page.getByLabel('The members vote again').check();
+await yuki.page.getByLabel('Your reason').fill('They are sent now.');
+await examine(yuki.page, 'review');
+await press('Decide', yuki.page);
+await yuki.page.waitForURL(`${site}/${id}`);
+await page.goto(`${site}/${id}`);
+assert.match(await page.locator('#appeal').innerText(), /山田 雪 has reviewed the appeal: the members vote a second time[^]*They are sent now/);
+await page.getByRole('button', { name: 'Vote', exact: true }).waitFor();
+await finish();
