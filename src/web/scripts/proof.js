@@ -17,11 +17,8 @@ async function verifyShown(proof) {
   const client = new Client(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
   const { statement, document: text } = decision;
-  // A result shows only some members of the document, and always its title.
-  const shown = Object.entries(text ?? {}).filter(([name]) => (
-    name !== 'options' && document.querySelector(`[data-signed="document.${CSS.escape(name)}"]`)
-  ));
-  const different = differences(document, /** @type {any} */ ({ document: { title: '', ...Object.fromEntries(shown) }, terms: {} }));
+  const { title = '', description = '' } = text ?? {};
+  const different = differences(document, /** @type {any} */ ({ document: { title, description }, terms: {} }));
   if (statement.outcome !== proof.dataset.outcome || different.length) {
     return 'wrong';
   }

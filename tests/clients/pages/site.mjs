@@ -27,7 +27,7 @@ export async function createSpace() {
 
 /** The operator invites somebody. Returns the generated id, and the link. */
 export async function invite(space, name, ...options) {
-  const invited = JSON.parse(await aegis('registrar', 'invite', '--space', space, '--name', name, '--json', ...options));
+  const invited = JSON.parse(await aegis('registrar', 'invite', '--space', space, '--name', name, '--output', 'json', ...options));
   return { id: invited.agent_id, link: invited.link };
 }
 
@@ -43,7 +43,8 @@ export async function addMember(space, name, { role, ...windowOptions } = {}) {
 export async function addAgent(space, name) {
   const local = randomBytes(8).toString('hex');
   const key = `${local}.pem`;
-  const registered = await aegis('agent', 'register', local, '--space', space, '--name', name, '--key', key, '--json');
+  await aegis('keygen', key);
+  const registered = await aegis('agent', 'register', local, '--space', space, '--name', name, '--key', key, '--output', 'json');
   const id = JSON.parse(registered).agent_id;
   const env = { ...process.env, AEGIS_AGENT: id, AEGIS_KEY_FILE: key, AEGIS_SPACE: space };
   return { id, name, run: async (...words) => (await promisify(execFile)(binary, words, { env })).stdout.trim() };
