@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_crypto::claims::AgentType;
+use aegis_files::state::StateError;
 use aegis_ledger::{AgentId, Role};
 use axum::Json;
 use axum::body::Body;
@@ -18,6 +19,7 @@ use tokio::time::timeout;
 use crate::invitees::INVITEES_MAX;
 use crate::inviter::in_background;
 use crate::lists::{BYTES_MAX, ListPlan, MemberList, PlanRules, PlannedRow, RowStep, Understood};
+use crate::mail_desk::MailQueuing;
 use crate::owners::{INVITED_FOR, SpaceManager};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::roster::Roster;
@@ -81,6 +83,8 @@ struct RowCounts {
     invited: usize,
     member: usize,
     removed: usize,
+    /// The people whose invitation goes out by mail.
+    mailed: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
@@ -114,6 +118,8 @@ struct ShownPerson {
     state: RowState,
     agent_id: Option<AgentId>,
     link: Option<String>,
+    /// `None` in a preview, and for a person without an address or a link.
+    mail: Option<MailQueuing>,
 }
 
 fn unreadable(error: impl ToString) -> JoinRefusal {
@@ -241,10 +247,36 @@ impl ListRequest {
         };
         let mut outcome = ListOutcome::new(&plan, &roster, &links, self.is_typed);
         if self.confirm {
+            let queuings = mail_invitations(registrar, manager, &plan, &links).await?;
+            let is_queued = |queuing: &&Option<_>| **queuing == Some(MailQueuing::Queued);
+            outcome.counts.mailed = queuings.iter().filter(is_queued).count();
+            for (person, queuing) in outcome.people.iter_mut().zip(queuings) {
+                person.mail = queuing;
+            }
             outcome.table = Some(in_background(move || plan.table(&links).for_excel()).await);
         }
         Ok(outcome)
     }
+}
+
+/// Queues a mail for each row that has an address and a link. This includes people who were invited before, so that
+/// loading a list again reaches those whom the daily limit has left out.
+async fn mail_invitations(
+    registrar: &RegistrarServer,
+    manager: &SpaceManager,
+    plan: &ListPlan,
+    links: &[Option<(AgentId, String)>],
+) -> Result<Vec<Option<MailQueuing>>, StateError> {
+    let space = registrar.mail.folder.space(Some(manager.space.id.clone()));
+    let mut mails = registrar.mail.first_mails(space)?;
+    let rows = plan.rows.iter().zip(links);
+    let rows = rows.map(|(row, link)| row.person.mail.clone().zip(link.clone()));
+    let rows: Vec<_> = rows.collect();
+    let invite = move |row: Option<(String, (AgentId, String))>| {
+        let queuing = row.map(|(address, (id, link))| mails.invite(&id, &address, &link));
+        queuing.transpose()
+    };
+    in_background(move || rows.into_iter().map(invite).collect()).await
 }
 
 /// Refuses a list whose new people could not all join, or whose names would not fit in the registrar's folder.
@@ -306,6 +338,7 @@ impl ListOutcome {
                 state: RowState::of(row, roster),
                 agent_id: id.or(known),
                 link,
+                mail: None,
             }
         });
         Self {
@@ -322,6 +355,7 @@ impl ListOutcome {
                 invited: count(RowState::Invited),
                 member: count(RowState::Member),
                 removed: count(RowState::Removed),
+                mailed: 0,
             },
             people: people.collect(),
             table: None,

@@ -213,6 +213,7 @@ pub(crate) async fn renew(
         ..Invitation::new(cluster_id, id, invitee.name, invitee.r#type, INVITED_FOR)
     };
     let link = inviter.invite(invitation, Role::Member).await?;
+    registrar.mail.withdraw_invitation(&agent_id)?;
     Ok(Json(NewLink { agent_id, link }))
 }
 
@@ -233,6 +234,7 @@ pub(crate) async fn revoke(
         }
         _ => registrar.inviter().revoke(body.agent_id.clone()).await?,
     }
+    registrar.mail.withdraw_invitation(&body.agent_id)?;
     Ok(Json(body))
 }
 

@@ -1,7 +1,10 @@
 //! The registrar's web pages. They run no scripts, and each page says what to do next.
 
+use aegis_crypto::Digest;
 use aegis_explain::sentence;
 use axum::response::{Html, IntoResponse, Response};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use http::{HeaderName, StatusCode, header};
 
 use crate::login::LoginError;
@@ -12,6 +15,8 @@ pub(crate) const LOG_IN: &str = "<p><a href=\"login\">Log in</a></p>";
 /// A link to log in with another account.
 const LOG_IN_AGAIN: &str = "<p><a href=\"login?again\">Log in with another account</a></p>";
 const START: &str = "<p><a href=\"./\">Back to the start</a></p>";
+const STYLE: &str = "body{font:1.1rem/1.5 system-ui,sans-serif;max-width:40rem;margin:2rem auto;padding:0 1rem}\
+                     h1{line-height:1.2}button{font:inherit;padding:.6rem 1.2rem}pre{overflow-x:auto}";
 
 /// Escapes a text for HTML.
 pub(crate) fn escaped(text: &str) -> String {
@@ -29,19 +34,26 @@ pub(crate) fn escaped(text: &str) -> String {
     escaped
 }
 
-/// Builds a page that browsers do not cache.
 pub(crate) fn page(status: StatusCode, body: &str) -> Response {
+    titled_page(status, "Take part", body)
+}
+
+/// Builds a page that browsers do not cache.
+pub(crate) fn titled_page(status: StatusCode, title: &str, body: &str) -> Response {
     let name = HeaderName::from_static;
+    let style_hash = STANDARD.encode(Digest::of(STYLE));
+    let policy =
+        format!("default-src 'none'; style-src 'sha256-{style_hash}'; frame-ancestors 'none'");
     let headers = [
         (header::CACHE_CONTROL, "no-store"),
         (name("referrer-policy"), "no-referrer"),
         (name("x-content-type-options"), "nosniff"),
-        (name("content-security-policy"), "default-src 'none'"),
+        (name("content-security-policy"), policy.as_str()),
     ];
     let page = format!(
         "<!doctype html>\n<html lang=\"en\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n\
-         <title>Take part</title>\n{body}\n</html>\n"
+         <title>{title}</title>\n<style>{STYLE}</style>\n{body}\n</html>\n"
     );
     (status, headers, Html(page)).into_response()
 }

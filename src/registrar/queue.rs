@@ -12,6 +12,7 @@ use aegis_crypto::{Digest, Kid};
 use aegis_files::secret::{self, SecretError};
 use aegis_files::state::{self, StateError};
 use aegis_ledger::AgentId;
+use aegis_mailing::MailFolder;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
@@ -108,6 +109,10 @@ impl JoinQueue {
     pub fn open(folder: &Path) -> Result<Self, QueueError> {
         fs::create_dir_all(folder).map_err(StateError::at(folder))?;
         Ok(Self(folder.to_owned()))
+    }
+
+    pub(crate) fn mail_folder(&self) -> MailFolder {
+        MailFolder::of_registrar(&self.0)
     }
 
     fn file(&self, kid: &Kid, kind: &str) -> PathBuf {

@@ -1,6 +1,7 @@
 //! The registrar's answers to requests that fail.
 
 use aegis_client::ClientError;
+use aegis_files::state::StateError;
 use aegis_ledger::INVITATION_RULE;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
@@ -67,6 +68,12 @@ impl From<InviteError> for JoinRefusal {
             InviteError::Cluster(error) => error.into(),
             error => refusal(StatusCode::INTERNAL_SERVER_ERROR, "internal", chain(&error)),
         }
+    }
+}
+
+impl From<StateError> for JoinRefusal {
+    fn from(error: StateError) -> Self {
+        QueueError::State(error).into()
     }
 }
 

@@ -20,6 +20,7 @@ use crate::devices::devices;
 use crate::invitation::Invitation;
 use crate::joining::join;
 use crate::login::{LoginError, Logins, presentable};
+use crate::mail_routes::mail_routes;
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
 use crate::pages::{ErrorPage, LOG_IN, escaped, page};
 use crate::queue::{JoinRequest, QueueError};
@@ -50,6 +51,7 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .route("/invitations/renew", post(owners::renew))
         .route("/invitations/revoke", post(owners::revoke))
         .route("/invitations/replace-key", post(owners::replace_key))
+        .merge(mail_routes())
         .fallback(async || ErrorPage::not_found())
         .layer(cors)
         .with_state(registrar)

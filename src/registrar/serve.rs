@@ -8,6 +8,7 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use tokio::net::TcpListener;
 
+use crate::provider::chain;
 use crate::routes::{routes, uploads};
 use crate::server::RegistrarServer;
 
@@ -39,8 +40,11 @@ impl RegistrarServer {
         serve_http: ServeHttp,
         listener: TcpListener,
         stop: impl Future<Output = ()> + Send + 'static,
-        note: impl FnMut(String),
+        note: impl Fn(String),
     ) {
+        if let Err(error) = self.mail.folder.prepare(&self.public_url) {
+            note(format!("members cannot get mail: {}", chain(&error)));
+        }
         let registrar = Arc::new(self);
         let service = HttpService {
             routes: routes(Arc::clone(&registrar)),
@@ -52,7 +56,8 @@ impl RegistrarServer {
         };
         tokio::select! {
             () = serve_http(service) => {}
-            () = registrar.watch_devices(note) => {}
+            () = registrar.watch_devices(&note) => {}
+            () = registrar.watch_addresses(&note) => {}
         }
     }
 }

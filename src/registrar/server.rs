@@ -18,6 +18,7 @@ use tower_http::cors::{AllowOrigin, CorsLayer};
 use crate::invitation::Invitation;
 use crate::inviter::Inviter;
 use crate::login::Logins;
+use crate::mail_desk::MailDesk;
 use crate::messages::ClusterFacts;
 use crate::owners::BusySpaces;
 use crate::queue::JoinQueue;
@@ -36,6 +37,7 @@ pub struct RegistrarServer {
     pub(crate) public_url: String,
     pub(crate) cluster: ClusterFacts,
     pub(crate) logins: Option<Logins>,
+    pub(crate) mail: MailDesk,
     pub(crate) queue: JoinQueue,
     pub(crate) used_statements: UsedStatements,
     pub(crate) busy_spaces: BusySpaces,
@@ -64,6 +66,7 @@ impl RegistrarServer {
             public_url,
             cluster,
             logins: None,
+            mail: MailDesk::new(queue.mail_folder()),
             queue,
             used_statements: UsedStatements::default(),
             busy_spaces: BusySpaces::default(),
@@ -132,7 +135,12 @@ impl RegistrarServer {
 
     /// The page of the cluster on which people join.
     pub(crate) fn join_page(&self) -> Option<String> {
-        let mut page = Url::parse(self.cluster_page()?).ok()?.join("/join").ok()?;
+        self.page_for_registrar("/join")
+    }
+
+    /// The address of a page of the cluster whose script asks this registrar.
+    pub(crate) fn page_for_registrar(&self, path: &str) -> Option<String> {
+        let mut page = Url::parse(self.cluster_page()?).ok()?.join(path).ok()?;
         page.query_pairs_mut()
             .append_pair("registrar", &self.public_url);
         Some(page.into())

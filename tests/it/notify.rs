@@ -1,13 +1,14 @@
 //! `aegis notify` with a real cluster: webhooks get every event in order, no matter which process is killed, and
 //! approvers are told about pending approvals.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
+use aegis_mailing::{MailFolder, MailSubscription};
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, ended};
@@ -466,6 +467,89 @@ async fn people_who_have_not_voted_are_reminded_once() {
     let received = told.received();
     let of = |kind| received.iter().filter(|line| !line[kind].is_null()).count();
     assert_eq!((of("mail"), of("chat")), (0, 1));
+}
+
+const MEMBERS: &str = r#"
+[mail]
+server = "smtp://127.0.0.1:MAIL"
+from = "aegis@example.org"
+[members]
+registrar = "registrar"
+"#;
+
+impl NotifySetup {
+    /// Starts a cluster whose members `a1` to `a<count>` have confirmed their addresses.
+    async fn with_members(count: u32) -> Self {
+        let told = Self::at_level("6", 1, MEMBERS).await;
+        told.cluster.register(1, count).await;
+        let folder = MailFolder::of_registrar(&told.folder.join("registrar"));
+        folder.prepare(PUBLIC_URL).unwrap();
+        let space = folder.space(None);
+        space.set_limit(3 * count).unwrap();
+        for member in (1..=count).map(|number| format!("a{number}")) {
+            let subscription = MailSubscription {
+                confirmed: format!("{member}@example.org").parse().ok(),
+                ..MailSubscription::default()
+            };
+            space.save(&member.parse().unwrap(), &subscription).unwrap();
+        }
+        told
+    }
+
+    /// The members who got a mail with this text, in the order of the mails.
+    fn mailed(&self, text: &str) -> Vec<String> {
+        let recipient = |line: Value| {
+            let mail = line["mail"].as_str().filter(|mail| mail.contains(text))?;
+            Some(mail.split_once("\nTo: ")?.1.split_once('@')?.0.to_owned())
+        };
+        self.received().into_iter().filter_map(recipient).collect()
+    }
+
+    async fn has_mailed(&self, text: &str, member: &str) {
+        eventually(&format!("{member} gets the mail {text:?}"), || async {
+            self.mailed(text).contains(&member.to_owned()).then_some(())
+        })
+        .await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_member_gets_a_mail_twice_if_notify_is_killed() {
+    // This is more than one turn of the notifier. Members get their mails in the order of their ids.
+    let (count, first, last) = (120, "a1", "a99");
+    let mut told = NotifySetup::with_members(count).await;
+    told.cluster.propose(1, "Benches").await;
+    told.has_mailed("A vote is open", first).await;
+    told.notify();
+    told.has_mailed("A vote is open", last).await;
+    let mailed = told.mailed("A vote is open");
+    assert_eq!(mailed.len(), BTreeSet::from_iter(&mailed).len());
+    assert!(mailed.len() + 1 >= count as usize, "{mailed:?}");
+
+    told.notify = None;
+    told.cluster.cli_ok(&["agent", "remove", first]);
+    told.cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
+    told.notify();
+    told.has_mailed("A vote has ended", last).await;
+    assert_eq!(told.mailed("A vote has ended").len() + 1, count as usize);
+    assert_eq!(told.mailed("A vote is open"), mailed);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_electors_whose_vote_is_missing_are_reminded() {
+    let told = NotifySetup::with_members(3).await;
+    let document = json!({
+        "title": "Benches", "description": "", "type": "decision", "content": {}, "open": true, "voting_period_s": 10,
+        "electorate": ["a2", "a3"],
+    });
+    let (status, body) = told.cluster.post(1, "/proposals", &document).await;
+    assert_eq!(status, 201, "{body}");
+    let ballot = told.cluster.ballot(1, "prop_1").await;
+    let (status, body) = told.cluster.post(1, "/votes", &ballot.vote(2, "for")).await;
+    assert_eq!(status, 201, "{body}");
+    told.has_mailed("still missing", "a3").await;
+    assert_eq!(told.mailed("still missing"), ["a3"]);
+    assert_eq!(told.mailed("A vote is open"), ["a2", "a3"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

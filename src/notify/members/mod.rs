@@ -153,6 +153,10 @@ impl MemberNotifier {
                 let name = QueuedName::KeyAdded(agent_id.clone());
                 (name, agent_id, MailPurpose::KeyAdded)
             }
+            Ok(EventDetails::KeyRequested { agent_id, .. }) => {
+                let name = QueuedName::KeyRequested(agent_id.clone());
+                (name, agent_id, MailPurpose::KeyRequested)
+            }
             _ => return Ok(opened(event)),
         };
         queued::warn(&self.folder, &name, member, purpose)?;

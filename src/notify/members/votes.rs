@@ -165,7 +165,7 @@ async fn group_name(client: &Client, id: Option<&SpaceId>) -> Result<Option<Stri
         .await?
         .into_iter()
         .find(|space| space.id == *id);
-    Ok(space.map(|space| space.space.to_string()))
+    Ok(space.map(|space| space.title.unwrap_or_else(|| space.space.to_string())))
 }
 
 /// Asks the cluster just before a mail is sent, since the member may have voted or left a moment ago.

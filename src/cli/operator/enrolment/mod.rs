@@ -2,6 +2,7 @@
 
 mod invite;
 mod join;
+mod mail;
 mod revoke;
 mod serve;
 
@@ -23,6 +24,7 @@ use crate::terminal::table::TextTable;
 use crate::terminal::thumbprint;
 use invite::InviteArgs;
 pub(crate) use join::{JoinArgs, join};
+use mail::MailArgs;
 use revoke::RevokeArgs;
 use serve::EnrolmentServeArgs;
 pub(crate) use serve::note_for_operator;
@@ -44,6 +46,8 @@ pub(crate) enum RegistrarCommand {
         #[arg(long, value_name = "FOLDER", default_value = "registrar")]
         dir: PathBuf,
     },
+    /// Turn mail to the members of a space on or off, or show its state
+    Mail(MailArgs),
     /// List pending requests to join
     Pending {
         /// The folder in which the registrar keeps requests to join
@@ -98,6 +102,7 @@ pub(crate) async fn run(
         RegistrarCommand::Invite(args) => args.run(context).await,
         RegistrarCommand::Revoke(args) => args.run(context).await,
         RegistrarCommand::Invited { dir } => invite::invited(context, dir).await,
+        RegistrarCommand::Mail(args) => args.run(context).await,
         RegistrarCommand::Pending { dir } => pending(context, dir),
         RegistrarCommand::Approve { kid, dir, key, id } => {
             let queue = JoinQueue::open(dir)?;

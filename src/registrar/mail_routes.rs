@@ -1,0 +1,184 @@
+//! The routes with which members enter and confirm addresses, and with which anybody unsubscribes.
+//!
+//! `GET` changes nothing, since mail servers open the links in a mail to scan them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_mailing::{ALLOW_PATH, CONFIRM_PATH, MailAddress, UNSUBSCRIBE_PATH};
+use axum::extract::{Path, State};
+use axum::response::{Redirect, Response};
+use axum::routing::{get, post};
+use axum::{Json, Router};
+use http::StatusCode;
+use serde::{Deserialize, Serialize};
+
+use crate::invitation::Invitation;
+use crate::mail_desk::{MailError, MailQueuing};
+use crate::pages::{ErrorPage, escaped, titled_page};
+use crate::provider::chain;
+use crate::refusal::{JoinRefusal, refusal};
+use crate::server::RegistrarServer;
+use crate::signed::Signed;
+
+pub(crate) fn mail_routes() -> Router<Arc<RegistrarServer>> {
+    Router::new()
+        .route("/mail", post(settings))
+        .route(CONFIRM_PATH, get(to_mail_page).post(confirm))
+        .route(UNSUBSCRIBE_PATH, get(ask_to_unsubscribe).post(unsubscribe))
+        .route(ALLOW_PATH, post(allow))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct MailRequest {
+    command: MailCommand,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum MailCommand {
+    Show,
+    /// Enters this address.
+    Enter(String),
+    /// Chooses and confirms the address in this token.
+    Confirm(String),
+    Remove,
+}
+
+#[derive(Serialize)]
+struct MailSettings {
+    /// Whether the operator has enabled mail for the member's space.
+    enabled: bool,
+    address: Option<MailAddress>,
+    pending: Option<MailAddress>,
+    /// What has become of the confirmation, after an address was entered.
+    mail: Option<MailQueuing>,
+}
+
+async fn settings(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Signed { member, body }: Signed<MailRequest>,
+) -> Result<Json<MailSettings>, JoinRefusal> {
+    let (desk, member) = (&registrar.mail, &member.agent_id);
+    let now = Invitation::until(Duration::ZERO);
+    let mut mail = None;
+    match body.command {
+        MailCommand::Show => {}
+        MailCommand::Enter(address) => mail = desk.enter(member, &address, now)?,
+        MailCommand::Confirm(token) => drop(desk.confirm(&token, Some(member), now)?),
+        MailCommand::Remove => desk.remove(member)?,
+    }
+    let space = desk.folder.space_of(member);
+    let subscription = space.subscription(member)?;
+    Ok(Json(MailSettings {
+        enabled: space.limit()? > 0,
+        address: subscription.confirmed,
+        pending: subscription.pending,
+        mail,
+    }))
+}
+
+/// Sends a browser to the cluster's page, which has the member's key. The browser keeps the token after the `#`.
+async fn to_mail_page(
+    State(registrar): State<Arc<RegistrarServer>>,
+) -> Result<Redirect, ErrorPage> {
+    let page = registrar.page_for_registrar("/mail");
+    Ok(Redirect::to(&page.ok_or_else(ErrorPage::not_found)?))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct MailConfirmation {
+    token: String,
+}
+
+/// Confirms an address in a browser without a key, such as that of a mail program.
+async fn confirm(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Json(body): Json<MailConfirmation>,
+) -> Result<StatusCode, JoinRefusal> {
+    let now = Invitation::until(Duration::ZERO);
+    registrar.mail.confirm(&body.token, None, now)?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+fn mail_page(heading: &str, body: &str) -> Response {
+    let body = format!("<main>\n<h1>{heading}</h1>\n{body}\n</main>");
+    titled_page(StatusCode::OK, heading, &body)
+}
+
+/// The form that ends the block of a mailbox. Its address is relative, since a proxy may add a prefix to all paths.
+fn allow_form(token: &str) -> String {
+    let action = escaped(&ALLOW_PATH.replace("{token}", token));
+    format!(
+        "<form method=\"post\" action=\"../..{action}\">\n\
+         <p>This address gets no further invitation or request to confirm it, unless you allow that.</p>\n\
+         <p><button>Allow mail again</button></p>\n</form>"
+    )
+}
+
+async fn ask_to_unsubscribe(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Path(token): Path<String>,
+) -> Result<Response, ErrorPage> {
+    let (_, mailbox) = registrar.mail.subscriber(&token)?;
+    let is_blocked = registrar.mail.folder.is_blocked(mailbox);
+    let allow = is_blocked
+        .map_err(MailError::from)?
+        .then(|| allow_form(&token));
+    let question = "<form method=\"post\">\n\
+                    <p>You will get no more mail about votes, and no warning if somebody asks for a key in your name. \
+                    You can still vote.</p>\n<p><button>Unsubscribe</button></p>\n</form>\n";
+    let body = question.to_owned() + &allow.unwrap_or_default();
+    Ok(mail_page("Stop these mails?", &body))
+}
+
+/// Answers the form, and also the requests of mail providers (RFC 8058).
+async fn unsubscribe(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Path(token): Path<String>,
+) -> Result<Response, ErrorPage> {
+    let (member, mailbox) = registrar.mail.subscriber(&token)?;
+    registrar.mail.unsubscribe(&member, mailbox)?;
+    Ok(mail_page("You are unsubscribed", &allow_form(&token)))
+}
+
+async fn allow(
+    State(registrar): State<Arc<RegistrarServer>>,
+    Path(token): Path<String>,
+) -> Result<Response, ErrorPage> {
+    let (_, mailbox) = registrar.mail.subscriber(&token)?;
+    let unblocked = registrar.mail.folder.unblock(mailbox);
+    unblocked.map_err(MailError::from)?;
+    let page = escaped(&registrar.page_for_registrar("/mail").unwrap_or_default());
+    let body =
+        format!("<p>To get mail about votes, <a href=\"{page}\">enter your address</a> again.</p>");
+    Ok(mail_page("Mail is allowed again", &body))
+}
+
+impl MailError {
+    const fn status_and_code(&self) -> (StatusCode, &'static str) {
+        match self {
+            Self::Off => (StatusCode::CONFLICT, "mail_off"),
+            Self::Address(_) => (StatusCode::BAD_REQUEST, "invalid_address"),
+            Self::TooMany | Self::LimitReached => (StatusCode::TOO_MANY_REQUESTS, "limit_reached"),
+            Self::Link => (StatusCode::FORBIDDEN, "invalid_link"),
+            Self::NotEntered => (StatusCode::FORBIDDEN, "not_entered"),
+            Self::State(_) => (StatusCode::INTERNAL_SERVER_ERROR, "internal"),
+        }
+    }
+}
+
+impl From<MailError> for JoinRefusal {
+    fn from(error: MailError) -> Self {
+        let (status, code) = error.status_and_code();
+        refusal(status, code, chain(&error))
+    }
+}
+
+impl From<MailError> for ErrorPage {
+    fn from(error: MailError) -> Self {
+        Self::new(error.status_and_code().0, chain(&error), "")
+    }
+}
