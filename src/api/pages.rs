@@ -1,15 +1,16 @@
 //! Serves the pages that people open in a browser. They read the node's own routes, like GraphQL and MCP.
 
+mod host_names;
 mod progress;
 mod session;
 
 use std::sync::Arc;
 
 use aegis_answers::{Raw, Target};
-use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage};
+use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile};
 use axum::body::Body;
 use axum::extract::Request;
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Response};
 use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -49,6 +50,11 @@ impl Pages {
     /// Answers a request outside of the API's base paths.
     pub(crate) async fn answer(self: Arc<Self>, request: Request) -> Response {
         let (mut head, body) = request.into_parts();
+        match host_names::redirect(&self.edge, &head).await {
+            Ok(None) => {}
+            Ok(Some(redirect)) => return respond(redirect),
+            Err(problem) => return problem_response(&problem),
+        }
         let path = head.uri.path().trim_start_matches('/').to_owned();
         let form = match (&head.method, path.as_str()) {
             (&Method::GET | &Method::HEAD, _) => None,
@@ -90,6 +96,12 @@ impl Pages {
             routes: self.routes.clone(),
             head,
         };
+        if let Some(logo) = LogoFile::at(&api, &path).await {
+            return logo.map_or_else(
+                |error| problem_response(&problem_of(error)),
+                |logo| (logo.headers(), logo.bytes).into_response(),
+            );
+        }
         let asked = BrowserRequest {
             path: &path,
             query: api.head.uri.query().unwrap_or_default(),

@@ -7,7 +7,7 @@ use axum::extract::Request;
 use axum::middleware::from_fn;
 use axum::routing::{any, post};
 use axum::{Extension, Router};
-use http::{HeaderValue, Uri};
+use http::HeaderValue;
 use tokio::net::TcpListener;
 use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, Any, CorsLayer};
 
@@ -63,13 +63,7 @@ impl Edge {
     /// The routes of GraphQL and of the tools for language models. Both use the operations of the REST API.
     fn other_interfaces(&self, routes: InternalRoutes) -> Router {
         let (limits, memory) = (self.settings.http, self.body_memory.clone());
-        let url: Option<Uri> = self
-            .settings
-            .public_url
-            .as_ref()
-            .and_then(|url| url.parse().ok());
-        let public_host = url.and_then(|url| url.host().map(str::to_lowercase));
-        let public_host: Option<Arc<str>> = public_host.map(Arc::from);
+        let public_host: Option<Arc<str>> = self.settings.public_host().map(Arc::from);
         let receive = from_fn(move |request: Request, next| {
             let (memory, public_host) = (memory.clone(), public_host.clone());
             async move {

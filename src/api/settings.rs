@@ -53,6 +53,12 @@ impl ApiSettings {
             events: EventLimits::default(),
         }
     }
+
+    /// The host of the public URL, in lower case.
+    pub(crate) fn public_host(&self) -> Option<String> {
+        let url: http::Uri = self.public_url.as_ref()?.parse().ok()?;
+        url.host().map(str::to_lowercase)
+    }
 }
 
 /// The TLS settings for connections of clients.

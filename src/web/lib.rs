@@ -8,6 +8,7 @@
 mod act_form;
 mod api;
 mod chart;
+mod look;
 mod moment;
 mod numbers;
 mod page;
@@ -19,6 +20,7 @@ mod scripts;
 mod spreadsheet;
 
 pub use api::{Api, ApiError, RecountVerdict};
+pub use look::LogoFile;
 pub use page::HtmlPage;
 pub use pages::{SignedForm, progress, refused, respond};
 pub use request::BrowserRequest;

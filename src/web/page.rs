@@ -1,7 +1,7 @@
 //! Assembles a page: the template's HTML, the style, and one script.
 //!
 //! Style and script are part of the page, and its content security policy names them by their SHA-256. So a page needs
-//! no other file, and nothing else can run in it, whatever users have written.
+//! no other file than its logo, and nothing else can run in it, whatever users have written.
 
 use std::sync::LazyLock;
 
@@ -10,6 +10,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_ledger::Level;
 use askama::Template;
 
+use crate::look::PageLook;
 use crate::people::SignedInMember;
 use crate::request::BrowserRequest;
 use crate::scripts::{Script, hash};
@@ -17,6 +18,8 @@ use crate::scripts::{Script, hash};
 /// The places in a template's HTML for the style and the script. Texts of users cannot contain them, since templates
 /// escape `<`.
 const STYLE_PLACE: &str = "<style></style>";
+/// The beginning of the style element with the colour of a look.
+const LOOK_STYLE: &str = "<style data-look>";
 const SCRIPT_PLACE: &str = "<script type=\"module\"></script>";
 
 /// The style sheet without comments and indentation.
@@ -49,14 +52,17 @@ pub struct HtmlPage {
 /// The parts of a page that are the same everywhere.
 #[derive(Clone, Debug)]
 pub(crate) struct Shell {
-    /// The cluster's name.
+    /// The cluster's title, or else its name.
     pub(crate) cluster: String,
+    pub(crate) look: PageLook,
     /// The number of the node that serves the page. `None` if the reader may not see the cluster's status.
     pub(crate) node: Option<NodeNumber>,
     /// Whether a committee certifies decisions.
     pub(crate) has_committee: bool,
     /// Whether the cluster's level allows to erase texts.
     pub(crate) erases_texts: bool,
+    /// Whether the cluster's level allows looks.
+    pub(crate) has_looks: bool,
     /// The agent that reads, if it is known.
     pub(crate) reader: Option<String>,
     /// The name, role and space of the reader.
@@ -84,14 +90,16 @@ impl Shell {
         request: &BrowserRequest<'_>,
         place: MenuPlace,
     ) -> Self {
+        let level = status.and_then(|status| status.level.as_ref());
+        let has_level = |least: Level| level.is_some_and(|level| level.number >= least.number());
         Self {
             cluster: status
                 .map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
             node: status.map(|status| status.node_id),
             has_committee: status.is_some_and(|status| status.committee.is_some()),
-            erases_texts: status
-                .and_then(|status| status.level.as_ref())
-                .is_some_and(|level| level.number >= Level::Four.number()),
+            look: PageLook::default(),
+            erases_texts: has_level(Level::Four),
+            has_looks: has_level(Level::Six),
             reader: request.reader.map(str::to_owned),
             member: None,
             signs: request.signs,
@@ -123,6 +131,12 @@ impl HtmlPage {
             .render()
             .expect("templates only write to memory, and all their values can be shown");
         let script = script.module();
+        let look = html
+            .split_once(LOOK_STYLE)
+            .and_then(|(_, rest)| rest.split_once("</style>"));
+        let look = look.map_or_else(String::new, |(style, _)| {
+            format!(" 'sha256-{}'", hash(style))
+        });
         let html = visible(&html)
             .replacen(STYLE_PLACE, &format!("<style>{}</style>", *STYLE), 1)
             .replacen(
@@ -132,7 +146,7 @@ impl HtmlPage {
             );
         let connects = connects.map_or_else(String::new, |origin| format!(" {origin}"));
         let policy = format!(
-            "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'; connect-src 'self'{connects}; \
+            "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'{look}; connect-src 'self'{connects}; \
              img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'; \
              require-trusted-types-for 'script'; trusted-types 'none'",
             script.hash, *STYLE_HASH

@@ -32,5 +32,8 @@ pub(crate) fn link(page: &str, parameters: &[(&str, Option<&str>)]) -> String {
             .iter()
             .filter_map(|(name, value)| Some((*name, (*value)?))),
     );
-    format!("{page}?{}", query.finish())
+    match query.finish() {
+        query if query.is_empty() => page.to_owned(),
+        query => format!("{page}?{query}"),
+    }
 }

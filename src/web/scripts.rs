@@ -1,6 +1,6 @@
 //! The scripts of the pages.
 //!
-//! They are ES modules in `scripts/` and `clients/js`, which a type checker can read. Since a page loads no other file,
+//! They are ES modules in `scripts/` and `clients/js`, which a type checker can read. Since a page loads no script file,
 //! the modules that it needs are joined to one here: imports and comments are left out, and so is the word `export`.
 //! All modules share one scope then, so their top-level names must differ. A module whose functions a page never calls can
 //! be left out, like `verifying.js` where nothing is verified. Tests run each script in a browser.
@@ -34,6 +34,8 @@ pub(crate) enum Script {
     Stepping,
     /// Signs and sends governance commands.
     Acting,
+    /// Signs the look of a space, and scales its logo down.
+    Look,
     /// Searches for people while their names are typed.
     Picking,
 }
@@ -134,6 +136,14 @@ impl Script {
                 "scripts/acting.js"
             ])
         });
+        static LOOK: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "../../clients/js/client.js",
+                "scripts/sending.js",
+                "scripts/acting.js",
+                "scripts/look.js"
+            ])
+        });
         static PICKING: LazyLock<Module> = LazyLock::new(|| join(&sources!["scripts/picker.js"]));
         match self {
             Self::Reading => &READING,
@@ -146,6 +156,7 @@ impl Script {
             Self::Proposing => &PROPOSING,
             Self::Stepping => &STEPPING,
             Self::Acting => &ACTING,
+            Self::Look => &LOOK,
             Self::Picking => &PICKING,
         }
     }
@@ -224,6 +235,7 @@ mod tests {
             Script::Proposing,
             Script::Stepping,
             Script::Acting,
+            Script::Look,
             Script::Picking,
         ] {
             let module = script.module();

@@ -216,6 +216,7 @@ journeys! {
     members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",
     members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
+    an_owner_gives_a_space_its_own_look: "look.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

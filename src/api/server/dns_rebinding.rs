@@ -18,15 +18,20 @@ pub(crate) fn may_be_dns_rebinding(head: &Parts, public: Option<&str>) -> bool {
     if !source.is_some_and(|source| source.client.to_canonical().is_loopback()) {
         return false;
     }
-    let host_header = head.headers.get(HOST).and_then(|host| host.to_str().ok());
-    let host_header = host_header.and_then(|host| host.parse::<Authority>().ok());
-    // Over HTTP/2, the host is part of the request's URI.
-    let Some(authority) = host_header.as_ref().or_else(|| head.uri.authority()) else {
+    let Some(host) = host_of(head) else {
         return false;
     };
-    let host = authority.host().to_lowercase();
     let is_address = host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
     !is_address && host != "localhost" && Some(host.as_str()) != public
+}
+
+/// The host that a request names, in lower case and without the port.
+pub(crate) fn host_of(head: &Parts) -> Option<String> {
+    let header = head.headers.get(HOST).and_then(|host| host.to_str().ok());
+    let header = header.and_then(|host| host.parse::<Authority>().ok());
+    // Over HTTP/2, the host is part of the request's URI.
+    let authority = header.as_ref().or_else(|| head.uri.authority())?;
+    Some(authority.host().to_lowercase())
 }
 
 #[cfg(test)]

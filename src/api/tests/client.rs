@@ -42,6 +42,12 @@ impl TestRequest {
         self
     }
 
+    pub fn host(mut self, host: &str) -> Self {
+        let headers = self.request.headers_mut().unwrap();
+        headers.insert("host", host.parse().unwrap());
+        self
+    }
+
     pub fn token(self, token: &str) -> Self {
         self.header("authorization", &format!("Bearer {token}"))
     }

@@ -22,6 +22,7 @@ mod graphql;
 mod hostile;
 mod input;
 mod limits;
+mod looks;
 mod nested;
 mod node;
 mod observed;

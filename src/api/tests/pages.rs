@@ -35,7 +35,7 @@ async fn sign_in(world: &ApiWorld, key: u32, agent: &str, changes: Value) -> Ser
 }
 
 /// The cookie with which a member reads.
-async fn cookie(world: &ApiWorld, key: u32, agent: &str) -> String {
+pub async fn cookie(world: &ApiWorld, key: u32, agent: &str) -> String {
     let answer = sign_in(world, key, agent, json!({})).await;
     assert_eq!(answer.status, 204, "{answer:?}");
     let cookie = answer.header("set-cookie");
@@ -45,7 +45,7 @@ async fn cookie(world: &ApiWorld, key: u32, agent: &str) -> String {
     cookie.split(';').next().unwrap().to_owned()
 }
 
-async fn page(world: &ApiWorld, path: &str, cookie: &str) -> (u16, String) {
+pub async fn page(world: &ApiWorld, path: &str, cookie: &str) -> (u16, String) {
     let request = world
         .get(&format!("/{path}"))
         .header("cookie", cookie)

@@ -19,7 +19,7 @@ use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::{Act, AgentId, Ordered};
-use aegis_web::{BrowserRequest, HtmlPage, SignedForm};
+use aegis_web::{ApiError, BrowserRequest, HtmlPage, LogoFile, SignedForm};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
@@ -118,6 +118,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), 
 /// The answer to a request that is not from the browser that opened the link.
 fn refuse(why: &'static str) -> Response {
     (StatusCode::FORBIDDEN, why).into_response()
+}
+
+fn failed(error: ApiError) -> Response {
+    let status = StatusCode::from_u16(error.status).unwrap_or(StatusCode::BAD_GATEWAY);
+    (status, error.detail).into_response()
 }
 
 fn respond(page: HtmlPage) -> Response {
@@ -229,6 +234,9 @@ impl UiServer {
     }
 
     async fn read(&self, path: &str, query: &str) -> Response {
+        if let Some(logo) = LogoFile::at(&self.nodes, path.trim_start_matches('/')).await {
+            return logo.map_or_else(failed, |logo| (logo.headers(), logo.bytes).into_response());
+        }
         let Some((id, "progress")) = path.trim_start_matches('/').split_once('/') else {
             return self.show(path, query, None).await;
         };
@@ -240,11 +248,7 @@ impl UiServer {
             match aegis_web::progress(&self.nodes, id).await {
                 Ok((version, _)) if version == seen && tokio::time::Instant::now() < deadline => {}
                 Ok((_, page)) => return respond(page),
-                Err(error) => {
-                    let status = StatusCode::from_u16(error.status);
-                    let status = status.unwrap_or(StatusCode::BAD_GATEWAY);
-                    return (status, error.detail).into_response();
-                }
+                Err(error) => return failed(error),
             }
         }
     }
@@ -305,6 +309,7 @@ impl UiServer {
         let name = name.as_ref().and_then(Value::as_str).unwrap_or_default();
         let page = match members.get("agent").and_then(Value::as_str) {
             Some(agent) => format!("/members/{agent}"),
+            None if members.contains_key("space") => "/look?saved".to_owned(),
             None => "/members".to_owned(),
         };
         if name == "remove_agent" {

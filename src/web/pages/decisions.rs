@@ -1,12 +1,13 @@
 //! The list of proposals and decisions.
 
-use aegis_answers::proposals;
+use aegis_answers::{proposals, spaces};
+use aegis_ledger::DEFAULT_SPACE;
 use askama::Template;
 
 use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, Shell};
+use crate::page::{HtmlPage, MenuPlace, Shell};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 
@@ -18,7 +19,7 @@ const SHOWN: usize = 30;
 struct DecisionsPage {
     shell: Shell,
     /// The address and name of each filter, and whether it is in use.
-    filters: [(&'static str, &'static str, bool); 2],
+    filters: [(String, &'static str, bool); 2],
     proposals: Vec<ProposalRow>,
     /// The text in the search box.
     query: &'static str,
@@ -28,21 +29,38 @@ struct DecisionsPage {
 
 pub(super) async fn page(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
+    shell.place = MenuPlace::Decisions;
+    let space = request.parameter("space");
+    if let Some(name) = space.as_ref().filter(|name| *name != DEFAULT_SPACE) {
+        let space = read(api, spaces::READ.of(name)).await?;
+        shell.visit(api, Some(&space.id)).await?;
+    }
+    let address = |only_open: bool, cursor: Option<&str>| {
+        let show = only_open.then_some("open");
+        link(
+            "/decisions",
+            &[
+                ("space", space.as_deref()),
+                ("show", show),
+                ("cursor", cursor),
+            ],
+        )
+    };
     let only_open = request.parameter("show").as_deref() == Some("open");
     let list = proposals::LIST.target().with("limit", SHOWN);
     let list = list.with_some("status", only_open.then_some("active"));
+    let list = list.with_some("space", space.as_ref());
     let found = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
-    let next = found.next_cursor.map(|cursor| {
-        let show = only_open.then_some("open");
-        link("/decisions", &[("show", show), ("cursor", Some(&cursor))])
-    });
+    let next = found
+        .next_cursor
+        .map(|cursor| address(only_open, Some(&cursor)));
     let page = DecisionsPage {
         filters: [
-            ("/decisions", "All", !only_open),
-            ("/decisions?show=open", "Open", only_open),
+            (address(false, None), "All", !only_open),
+            (address(true, None), "Open", only_open),
         ],
         proposals: ProposalRow::read_all(api, found.proposals).await?,
         live: Live::every(SELDOM),

@@ -12,6 +12,7 @@ mod follow_up;
 mod home;
 mod joining;
 mod live;
+mod look;
 mod markdown;
 mod members;
 mod minutes;
@@ -52,6 +53,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
             MenuPlace::Decisions
         }
         _ if members::serves(request.path) => MenuPlace::Members,
+        ("look", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
@@ -71,13 +73,21 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         Err(error) => return Some(fail(Shell::new(None, &request, place), &error)),
     };
     let mut shell = Shell::new(status.as_ref(), &request, place);
-    match SignedInMember::read(api, request.reader).await {
-        Ok(member) => shell.member = member,
-        Err(error) => return Some(fail(shell, &error)),
+    if let Err(error) = recognise_reader(api, &mut shell).await {
+        return Some(fail(shell, &error));
     }
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
+        // The host name of a public space leads here. Its members get their own page.
+        (MenuPlace::ForYou, ..)
+            if request
+                .parameter("space")
+                .is_some_and(|it| it != shell.space_name()) =>
+        {
+            decisions::page(api, shell.clone(), &request).await
+        }
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
+        (MenuPlace::Members, "look", _) => look::page(api, shell.clone(), &request).await,
         (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "join", _) => Ok(joining::join(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "propose", _) => proposing::page(api, shell.clone(), &request).await,
@@ -104,6 +114,13 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     Some(page.unwrap_or_else(|error| fail(shell, &error)))
 }
 
+/// Adds the reader to a page, with the look of the reader's space.
+async fn recognise_reader(api: &dyn Api, shell: &mut Shell) -> Result<(), ApiError> {
+    shell.member = SignedInMember::read(api, shell.reader.as_deref()).await?;
+    let space = shell.space().map(|space| space.id.clone());
+    shell.read_look(api, space.as_ref()).await
+}
+
 /// Renders the page for something that the cluster or the server has refused to do.
 pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, reason: &str) -> HtmlPage {
     let status = read(api, node::STATUS.target()).await.ok();
@@ -124,8 +141,9 @@ fn is_proposal(id: &str) -> bool {
 }
 
 /// The page of an approval, of an open proposal, or of a result.
-async fn about_proposal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
+async fn about_proposal(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
+    shell.visit(api, proposal.core.space.as_ref()).await?;
     if proposal.r#type == ProposalType::Approval {
         return approval::page(api, shell, proposal).await;
     }

@@ -167,11 +167,12 @@ struct VoterListPage {
 /// A page of the whole list of votes, or of those who have not voted.
 pub(super) async fn page(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     id: &str,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
+    shell.visit(api, proposal.core.space.as_ref()).await?;
     let mut voters = Voters::empty(&proposal);
     let cursor = request.parameter("cursor");
     let next = match request.path.ends_with("/votes") {

@@ -34,7 +34,8 @@ export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {})
     if (/Content Security Policy|Trusted/.test(message.text())) faults.push(message.text());
   });
   page.on('request', (request) => {
-    if (!['document', 'fetch', 'xhr'].includes(request.resourceType())) faults.push(`a page loads ${request.url()}`);
+    const isLogo = request.resourceType() === 'image' && /^[^/]+\/\/[^/]+\/logo\/[0-9a-f]{64}$/.test(request.url());
+    if (!isLogo && !['document', 'fetch', 'xhr'].includes(request.resourceType())) faults.push(`a page loads ${request.url()}`);
     if (request.url().includes('eyJ')) faults.push(`a URL contains a token or a signature: ${request.url()}`);
   });
   page.on('response', async (response) => {
