@@ -226,6 +226,7 @@ impl ListRequest {
         let rules = PlanRules {
             space: Some(space.id.clone()),
             adds_keys: false,
+            allows_ids: false,
             allows_weights: manager.agent.has_role(Role::Owner),
         };
         let plan = in_background(move || self.list.plan(&known, &rules)).await;

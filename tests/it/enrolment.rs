@@ -174,6 +174,46 @@ fn an_invitation_works_only_once_even_after_a_restart() {
 }
 
 #[test]
+fn a_list_invites_everybody_once() {
+    let place = EnrolmentSetup::new();
+    let _registrar = place.registrar(&[]);
+    let save = |text: &[u8]| fs::write(place.folder.path().join("list.csv"), text).unwrap();
+    let invite = ["registrar", "invite", "--file", "list.csv"];
+    let with = |option: &'static [&str]| [&invite[..], option].concat();
+    let rows = |table: &str| -> Vec<Vec<String>> {
+        let cells = |line: &str| line.split(',').map(str::to_owned).collect();
+        table.lines().skip(1).map(cells).collect()
+    };
+    let list = b"Our house\nVorname;Name;Gewicht\nJ\xfcrgen;M\xfcller;3\nAnn;Lee;1\n";
+    save(&[&list[..], b";;2\n"].concat());
+    place.refused(&invite, "line 5: the name is missing");
+    place.ok(&with(&["--skip-refused", "--dry-run"]));
+    assert_eq!(place.ok(&["-o", "json", "registrar", "invited"]), "[]");
+
+    save(list);
+    let table = place.ok(&invite);
+    let start = "name,id,link,Vorname,Name,Gewicht\nJürgen Müller,";
+    assert!(table.starts_with(start), "{table}");
+    let first = rows(&table);
+    let id = place.join_and_vote(&first[0][2], "first.pem");
+    let agent = place.ok(&["-o", "json", "agent", "show", &id]);
+    assert!(agent.contains(r#""weight":3"#), "{agent}");
+
+    assert_eq!(place.ok(&with(&["--out", "links.csv"])), "");
+    let table = secret::read(&place.folder.path().join("links.csv")).unwrap();
+    assert!(table.starts_with("\u{feff}name,id,link,"));
+    assert_eq!(rows(&table), first[1..]);
+    place.refused(&with(&["--out", "links.csv"]), "exists already");
+
+    save(format!("name,id\nNew Person,{id}\n").as_bytes());
+    place.refused(&with(&["--add-keys"]), "belongs to \"Jürgen Müller\"");
+    save(format!("name,id\nJürgen Müller,{id}\n").as_bytes());
+    assert_eq!(place.ok(&invite), "name,id,link");
+    let added = rows(&place.ok(&with(&["--add-keys"])));
+    assert_eq!(place.join_and_vote(&added[0][2], "second.pem"), id);
+}
+
+#[test]
 fn people_without_an_invitation_wait_for_an_operator() {
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&[]);

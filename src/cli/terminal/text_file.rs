@@ -11,10 +11,26 @@ use crate::terminal::failure::{Exit, Failure};
 
 /// Reads a text of at most `bytes_max` bytes from a file, or from standard input if the path is `-`.
 pub(crate) fn read(path: &Path, bytes_max: usize) -> Result<String, Failure> {
-    let shown = match path == Path::new("-") {
+    decode(&read_bytes(path, bytes_max)?).map_err(|place| {
+        let shown = name_of(path);
+        Failure::say(
+            Exit::Failed,
+            format_args!("line {place} of {shown} is not valid UTF-8; save the text as UTF-8"),
+        )
+    })
+}
+
+/// Names a file in a message.
+pub(crate) fn name_of(path: &Path) -> String {
+    match path == Path::new("-") {
         true => "standard input".to_owned(),
         false => path.display().to_string(),
-    };
+    }
+}
+
+/// Reads a file like [`read`], without decoding it.
+pub(crate) fn read_bytes(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Failure> {
+    let shown = name_of(path);
     let mut bytes = Vec::new();
     // One byte more than allowed is enough to see that the text is too long.
     let read_max = u64::try_from(bytes_max)
@@ -43,12 +59,7 @@ pub(crate) fn read(path: &Path, bytes_max: usize) -> Result<String, Failure> {
     if bytes.trim_ascii().is_empty() {
         return Err(Failure::say(Exit::Failed, format_args!("{shown} is empty")));
     }
-    decode(&bytes).map_err(|place| {
-        Failure::say(
-            Exit::Failed,
-            format_args!("line {place} of {shown} is not valid UTF-8; save the text as UTF-8"),
-        )
-    })
+    Ok(bytes)
 }
 
 /// Creates the failure for a text that is not the expected JSON, with advice on common mistakes.

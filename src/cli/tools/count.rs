@@ -19,7 +19,7 @@ const ONE_PPB: u128 = 1_000_000_000;
 
 #[derive(Debug, Args)]
 pub(crate) struct CountArgs {
-    /// The election file: PrefLib (.soc, .soi, .toc, .toi, .cat), .blt, ABIF, or a table (.csv) with a column for each
+    /// The election file: PrefLib (.soc, .soi, .toc, .toi, .cat), .blt, ABIF, or a table (.csv, .xlsx) with a column for each
     /// candidate or for each choice
     file: PathBuf,
     /// How to count the ballots

@@ -43,6 +43,8 @@ pub struct PlanRules {
     pub space: Option<SpaceId>,
     /// Whether a row with a member's id and name gives this member another key.
     pub adds_keys: bool,
+    /// Whether new people get the ids in the list. Otherwise ids only serve to find known people.
+    pub allows_ids: bool,
     pub allows_weights: bool,
 }
 
@@ -125,6 +127,9 @@ impl MemberList {
     /// Decides what happens for each row. Known people of other spaces are ignored.
     #[must_use]
     pub fn plan(mut self, known: &[KnownPerson], rules: &PlanRules) -> ListPlan {
+        if !rules.allows_ids {
+            self.ignore_new_ids(known, rules.space.as_ref());
+        }
         let mut matcher = RowMatcher::new(&self.people, known, rules);
         matcher.match_ids(rules);
         matcher.match_names();
@@ -159,6 +164,16 @@ impl MemberList {
             rows,
             refused: self.refused,
             columns: self.columns,
+        }
+    }
+
+    fn ignore_new_ids(&mut self, known: &[KnownPerson], space: Option<&SpaceId>) {
+        let known: HashSet<_> = known.iter().map(|person| &person.id).collect();
+        let is_new = |id: &mut AgentId| in_space(id, space).is_none_or(|id| !known.contains(&id));
+        let ids = self.people.iter_mut().map(|person| &mut person.id);
+        if ids.filter_map(|id| id.take_if(is_new)).count() > 0 {
+            let note = "New people get generated ids, not those in the list.";
+            self.understood.notes.push(note.to_owned());
         }
     }
 }

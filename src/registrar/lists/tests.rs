@@ -8,6 +8,7 @@ const SPACE: &str = "9f2c01d4e8a7b365";
 const RULES: PlanRules = PlanRules {
     space: None,
     adds_keys: false,
+    allows_ids: true,
     allows_weights: true,
 };
 
@@ -279,6 +280,19 @@ fn ids_and_known_people_belong_to_the_space() {
         steps(&plan_with(text, &known, &rules)),
         format!("Invite {SPACE}.ann, Invite {SPACE}.ben, refused 4, refused 5")
     );
+}
+
+#[test]
+fn people_are_recognised_by_name_if_their_ids_were_not_used() {
+    let rules = PlanRules {
+        allows_ids: false,
+        ..RULES
+    };
+    let text = "name,id\nAnn,17\nAnn,18\n";
+    let first = plan_with(text, &[], &rules);
+    assert_eq!(steps(&first), "Invite -, Invite -");
+    let again = plan_with(text, &invite(&first, KnownState::Joined), &rules);
+    assert_eq!(steps(&again), "Joined p2, Joined p3");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod invite;
 mod join;
+mod list;
 mod mail;
 mod revoke;
 mod serve;
