@@ -38,6 +38,8 @@ pub(crate) enum Script {
     Look,
     /// Searches for people while their names are typed.
     Picking,
+    /// Invites people, and creates replacement links.
+    Inviting,
 }
 
 /// A module, ready to be part of a page.
@@ -145,6 +147,14 @@ impl Script {
             ])
         });
         static PICKING: LazyLock<Module> = LazyLock::new(|| join(&sources!["scripts/picker.js"]));
+        static INVITING: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "scripts/controls.js",
+                "scripts/registrar.js",
+                "scripts/invitations.js",
+                "scripts/inviting.js"
+            ])
+        });
         match self {
             Self::Reading => &READING,
             Self::Voting => &VOTING,
@@ -158,6 +168,7 @@ impl Script {
             Self::Acting => &ACTING,
             Self::Look => &LOOK,
             Self::Picking => &PICKING,
+            Self::Inviting => &INVITING,
         }
     }
 }
@@ -237,6 +248,7 @@ mod tests {
             Script::Acting,
             Script::Look,
             Script::Picking,
+            Script::Inviting,
         ] {
             let module = script.module();
             assert!(!module.text.contains("</script"), "{script:?}");

@@ -212,6 +212,7 @@ macro_rules! journeys {
 
 journeys! {
     owners_invite_and_replace_keys_without_an_operator: "owners.mjs",
+    an_owner_invites_and_looks_after_members: "members.mjs",
     people_answer_requests_for_approval: "approval.mjs",
     members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",

@@ -38,13 +38,13 @@ pub(super) fn join(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
 
 /// The registrar that the address of a page names. A node does not know it.
 #[derive(Default)]
-struct RegistrarAddress {
-    address: String,
-    origin: Option<String>,
+pub(super) struct RegistrarAddress {
+    pub(super) address: String,
+    pub(super) origin: Option<String>,
 }
 
 impl RegistrarAddress {
-    fn named(request: &BrowserRequest<'_>) -> Self {
+    pub(super) fn named(request: &BrowserRequest<'_>) -> Self {
         let address = request.parameter("registrar").unwrap_or_default();
         match origin(&address) {
             None => Self::default(),

@@ -1,6 +1,7 @@
 //! The members of a space, and the pages on which they are looked after.
 
 mod delegating;
+mod inviting;
 mod member;
 
 use aegis_answers::people::{self, Group, NamedAgent};
@@ -24,7 +25,9 @@ const GROUPS_SHOWN: usize = 30;
 pub(super) fn serves(path: &str) -> bool {
     matches!(
         path.split('/').collect::<Vec<_>>()[..],
-        ["members" | "people" | "delegate"] | ["members", _] | ["members", _, "role" | "remove"]
+        ["members" | "people" | "delegate" | "invite"]
+            | ["members", _]
+            | ["members", _, "role" | "remove" | "new-key"]
     )
 }
 
@@ -36,9 +39,11 @@ pub(super) async fn respond(
     match request.path.split('/').collect::<Vec<_>>()[..] {
         ["people"] => Picker::matches(api, &shell, request).await,
         ["delegate"] => delegating::page(api, shell, request).await,
+        ["invite"] => Ok(inviting::page(shell, request)),
         [_, id] => member::page(api, shell, id).await,
         [_, id, "role"] => member::ask_about_role(api, shell, id, request).await,
         [_, id, "remove"] => member::ask_about_removal(api, shell, id).await,
+        [_, id, _] => inviting::new_key(api, shell, id, request).await,
         _ => list(api, shell, request).await,
     }
 }

@@ -7,6 +7,7 @@ use aegis_ledger::{Name, PowerSource, Role, Standing};
 use askama::Template;
 
 use super::delegating::GivenDelegation;
+use super::inviting::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
@@ -78,6 +79,7 @@ struct MemberPage {
     shell: Shell,
     member: ShownMember,
     joined: Moment,
+    history: InvitationHistory,
     reputation: Option<Decimal>,
     delegations: Vec<GivenDelegation>,
     /// The groups of the space to which a manager can add the member.
@@ -110,6 +112,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
     };
     let page = MemberPage {
         joined: member.agent.registered_at.into(),
+        history: InvitationHistory::read(api, id).await?,
         reputation: reputation(api, &member.agent).await?,
         delegations: GivenDelegation::read_all(api, id).await?,
         other_groups,

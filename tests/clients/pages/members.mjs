@@ -1,0 +1,123 @@
+// An owner invites people and looks after them, and a member lets another vote for her. Nobody uses a terminal.
+
+import assert from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { examine, finish, join, openWindow } from './browser.mjs';
+import { addMember, createSpace, site } from './site.mjs';
+
+const space = await createSpace();
+const { page: owner } = await addMember(space, 'Åsa Berg', { role: 'owner' });
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+const shown = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+const invitation = (name) => owner.getByRole('listitem').filter({ has: owner.getByRole('heading', { name }) });
+const linkIn = async (part) => (await part.locator('pre').textContent()).match(/https:\S+/)[0];
+const upload = async (text) => {
+  await owner.getByLabel('Or a list of members').setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  await button(owner, 'Check before you invite').click();
+};
+
+// A list with a doubtful line invites nobody.
+await owner.goto(`${site}/members`);
+assert.match(await owner.locator('header').innerText(), /Åsa Berg\s+Your keys/);
+await owner.getByRole('link', { name: 'Invite people' }).click();
+const list = 'First name;Last name;Flat\nAnn;Lee;1\nليلى;حداد;2\n<b>Kim;Park;3\n';
+await upload(`${list};;4\n`);
+await shown(owner, /Line 5/);
+assert(!await button(owner, 'Invite').isVisible());
+await examine(owner, 'invite-problems');
+await button(owner, 'Back').click();
+await upload(list);
+await button(owner, 'Invite').click();
+await shown(owner, 'Not joined yet: 3');
+const [download] = await Promise.all([owner.waitForEvent('download'), owner.getByRole('link', { name: 'Download' }).click()]);
+const annsLink = await linkIn(invitation('Ann Lee'));
+const table = readFileSync(await download.path(), 'utf8');
+assert(table.startsWith('\uFEFFname,id,link') && table.includes(annsLink), table);
+await examine(owner, 'invited');
+
+const [ann, namesake] = await Promise.all([openWindow(), openWindow()]);
+await join(ann, annsLink);
+
+// A name that is known needs a second answer.
+await owner.getByLabel('Names').fill('ann  lee');
+await button(owner, 'Check before you invite').click();
+await shown(owner, 'Is a member already');
+await button(owner, 'These are other people with the same names').click();
+await button(owner, 'Invite').click();
+await join(namesake, await linkIn(invitation(/^ann\s+lee$/)));
+
+const revoked = await linkIn(invitation('<b>Kim Park'));
+await button(invitation('<b>Kim Park'), 'Revoke').click();
+await shown(owner, 'Not joined yet: 1');
+const replaced = await linkIn(invitation('ليلى حداد'));
+await button(invitation('ليلى حداد'), 'New link').click();
+await invitation('ليلى حداد').filter({ hasNotText: replaced }).waitFor();
+assert.notEqual(await linkIn(invitation('ليلى حداد')), revoked);
+await owner.getByText('Joined: 3').click();
+await shown(owner, /^Ann Lee \(\w{4,}\)$/);
+
+// The list is sorted by name, tells the namesakes apart, and has nobody of another space.
+await ann.goto(`${site}/members`);
+const names = await ann.getByRole('rowheader').allInnerTexts();
+assert.deepEqual(names.map((name) => name.toLowerCase().replace(/\s+/g, ' ').replace(/\(\w+\)/, '(…)')), ['ann lee (…)', 'ann lee (…)', 'åsa berg']);
+assert.notEqual(names[0].slice(-5), names[1].slice(-5));
+assert.equal(await ann.getByRole('link', { name: 'Invite people' }).count(), 0);
+
+// A delegation does not reach a vote that is open already.
+await owner.goto(`${site}/propose`);
+await owner.getByLabel('Title').fill('A new roof');
+await owner.getByRole('button', { name: 'Check' }).click();
+await owner.getByRole('button', { name: 'Open voting' }).click();
+await owner.waitForURL(/prop_/);
+await ann.getByRole('link', { name: 'Let somebody vote for you' }).click();
+await examine(ann, 'delegate');
+await ann.getByLabel('Search by name').fill('asa');
+await shown(ann, /^1 member$/);
+await ann.getByRole('radio').check();
+await button(ann, 'Continue').click();
+await shown(ann, 'You must still vote yourself');
+await examine(ann, 'delegate-question');
+await button(ann, 'Let them vote for me').click();
+await shown(ann, 'Åsa Berg votes for you on everything');
+await ann.getByRole('link', { name: 'A new roof' }).waitFor();
+await examine(ann, 'members');
+await button(ann, 'End this').click();
+await ann.getByText('votes for you on everything').waitFor({ state: 'detached' });
+
+// The owner renames a member, adds her to a group, and is asked before she loses her vote.
+const page = `${site}/members/${await namesake.locator('html').getAttribute('data-reader')}`;
+await owner.goto(page);
+assert.match(await owner.locator('dl').innerText(), /Invited by\s+Åsa Berg/);
+assert.doesNotMatch(await owner.locator('main').innerText(), /Reputation/);
+assert(await owner.getByRole('radio', { name: /^Member/ }).isChecked());
+await owner.getByLabel('Name that others see').fill('李安');
+await button(owner, 'Rename').click();
+await owner.getByRole('heading', { name: '李安', exact: true }).waitFor();
+await owner.getByLabel('Add to a group').fill('garden');
+await button(owner, 'Add').click();
+await button(owner, 'Remove from garden').waitFor();
+await examine(owner, 'member');
+await owner.getByRole('radio', { name: /^Reader/ }).check();
+await button(owner, 'Change the role').click();
+await owner.getByRole('heading', { name: 'Take the vote away from 李安?' }).waitFor();
+await examine(owner, 'role-question');
+await button(owner, 'Take the vote away').click();
+await owner.getByRole('radio', { name: /^Reader/, checked: true }).waitFor();
+
+// Every member sees who has asked for a new key.
+await owner.getByRole('link', { name: 'Help with a lost device' }).click();
+await button(owner, 'Create a replacement link').click();
+await shown(owner, /Hello 李安.*https:/s);
+await examine(owner, 'new-key');
+await ann.goto(page);
+assert.match(await ann.locator('dl').innerText(), /Åsa Berg asked for one .* It does not work yet/);
+assert.equal(await ann.locator('main form').count(), 0);
+
+await owner.goto(page);
+await owner.getByRole('link', { name: 'Remove this member' }).click();
+await examine(owner, 'removal-question');
+await button(owner, 'Remove').click();
+await owner.getByRole('heading', { name: '李安 (former member)' }).waitFor();
+await ann.goto(`${site}/members`);
+assert.deepEqual(await ann.getByRole('rowheader').allInnerTexts(), ['Ann Lee', 'Åsa Berg']);
+await finish();
