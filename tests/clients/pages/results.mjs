@@ -59,7 +59,7 @@ await page.addInitScript(() => document.addEventListener('readystatechange', () 
     if (element.translate) element.textContent = 'Übersetzt';
   }
 }));
-await cem.run('vote', roof, 'for');
+await Promise.all([cem.run('vote', roof, 'for'), eve.run('vote', roof, 'against')]);
 await page.getByRole('link', { name: 'See the result' }).click();
 await page.getByText('Your vote was counted').waitFor();
 assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it/);
