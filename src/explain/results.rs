@@ -81,6 +81,9 @@ fn deciding_ballots(results: &ProposalResults) -> u64 {
     breakdown.r#for + breakdown.against + abstained
 }
 
+/// The remark in [`support`] if only the votes for and against decide.
+pub const ABSTENTIONS_LEFT_OUT: &str = " (abstentions left out)";
+
 /// Says how many of the counted votes are `for`, and how many are needed.
 #[must_use]
 pub fn support(results: &ProposalResults) -> String {
@@ -101,7 +104,7 @@ pub fn support(results: &ProposalResults) -> String {
     };
     let who = match results.abstain_in_threshold {
         true => "",
-        false => " (abstentions left out)",
+        false => ABSTENTIONS_LEFT_OUT,
     };
     let Some(shares) = DecidingShares::of(results) else {
         return format!("nobody voted for or against; {needed}");

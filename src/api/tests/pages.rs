@@ -3,7 +3,8 @@
 use std::sync::atomic::Ordering;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use aegis_crypto::{Typ, jws};
+use aegis_crypto::{Digest, Typ, jws};
+use aegis_ledger::{BallotAnswer, Command, Entry, Principal};
 use futures::future::join_all;
 use serde_json::{Value, json};
 
@@ -202,4 +203,98 @@ async fn the_page_of_a_large_electorate_is_small() {
         "{}",
         text.len()
     );
+}
+
+/// The text of a page's main part, without its tags.
+async fn words(world: &ApiWorld, path: &str, cookie: &str) -> String {
+    let (status, html) = page(world, path, cookie).await;
+    assert_eq!(status, 200, "{html}");
+    let main = html.split_once("<main").unwrap().1;
+    let tags = main.split_once("</main>").unwrap().0.split('<');
+    let texts: Vec<_> = tags.map(|tag| tag.split_once('>').unwrap().1).collect();
+    let words: Vec<_> = texts.iter().flat_map(|it| it.split_whitespace()).collect();
+    words.join(" ")
+}
+
+fn let_days_pass(world: &ApiWorld, days: u64) {
+    world.node.advance(days * 86_400_000);
+    world.node.apply(Entry {
+        principal: Principal::System,
+        request: None,
+        command: Command::Tick,
+    });
+}
+
+#[tokio::test]
+async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
+    let world = ApiWorld::with_agents(250).await;
+    let proposal = world.propose().await;
+    for voter in 1..=210 {
+        world.cast(voter, &proposal, "for").await;
+    }
+    let rows = async |path: &str| {
+        let (_, html) = page(&world, path, "").await;
+        let next = html.split_once(r#"">Show the next page"#);
+        let next = next.map(|(before, _)| before.rsplit_once('"').unwrap().1.to_owned());
+        (html.matches(r#"<b dir="auto">For</b>"#).count(), next)
+    };
+    assert_eq!(rows(&format!("/{proposal}")).await, (60, None));
+    let (first, next) = rows(&format!("/{proposal}/votes")).await;
+    assert_eq!((first, rows(&next.unwrap()).await), (200, (10, None)));
+    let absent = words(&world, &format!("/{proposal}/not-voted"), "").await;
+    assert_eq!(absent.matches(',').count(), 39, "{absent}");
+}
+
+#[tokio::test]
+async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
+    let world = ApiWorld::with_agents(3).await;
+    world.raise_level();
+    let delegation = world.post("/delegations").token(&world.token("a1").await);
+    delegation.json(&json!({"to": "a2"})).send().await.done();
+    let proposal = world.propose_with(json!({
+        "open": true, "method": "budget", "budget": 90, "content": {"currency": "€"},
+        "options": [{"id": "tree", "cost": 30}, {"id": "pond", "cost": 80}],
+    }));
+    let proposal = proposal.await;
+    for (voter, approved) in [(2, ["pond", "tree"].as_slice()), (3, &["tree"])] {
+        let mut claims = world.vote(voter, &proposal, "for").await;
+        claims.said = BallotAnswer::Approvals(approved.iter().map(|&id| id.into()).collect());
+        let mut body = ballot(voter, &claims);
+        body.as_object_mut().unwrap().remove("vote");
+        body["approvals"] = json!(approved);
+        world.post("/votes").json(&body).send().await.ok(201);
+    }
+    let_days_pass(&world, 8);
+    let cookie = cookie(&world, 1, "a1").await;
+    let shown = words(&world, &format!("/{proposal}"), &cookie).await;
+    for expected in [
+        "1 of 2 funded Funded: tree.",
+        "Cost in € Funded tree 3 30 Yes pond 2 80 No",
+        "voted for you: pond, tree",
+    ] {
+        assert!(shown.contains(expected), "{expected}: {shown}");
+    }
+}
+
+#[tokio::test]
+async fn a_result_says_what_was_erased() {
+    let world = ApiWorld::with_committee(4, 1).await;
+    world.raise_level();
+    let proposal = world.propose().await;
+    let mut claims = world.vote(1, &proposal, "against").await;
+    claims.justification_sha256 = Some(Digest::of("Too far"));
+    let mut body = ballot(1, &claims);
+    body["justification"] = json!("Too far");
+    world.post("/votes").json(&body).send().await.ok(201);
+    world.certify(1);
+    let path = format!("/{proposal}");
+    assert!(words(&world, &path, "").await.contains("Against Too far"));
+
+    let erasures = format!("/proposals/{proposal}/erasures");
+    world.admin(&erasures, &json!({})).await.done();
+    let_days_pass(&world, 8);
+    let_days_pass(&world, 1);
+    let shown = words(&world, &path, "").await;
+    assert!(shown.contains("Against The reason was erased."), "{shown}");
+    assert!(shown.contains("No proof The text that was"), "{shown}");
 }

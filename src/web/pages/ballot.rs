@@ -54,6 +54,8 @@ pub(super) struct BallotView {
     pub(super) has_confidence: bool,
     pub(super) credits: u32,
     pub(super) budget: Figures,
+    /// Follows each sum. Empty if the author has named none.
+    pub(super) currency: String,
     /// The names of the places in a ranking, separated by spaces.
     pub(super) places: String,
     /// Whether the voter can give a reason. In a secret vote, a reason could tell the answer.
@@ -135,6 +137,10 @@ impl BallotView {
             has_confidence: method == Some(Method::ConfidenceWeighted),
             credits,
             budget: Figures::of(terms.budget),
+            currency: proposal
+                .currency()
+                .map(|it| format!("\u{a0}{it}"))
+                .unwrap_or_default(),
             places: (1..=options.len())
                 .map(ordinal)
                 .collect::<Vec<_>>()

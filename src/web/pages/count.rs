@@ -136,13 +136,19 @@ impl VoteCount {
         });
         let mut options: Vec<_> = options.collect();
         options.sort_by_key(|(is_funded, votes, ..)| std::cmp::Reverse((*is_funded, *votes)));
+        let currency = proposal
+            .currency()
+            .map(|currency| format!("Cost in {currency}"));
         let yes_or_no = |is_funded| Some(if is_funded { "Yes" } else { "No" });
         let table = FigureTable {
             heading: "Option",
             rows: options.iter().map(|option| option.2.clone()).collect(),
             columns: vec![
                 column(VOTES, options.iter().map(|option| option.1)),
-                column("Cost", options.iter().map(|option| option.3)),
+                column(
+                    currency.as_deref().unwrap_or("Cost"),
+                    options.iter().map(|option| option.3),
+                ),
                 column("Funded", options.iter().map(|option| yes_or_no(option.0))),
             ],
         };

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Extensible, Time};
-use aegis_explain::results::{support, tie};
+use aegis_explain::results::{ABSTENTIONS_LEFT_OUT, support, tie};
 use aegis_explain::{capitalised, sentence};
 use aegis_ledger::{Method, Outcome, ProposalType, Status};
 use askama::Template;
@@ -161,7 +161,11 @@ fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<String> {
             let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());
             let tie = sides.and_then(|results| tie(results, outcome));
             let tie = tie.map(|tie| tie.replace('`', ""));
-            return sides.map(support).into_iter().chain(tie).collect();
+            let support = sides.map(|results| match results.results.breakdown.abstain {
+                0 => support(results).replace(ABSTENTIONS_LEFT_OUT, ""),
+                _ => support(results),
+            });
+            return support.into_iter().chain(tie).collect();
         }
         _ => return Vec::new(),
     };

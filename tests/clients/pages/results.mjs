@@ -62,7 +62,7 @@ await page.addInitScript(() => document.addEventListener('readystatechange', () 
 await Promise.all([cem.run('vote', roof, 'for'), eve.run('vote', roof, 'against')]);
 await page.getByRole('link', { name: 'See the result' }).click();
 await page.getByText('Your vote was counted').waitFor();
-assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it/);
+assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it; more than half is needed\.$/);
 assert.match(await textOf('#count table'), /For 3 60,0 % Against 2 40,0 %/);
 await examine(page, 'result-in-space');
 await page.setViewportSize({ width: 375, height: 667 });
@@ -83,10 +83,11 @@ await cem.run('vote', hidden, 'against');
 await page.getByRole('link', { name: 'See the result' }).click();
 await page.getByText('Too soon').waitFor();
 
+const summer = new Date(Date.now() + 100 * 86_400_000);
 const [tie, budget, later] = await Promise.all([
   propose('Drinks', '--method', 'ranked_choice', '--options', 'Tea,Cocoa', ...between(ben, cem)),
   propose('The yard', '--method', 'budget', '--options', 'Trees=1500,Bench=900,Pond=2800', '--budget', '3000', ...between(ben, dara, eve)),
-  propose('Summer party', '--opens', '2099-07-03T22:01:00Z'),
+  propose('Summer party', '--opens', summer.toISOString()),
 ]);
 await Promise.all([
   ben.run('vote', tie, 'Tea'), cem.run('vote', tie, 'Cocoa'),
@@ -99,11 +100,13 @@ assert.equal(await textOf('#outcome'), '1 of 3 funded Funded: Trees.');
 assert.match(await textOf('#count tbody'), /^Trees 3 1\.500 Yes Pond 2 2\.800 No Bench 0 900 No/);
 await examine(page, 'budget-result');
 await page.goto(`${site}/${later}`);
-await page.getByText(/^Opens Samstag, 4\. Juli 2099 um 0?0:01\.$/).waitFor();
+const inBerlin = (options) => summer.toLocaleString('de-DE', { timeZone: 'Europe/Berlin', ...options });
+const opens = `Opens ${inBerlin({ weekday: 'long' })}.*${inBerlin({ hour: 'numeric', minute: '2-digit' }).replace(/^0/, '')}`;
+assert.match(await textOf('main'), new RegExp(opens));
 
 await page.goto(`${site}/decisions`);
 const row = (title) => page.locator('main li', { hasText: title }).innerText();
-assert.match(await row('Summer party'), /Opens Samstag.*Proposed by 李小本/s);
+assert.match(await row('Summer party'), new RegExp(`${opens}.*Proposed by 李小本`, 's'));
 assert.match(await row('The yard'), /Funded: Trees\./);
 await examine(page, 'decisions-in-space');
 await page.getByRole('link', { name: 'Minutes' }).click();
