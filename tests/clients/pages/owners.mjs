@@ -24,7 +24,7 @@ async function startRegistrar() {
 const [first, second, space, otherSpace] = await Promise.all([startRegistrar(), startRegistrar(), createSpace(), createSpace()]);
 const operator = (...words) => aegis('registrar', ...words, '--dir', first.dir);
 const atSecond = (link) => link.replace(first.url, second.url);
-const shown = async ({ agent }) => JSON.parse(await aegis('agent', 'show', agent, '--json'));
+const shown = async ({ agent }) => JSON.parse(await aegis('agent', 'show', agent, '-o', 'json'));
 
 /** Joins with a link. `program` can be another version of `aegis`. */
 async function join(link, file = `${unique('key')}.pem`, program = binary) {
@@ -118,7 +118,7 @@ assert.deepEqual((await shown(ann)).more_kids, []);
 const [replacement, phone] = [(await about(owner, 'replace-key', heavy)).link, `${unique('phone')}.pem`];
 await refused(join(replacement, phone), /two days/);
 await refused(join(replacement), /already been used/);
-const [waiting] = JSON.parse(await operator('pending', '--json'));
+const [waiting] = JSON.parse(await operator('pending', '-o', 'json'));
 assert.deepEqual([waiting.adds_key_to, waiting.asked_by], [heavy.agent, owner.agent]);
 assert((await fetch(`${first.url}/requests/${waiting.kid}`)).ok);
 assert.deepEqual((await shown(heavy)).more_kids, []);
