@@ -7,23 +7,27 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::agents::Agent;
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
-use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
+use aegis_ledger::{AgentId, KEYS_MAX, STATEMENT_BYTES_MAX};
 use axum::Json;
 use axum::extract::State;
+use http::StatusCode;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::queue::{DeviceRequest, JoinRequest};
-use crate::refusal::JoinRefusal;
+use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::signed::{STATEMENT_SECONDS_MAX, not_signed};
 
 /// The waiting time of a new key.
-const WAIT: Duration = Duration::from_secs(86_400);
+pub(crate) const WAIT: Duration = Duration::from_secs(86_400);
 /// The interval at which the registrar looks for keys whose waiting time is over.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
+/// The interval at which it deletes its notes about keys that have ended.
+const TIDY_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// The claims of a statement about devices, signed with a present key of the agent.
 #[derive(Debug, Serialize, Deserialize)]
@@ -69,10 +73,15 @@ pub(crate) struct WaitingDevices {
 }
 
 #[derive(Serialize)]
-struct WaitingDevice {
-    kid: Kid,
+pub(crate) struct WaitingDevice {
+    pub(crate) kid: Kid,
     /// The time from which the key works, in Unix seconds.
-    from: i64,
+    pub(crate) from: i64,
+}
+
+pub(crate) fn key_refused() -> JoinRefusal {
+    let detail = "this key was refused, on another device or by an operator; create another link";
+    refusal(StatusCode::FORBIDDEN, "request_refused", detail)
 }
 
 /// Adds, lists or refuses further devices. Returns those that wait.
@@ -92,7 +101,7 @@ pub(crate) async fn devices(
     if claims.aud != registrar.cluster_id {
         return Err(not_signed("the link is for another cluster"));
     }
-    registrar.holder(&claims.sub, &claims.jwk).await?;
+    let member = registrar.holder(&claims.sub, &claims.jwk).await?;
     match claims.command {
         DeviceCommand::List => {}
         DeviceCommand::Refuse(kid) => {
@@ -103,35 +112,62 @@ pub(crate) async fn devices(
         }
         DeviceCommand::Add => {
             let proof = body.proof;
-            let device = DeviceRequest {
-                agent: claims.sub.clone(),
-                from: Invitation::until(WAIT),
-                proof: proof.ok_or_else(|| not_signed("the new key is missing"))?,
-                replacement: None,
-            };
-            let (_, registration) = registrar.accept_device(&device).await?;
-            let kid = registration.jwk.public_key().kid();
-            registrar.queue.ask(&kid, &JoinRequest::of_device(device))?;
+            let proof = proof.ok_or_else(|| not_signed("the new key is missing"))?;
+            registrar.queue_device(&member, proof, WAIT).await?;
         }
     }
     registrar
         .register_waiting_devices(Some(&claims.sub))
         .await?;
-    let waiting = registrar.queue.waiting()?.into_iter();
-    let devices = waiting.filter_map(|(kid, request)| {
-        let is_own = request.is_device_of(&claims.sub);
-        let device = request.device.filter(|_| is_own)?;
-        Some(WaitingDevice {
-            kid,
-            from: device.from,
-        })
-    });
-    Ok(Json(WaitingDevices {
-        devices: devices.collect(),
-    }))
+    let devices = registrar.waiting_keys(&claims.sub)?;
+    Ok(Json(WaitingDevices { devices }))
 }
 
 impl RegistrarServer {
+    /// The keys that a member has added, and that do not work yet.
+    pub(crate) fn waiting_keys(&self, agent: &AgentId) -> Result<Vec<WaitingDevice>, JoinRefusal> {
+        let waiting = self.queue.waiting()?.into_iter();
+        let devices = waiting.filter_map(|(kid, request)| {
+            let is_own = request.is_device_of(agent);
+            let from = request.device.filter(|_| is_own)?.from;
+            Some(WaitingDevice { kid, from })
+        });
+        Ok(devices.collect())
+    }
+
+    /// Lets the key of a proof wait, unless the member has it already. A key that the cluster would refuse after the
+    /// waiting time is refused now.
+    pub(crate) async fn queue_device(
+        &self,
+        member: &Agent,
+        proof: String,
+        wait: Duration,
+    ) -> Result<Kid, JoinRefusal> {
+        let device = DeviceRequest {
+            agent: member.agent_id.clone(),
+            from: Invitation::until(wait),
+            proof,
+            replacement: None,
+        };
+        let (_, registration) = self.accept_device(&device).await?;
+        let kid = registration.jwk.public_key().kid();
+        let waiting = self.waiting_keys(&member.agent_id)?;
+        let waiting = waiting.iter().map(|waiting| waiting.kid);
+        let kids: Vec<Kid> = member.kids().chain(waiting).collect();
+        if kids.contains(&kid) {
+            return Ok(kid);
+        }
+        if member.retired_kids.contains(&kid) || self.queue.refused(&kid)?.is_some() {
+            return Err(key_refused());
+        }
+        if kids.len() >= KEYS_MAX {
+            let detail = format!("you have {KEYS_MAX} keys already; revoke one of them first");
+            return Err(refusal(StatusCode::CONFLICT, "keys_max", detail));
+        }
+        self.queue.ask(&kid, &JoinRequest::of_device(device))?;
+        Ok(kid)
+    }
+
     /// Checks the proof for another key of a member, and returns what the registrar has to attest.
     async fn accept_device(
         &self,
@@ -190,14 +226,16 @@ impl RegistrarServer {
         Ok(())
     }
 
-    /// Registers waiting keys in time, until this future is dropped. A failure is tried again.
+    /// Registers waiting keys in time and forgets ended ones, until this future is dropped. A failure is tried again.
     pub(crate) async fn watch_devices(&self, mut note: impl FnMut(String)) {
-        let mut interval = tokio::time::interval(CHECK_INTERVAL);
+        let [mut check, mut tidy] = [CHECK_INTERVAL, TIDY_INTERVAL].map(tokio::time::interval);
         loop {
-            interval.tick().await;
-            if let Err(refusal) = self.register_waiting_devices(None).await {
-                let reason = refusal.detail();
-                note(format!("a waiting key cannot be registered: {reason}"));
+            let (failure, outcome) = tokio::select! {
+                _ = check.tick() => ("a waiting key cannot be registered", self.register_waiting_devices(None).await),
+                _ = tidy.tick() => ("the names of old devices cannot be deleted", self.forget_ended_keys().await),
+            };
+            if let Err(refusal) = outcome {
+                note(format!("{failure}: {}", refusal.detail()));
             }
         }
     }

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::invitees::Invitees;
+use crate::key_notes::KeyNotes;
 use crate::replacement::ReplacementLink;
 
 /// The most pending requests.
@@ -113,6 +114,10 @@ impl JoinQueue {
 
     pub(crate) fn mail_folder(&self) -> MailFolder {
         MailFolder::of_registrar(&self.0)
+    }
+
+    pub(crate) fn key_notes(&self) -> KeyNotes {
+        KeyNotes(self.0.join("devices"))
     }
 
     fn file(&self, kid: &Kid, kind: &str) -> PathBuf {

@@ -100,6 +100,12 @@ impl From<ClientError> for JoinRefusal {
     }
 }
 
+impl From<StateError> for JoinRefusal {
+    fn from(error: StateError) -> Self {
+        QueueError::from(error).into()
+    }
+}
+
 impl From<QueueError> for JoinRefusal {
     fn from(error: QueueError) -> Self {
         let (status, code) = match error {

@@ -16,9 +16,10 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
-use crate::devices::devices;
+use crate::devices::{devices, key_refused};
 use crate::invitation::Invitation;
 use crate::joining::join;
+use crate::key_list;
 use crate::login::{LoginError, Logins, presentable};
 use crate::mail_routes::mail_routes;
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
@@ -52,6 +53,7 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .route("/invitations/revoke", post(owners::revoke))
         .route("/invitations/replace-key", post(owners::replace_key))
         .merge(mail_routes())
+        .merge(key_list::routes())
         .fallback(async || ErrorPage::not_found())
         .layer(cors)
         .with_state(registrar)
@@ -231,11 +233,7 @@ async fn requested(
     let invitation = registrar.queue.invitation(&kid)?;
     if invitation.is_none() && registrar.queue.asked(&kid)?.is_none() {
         return match registrar.queue.refused(&kid)? {
-            Some(request) if request.device.is_some() => Err(refusal(
-                StatusCode::FORBIDDEN,
-                "request_refused",
-                "this key was refused, on another device or by an operator; create another link",
-            )),
+            Some(request) if request.device.is_some() => Err(key_refused()),
             Some(_) => Err(QueueError::Refused.into()),
             None => Err(missing()),
         };

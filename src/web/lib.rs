@@ -15,6 +15,7 @@ mod page;
 mod pages;
 mod people;
 mod picker;
+mod replacement;
 mod request;
 mod scripts;
 mod spreadsheet;

@@ -12,6 +12,7 @@ use askama::Template;
 
 use crate::look::PageLook;
 use crate::people::SignedInMember;
+use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::{Script, hash};
 
@@ -67,6 +68,8 @@ pub(crate) struct Shell {
     pub(crate) reader: Option<String>,
     /// The name, role and space of the reader.
     pub(crate) member: Option<SignedInMember>,
+    /// A new key for the reader, for which somebody else has asked.
+    pub(crate) replacement: Option<Replacement>,
     /// Whether the server that renders the page also signs for the reader. Forms are then sent to the server, and
     /// otherwise a script signs in the browser.
     pub(crate) signs: bool,
@@ -102,6 +105,7 @@ impl Shell {
             has_looks: has_level(Level::Six),
             reader: request.reader.map(str::to_owned),
             member: None,
+            replacement: None,
             signs: request.signs,
             place,
         }

@@ -28,6 +28,10 @@ pub(crate) enum Script {
     Keys,
     /// Keeps what is typed into the form for a proposal.
     Writing,
+    /// Makes a recovery code.
+    RecoveryCode,
+    /// Tells a member about keys that need their attention.
+    KeyReminders,
     /// Signs and sends a proposal.
     Proposing,
     /// Cancels or opens a proposal, appeals, or decides an appeal.
@@ -63,6 +67,16 @@ const SHARED: [&str; 8] = sources![
     "scripts/locale.js",
     "scripts/following.js",
     "scripts/printing.js"
+];
+
+/// The modules that the pages about keys have.
+const KEY_MODULES: [&str; 6] = sources![
+    "scripts/browser.js",
+    "scripts/controls.js",
+    "scripts/devices.js",
+    "scripts/people.js",
+    "scripts/recovery.js",
+    "scripts/registrar.js"
 ];
 
 impl Script {
@@ -102,12 +116,12 @@ impl Script {
             ])
         });
         static JOINING: LazyLock<Module> =
-            LazyLock::new(|| join(&sources!["scripts/devices.js", "scripts/joining.js"]));
+            LazyLock::new(|| with_key_modules(&sources!["scripts/joining.js"]));
         static KEYS: LazyLock<Module> = LazyLock::new(|| {
-            join(&sources![
+            with_key_modules(&sources![
                 "../../clients/js/client.js",
-                "scripts/devices.js",
-                "scripts/recovery.js",
+                "scripts/sending.js",
+                "scripts/acting.js",
                 "scripts/keys.js"
             ])
         });
@@ -120,6 +134,10 @@ impl Script {
                 "scripts/stepping.js"
             ])
         });
+        static RECOVERY_CODE: LazyLock<Module> =
+            LazyLock::new(|| with_key_modules(&sources!["scripts/code.js"]));
+        static KEY_REMINDERS: LazyLock<Module> =
+            LazyLock::new(|| join(&sources!["scripts/registrar.js", "scripts/reminders.js"]));
         static PROPOSING: LazyLock<Module> = LazyLock::new(|| {
             join(&sources![
                 "../../clients/js/client.js",
@@ -163,6 +181,8 @@ impl Script {
             Self::Joining => &JOINING,
             Self::Keys => &KEYS,
             Self::Writing => &WRITING,
+            Self::RecoveryCode => &RECOVERY_CODE,
+            Self::KeyReminders => &KEY_REMINDERS,
             Self::Proposing => &PROPOSING,
             Self::Stepping => &STEPPING,
             Self::Acting => &ACTING,
@@ -171,6 +191,10 @@ impl Script {
             Self::Inviting => &INVITING,
         }
     }
+}
+
+fn with_key_modules(more: &[&str]) -> Module {
+    join(&[&KEY_MODULES, more].concat())
 }
 
 fn join(more: &[&str]) -> Module {
@@ -243,6 +267,8 @@ mod tests {
             Script::Joining,
             Script::Keys,
             Script::Writing,
+            Script::RecoveryCode,
+            Script::KeyReminders,
             Script::Proposing,
             Script::Stepping,
             Script::Acting,
@@ -254,8 +280,9 @@ mod tests {
             assert!(!module.text.contains("</script"), "{script:?}");
             let max = match script {
                 // Only secret votes need the arithmetic for encryption.
-                Script::SecretVoting => 60_000,
-                _ => 38_000,
+                Script::SecretVoting => 66_000,
+                Script::Keys => 51_000,
+                _ => 45_000,
             };
             assert!(module.text.len() < max, "{script:?}: {}", module.text.len());
         }

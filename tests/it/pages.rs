@@ -126,22 +126,6 @@ fn a_member_proposes_votes_of_every_kind_and_delegates() {
 }
 
 #[test]
-fn a_member_adds_devices_and_revokes_a_lost_one() {
-    let trial = Trial::start();
-    completes(
-        &mut journey("devices.mjs", &[&trial.link, BIN, &trial.folder]),
-        &[
-            "a code with 26 characters waits",
-            "recovered: 2 things wait for you",
-            "another device: This device has to wait for a day.",
-            "refused: You could not join",
-            "after the approval: 2 things wait for you",
-            "revoked: 3 of 4 keys are left",
-        ],
-    );
-}
-
-#[test]
 fn aegis_ui_signs_and_recounts_on_the_voters_machine() {
     let trial = Trial::start();
     let (_ui, output) = Running::start(trial.command_of("demo-1").arg("ui"));
@@ -218,6 +202,7 @@ journeys! {
     a_member_of_a_private_space_proposes: "space.mjs",
     members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
     an_owner_gives_a_space_its_own_look: "look.mjs",
+    members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

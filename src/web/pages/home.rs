@@ -124,7 +124,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         appeals,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(200, &page, Script::KeyReminders, None))
 }
 
 /// A sentence about an open vote, and the id of the person with whose name it begins.

@@ -1,37 +1,45 @@
-//! Joining with an invitation, and the keys of a member.
+//! Joining with an invitation or a recovery code, and the keys of a member.
 
 use aegis_answers::agents::{self, Agent};
-use aegis_crypto::Kid;
 use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::page::{HtmlPage, Shell};
-use crate::request::BrowserRequest;
+use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 
 #[derive(Template)]
 #[template(path = "join.html")]
-struct JoinPage {
+struct JoinPage<'a> {
     shell: Shell,
-    /// The registrar's address.
-    registrar: String,
+    registrar: &'a RegistrarAddress,
+    /// Whether the page asks for a recovery code instead of reading a link.
+    recovers: bool,
 }
 
 #[derive(Template)]
 #[template(path = "keys.html")]
-struct KeysPage {
+struct KeysPage<'a> {
     shell: Shell,
-    registrar: String,
+    registrar: &'a RegistrarAddress,
     member: Option<Agent>,
-    kids: Vec<Kid>,
 }
 
-/// The page to which the registrar sends people who open an invitation.
+#[derive(Template)]
+#[template(path = "code.html")]
+struct CodePage<'a> {
+    shell: Shell,
+    registrar: &'a RegistrarAddress,
+    member: Option<Agent>,
+}
+
+/// The page to which the registrar sends people who open an invitation, and the one for using a recovery code.
 pub(super) fn join(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
-    let registrar = RegistrarAddress::named(request);
+    let registrar = &RegistrarAddress::named(request);
     let page = JoinPage {
         shell,
-        registrar: registrar.address,
+        registrar,
+        recovers: request.path == "recover",
     };
     HtmlPage::render(200, &page, Script::Joining, registrar.origin.as_deref())
 }
@@ -54,6 +62,12 @@ impl RegistrarAddress {
             },
         }
     }
+
+    /// The address of the page for using a recovery code.
+    fn recovery_page(&self) -> String {
+        let address = self.origin.as_ref().map(|_| self.address.as_str());
+        link("/recover", &[("registrar", address)])
+    }
 }
 
 /// Returns the origin of a web address, like `https://join.example.org`. Its characters cannot end a directive of the
@@ -67,28 +81,42 @@ fn origin(address: &str) -> Option<String> {
     is_valid.then(|| format!("{scheme}://{host}"))
 }
 
+async fn read_member(api: &dyn Api, shell: &Shell) -> Result<Option<Agent>, ApiError> {
+    match &shell.reader {
+        Some(reader) => read_if_visible(api, agents::READ.of(reader)).await,
+        None => Ok(None),
+    }
+}
+
 pub(super) async fn keys(
     api: &dyn Api,
     shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
-    let registrar = RegistrarAddress::named(request);
-    let member = match &shell.reader {
-        Some(reader) => read_if_visible(api, agents::READ.of(reader)).await?,
-        None => None,
-    };
+    let registrar = &RegistrarAddress::named(request);
     let page = KeysPage {
-        registrar: registrar.address,
-        kids: member.iter().flat_map(Agent::kids).collect(),
-        member,
+        member: read_member(api, &shell).await?,
+        registrar,
         shell,
     };
-    Ok(HtmlPage::render(
-        200,
-        &page,
-        Script::Keys,
-        registrar.origin.as_deref(),
-    ))
+    let origin = registrar.origin.as_deref();
+    Ok(HtmlPage::render(200, &page, Script::Keys, origin))
+}
+
+/// The page that makes and shows a recovery code.
+pub(super) async fn code(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let registrar = &RegistrarAddress::named(request);
+    let page = CodePage {
+        member: read_member(api, &shell).await?,
+        registrar,
+        shell,
+    };
+    let origin = registrar.origin.as_deref();
+    Ok(HtmlPage::render(200, &page, Script::RecoveryCode, origin))
 }
 
 #[cfg(test)]

@@ -36,6 +36,7 @@ use askama::Template;
 use crate::api::{Api, ApiError, read};
 use crate::page::{HtmlPage, MenuPlace, Shell};
 use crate::people::SignedInMember;
+use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 pub use progress::progress;
@@ -56,6 +57,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("look", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
+        ("recover", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
             MenuPlace::Decisions
         }
@@ -76,6 +78,10 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     if let Err(error) = recognise_reader(api, &mut shell).await {
         return Some(fail(shell, &error));
     }
+    match Replacement::read(api, request.reader).await {
+        Ok(replacement) => shell.replacement = replacement,
+        Err(error) => return Some(problem(shell, &error)),
+    }
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
         // The host name of a public space leads here. Its members get their own page.
@@ -89,8 +95,11 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
         (MenuPlace::Members, "look", _) => look::page(api, shell.clone(), &request).await,
         (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
-        (MenuPlace::Elsewhere, "join", _) => Ok(joining::join(shell.clone(), &request)),
+        (MenuPlace::Elsewhere, "join" | "recover", _) => Ok(joining::join(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "propose", _) => proposing::page(api, shell.clone(), &request).await,
+        (MenuPlace::Elsewhere, "keys", Some(_)) => {
+            joining::code(api, shell.clone(), &request).await
+        }
         (MenuPlace::Elsewhere, ..) => joining::keys(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "decisions", _) => {
             decisions::page(api, shell.clone(), &request).await

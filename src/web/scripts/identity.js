@@ -1,18 +1,26 @@
-// The key of this browser, and the agent to which it belongs. The key can sign, but no script can read it.
+// The keys of this browser, and the agents to which they belong. A key can sign, but no script can read it.
 
 /**
  * `genesis` is the genesis document of the cluster. `registrar` is the registrar's address, and empty if the browser does
- * not know it. `type` is the agent's type. `isSignedOut` is true if pages must not sign in by themselves.
+ * not know it. `type` is the agent's type. `isSignedOut` is true if pages must not sign in by themselves. `code` is a
+ * recovery code that the member has not confirmed yet. `seenKids` are the waiting keys that the member has seen.
+ *
+ * While the browser joins, `link` is the digest of the link that it has used, `isInvited` tells an invitation from a
+ * further device, and `isWaiting` says that the registrar has queued the key.
  * @typedef {{
  *   agent: string, cluster: string, genesis: string, pair: CryptoKeyPair, since: number, registrar: string,
- *   type: string, isSignedOut?: boolean,
+ *   type: string, name?: string, isSignedOut?: boolean, code?: string, seenKids?: string[], link?: string,
+ *   isInvited?: boolean, isWaiting?: boolean,
  * }} Identity
  */
 
 const DATABASE = 'aegis';
 const KEYS = 'keys';
+// The identity with which pages read and sign.
 const OWN = 'own';
-// The identity with which this browser tries to join. It replaces the own one when the registrar has accepted it.
+// The beginnings of the names of other identities: those of other people who use this browser, and those that the cluster
+// does not know yet. The agent's id follows.
+export const OTHER_PERSON = 'person ';
 export const JOINING = 'joining';
 
 /**
@@ -20,26 +28,39 @@ export const JOINING = 'joining';
  * @param {(keys: IDBObjectStore) => IDBRequest} act
  * @returns {Promise<any>}
  */
-const inDatabase = (mode, act) => new Promise((resolve, reject) => {
-  const opening = indexedDB.open(DATABASE, 1);
-  opening.onupgradeneeded = () => opening.result.createObjectStore(KEYS);
-  opening.onerror = () => reject(opening.error);
-  opening.onsuccess = () => {
-    const transaction = opening.result.transaction(KEYS, mode);
+async function inDatabase(mode, act) {
+  /** @type {IDBDatabase} */
+  const database = await new Promise((resolve, reject) => {
+    const opening = indexedDB.open(DATABASE, 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore(KEYS);
+    opening.onerror = () => reject(opening.error);
+    opening.onsuccess = () => resolve(opening.result);
+  });
+  return new Promise((resolve, reject) => {
+    const transaction = database.transaction(KEYS, mode);
     const request = act(transaction.objectStore(KEYS));
-    transaction.oncomplete = () => {
-      opening.result.close();
-      resolve(request.result);
-    };
+    transaction.oncomplete = () => resolve(request.result);
     transaction.onabort = () => reject(transaction.error);
-  };
-});
+  }).finally(() => database.close());
+}
 
 /**
  * @param {string} name
  * @returns {Promise<Identity | undefined>}
  */
 export const readIdentity = (name = OWN) => inDatabase('readonly', (keys) => keys.get(name));
+
+/** The identity of the page's reader. There is none if somebody else has switched to their key in another tab. */
+export async function readerIdentity() {
+  const identity = await readIdentity();
+  return identity?.agent === document.documentElement.dataset.reader ? identity : undefined;
+}
+
+/**
+ * @param {string} start the beginning of their names
+ * @returns {Promise<Identity[]>}
+ */
+export const readIdentities = (start) => inDatabase('readonly', (keys) => keys.getAll(IDBKeyRange.bound(start, `${start}~`)));
 
 /**
  * @param {Identity} identity

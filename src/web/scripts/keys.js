@@ -1,179 +1,186 @@
-// The keys of a member: adds and revokes devices, makes recovery codes, and signs in and out.
+// The keys of a member: lists, names and adds devices, and switches between the people who use this browser.
 
-import { Client } from '../../../clients/js/client.js';
-import { Key, sha256 } from '../../../clients/js/signing.js';
-import { deviceStatement, registration, sendDeviceStatement } from './devices.js';
-import { forgetIdentity, readIdentity, saveIdentity } from './identity.js';
-import { fetchWithPass, signIn, signOut } from './pass.js';
-import { pause, showState } from './reading.js';
-import { keyOfCode, newCode } from './recovery.js';
+import { Key } from '../../../clients/js/signing.js';
+import { deviceName, persistKeys } from './browser.js';
+import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
+import { deviceStatement, tellRegistrar } from './devices.js';
+import { forgetIdentity, JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
+import { signIn, signOut } from './pass.js';
+import { rememberName, switchTo, updateIdentity } from './people.js';
+import { showState } from './reading.js';
+import { newCode } from './recovery.js';
+import { askRegistrar } from './registrar.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
+/** @typedef {import('./devices.js').Device} Device */
 
-// A code is hidden again after this time, so that nobody who passes by can read it.
-const CODE_SHOWN_MS = 300_000;
-
-/**
- * Shows why something has failed.
- * @param {any} error
- */
-function showProblem(error) {
-  console.error(error);
-  const output = /** @type {HTMLElement} */ (document.querySelector('[data-fill=problem]'));
-  const isUnreachable = error instanceof TypeError;
-  output.textContent = isUnreachable ? output.dataset.unreachable ?? '' : error.detail ?? error.message;
-  output.hidden = false;
-}
+const page = /** @type {HTMLElement} */ (document.querySelector('[data-keys]'));
+const keyRows = /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll('[data-kid]'));
 
 /**
- * Lets a button do something, and shows the error if it fails.
- * @param {HTMLButtonElement} button
- * @param {(button: HTMLElement) => Promise<void>} act
- */
-function enable(button, act) {
-  button.addEventListener('click', async () => {
-    button.disabled = true;
-    await act(button).catch(showProblem);
-    button.disabled = false;
-  });
-}
-
-/**
- * @param {HTMLElement} page
+ * Fills a list with copies of the template that it begins with.
+ * @template T
  * @param {string} name
- * @param {(button: HTMLElement) => Promise<void>} act
+ * @param {T[]} items
+ * @param {(row: DocumentFragment, item: T) => void} describe
  */
-function onClick(page, name, act) {
-  page.querySelectorAll(`[data-do="${name}"]`).forEach((button) => enable(/** @type {HTMLButtonElement} */ (button), act));
-}
-
-/**
- * Shows the keys that wait.
- * @param {HTMLElement} page
- * @param {import('./devices.js').WaitingDevice[]} devices
- * @param {(kid: string) => Promise<void>} refuse
- */
-function showWaiting(page, devices, refuse) {
-  const list = page.querySelector('[data-waiting]');
-  const template = /** @type {HTMLTemplateElement | null} */ (page.querySelector('template'));
-  if (!list || !template) {
-    return;
-  }
-  list.replaceChildren(...devices.map(({ kid, from }) => {
-    const row = /** @type {DocumentFragment} */ (document.importNode(template.content, true));
-    const [time, code, button] = ['time', 'code', 'button'].map((name) => row.querySelector(name));
-    if (time && code && button) {
-      time.textContent = new Date(from * 1000).toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'short' });
-      code.textContent = kid;
-      enable(/** @type {HTMLButtonElement} */ (button), () => refuse(kid));
-    }
+function showList(name, items, describe) {
+  const template = /** @type {HTMLTemplateElement} */ (page.querySelector(`[data-list="${name}"] template`));
+  template.parentElement?.replaceChildren(template, ...items.map((item) => {
+    const row = document.importNode(template.content, true);
+    describe(row, item);
     return row;
   }));
+  showIf(page, name, items.length);
 }
 
 /**
- * Uses a recovery code: its key becomes the key of this browser.
- * @param {HTMLFormElement} form
+ * @param {ParentNode} row
+ * @param {Device} device
  */
-async function recover(form) {
-  const data = new FormData(form);
-  const agent = String(data.get('agent')).trim();
-  const key = await keyOfCode(String(data.get('code')));
-  const genesis = await (await fetch('/api/v1/consensus/genesis')).text();
-  const identity = key && {
-    agent, cluster: await sha256(genesis), genesis, pair: key.pair, since: Date.now(), registrar: '', type: '',
-  };
-  // Only a registered key can sign in.
-  if (!identity || !await signIn(identity)) {
-    return 'no-key wrong-code';
-  }
-  const client = new Client(location.origin, agent, key, { genesis, fetch: fetchWithPass });
-  const { type } = await client.get(`/agents/${encodeURIComponent(agent)}`);
-  await saveIdentity({ ...identity, type });
-  location.replace('/');
-  return 'working';
+function describeDevice(row, { name, is_code: isCode, since }) {
+  const title = isCode ? `Recovery code${name ? `, used in ${name}` : ''}` : name;
+  fillIn(row, 'device', title ?? 'Device without a name');
+  fillIn(row, 'since', since ? dateAndTime(since) : '');
+  showIf(row, 'since', since);
+  row.querySelector('input')?.setAttribute('value', name ?? '');
+  showIf(row, 'renames', !isCode);
 }
 
-/** @param {HTMLElement} page */
-async function enableKeys(page) {
+/**
+ * Shows the names of the member's keys, and the keys that wait.
+ * @param {Identity} identity
+ * @param {{ devices: Device[] }} listed
+ */
+async function showDevices(identity, { devices }) {
+  for (const row of keyRows) {
+    const device = devices.find(({ kid }) => kid === row.dataset.kid);
+    if (device) {
+      describeDevice(row, device);
+    }
+    onClick(row, 'rename', async ({ form }) => {
+      const name = new FormData(form ?? undefined).get('name');
+      await showDevices(identity, await askRegistrar(identity, '/devices/name', { kid: row.dataset.kid, name }));
+      form?.closest('details')?.removeAttribute('open');
+    });
+  }
+  const waiting = devices.filter(({ from }) => from);
+  await updateIdentity(identity.agent, { seenKids: waiting.map(({ kid }) => kid) });
+  showList('waiting', waiting, (row, device) => {
+    describeDevice(row, device);
+    fillIn(row, 'from', dateAndTime(device.from ?? 0));
+    onClick(row, 'refuse', async () => {
+      await tellRegistrar(identity, '/devices', { statement: await deviceStatement(identity, { refuse: device.kid }) });
+      await showDevices(identity, await askRegistrar(identity, '/devices/list'));
+    });
+  });
+  const hasCode = devices.some((device) => device.is_code);
+  showIf(page, 'has-code', hasCode && !identity.code);
+  showIf(page, 'no-code', !hasCode && !identity.code);
+}
+
+/**
+ * Shows a link that adds another device, and its QR code.
+ * @param {Identity} identity
+ */
+async function showLink(identity) {
+  const { name = '', type = '', weight = '1' } = page.dataset;
+  const statement = await deviceStatement({ ...identity, type }, 'add');
+  const facts = new URLSearchParams({ name: [...name].slice(0, 40).join(''), weight });
+  const link = `${location.origin}/join?${new URLSearchParams({ registrar: identity.registrar })}#${statement}&${facts}`;
+  const { width, path } = await askRegistrar(identity, '/devices/qr', { link });
+  page.querySelector('.qr')?.setAttribute('viewBox', `0 0 ${width} ${width}`);
+  page.querySelector('.qr path')?.setAttribute('d', path);
+  /** @type {HTMLInputElement} */ (page.querySelector('[name=link]')).value = link;
+  enableCopying(page, () => link);
+  showIf(page, 'copied', false);
+  showIf(page, 'link', true);
+}
+
+/**
+ * Enables everything that needs the registrar.
+ * @param {Identity} identity
+ * @param {string} ownKid
+ */
+async function enableDevices(identity, ownKid) {
+  onClick(page, 'add', () => showLink(identity));
+  onClick(page, 'make-code', async () => {
+    await updateIdentity(identity.agent, { code: (await readIdentity())?.code ?? newCode() });
+    location.assign(`/keys/code${location.search}#keys`);
+  });
+  showIf(page, 'unsaved-code', identity.code);
+  showState(page, 'has-key has-registrar');
+  let listed = await askRegistrar(identity, '/devices/list');
+  await updateIdentity(identity.agent, { registrar: identity.registrar });
+  if (listed.devices.some((/** @type {Device} */ { kid, name }) => kid === ownKid && !name)) {
+    listed = await askRegistrar(identity, '/devices/name', { kid: ownKid, name: deviceName() });
+  }
+  await showDevices(identity, listed);
+}
+
+/** @param {Identity} identity */
+async function continueAs(identity) {
+  await switchTo(identity);
+  // If the key does not work any more, the next page must not be read with the pass of the person before.
+  await (await signIn(identity) && signOut());
+  location.assign('/');
+}
+
+/** Lists the other people who have a key in this browser, or who wait for one. */
+async function showPeople() {
+  showList('people', await readIdentities(OTHER_PERSON), (row, person) => {
+    fillIn(row, 'person', person.name ?? person.agent);
+    onClick(row, 'switch', () => continueAs(person));
+  });
+  const joining = await readIdentities(JOINING);
+  showList('joining', joining.filter(({ isWaiting }) => isWaiting), (row, { agent, name, registrar }) => {
+    fillIn(row, 'person', name ?? agent);
+    row.querySelector('a')?.setAttribute('href', `/join?${new URLSearchParams({ registrar, agent })}`);
+  });
+}
+
+async function enableKeys() {
+  await rememberName(page);
+  await showPeople();
   const identity = await readIdentity();
-  page.querySelector('form[data-recovery]')?.addEventListener('submit', async (event) => {
-    event.preventDefault();
-    await recover(/** @type {HTMLFormElement} */ (event.target)).then((states) => showState(page, states), showProblem);
-  });
   if (!identity) {
-    return 'no-key';
+    showState(page, 'no-key');
+    return;
   }
-  navigator.storage?.persist?.();
-  const { kid } = await Key.fromPair(identity.pair);
-  for (const row of /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll('[data-kid]'))) {
-    const isOwn = row.dataset.kid === kid;
-    row.querySelector('[data-own]')?.toggleAttribute('hidden', !isOwn);
-    row.querySelector('button')?.toggleAttribute('hidden', isOwn);
-  }
+  onClick(page, 'sign-in', () => continueAs(identity));
   onClick(page, 'sign-out', async () => {
-    await saveIdentity({ ...identity, isSignedOut: true });
+    await updateIdentity(identity.agent, { isSignedOut: true });
     await signOut();
-    location.reload();
-  });
-  onClick(page, 'sign-in', async () => {
-    await saveIdentity({ ...identity, isSignedOut: false });
-    await signIn(identity);
     location.reload();
   });
   onClick(page, 'forget', async () => {
-    await forgetIdentity();
-    await signOut();
-    location.replace('/');
-  });
-  onClick(page, 'revoke', async (button) => {
-    const client = new Client(location.origin, identity.agent, await Key.fromPair(identity.pair), identity);
-    const members = { kid: button.closest('li')?.dataset.kid };
-    await client.act('end_key', `POST /agents/${identity.agent}/keys/end`, members, { agent: identity.agent });
+    // Somebody else may have switched to their own key in another tab.
+    if ((await readIdentity())?.agent === identity.agent) {
+      await forgetIdentity();
+      await signOut();
+    }
     location.reload();
   });
-  if (identity.isSignedOut) {
-    return 'signed-out';
+  if (identity.agent !== document.documentElement.dataset.reader) {
+    showState(page, identity.isSignedOut ? 'signed-out' : 'not-known');
+    return;
+  }
+  persistKeys();
+  const { kid } = await Key.fromPair(identity.pair);
+  for (const row of keyRows) {
+    showIf(row, 'own', row.dataset.kid === kid);
+    showIf(row, 'revokes', row.dataset.kid !== kid);
   }
   // A link must not replace the registrar that this browser knows: another one could hide the keys that wait.
   const registrar = identity.registrar || page.dataset.keys;
   if (!registrar) {
-    return 'has-key no-registrar';
-  }
-  if (page.dataset.keys !== registrar) {
+    showState(page, 'has-key no-registrar');
+  } else if (registrar === page.dataset.keys) {
+    await enableDevices({ ...identity, registrar }, kid);
+  } else {
     // The policy of the page has to name the registrar.
-    location.replace(`/keys?registrar=${encodeURIComponent(registrar)}`);
-    return 'working';
+    location.replace(`/keys?${new URLSearchParams({ registrar })}`);
   }
-  const waiting = async (/** @type {string | Record<string, string>} */ command, /** @type {Key | undefined} */ key = undefined) => {
-    const proof = key && await registration(key, identity);
-    const devices = await sendDeviceStatement(registrar, await deviceStatement(identity, command), proof);
-    showWaiting(page, devices, (refused) => waiting({ refuse: refused }));
-  };
-  onClick(page, 'add', async () => {
-    const link = `${location.origin}/join?registrar=${encodeURIComponent(registrar)}#${await deviceStatement(identity, 'add')}`;
-    const output = /** @type {HTMLInputElement} */ (page.querySelector('[name=link]'));
-    output.value = link;
-    output.select();
-    showState(page, 'has-key has-registrar link');
-  });
-  onClick(page, 'make-code', async () => {
-    const code = newCode();
-    await waiting('add', await keyOfCode(code));
-    const output = /** @type {HTMLElement} */ (page.querySelector('[data-fill=code]'));
-    output.textContent = code;
-    showState(page, 'has-key has-registrar code');
-    pause(CODE_SHOWN_MS).then(() => {
-      output.textContent = '';
-      showState(page, 'has-key has-registrar');
-    });
-  });
-  showState(page, 'has-key has-registrar');
-  await waiting('list');
-  return 'has-key has-registrar';
 }
 
-const page = /** @type {HTMLElement | null} */ (document.querySelector('[data-keys]'));
-if (page) {
-  enableKeys(page).then((states) => showState(page, states), showProblem);
-}
+enableKeys().catch(showProblem);

@@ -1,13 +1,26 @@
 // The read pass: a signed statement with which pages show what this browser's agent may read, for one day.
 
 import { Key } from '../../../clients/js/signing.js';
+import { JOINING, OTHER_PERSON, readerIdentity, readIdentities, readIdentity } from './identity.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 
 const PASS_S = 86_400;
+const SIGN_IN_AGAIN_MS = 60_000;
+// Nodes refuse the pass of a device whose clock is five minutes ahead.
+const CLOCK_ERROR_MS_MAX = 240_000;
+// The time of the last sign-in that a reload has followed. It prevents a page that reloads for ever if the browser
+// refuses the cookie.
+const SIGNED_IN_AT = 'aegis-signed-in-at';
+
+let passRenewedAt = 0;
+
+/** @param {Response} answer */
+export const isClockWrong = (answer) => Math.abs(Date.parse(answer.headers.get('date') ?? '') - Date.now()) > CLOCK_ERROR_MS_MAX;
 
 /**
- * Exchanges a new read pass for a cookie that no script can read. Returns false if the node refuses it.
+ * Exchanges a new read pass for a cookie that no script can read. Returns why the node has refused it, or `undefined`.
+ * Fails if no node can tell.
  * @param {Identity} identity
  */
 export async function signIn({ agent, cluster, pair }) {
@@ -16,26 +29,81 @@ export async function signIn({ agent, cluster, pair }) {
   const pass = await key.sign('aegis-read+jws', {
     aud: cluster, sub: agent, iat, exp: iat + PASS_S, origin: location.origin,
   });
-  return post('/sign-in', { pass });
+  const answer = await postJson('/sign-in', { pass });
+  if (answer.status === 401) {
+    return isClockWrong(answer) ? 'clock' : 'unknown-key';
+  }
+  if (!answer.ok) {
+    throw new TypeError(`signing in failed with the status ${answer.status}`);
+  }
+  return undefined;
 }
 
-export const signOut = () => post('/sign-out', {});
+export const signOut = () => postJson('/sign-out', {});
+
+/**
+ * @param {string} path
+ * @param {Record<string, any>} body
+ */
+export const postJson = (path, body) => (
+  fetch(path, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
+);
+
+/** @param {string | undefined} name */
+export const showNotice = (name) => document.querySelector(`[data-notice="${name}"]`)?.removeAttribute('hidden');
+
+/** Renews the pass of the page's reader, since a page can stay open for longer than a pass is valid. */
+export async function renewPass() {
+  const identity = globalThis.isSecureContext && Date.now() - passRenewedAt > SIGN_IN_AGAIN_MS && await readerIdentity();
+  if (identity && !identity.isSignedOut) {
+    showNotice(await signIn(identity));
+    passRenewedAt = Date.now();
+  }
+}
 
 /**
  * Sends a request of a client. It reads with the read pass, which the API itself does not accept.
  * @param {string} url
  * @param {RequestInit} request
  */
-export const fetchWithPass = (url, request) => (
-  fetch(request.method === 'GET' ? url.replace('/api/v1/consensus/', '/read/') : url, request)
-);
+export async function fetchWithPass(url, request) {
+  if (request.method !== 'GET') {
+    return fetch(url, request);
+  }
+  await renewPass();
+  return fetch(url.replace('/api/v1/consensus/', '/read/'), request);
+}
 
 /**
- * @param {string} path
- * @param {Record<string, string>} body
+ * Goes on with joining if the key works by now.
+ * @param {Identity} joining
  */
-async function post(path, body) {
-  const headers = { 'content-type': 'application/json' };
-  const answer = await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) });
-  return answer.ok;
+async function finishJoining(joining) {
+  const address = `/join?${new URLSearchParams({ registrar: joining.registrar, agent: joining.agent })}`;
+  if (!await signIn(joining)) {
+    location.replace(address);
+  } else if (joining.isWaiting) {
+    document.querySelector('[data-notice=waiting] a')?.setAttribute('href', address);
+    showNotice('waiting');
+  }
+}
+
+/** Signs in if this browser has a key, and the page does not know its owner yet. Shows why that is not possible. */
+export async function recogniseReader() {
+  const identity = await readIdentity();
+  const root = document.documentElement;
+  root.toggleAttribute('data-shared', (await readIdentities(OTHER_PERSON)).length > 0);
+  if (identity && (identity.isSignedOut || root.dataset.reader === identity.agent)) {
+    sessionStorage.removeItem(SIGNED_IN_AT);
+    return;
+  }
+  const refusal = identity ? await signIn(identity) : 'no-key';
+  if (refusal) {
+    const [joining] = await readIdentities(JOINING);
+    showNotice(refusal === 'unknown-key' && joining?.isWaiting ? undefined : refusal);
+    await (joining && finishJoining(joining));
+  } else if (Date.now() - Number(sessionStorage.getItem(SIGNED_IN_AT)) > SIGN_IN_AGAIN_MS) {
+    sessionStorage.setItem(SIGNED_IN_AT, String(Date.now()));
+    location.reload();
+  }
 }

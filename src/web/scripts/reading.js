@@ -1,13 +1,9 @@
 // The script of every page: it signs in, and has the functions that the other scripts share.
 
-import { readIdentity } from './identity.js';
-import { signIn } from './pass.js';
+import { recogniseReader } from './pass.js';
 
 // A node holds a request for up to 25 seconds if there is no news.
 const ANSWER_WITHIN_MS = 35_000;
-// The time of the last attempt to sign in. It prevents a page that reloads for ever if the browser refuses the cookie.
-const TRIED = 'aegis-signed-in-at';
-const SIGN_IN_AGAIN_MS = 60_000;
 
 /** @param {number} ms */
 export const pause = (ms) => new Promise((resolve) => { setTimeout(resolve, ms); });
@@ -38,24 +34,8 @@ export const requestPage = (address) => new Promise((resolve) => {
   request.send();
 });
 
-/** Signs in if this browser has a key, and the page does not know its owner yet. */
-async function recogniseReader() {
-  const identity = await readIdentity();
-  const root = document.documentElement;
-  if (!identity || identity.isSignedOut || root.dataset.reader === identity.agent) {
-    return;
-  }
-  const tried = Number(sessionStorage.getItem(TRIED));
-  if (Date.now() - tried > SIGN_IN_AGAIN_MS) {
-    sessionStorage.setItem(TRIED, String(Date.now()));
-    if (await signIn(identity)) {
-      location.reload();
-    }
-  }
-}
-
 showState(document.querySelector('footer') ?? document.body, 'local-time');
 // Browsers only have keys on pages that were not changed on the way (HTTPS, or this machine).
 if (globalThis.isSecureContext && !('joining' in document.documentElement.dataset)) {
-  recogniseReader();
+  recogniseReader().catch(console.error);
 }

@@ -24,7 +24,15 @@ export async function askRegistrar({ agent, cluster, pair, registrar }, path, co
   const headers = {
     authorization: `Aegis ${statement}`, 'content-type': isFile ? 'application/octet-stream' : 'application/json',
   };
-  const answer = await fetch(url, { method: 'POST', headers, body });
+  return registrarAnswer(await fetch(url, { method: 'POST', headers, body }));
+}
+
+/**
+ * Returns the members of an answer, or throws its refusal.
+ * @param {Response} answer
+ * @returns {Promise<any>}
+ */
+export async function registrarAnswer(answer) {
   if (answer.ok) {
     return answer.json();
   }

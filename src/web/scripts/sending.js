@@ -3,16 +3,16 @@
 import { Client } from '../../../clients/js/client.js';
 import { Mismatch, Refused, Unanswered, Unserved } from '../../../clients/js/errors.js';
 import { Key } from '../../../clients/js/signing.js';
-import { readIdentity } from './identity.js';
+import { readerIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
 import { pause, showState } from './reading.js';
 
 // While no node answers, the request is sent again after this time.
 const SEND_AGAIN_MS = 3_000;
 
-/** Returns a client that signs with the key of this browser, or `undefined` if there is none. */
+/** Returns a client that signs as the page's reader, or `undefined` if this browser cannot. */
 export async function signingClient() {
-  const identity = await readIdentity();
+  const identity = await readerIdentity();
   if (!identity) {
     return undefined;
   }

@@ -7,7 +7,7 @@ import axe from 'axe-core';
 
 const { chromium } = createRequire(import.meta.url)('playwright-core');
 
-const PAGE_BYTES_MAX = 62_500;
+const PAGE_BYTES_MAX = 75_000;
 const PHONE = { width: 320, height: 640 };
 const DESK = { width: 1280, height: 900 };
 // Pictures of all pages are saved in this folder, if it is set.
@@ -64,10 +64,11 @@ export async function examine(page, name) {
   await page.setViewportSize(DESK);
 }
 
-/** Opens the link of an invitation, joins, and waits for the first page. */
+/** Opens the link of an invitation, joins, confirms the recovery code, and waits for the first page. */
 export async function join(page, link) {
   await page.goto(link);
   await page.getByRole('button', { name: 'Join' }).click();
+  await page.getByRole('button', { name: 'I have saved the code' }).click();
   await page.waitForURL((url) => url.pathname === '/');
   await page.locator('html[data-reader]:not([data-reader=""])').waitFor();
 }

@@ -1,86 +1,159 @@
-// A member adds a recovery code and another device, and revokes a lost one. An operator approves the new keys, so that
-// nobody has to wait for a day.
-//
-// usage: node devices.mjs LINK AEGIS FOLDER
-//
-// AEGIS is the program, and FOLDER the folder of its cluster.
+// Members keep their keys: they join in spite of faults, save and use a recovery code, add and revoke devices, and share
+// a browser. An operator approves keys that wait, so that the test need not wait for a day.
 
-import { execFileSync } from 'node:child_process';
+import assert from 'node:assert';
 import { examine, finish, join, openWindow } from './browser.mjs';
+import { aegis, createSpace, invite, site } from './site.mjs';
 
-const [link, aegis, folder] = process.argv.slice(2);
-const registrar = (...words) => execFileSync(aegis, ['registrar', ...words, '--dir', `${folder}/registrar`], {
-  env: { ...process.env, AEGIS_REGISTRAR_KEY: `${folder}/operator/registrar.pem` },
-}).toString();
-const approveAll = () => {
-  for (const { kid } of JSON.parse(registrar('pending', '-o', 'json'))) registrar('approve', kid);
+const INSTAGRAM = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_1 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148 Instagram 360.0';
+const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const sees = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+const isHomeOf = async (page, { id }) => {
+  await page.waitForURL(`${site}/`);
+  await page.locator(`html[data-reader="${id}"]`).waitFor();
 };
 
-const first = await openWindow();
-await join(first, link);
-const origin = new URL(first.url()).origin;
+const space = await createSpace();
+const [ann, ben] = await Promise.all([invite(space, 'Ánn <b>Müller'), invite(space, 'بن علي')]);
 
-// A link cannot replace the registrar that the browser knows.
-await first.goto(`${origin}/keys?registrar=${encodeURIComponent(origin)}`);
-await first.getByRole('button', { name: 'Make a recovery code' }).click();
-const output = first.locator('code[data-fill=code]');
-await output.filter({ hasText: /\w{4} \w{4}/ }).waitFor();
-const code = await output.innerText();
-await first.getByText('Works from').waitFor();
-await examine(first, 'code');
-console.log(`a code with ${code.replaceAll(' ', '').length} characters waits`);
+// A browser that would lose the key says so before the invitation is used, and keeps the link for another browser.
+const inApp = await openWindow({ userAgent: INSTAGRAM });
+await inApp.goto(ann.link);
+await sees(inApp, 'This page is open inside Instagram');
+assert(inApp.url().includes('#'));
+await examine(inApp, 'join-in-app');
+for (const [message, fault] of [
+  ['too old to create a key', () => { crypto.subtle.generateKey = () => Promise.reject(new DOMException('', 'NotSupportedError')); }],
+  ['cannot keep a key', () => { IDBObjectStore.prototype.put = () => { throw new DOMException('', 'DataCloneError'); }; }],
+  ['The clock of this device is wrong', () => { const { now } = Date; Date.now = () => now() + 360_000; }],
+]) {
+  const page = await inApp.context().newPage();
+  await page.addInitScript(fault);
+  await page.goto(ann.link);
+  await sees(page, message);
+  assert.equal(await page.getByRole('button', { name: 'Join' }).count(), 0, message);
+}
+await inApp.context().close();
 
-// Without an approval, the code does not work yet.
-const second = await openWindow();
-const useCode = async (typed) => {
-  await second.goto(`${origin}/keys`);
-  await second.getByLabel('Your id').fill('demo-voter');
-  await second.getByLabel('Recovery code').fill(typed);
-  await second.getByRole('button', { name: 'Use this code' }).click();
+// The registrar registers the key, but its answer is a 502.
+const laptop = await openWindow({ permissions: ['clipboard-read', 'clipboard-write'] });
+await laptop.goto(ann.link);
+await laptop.route(`${site}/registrar/join`, async (route) => {
+  assert((await route.fetch()).ok());
+  await route.fulfill({ status: 502, json: { code: 'cluster', detail: 'no leader' } });
+}, { times: 1 });
+await press(laptop, 'Join');
+await press(laptop, 'Try again');
+
+// The code stays until it is confirmed, and its copy says how to use it.
+const shownCode = laptop.locator('[data-fill=code]').filter({ hasText: /\w{4} \w{4}/ });
+const code = await shownCode.innerText();
+await laptop.reload();
+assert.equal(await shownCode.innerText(), code);
+await press(laptop, 'Copy');
+await sees(laptop, 'Copied.');
+const copied = await laptop.evaluate(() => navigator.clipboard.readText());
+for (const part of [code, `${site}/recover\n`, 'Ánn <b>Müller', ann.id]) assert(copied.includes(part), copied);
+await examine(laptop, 'recovery-code');
+await press(laptop, 'I have saved the code');
+await isHomeOf(laptop, ann);
+await laptop.goto(ann.link);
+await isHomeOf(laptop, ann);
+
+// The code works at once, without an id.
+const tablet = await openWindow();
+await tablet.goto(ann.link);
+await press(tablet, 'Join');
+await sees(tablet, 'This invitation was used already');
+await tablet.goto(`${site}/recover`);
+for (const [typed, message] of [[code.slice(5), 'has 26 letters'], ['A'.repeat(26), 'This code does not work']]) {
+  await tablet.getByLabel('Recovery code').fill(typed);
+  await press(tablet, 'Use this code');
+  await sees(tablet, message);
+}
+await examine(tablet, 'recover');
+await tablet.getByLabel('Recovery code').fill(code.toLowerCase().replaceAll(' ', '-'));
+await press(tablet, 'Use this code');
+await isHomeOf(tablet, ann);
+
+// Another device waits. The member is told, and can refuse it.
+await laptop.goto(`${site}/keys`);
+await press(laptop, 'Add a device');
+await laptop.getByRole('img', { name: 'QR code' }).waitFor();
+const deviceLink = await laptop.getByLabel('The link for the other device').inputValue();
+await examine(laptop, 'keys-qr');
+const phone = await openWindow({ userAgent: ANDROID });
+const addPhone = async () => {
+  await phone.goto(deviceLink);
+  await sees(phone, 'You add this device for Ánn <b>Müller');
+  await press(phone, 'Join');
+  await sees(phone, 'It works from');
 };
-await useCode(code);
-await second.getByText('does not work yet').waitFor();
-await examine(second, 'recovery');
-approveAll();
-await first.reload();
-await first.getByText('Works from').waitFor({ state: 'detached' });
-await useCode(code.toLowerCase().replaceAll(' ', '-'));
-await second.getByRole('heading', { name: 'for you' }).waitFor();
-console.log(`recovered: ${await second.locator('h1').innerText()}`);
+await addPhone();
+await examine(phone, 'key-waits');
+await laptop.goto(site);
+await laptop.getByRole('link', { name: 'check your devices' }).click();
+await laptop.locator('li', { hasText: 'Chrome on Android' }).getByRole('button', { name: 'Refuse' }).click();
+await laptop.getByRole('heading', { name: 'Keys that wait' }).waitFor({ state: 'hidden' });
+await phone.reload();
+await sees(phone, 'this key was refused');
 
-// A third device joins with a link of the first one.
-const third = await openWindow();
-const addThird = async () => {
-  await first.reload();
-  await first.getByRole('button', { name: 'Create a link' }).click();
-  const created = first.getByLabel('The link for the other device');
-  await created.waitFor();
-  await third.goto(await created.inputValue());
-  await third.getByText('you also take part as').waitFor();
-  await examine(third, 'device');
-  await third.getByRole('button', { name: 'Join' }).click();
-  await third.getByText('has to wait for a day').waitFor();
-};
-await addThird();
-console.log('another device: This device has to wait for a day.');
-await first.reload();
-await first.getByRole('button', { name: 'Refuse' }).click();
-await first.getByText('Works from').waitFor({ state: 'detached' });
-await third.reload();
-await third.getByText('You could not join').waitFor();
-console.log('refused: You could not join');
-await addThird();
-approveAll();
-await third.reload();
-await third.getByRole('heading', { name: 'for you' }).waitFor();
-console.log(`after the approval: ${await third.locator('h1').innerText()}`);
+// After its time, any page lets it in.
+await addPhone();
+await phone.goto(site);
+await sees(phone, 'Your key still has to wait');
+const pending = JSON.parse(await aegis('registrar', 'pending', '-o', 'json'));
+await aegis('registrar', 'approve', '--', pending.find((asked) => asked.adds_key_to === ann.id).kid);
+await laptop.reload();
+await laptop.locator('[data-kid]', { hasText: 'Chrome on Android' }).waitFor();
+await phone.reload();
+await isHomeOf(phone, ann);
 
-// The first device is lost. Its key is revoked on the third one.
-await third.goto(`${origin}/keys`);
-await third.getByRole('button', { name: 'Revoke' }).first().waitFor();
-const keys = third.locator('[data-kid]');
-const before = await keys.count();
-await third.getByRole('button', { name: 'Revoke' }).first().click();
-await keys.nth(before - 1).waitFor({ state: 'detached' });
-console.log(`revoked: ${await keys.count()} of ${before} keys are left`);
+// The phone gets a name, is lost, and is revoked.
+const row = laptop.locator('[data-kid]').last();
+await row.getByText('Rename').click();
+await row.getByLabel('Name of this device').fill('私の<i>電話');
+await row.getByRole('button', { name: 'Save' }).click();
+await row.getByText('Revoke', { exact: true }).click();
+await sees(laptop, 'Revoke 私の<i>電話?');
+await examine(laptop, 'keys-revoke');
+await press(laptop, 'Yes, revoke it');
+await laptop.locator('[data-kid]').nth(2).waitFor({ state: 'detached' });
+await phone.reload();
+await sees(phone, 'The key in this browser does not work any more');
+
+// Ben joins in the same browser, where the key is stored as released versions stored it.
+await tablet.evaluate(() => new Promise((resolve) => {
+  indexedDB.open('aegis', 1).onsuccess = ({ target }) => {
+    const keys = target.result.transaction('keys', 'readwrite').objectStore('keys');
+    keys.get('own').onsuccess = ({ target: { result: { agent, cluster, genesis, pair, since, registrar, type } } }) => {
+      keys.put({ agent, cluster, genesis, pair, since, registrar, type }, 'own').onsuccess = resolve;
+    };
+  };
+}));
+await join(tablet, ben.link);
+const proposal = await aegis('propose', '--space', space, '--quiet', '--open', '--title', 'A new roof');
+await tablet.goto(`${site}/${proposal}`);
+await sees(tablet, 'You sign as بن علي');
+await tablet.getByLabel('For', { exact: true }).check();
+await examine(tablet, 'shared-ballot');
+
+// Ann takes over in another tab. Ben's ballot is not signed with her key.
+const tab = await tablet.context().newPage();
+await tab.goto(`${site}/keys`);
+await press(tab, 'Switch to Ánn <b>Müller');
+await isHomeOf(tab, ann);
+await press(tablet, 'Vote');
+await sees(tablet, 'somebody else uses it now');
+
+// Her read pass expires while her ballot is open.
+await tab.goto(`${site}/${proposal}`);
+await tab.getByLabel('Against', { exact: true }).check();
+await tab.context().clearCookies();
+await press(tab, 'Vote');
+await tab.waitForURL(/#recorded$/);
+const { votes } = await (await tab.request.get(`${site}/read/proposals/${proposal}/votes`)).json();
+assert.deepEqual(votes.map((vote) => vote.voter), [ann.id]);
 await finish();

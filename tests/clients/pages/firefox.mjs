@@ -14,6 +14,8 @@ const shown = (text) => page.locator(`::-p-text(${text})`).wait();
 
 await page.goto(process.argv[2]);
 await click('::-p-aria([name="Join"][role="button"])');
+// Firefox asks whether the page may keep its key. Nobody answers, so joining ends with a recovery code.
+await click('::-p-aria([name="I have saved the code"][role="button"])');
 await shown('2 things wait for you');
 await click('::-p-text(laundry)');
 await click('::-p-aria([name="For"][role="radio"])');

@@ -8,6 +8,7 @@ const page = await openWindow();
 await page.goto(process.argv[2]);
 await page.getByRole('link', { name: 'Join in this browser' }).click();
 await page.getByRole('button', { name: 'Join' }).click();
+await page.getByRole('button', { name: 'I have saved the code' }).click();
 await page.getByRole('heading', { name: 'Nothing waits for you' }).waitFor();
 await page.goto(new URL('/members', page.url()).href);
 await examine(page, 'joined');

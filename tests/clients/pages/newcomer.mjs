@@ -13,6 +13,7 @@ await page.getByRole('button', { name: 'Join' }).waitFor();
 if (page.url().includes('#')) faults.push('the invitation is still in the address bar');
 await examine(page, 'join');
 await page.getByRole('button', { name: 'Join' }).click();
+await page.getByRole('button', { name: 'I have saved the code' }).click();
 await page.getByRole('heading', { name: 'wait for you' }).waitFor();
 console.log(`joined: ${await heading()}`);
 await examine(page, 'home');
@@ -71,7 +72,7 @@ for (const [name, path] of Object.entries({
 })) {
   await page.goto(new URL(path, page.url()).href);
   // This page opens itself again with the address of the registrar, which its policy has to allow.
-  if (name === 'keys') await page.getByRole('button', { name: 'Make a recovery code' }).waitFor();
+  if (name === 'keys') await page.getByRole('button', { name: 'Add a device' }).waitFor();
   if (name === 'nothing') console.log(`nothing left: ${await heading()}`);
   await examine(page, name);
 }
