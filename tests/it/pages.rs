@@ -206,24 +206,23 @@ journeys! {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn people_vote_in_a_private_space_while_nodes_fail() {
+async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
     let mut site = Site::start().await;
-    let mut people = Steps::start(&mut site.journey("together.mjs"));
+    let mut year = Steps::start(&mut site.journey("year.mjs"));
 
-    people.reaches("Ann has clicked");
+    year.reaches("a vote is on its way");
     let leader = site.cluster.leader().await;
     site.cluster.kill(leader);
-    people.go_on();
-    people.reaches("Ben has seen that Ann has voted");
+    year.go_on();
+    year.reaches("others have seen the vote");
     site.start_node(leader);
     site.cluster.ready().await;
     site.cluster.kill(1);
-    people.go_on();
-    people.reaches("both have the proof");
+    year.go_on();
+    year.reaches("the year is over");
     site.cluster.kill(2);
-    people.go_on();
-    people.reaches("the page of the cluster says why nothing works");
-    people.ends();
+    year.go_on();
+    year.ends();
 
     // No log contains a token or a signature.
     for id in site.cluster.ids() {

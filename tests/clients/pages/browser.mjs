@@ -64,13 +64,15 @@ export async function examine(page, name) {
   await page.setViewportSize(DESK);
 }
 
-/** Opens the link of an invitation, joins, confirms the recovery code, and waits for the first page. */
+/** Opens the link of an invitation, joins, confirms the recovery code, and waits for the first page. Returns the code. */
 export async function join(page, link) {
   await page.goto(link);
   await page.getByRole('button', { name: 'Join' }).click();
+  const code = await page.locator('[data-fill=code]').filter({ hasText: /\w{4} \w{4}/ }).innerText();
   await page.getByRole('button', { name: 'I have saved the code' }).click();
   await page.waitForURL((url) => url.pathname === '/');
   await page.locator('html[data-reader]:not([data-reader=""])').waitFor();
+  return code;
 }
 
 /** Scripts of a page must find no secret in the browser's storage. The key in IndexedDB cannot be exported. */
