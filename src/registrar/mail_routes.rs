@@ -93,14 +93,19 @@ struct MailConfirmation {
     token: String,
 }
 
+#[derive(Serialize)]
+struct ConfirmedAddress {
+    address: MailAddress,
+}
+
 /// Confirms an address in a browser without a key, such as that of a mail program.
 async fn confirm(
     State(registrar): State<Arc<RegistrarServer>>,
     Json(body): Json<MailConfirmation>,
-) -> Result<StatusCode, JoinRefusal> {
+) -> Result<Json<ConfirmedAddress>, JoinRefusal> {
     let now = Invitation::until(Duration::ZERO);
-    registrar.mail.confirm(&body.token, None, now)?;
-    Ok(StatusCode::NO_CONTENT)
+    let address = registrar.mail.confirm(&body.token, None, now)?;
+    Ok(Json(ConfirmedAddress { address }))
 }
 
 fn mail_page(heading: &str, body: &str) -> Response {

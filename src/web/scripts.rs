@@ -44,6 +44,8 @@ pub(crate) enum Script {
     Picking,
     /// Invites people, and creates replacement links.
     Inviting,
+    /// Enters, confirms and deletes a mail address.
+    Mail,
 }
 
 /// A module, ready to be part of a page.
@@ -58,7 +60,7 @@ macro_rules! sources {
 }
 
 /// The modules that all pages have.
-const SHARED: [&str; 8] = sources![
+const SHARED: [&str; 9] = sources![
     "../../clients/js/errors.js",
     "../../clients/js/signing.js",
     "scripts/identity.js",
@@ -66,7 +68,8 @@ const SHARED: [&str; 8] = sources![
     "scripts/reading.js",
     "scripts/locale.js",
     "scripts/following.js",
-    "scripts/printing.js"
+    "scripts/printing.js",
+    "scripts/sharing.js"
 ];
 
 /// The modules that the pages about keys have.
@@ -136,8 +139,13 @@ impl Script {
         });
         static RECOVERY_CODE: LazyLock<Module> =
             LazyLock::new(|| with_key_modules(&sources!["scripts/code.js"]));
-        static KEY_REMINDERS: LazyLock<Module> =
-            LazyLock::new(|| join(&sources!["scripts/registrar.js", "scripts/reminders.js"]));
+        static KEY_REMINDERS: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "scripts/registrar.js",
+                "scripts/reminders.js",
+                "scripts/mailhint.js"
+            ])
+        });
         static PROPOSING: LazyLock<Module> = LazyLock::new(|| {
             join(&sources![
                 "../../clients/js/client.js",
@@ -173,6 +181,13 @@ impl Script {
                 "scripts/inviting.js"
             ])
         });
+        static MAIL: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "scripts/controls.js",
+                "scripts/registrar.js",
+                "scripts/mail.js"
+            ])
+        });
         match self {
             Self::Reading => &READING,
             Self::Voting => &VOTING,
@@ -189,6 +204,7 @@ impl Script {
             Self::Look => &LOOK,
             Self::Picking => &PICKING,
             Self::Inviting => &INVITING,
+            Self::Mail => &MAIL,
         }
     }
 }
@@ -275,6 +291,7 @@ mod tests {
             Script::Look,
             Script::Picking,
             Script::Inviting,
+            Script::Mail,
         ] {
             let module = script.module();
             assert!(!module.text.contains("</script"), "{script:?}");

@@ -13,6 +13,7 @@ mod home;
 mod joining;
 mod live;
 mod look;
+mod mail;
 mod markdown;
 mod members;
 mod minutes;
@@ -23,6 +24,7 @@ mod proposal;
 mod proposing;
 mod result;
 mod search;
+mod signed;
 mod signed_form;
 mod steps;
 mod text;
@@ -57,7 +59,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("look", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
-        ("recover", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
+        ("recover" | "mail", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
             MenuPlace::Decisions
         }
@@ -80,7 +82,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     }
     match Replacement::read(api, request.reader).await {
         Ok(replacement) => shell.replacement = replacement,
-        Err(error) => return Some(problem(shell, &error)),
+        Err(error) => return Some(fail(shell, &error)),
     }
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
@@ -96,6 +98,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Members, "look", _) => look::page(api, shell.clone(), &request).await,
         (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "join" | "recover", _) => Ok(joining::join(shell.clone(), &request)),
+        (MenuPlace::Elsewhere, "mail", _) => Ok(mail::page(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "propose", _) => proposing::page(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "keys", Some(_)) => {
             joining::code(api, shell.clone(), &request).await
@@ -105,7 +108,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
             decisions::page(api, shell.clone(), &request).await
         }
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
-        (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &request).await,
+        (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &shell, &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, id, Some("appeal")) => {
             appeal::page(api, shell.clone(), id, &request).await
@@ -139,6 +142,7 @@ pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, reason: &str) -
         heading: "This was not accepted",
         detail: sentence(reason),
         retries: false,
+        typed: signed_form::field(request.form.unwrap_or_default(), "reason"),
     };
     HtmlPage::render(409, &page, Script::Reading, None)
 }
@@ -169,6 +173,8 @@ struct ProblemPage {
     heading: &'static str,
     detail: String,
     retries: bool,
+    /// The text in the form that was refused.
+    typed: Option<String>,
 }
 
 /// A page that says why there is no other, and what to do.
@@ -204,6 +210,7 @@ fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
         heading,
         detail,
         retries,
+        typed: None,
     };
     HtmlPage::render(status, &page, Script::Reading, None)
 }
