@@ -26,17 +26,37 @@ pub enum MailPurpose {
     Invitation { to: MailAddress, link: String },
     /// The member has entered this address.
     Confirmation { to: MailAddress },
+    /// It goes to the member's confirmed address.
+    Warning(MailWarning),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum MailWarning {
     /// Somebody else has asked for a key that signs for the member.
     KeyRequested,
     /// A further key now signs for the member.
     KeyAdded,
+    /// The member's address will be erased. Without this warning, an owner could end the others unnoticed.
+    ErasureOrdered,
+}
+
+impl MailWarning {
+    const ALL: [Self; 3] = [Self::KeyRequested, Self::KeyAdded, Self::ErasureOrdered];
+
+    const fn as_str(self) -> &'static str {
+        match self {
+            Self::KeyRequested => "key-requested",
+            Self::KeyAdded => "key-added",
+            Self::ErasureOrdered => "erasure-ordered",
+        }
+    }
 }
 
 /// The name of a waiting mail. A mail replaces an earlier one with the same name, which limits their number.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QueuedName {
-    KeyRequested(AgentId),
-    KeyAdded(AgentId),
+    Warning(MailWarning, AgentId),
     /// The invitation or confirmation for a mailbox.
     First(MailboxTag),
 }
@@ -44,10 +64,11 @@ pub enum QueuedName {
 impl QueuedName {
     fn parse(name: &str) -> Option<Self> {
         match name.split_once('.')? {
-            (member, "key-requested") => member_named(member).map(Self::KeyRequested),
-            (member, "key-added") => member_named(member).map(Self::KeyAdded),
             (mailbox, "first") => mailbox.parse().ok().map(Self::First),
-            _ => None,
+            (member, kind) => {
+                let warning = MailWarning::ALL.into_iter().find(|it| it.as_str() == kind);
+                Some(Self::Warning(warning?, member_named(member)?))
+            }
         }
     }
 }
@@ -55,8 +76,7 @@ impl QueuedName {
 impl fmt::Display for QueuedName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::KeyRequested(member) => write!(f, "{}.key-requested", name_of(member)),
-            Self::KeyAdded(member) => write!(f, "{}.key-added", name_of(member)),
+            Self::Warning(warning, member) => write!(f, "{}.{}", name_of(member), warning.as_str()),
             Self::First(mailbox) => write!(f, "{mailbox}.first"),
         }
     }
@@ -66,7 +86,7 @@ impl fmt::Display for QueuedName {
 pub struct MailOutbox(pub(crate) PathBuf);
 
 impl MailOutbox {
-    /// The names of all mails. Those about keys come first.
+    /// The names of all mails. Warnings come first.
     pub fn names(&self) -> Result<Vec<QueuedName>, StateError> {
         names_in(&self.0, QueuedName::parse)
     }
@@ -83,6 +103,13 @@ impl MailOutbox {
 
     pub fn remove(&self, name: &QueuedName) -> Result<(), StateError> {
         state::remove(&self.0.join(name.to_string()))
+    }
+
+    /// Drops the waiting mail with an invitation that has ended. It would use up the one mail that its address can get.
+    pub fn withdraw_invitation(&self, invitee: &AgentId) -> Result<(), StateError> {
+        self.discard(|mail| {
+            mail.member == *invitee && matches!(mail.purpose, MailPurpose::Invitation { .. })
+        })
     }
 
     /// Removes the mails that should not be sent any more.

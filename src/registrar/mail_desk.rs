@@ -91,7 +91,7 @@ impl FirstMails {
         };
         let (mailbox, outbox) = (links.tag(to), self.space.outbox());
         let name = QueuedName::First(mailbox);
-        // The notifier moves a mail from the outbox to the blocks, so they are read in this order.
+        // The notifier blocks a mailbox before it removes its mail from the outbox, so they are read in this order.
         let waiting = outbox.get(&name)?;
         let is_taken = waiting
             .as_ref()
@@ -230,11 +230,9 @@ impl MailDesk {
         })
     }
 
-    /// Drops the waiting mail with an invitation that has ended. It would use up the one mail that its address can get.
     pub(crate) fn withdraw_invitation(&self, invitee: &AgentId) -> Result<(), StateError> {
-        self.folder.space_of(invitee).outbox().discard(|mail| {
-            mail.member == *invitee && matches!(mail.purpose, MailPurpose::Invitation { .. })
-        })
+        let outbox = self.folder.space_of(invitee).outbox();
+        outbox.withdraw_invitation(invitee)
     }
 
     /// The member and the mailbox in a link for unsubscribing.

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use crate::approvals::{Gate, ended};
 use crate::ballot::secret;
 use crate::cli::write_secret;
+use crate::clocks::WrongClock;
 use crate::cluster::{BIN, Cluster, eventually};
 use crate::monitoring::project;
 use crate::running::Running;
@@ -122,18 +123,19 @@ impl NotifySetup {
     }
 
     fn notify(&mut self) {
+        self.notify_with(|_| {});
+    }
+
+    fn notify_with(&mut self, alter: impl FnOnce(&mut Command)) {
         self.notify = None;
         let notes = fs::File::options()
             .create(true)
             .append(true)
             .open(self.folder.join("notes"))
             .unwrap();
-        let child = self
-            .command(&["serve"])
-            .stdout(Stdio::null())
-            .stderr(notes)
-            .spawn()
-            .unwrap();
+        let mut command = self.command(&["serve"]);
+        alter(&mut command);
+        let child = command.stdout(Stdio::null()).stderr(notes).spawn().unwrap();
         self.notify = Some(Running(child));
     }
 
@@ -493,6 +495,11 @@ impl NotifySetup {
             };
             space.save(&member.parse().unwrap(), &subscription).unwrap();
         }
+        let place = told.folder.join("notify/members/next");
+        eventually("the position is stored", async || {
+            place.exists().then_some(())
+        })
+        .await;
         told
     }
 
@@ -537,19 +544,61 @@ async fn no_member_gets_a_mail_twice_if_notify_is_killed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_electors_whose_vote_is_missing_are_reminded() {
-    let told = NotifySetup::with_members(3).await;
+    let mut told = NotifySetup::with_members(3).await;
+    // The mail server is down when the vote opens.
+    told.receiver = None;
     let document = json!({
-        "title": "Benches", "description": "", "type": "decision", "content": {}, "open": true, "voting_period_s": 10,
-        "electorate": ["a2", "a3"],
+        "title": "Benches", "description": "", "type": "decision", "content": {}, "open": true,
+        "voting_period_s": 3 * 86_400, "electorate": ["a2", "a3"],
     });
     let (status, body) = told.cluster.post(1, "/proposals", &document).await;
     assert_eq!(status, 201, "{body}");
+    told.noted("cannot send mail to members").await;
+    told.receive();
+    told.has_mailed("A vote is open", "a3").await;
     let ballot = told.cluster.ballot(1, "prop_1").await;
     let (status, body) = told.cluster.post(1, "/votes", &ballot.vote(2, "for")).await;
     assert_eq!(status, 201, "{body}");
+    let clock = WrongClock::new();
+    clock.set("+49h");
+    told.notify_with(clock.rule());
     told.has_mailed("still missing", "a3").await;
     assert_eq!(told.mailed("still missing"), ["a3"]);
     assert_eq!(told.mailed("A vote is open"), ["a2", "a3"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn removal_and_erasure_delete_addresses() {
+    let mut told = NotifySetup::with_members(3).await;
+    told.cluster.cli_ok(&["agent", "remove", "a1"]);
+    told.cluster.cli_ok(&["act", "erase-texts", "a2"]);
+    told.has_mailed("will be erased", "a2").await;
+    let clock = WrongClock::new();
+    clock.set("+8d");
+    told.cluster.kill(1);
+    told.cluster.start_with(1, clock.rule());
+    told.cluster.ready().await;
+    eventually("the order is carried out", async || {
+        // Each entry carries out a part of the order.
+        told.cluster.cli_ok(&["propose", "--title", "Later"]);
+        let (_, order) = told.cluster.get(1, "/erasures/erasure_1").await;
+        (order["status"] == "done").then_some(())
+    })
+    .await;
+    let key = told.cluster.data().join("operator/registrar.pem");
+    let _registrar = Running::start(
+        Command::new(BIN)
+            .args(["registrar", "serve", "--listen", "127.0.0.1:0"])
+            .current_dir(&told.folder)
+            .env("AEGIS_ENDPOINT", told.cluster.endpoints())
+            .env("AEGIS_TOKEN_FILE", told.cluster.token_file())
+            .env("AEGIS_REGISTRAR_KEY", key),
+    );
+    let space = MailFolder::of_registrar(&told.folder.join("registrar")).space(None);
+    eventually("only the third address is left", async || {
+        (space.members().unwrap() == ["a3".parse().unwrap()]).then_some(())
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -8,7 +8,7 @@ use aegis_crypto::{Digest, Hasher};
 use aegis_explain::time::local;
 use aegis_explain::{outcome_text, sentence};
 use aegis_ledger::{AgentId, Method, Outcome};
-use aegis_mailing::{MailAddress, MailLinks, MailPurpose, QueuedMail};
+use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailWarning, QueuedMail};
 use lettre::Message;
 use lettre::address::Envelope;
 use lettre::message::SinglePart;
@@ -52,7 +52,7 @@ impl LetterWriter {
                     "A group that votes on {site} has invited you.\n\n\
                      1. To join, open this link in the browser in which you want to vote. It works once, so do not \
                      pass it on:\n\n{link}\n\n\
-                     2. To get mail when a vote opens, then open this link in the same browser:\n\n{confirm}\n\n\
+                     2. If you want mail when a vote opens, open this link afterwards in the same browser:\n\n{confirm}\n\n\
                      {only_mail}"
                 ),
             ),
@@ -63,7 +63,7 @@ impl LetterWriter {
                      link and choose Confirm:\n\n{confirm}\n\n{only_mail}"
                 ),
             ),
-            MailPurpose::KeyRequested => (
+            MailPurpose::Warning(MailWarning::KeyRequested) => (
                 "Somebody has asked for a new key in your name",
                 format!(
                     "An owner of your group has asked for a replacement key for you. Whoever gets this key can vote \
@@ -72,12 +72,22 @@ impl LetterWriter {
                      refuse the key now under Your keys, in the browser in which you vote:\n\n{keys}"
                 ),
             ),
-            MailPurpose::KeyAdded => (
+            MailPurpose::Warning(MailWarning::KeyAdded) => (
                 "A new key can vote in your name",
                 format!(
                     "A new device or recovery code can now vote in your name.\n\n\
                      If it is yours, you do not need to do anything. If not, tell whoever runs {site}, check your \
                      open votes, and revoke the key under Your keys:\n\n{keys}"
+                ),
+            ),
+            MailPurpose::Warning(MailWarning::ErasureOrdered) => (
+                "Your texts and your address will be erased",
+                format!(
+                    "You, an owner of your group or whoever runs {site} has ordered that the texts that you wrote \
+                     are erased. This usually happens after seven days, and also deletes your mail address.\n\n\
+                     You will then get no mail about votes, and no warning if somebody asks for a key in your name. \
+                     If you still want them, enter your address again afterwards:\n\n{}",
+                    self.cluster.page("mail").unwrap_or_default()
                 ),
             ),
         };

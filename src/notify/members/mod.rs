@@ -1,9 +1,9 @@
-//! Mail to the members whose addresses a registrar keeps: invitations, confirmations, warnings about keys, and
-//! announcements of votes and their results.
+//! Mail to the members whose addresses a registrar keeps: invitations, confirmations, warnings, and announcements
+//! of votes and their results.
 //!
 //! One task sends all of it, in turns of a limited size, so a large space does not hold up a small one. Each mail is
 //! recorded before it is sent, and the record is undone if the server refuses it. So a crash can lose one mail, and
-//! cannot repeat any.
+//! cannot repeat any. For warnings it is the other way round.
 
 mod announcement;
 mod letters;
@@ -16,11 +16,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::events::EventDetails;
+use aegis_answers::looks;
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, until_answered};
-use aegis_ledger::{EventPosition, Status};
-use aegis_mailing::{MailFolder, MailPurpose, QueuedName};
+use aegis_ledger::{DEFAULT_SPACE, EventPosition, Status};
+use aegis_mailing::{MailFolder, MailWarning};
 use jiff::Timestamp;
 use tokio::sync::mpsc;
 use tokio::time::MissedTickBehavior;
@@ -39,6 +40,8 @@ use votes::VoteAnnouncer;
 
 /// The interval at which the outboxes are read.
 const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
+/// The interval at which the cluster's title is read, since no event says that it has changed.
+const TITLE_INTERVAL: Duration = Duration::from_secs(60);
 /// The most events that wait to be handled.
 const EVENTS_MAX: usize = 256;
 /// The position among the events is saved at the latest after this many ballots.
@@ -49,6 +52,7 @@ pub(crate) struct MemberNotifier {
     records: MemberRecords,
     announcer: VoteAnnouncer,
     post: Post,
+    cluster_name: String,
 }
 
 impl MemberNotifier {
@@ -62,6 +66,7 @@ impl MemberNotifier {
         let folder = MailFolder::of_registrar(&members.registrar);
         let records = MemberRecords::open(&config.dir)?;
         Ok(Self {
+            cluster_name: cluster.name.clone(),
             announcer: VoteAnnouncer {
                 folder: folder.clone(),
                 records: records.clone(),
@@ -106,9 +111,14 @@ impl MemberNotifier {
     ) -> Result<(), NotifyError> {
         let mut outboxes = tokio::time::interval(OUTBOX_INTERVAL);
         outboxes.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut titles = tokio::time::interval(TITLE_INTERVAL);
+        titles.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        titles.tick().await;
+        self.read_title(client).await?;
         loop {
             let mut received = Vec::new();
             tokio::select! {
+                _ = titles.tick() => self.read_title(client).await?,
                 _ = events.recv_many(&mut received, EVENTS_MAX) => {
                     for event in &received {
                         if let Some(id) = self.handle(client, event).await? {
@@ -133,13 +143,29 @@ impl MemberNotifier {
         }
     }
 
+    /// Lets mails name the cluster as its pages do. While no node answers, they keep the last name.
+    async fn read_title(&mut self, client: &Client) -> Result<(), NotifyError> {
+        match client.read(&looks::READ.of(DEFAULT_SPACE)).await {
+            Ok(looks) => {
+                let title = looks.value.cluster.title;
+                self.post.cluster.name = title.unwrap_or_else(|| self.cluster_name.clone());
+                Ok(())
+            }
+            Err(error) if error.is_unanswered() => Ok(()),
+            Err(error) => {
+                let note = format!("cannot read the cluster's title: {error}");
+                self.post.notes.say(note).await
+            }
+        }
+    }
+
     /// Records the mails that an event calls for. Returns the id of a vote that needs a turn now.
     async fn handle(
         &self,
         client: &Client,
         event: &FollowedEvent,
     ) -> Result<Option<String>, NotifyError> {
-        let (name, member, purpose) = match events::details(event) {
+        let (member, warning) = match events::details(event) {
             Ok(EventDetails::ConsensusReached {
                 proposal_id,
                 outcome,
@@ -149,17 +175,21 @@ impl MemberNotifier {
                 self.announcer.record_result(client, &id, &outcome).await?;
                 return Ok(Some(id));
             }
-            Ok(EventDetails::KeyAdded { agent_id, .. }) => {
-                let name = QueuedName::KeyAdded(agent_id.clone());
-                (name, agent_id, MailPurpose::KeyAdded)
-            }
+            Ok(EventDetails::KeyAdded { agent_id, .. }) => (agent_id, MailWarning::KeyAdded),
             Ok(EventDetails::KeyRequested { agent_id, .. }) => {
-                let name = QueuedName::KeyRequested(agent_id.clone());
-                (name, agent_id, MailPurpose::KeyRequested)
+                (agent_id, MailWarning::KeyRequested)
+            }
+            Ok(EventDetails::ErasureOrdered { erasure_id, .. }) => {
+                let order = until_answered(|| client.erasure(*erasure_id)).await?;
+                let order = order.value.erasure;
+                match (order.agent_id, order.proposal_id) {
+                    (Some(agent), None) => (agent, MailWarning::ErasureOrdered),
+                    _ => return Ok(None),
+                }
             }
             _ => return Ok(opened(event)),
         };
-        queued::warn(&self.folder, &name, member, purpose)?;
+        queued::warn(&self.folder, member, warning)?;
         Ok(None)
     }
 }

@@ -17,7 +17,7 @@ use crate::schedule::{AddressedMessage, Retries};
 
 /// The most people who are considered in one turn. Servers also limit the mails of one connection.
 pub(super) const TURN_MAX: usize = 100;
-/// The most warnings about keys that a member gets in a day.
+/// The most warnings that a member gets in a day.
 const WARNINGS_A_DAY: u32 = 5;
 /// A mail that the server refuses permanently is given up after this many attempts.
 const REFUSALS_MAX: u32 = 3;
@@ -53,6 +53,7 @@ pub(super) enum PostResult {
 
 pub(super) struct Post {
     mailer: Arc<Mailer>,
+    /// Its name is the title of the cluster's look, if there is one.
     pub(super) cluster: NotifyingCluster,
     pub(super) notes: Notes,
     pub(super) retries: Retries,

@@ -1,7 +1,9 @@
 //! Sends the mails in the outbox of a space.
 
 use aegis_ledger::AgentId;
-use aegis_mailing::{MailAddress, MailFolder, MailPurpose, QueuedMail, QueuedName, SpaceMail};
+use aegis_mailing::{
+    MailAddress, MailFolder, MailPurpose, MailWarning, QueuedMail, QueuedName, SpaceMail,
+};
 use jiff::Timestamp;
 
 use super::post::{Allowance, Post, PostResult, TURN_MAX};
@@ -10,23 +12,23 @@ use crate::error::NotifyError;
 /// How long a warning waits for the mail server, in seconds.
 const WARNING_VALID_S: i64 = 7 * 86_400;
 
-/// Puts a warning about a key into the outbox, if the member gets mail.
+/// Puts a warning into the outbox, if the member gets mail.
 pub(super) fn warn(
     folder: &MailFolder,
-    name: &QueuedName,
     member: AgentId,
-    purpose: MailPurpose,
+    warning: MailWarning,
 ) -> Result<(), NotifyError> {
     let space = folder.space_of(&member);
     if space.limit()? == 0 || space.subscription(&member)?.confirmed.is_none() {
         return Ok(());
     }
+    let name = QueuedName::Warning(warning, member.clone());
     let mail = QueuedMail {
         member,
         until: Timestamp::now().as_second() + WARNING_VALID_S,
-        purpose,
+        purpose: MailPurpose::Warning(warning),
     };
-    Ok(space.outbox().put(name, &mail)?)
+    Ok(space.outbox().put(&name, &mail)?)
 }
 
 /// Takes one turn for a space.
@@ -46,9 +48,7 @@ pub(super) async fn send(
         let attempt = (about.clone(), name.to_string());
         let allowance = match &name {
             QueuedName::First(_) => Allowance::Space(space, limit),
-            QueuedName::KeyRequested(member) | QueuedName::KeyAdded(member) => {
-                Allowance::Warnings(member)
-            }
+            QueuedName::Warning(_, member) => Allowance::Warnings(member),
         };
         if post.retries.at(&attempt) > Timestamp::now() {
             continue;
@@ -59,17 +59,21 @@ pub(super) async fn send(
             (Some(_), QueuedName::First(_)) => break,
             (Some(_), _) => continue,
         }
-        let writer = post.writer(folder)?;
-        let Some((mail, to)) = take(folder, space, &name)? else {
+        let Some((mail, to)) = read_sendable(folder, space, &name)? else {
+            space.outbox().remove(&name)?;
             continue;
         };
-        let letter = writer.queued(&mail, &to);
+        let letter = post.writer(folder)?.queued(&mail, &to);
+        // After a crash, the block keeps a first mail from being sent again. A warning is rather repeated than lost.
+        if let QueuedName::First(mailbox) = &name {
+            folder.block(*mailbox)?;
+        }
         let result = post.send(attempt, &allowance, &letter).await?;
         if let (QueuedName::First(mailbox), false) = (&name, result == PostResult::Sent) {
             folder.unblock(*mailbox)?;
         }
-        if let PostResult::Failed(_) = result {
-            space.outbox().put(&name, &mail)?;
+        if !matches!(result, PostResult::Failed(_)) {
+            space.outbox().remove(&name)?;
         }
         left -= 1;
         if left == 0 {
@@ -80,29 +84,24 @@ pub(super) async fn send(
     Ok(())
 }
 
-/// Removes a mail from the outbox, and returns it with its address unless it must not be sent. An invitation or
-/// confirmation blocks its mailbox for further ones.
-fn take(
+/// Returns a waiting mail with its address, unless it must not be sent any more.
+fn read_sendable(
     folder: &MailFolder,
     space: &SpaceMail,
     name: &QueuedName,
 ) -> Result<Option<(QueuedMail, MailAddress)>, NotifyError> {
     let mail = space.outbox().get(name)?;
-    space.outbox().remove(name)?;
     let Some(mail) = mail.filter(|mail| mail.until > Timestamp::now().as_second()) else {
         return Ok(None);
     };
-    if let QueuedName::First(mailbox) = name {
-        if folder.is_blocked(*mailbox)? {
-            return Ok(None);
-        }
-        folder.block(*mailbox)?;
+    if let QueuedName::First(mailbox) = name
+        && folder.is_blocked(*mailbox)?
+    {
+        return Ok(None);
     }
     let to = match &mail.purpose {
         MailPurpose::Invitation { to, .. } | MailPurpose::Confirmation { to } => Some(to.clone()),
-        MailPurpose::KeyRequested | MailPurpose::KeyAdded => {
-            space.subscription(&mail.member)?.confirmed
-        }
+        MailPurpose::Warning(_) => space.subscription(&mail.member)?.confirmed,
     };
     Ok(to.map(|to| (mail, to)))
 }
@@ -184,8 +183,7 @@ mod tests {
             ..MailSubscription::default()
         };
         folder.space(None).save(&member, &subscription).unwrap();
-        let name = QueuedName::KeyRequested(member.clone());
-        warn(&folder, &name, member, MailPurpose::KeyRequested).unwrap();
+        warn(&folder, member, MailWarning::KeyRequested).unwrap();
         assert_eq!(
             turn(dir.path(), Behaviour::Takes).await,
             ["<ann@example.org>"]

@@ -1,6 +1,6 @@
 //! Tells the members of a space that a vote is open, that their vote is missing, and how it has ended.
 
-use aegis_answers::Extensible;
+use aegis_answers::{Extensible, looks};
 use aegis_client::{Client, ClientError, until_answered};
 use aegis_ledger::{AgentId, Outcome, SpaceId, Standing};
 use aegis_mailing::{MailFolder, SpaceMail};
@@ -55,6 +55,10 @@ impl VoteAnnouncer {
                 Ok(None)
             }
             Err(NotifyError::Client(error)) if !matches!(error, ClientError::Refused(_)) => {
+                if !error.is_unanswered() {
+                    let note = format!("{id}: cannot tell the members yet: {error}");
+                    post.notes.say(note).await?;
+                }
                 Ok(Some(Timestamp::now() + PAUSES.0))
             }
             next => next,
@@ -160,12 +164,8 @@ async fn group_name(client: &Client, id: Option<&SpaceId>) -> Result<Option<Stri
     let Some(id) = id else {
         return Ok(None);
     };
-    let space = client
-        .spaces()
-        .await?
-        .into_iter()
-        .find(|space| space.id == *id);
-    Ok(space.map(|space| space.title.unwrap_or_else(|| space.space.to_string())))
+    let look = client.read(&looks::READ.of(id)).await?.value.into_own();
+    Ok(Some(look.title.unwrap_or_else(|| look.space.to_string())))
 }
 
 /// Asks the cluster just before a mail is sent, since the member may have voted or left a moment ago.
