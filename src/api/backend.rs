@@ -5,6 +5,7 @@
 //! [`LedgerView`] from [`Backend::view`].
 
 use std::io;
+use std::sync::Arc;
 use std::time::Duration;
 
 pub use aegis_answers::cluster::{
@@ -18,6 +19,8 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use tokio::sync::watch;
+
+use crate::directory::AgentChanges;
 
 /// The node and the cluster behind the API.
 pub trait Backend: Send + Sync + 'static {
@@ -46,6 +49,9 @@ pub trait Backend: Send + Sync + 'static {
     /// A cache of the signatures that this node has verified, so that they are not verified again when the entry is
     /// applied.
     fn signatures(&self) -> &Signatures;
+
+    /// The agents that the latest log entries have changed.
+    fn agent_changes(&self) -> Arc<AgentChanges>;
 
     /// The last log entry that erased texts, or 0.
     fn last_erasure(&self) -> LogIndex;

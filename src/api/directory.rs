@@ -1,51 +1,72 @@
 //! The members of a space in the order of their names.
 //!
 //! The tables are sorted by id. To list a space by name, or to notice that two members have the same one, a node has to
-//! read all members. It does so once, and [keeps](cache) the result until a member changes.
+//! read all members. It does so once, [keeps](cache) the result, and then reads only the members that have
+//! [changed](changes).
 
 mod cache;
+mod changes;
 mod namesakes;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::ops::Bound;
+use std::sync::Arc;
 
 use aegis_ledger::{AgentId, AgentRecord, Name};
 
 pub(crate) use cache::Directories;
+pub use changes::AgentChanges;
 
 use crate::search::{SearchPattern, fold};
+use namesakes::Namesakes;
 
-/// What a directory needs to know about an agent.
+/// What a directory needs to know about an agent. Entries are sorted by name.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct DirectoryEntry {
     /// The name without case, accents and punctuation.
     folded: String,
     id: AgentId,
-    name: String,
+    /// The id without that of its space.
+    short_id: String,
+    /// Contains every word by which a search can find the member.
+    folded_with_id: String,
     groups: BTreeSet<Name>,
     /// Removed members are not listed. But their votes stay, so their names must still be told apart from others.
     is_present: bool,
 }
 
-impl From<AgentRecord> for DirectoryEntry {
-    fn from(record: AgentRecord) -> Self {
+impl DirectoryEntry {
+    fn new(id: AgentId, name: &str, id_prefix: &str) -> Self {
+        let folded = fold(name).trim().to_owned();
+        let short_id = id.as_str().strip_prefix(id_prefix).unwrap_or(id.as_str());
         Self {
-            folded: fold(&record.name).trim().to_owned(),
+            folded_with_id: format!("{folded} {}", fold(short_id)),
+            short_id: short_id.to_owned(),
+            folded,
+            id,
+            groups: BTreeSet::new(),
+            is_present: true,
+        }
+    }
+
+    fn of(record: AgentRecord, id_prefix: &str) -> Self {
+        Self {
             is_present: !record.standing.is_final(),
-            id: record.id,
-            name: record.name,
             groups: record.groups,
+            ..Self::new(record.id, &record.name, id_prefix)
         }
     }
 }
 
+type SortedEntries = BTreeSet<Arc<DirectoryEntry>>;
+
 /// The members of one space.
+#[derive(Default)]
 pub(crate) struct Directory {
-    /// Sorted by name.
-    entries: Vec<DirectoryEntry>,
-    positions: HashMap<AgentId, usize>,
-    distinctions: HashMap<AgentId, String>,
-    present: u64,
-    /// The number of members of each group.
-    pub(crate) groups: BTreeMap<Name, u64>,
+    entries: HashMap<AgentId, Arc<DirectoryEntry>>,
+    present: SortedEntries,
+    groups: BTreeMap<Name, SortedEntries>,
+    namesakes: Namesakes,
 }
 
 /// Which members to list.
@@ -57,65 +78,81 @@ pub(crate) struct MemberFilter {
 }
 
 impl Directory {
-    fn new(mut entries: Vec<DirectoryEntry>) -> Self {
-        entries.sort_unstable_by(|a, b| (&a.folded, &a.id).cmp(&(&b.folded, &b.id)));
-        let distinctions = namesakes::distinctions(&entries);
-        let (mut present, mut groups) = (0, BTreeMap::new());
-        for entry in entries.iter().filter(|entry| entry.is_present) {
-            present += 1;
+    fn insert(&mut self, entry: DirectoryEntry) {
+        self.remove(&entry.id);
+        let entry = Arc::new(entry);
+        self.namesakes.insert(&entry);
+        if entry.is_present {
+            self.present.insert(Arc::clone(&entry));
             for group in &entry.groups {
-                *groups.entry(group.clone()).or_default() += 1;
+                let members = self.groups.entry(group.clone()).or_default();
+                members.insert(Arc::clone(&entry));
             }
         }
-        let ids = entries.iter().map(|entry| entry.id.clone());
-        Self {
-            positions: ids.zip(0..).collect(),
-            entries,
-            distinctions,
-            present,
-            groups,
+        self.entries.insert(entry.id.clone(), entry);
+    }
+
+    fn remove(&mut self, id: &AgentId) {
+        let Some(entry) = self.entries.remove(id) else {
+            return;
+        };
+        self.namesakes.remove(&entry);
+        self.present.remove(&entry);
+        for group in &entry.groups {
+            if let Some(members) = self.groups.get_mut(group)
+                && members.remove(&entry)
+                && members.is_empty()
+            {
+                self.groups.remove(group);
+            }
         }
     }
 
     /// The text that tells a member from others whose names look the same.
     pub(crate) fn distinction(&self, id: &AgentId) -> Option<&str> {
-        self.distinctions.get(id).map(String::as_str)
+        self.namesakes.distinction(self.entries.get(id)?)
     }
 
-    /// The members that pass a filter, beginning after the member `after`.
-    pub(crate) fn members<'d>(
-        &'d self,
-        filter: &'d MemberFilter,
+    /// Returns the number of members that pass a filter, and up to `limit` of them after the member `after`.
+    pub(crate) fn members(
+        &self,
+        filter: &MemberFilter,
         after: Option<&AgentId>,
-    ) -> impl Iterator<Item = &'d AgentId> + use<'d> {
-        let first = after.map_or(0, |id| {
-            let position = self.positions.get(id);
-            position.map_or(self.entries.len(), |position| position + 1)
-        });
-        let entries = self.entries.iter().skip(first);
-        entries
-            .filter(move |entry| self.passes(entry, filter))
-            .map(|entry| &entry.id)
-    }
-
-    /// The number of members that pass a filter.
-    pub(crate) fn count(&self, filter: &MemberFilter) -> u64 {
-        match (&filter.words, &filter.group) {
-            (None, None) => self.present,
-            (None, Some(group)) => self.groups.get(group).copied().unwrap_or(0),
-            (Some(_), _) => self.members(filter, None).map(|_| 1).sum(),
-        }
-    }
-
-    fn passes(&self, entry: &DirectoryEntry, filter: &MemberFilter) -> bool {
-        let has_words = |words: &SearchPattern| match self.distinction(&entry.id) {
-            Some(distinction) => words.is_in(&format!("{} {}", entry.folded, fold(distinction))),
-            None => words.is_in(&entry.folded),
+        limit: usize,
+    ) -> (usize, Vec<&AgentId>) {
+        let all = match &filter.group {
+            Some(group) => self.groups.get(group),
+            None => Some(&self.present),
         };
-        let group = filter.group.as_ref();
-        entry.is_present
-            && group.is_none_or(|group| entry.groups.contains(group))
-            && filter.words.as_ref().is_none_or(has_words)
+        let after = after.map(|id| self.entries.get(id));
+        let (Some(all), None | Some(Some(_))) = (all, after) else {
+            return (0, Vec::new());
+        };
+        let after = after.flatten();
+        let Some(words) = &filter.words else {
+            let first = after.map_or(Bound::Unbounded, Bound::Excluded);
+            let page = all.range::<Arc<DirectoryEntry>, _>((first, Bound::Unbounded));
+            return (all.len(), page.take(limit).map(|it| &it.id).collect());
+        };
+        let found: Vec<_> = all.iter().filter(|it| self.has_words(it, words)).collect();
+        let first = after.map_or(0, |after| found.partition_point(|it| *it <= after));
+        let page = found.iter().copied().skip(first).take(limit);
+        (found.len(), page.map(|it| &it.id).collect())
+    }
+
+    fn has_words(&self, entry: &DirectoryEntry, words: &SearchPattern) -> bool {
+        let is_in_label =
+            |distinction| words.is_in(&format!("{} {}", entry.folded, fold(distinction)));
+        words.is_in(&entry.folded_with_id)
+            && (words.is_in(&entry.folded)
+                || self.namesakes.distinction(entry).is_some_and(is_in_label))
+    }
+
+    /// The groups after `after`, each with the number of its members.
+    pub(crate) fn groups(&self, after: Option<Name>) -> impl Iterator<Item = (&Name, usize)> {
+        let first = after.map_or(Bound::Unbounded, Bound::Excluded);
+        let groups = self.groups.range((first, Bound::Unbounded));
+        groups.map(|(name, members)| (name, members.len()))
     }
 }
 
@@ -123,14 +160,10 @@ impl Directory {
 mod tests {
     use super::*;
 
+    const SPACE: &str = "4e58894f9bb67b3c.";
+
     pub(super) fn entry(id: &str, name: &str) -> DirectoryEntry {
-        DirectoryEntry {
-            folded: fold(name).trim().to_owned(),
-            id: id.parse().unwrap(),
-            name: name.to_owned(),
-            groups: BTreeSet::new(),
-            is_present: true,
-        }
+        DirectoryEntry::new(format!("{SPACE}{id}").parse().unwrap(), name, SPACE)
     }
 
     fn found(directory: &Directory, words: &str, after: Option<&str>) -> Vec<String> {
@@ -138,30 +171,36 @@ mod tests {
             words: SearchPattern::parse(words).ok(),
             group: None,
         };
-        let after = after.map(|id| id.parse().unwrap());
-        let members = directory.members(&filter, after.as_ref());
-        members.map(ToString::to_string).collect()
+        let after = after.map(|id| entry(id, "").id);
+        let (_, members) = directory.members(&filter, after.as_ref(), 10);
+        let short = |id: &AgentId| id.as_str().replace(SPACE, "");
+        members.into_iter().map(short).collect()
     }
 
     #[test]
     fn members_are_sorted_and_found_by_name() {
-        let removed = DirectoryEntry {
+        let mut directory = Directory::default();
+        for (id, name) in [
+            ("a", "An earlier name"),
+            ("a", "Zoe Adler"),
+            ("b", "Émile Zola"),
+            ("c", " adam Smith"),
+            ("d", "王小明"),
+        ] {
+            directory.insert(entry(id, name));
+        }
+        directory.insert(DirectoryEntry {
             is_present: false,
             ..entry("old", "Zoe Adler")
-        };
-        let directory = Directory::new(vec![
-            entry("a", "Zoe Adler"),
-            entry("b", "Émile Zola"),
-            entry("c", " adam Smith"),
-            entry("d", "王小明"),
-            removed,
-        ]);
+        });
         assert_eq!(found(&directory, "", None), ["c", "b", "a", "d"]);
         assert_eq!(found(&directory, "", Some("b")), ["a", "d"]);
         assert_eq!(found(&directory, "AD", None), ["c", "a"]);
+        assert_eq!(found(&directory, "AD", Some("c")), ["a"]);
         assert_eq!(found(&directory, "zo emi", None), ["b"]);
         assert_eq!(found(&directory, "小明", None), ["d"]);
         assert_eq!(found(&directory, "Zoe Adler (a)", None), ["a"]);
-        assert_eq!(directory.count(&MemberFilter::default()), 4);
+        assert!(found(&directory, "Zola (b)", None).is_empty());
+        assert_eq!(directory.members(&MemberFilter::default(), None, 1).0, 4);
     }
 }

@@ -35,6 +35,7 @@ pub use backend::{
     MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus,
     ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError, TablesComparison,
 };
+pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;

@@ -113,6 +113,7 @@ impl Service {
         let per_core = |(all, per_caller)| FairQueue::new(all * cores, per_caller * cores);
         Ok(Self {
             ballot_groups: BallotGroups::new(Arc::clone(&backend)),
+            directories: Arc::new(Directories::new(backend.agent_changes())),
             backend,
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
@@ -122,7 +123,6 @@ impl Service {
             token_settings: TokenSettings::new(settings),
             live_results: Arc::default(),
             space_names: Arc::default(),
-            directories: Arc::default(),
             changes: ChangeNotifier::default(),
             keys: KeyCache::default(),
             signature_queue: per_core(CHECKS_PER_CORE),

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Instant;
 
+use aegis_api::AgentChanges;
 use aegis_crypto::Fingerprint;
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
@@ -46,6 +47,7 @@ pub(super) struct LedgerProgress {
     pub(super) erased: watch::Receiver<LogIndex>,
     /// The time at which the next order to erase texts is due. It changes after `erased`.
     pub(super) next_erasure: watch::Receiver<Option<LedgerTime>>,
+    pub(super) agent_changes: Arc<AgentChanges>,
 }
 
 /// The ledger, and the events and changes of the current batch that are published once the batch is on disk.
@@ -71,6 +73,7 @@ pub(super) struct LedgerMachine {
     due: watch::Sender<Option<LedgerTime>>,
     erased: watch::Sender<LogIndex>,
     next_erasure: watch::Sender<Option<LedgerTime>>,
+    agent_changes: Arc<AgentChanges>,
     metrics: LedgerMetrics,
     traces: Option<BatchSpans>,
 }
@@ -89,6 +92,7 @@ impl LedgerMachine {
         let (due, due_receiver) = watch::channel(None);
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
         let (next_erasure, next_erasure_receiver) = watch::channel(None);
+        let agent_changes = Arc::default();
         let machine = Self {
             genesis,
             known,
@@ -104,6 +108,7 @@ impl LedgerMachine {
             due,
             erased,
             next_erasure,
+            agent_changes: Arc::clone(&agent_changes),
             metrics,
             traces: traces.map(BatchSpans::new),
         };
@@ -114,6 +119,7 @@ impl LedgerMachine {
                 due: due_receiver,
                 erased: erased_receiver,
                 next_erasure: next_erasure_receiver,
+                agent_changes,
             },
         )
     }
@@ -147,6 +153,7 @@ impl LedgerMachine {
 
 impl Machine for LedgerMachine {
     fn load(&mut self, archive: &dyn Archive) -> Result<(), MachineError> {
+        self.agent_changes.forget();
         let mut ledger = Ledger::load(archive, &self.genesis).map_err(MachineError::new)?;
         if let Some(validators) = &self.validators {
             ledger = ledger.with_signatures(validators.signatures.clone());
@@ -218,6 +225,7 @@ impl Machine for LedgerMachine {
         let mut changes = applied.changes.iter();
         self.has_new_committee |= changes.any(|change| change.table == CommitteeRecord::TABLE);
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
+        self.agent_changes.record(index, &applied.changes);
         let answer = applied.answer.encode().into();
         self.pending.extend(applied.events);
         Ok(AppliedCommand {

@@ -1,158 +1,161 @@
-//! Keeps the directories of spaces until their members change. The audit log shows when that has happened.
+//! Keeps the directories of spaces, and brings each one up to date when it is used.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use aegis_ledger::{
-    AgentRecord, Archive, ArchiveError, Record as _, SpaceId, SpaceRecord, Status, key, query,
+    AgentRecord, Archive, ArchiveError, LogIndex, Record as _, SpaceId, key, query,
 };
 
-use super::{Directory, DirectoryEntry};
+use super::{AgentChanges, Directory, DirectoryEntry};
 
 /// The directories that were used least recently are dropped once all of them have this many members together.
-const MEMBERS_KEPT_MAX: usize = 500_000;
-/// With more new audit entries than this, a directory is made again without looking at them.
-const ENTRIES_READ_MAX: usize = 5_000;
-/// The kinds of audit entries that can change a directory.
-const CHANGES: [&str; 5] = [
-    "register_agents",
-    "remove_agent",
-    "rename_agent",
-    "join_group",
-    "leave_group",
-];
+const MEMBERS_KEPT_MAX: usize = 200_000;
 
-/// The directories that were used lately; the last one was used last.
+/// The directories that were used lately.
+pub(crate) struct Directories {
+    changes: Arc<AgentChanges>,
+    kept: Mutex<KeptDirectories>,
+}
+
 #[derive(Default)]
-pub(crate) struct Directories(Mutex<Vec<KeptDirectory>>);
-
-#[derive(Clone)]
-struct KeptDirectory {
+struct KeptDirectories {
     /// `None` stands for `default`.
-    space: Option<SpaceId>,
-    version: LedgerVersion,
-    directory: Arc<Directory>,
+    by_space: BTreeMap<Option<SpaceId>, KeptDirectory>,
+    uses: u64,
 }
 
-/// The state of the ledger for which a directory is right.
-#[derive(Clone, Copy)]
-struct LedgerVersion {
-    incarnation: u64,
-    audit_entries: u64,
-    /// Counters of the changes that have no audit entry of the space: a batch can register members of several spaces,
-    /// and a decision can exclude a member.
-    counters: (u32, u64),
+#[derive(Default)]
+struct KeptDirectory {
+    last_use: u64,
+    members: usize,
+    /// Requests wait for this lock, so only one of them reads all members.
+    state: Arc<Mutex<DirectoryState>>,
 }
 
-impl LedgerVersion {
-    fn read(archive: &dyn Archive, space: Option<&SpaceRecord>) -> Result<Self, ArchiveError> {
-        let core = query::core(archive)?;
-        let statuses = Status::ALL.into_iter().zip(core.statuses);
-        let carried_out = statuses.filter(|(status, _)| {
-            matches!(
-                status,
-                Status::Executed | Status::Monitoring | Status::Closed
-            )
-        });
-        Ok(Self {
-            incarnation: core.incarnation,
-            audit_entries: core.audit_entries,
-            counters: match space {
-                Some(space) => (space.members, 0),
-                None => (core.agents, carried_out.map(|(_, count)| count).sum()),
-            },
-        })
-    }
-
-    /// Whether a directory of this version is still right at the version `now`.
-    fn lasts_until(self, now: Self, archive: &dyn Archive) -> Result<bool, ArchiveError> {
-        if self.incarnation != now.incarnation {
-            return Ok(false);
-        }
-        if self.audit_entries >= now.audit_entries {
-            return Ok(true);
-        }
-        if self.counters != now.counters {
-            return Ok(false);
-        }
-        let since = query::audit(archive, self.audit_entries, ENTRIES_READ_MAX)?;
-        for entry in &since.items {
-            // The reader sees this space, so an entry that is withheld from the reader is about another.
-            if CHANGES.contains(&entry.kind.as_str()) && !query::is_withheld(archive, entry.seq)? {
-                return Ok(false);
-            }
-        }
-        Ok(since.next.is_none())
-    }
-}
+/// A directory with the last log entry that it reflects. `None` until it was read.
+type DirectoryState = Option<(Directory, LogIndex)>;
 
 impl Directories {
-    /// Returns the directory of a space that `archive` shows. It can be newer than `archive`.
-    pub(crate) fn of(
+    pub(crate) fn new(changes: Arc<AgentChanges>) -> Self {
+        Self {
+            changes,
+            kept: Mutex::default(),
+        }
+    }
+
+    /// Reads from the directory of a space. `archive` must show this space, and reflects the log up to `index`. The
+    /// directory can be newer.
+    pub(crate) fn read<T>(
         &self,
-        archive: &dyn Archive,
-        space: Option<&SpaceRecord>,
-    ) -> Result<Arc<Directory>, ArchiveError> {
-        let id = space.map(|space| space.id.clone());
-        let now = LedgerVersion::read(archive, space)?;
-        let kept = self.lock().iter().find(|kept| kept.space == id).cloned();
-        let (version, directory) = match kept {
-            Some(kept) if kept.version.lasts_until(now, archive)? => {
-                let is_newer = kept.version.audit_entries > now.audit_entries;
-                (if is_newer { kept.version } else { now }, kept.directory)
-            }
-            _ => (now, Arc::new(read(archive, id.as_ref())?)),
+        (archive, index): (&dyn Archive, LogIndex),
+        space: Option<&SpaceId>,
+        read: impl FnOnce(&Directory) -> T,
+    ) -> Result<T, ArchiveError> {
+        let state = lock(&self.kept).state_of(space);
+        let mut state = lock(&state);
+        let members_before = state.as_ref().map(|(kept, _)| kept.entries.len());
+        let rows = MemberRows {
+            archive,
+            id_prefix: space.map(|space| format!("{space}.")).unwrap_or_default(),
         };
-        self.keep(KeptDirectory {
-            space: id,
-            version,
-            directory: Arc::clone(&directory),
+        // If the update fails, the directory is dropped.
+        let updated = state.take().and_then(|(directory, kept_index)| {
+            let changed = self.changes.between(kept_index, index, &rows.id_prefix)?;
+            Some((directory, changed))
         });
+        let (directory, _) = state.insert(match updated {
+            Some((mut directory, (changed, index))) => {
+                for id in changed {
+                    directory.remove(&id);
+                    if let Some(agent) = query::agent(archive, &id)? {
+                        rows.add(&mut directory, agent)?;
+                    }
+                }
+                (directory, index)
+            }
+            None => (rows.read_all()?, index),
+        });
+        if members_before != Some(directory.entries.len()) {
+            lock(&self.kept).resize(space, directory.entries.len());
+        }
+        Ok(read(directory))
+    }
+}
+
+// A panic leaves nothing half changed behind, so a poisoned lock can still be used.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl KeptDirectories {
+    fn state_of(&mut self, space: Option<&SpaceId>) -> Arc<Mutex<DirectoryState>> {
+        self.uses += 1;
+        let kept = self.by_space.entry(space.cloned()).or_default();
+        kept.last_use = self.uses;
+        Arc::clone(&kept.state)
+    }
+
+    /// Notes the size of a directory, and drops others if there is no room for it.
+    fn resize(&mut self, space: Option<&SpaceId>, members: usize) {
+        if let Some(kept) = self.by_space.get_mut(&space.cloned()) {
+            kept.members = members.max(1);
+        }
+        let mut all: usize = self.by_space.values().map(|kept| kept.members).sum();
+        while all > MEMBERS_KEPT_MAX {
+            let others = self.by_space.iter().filter(|(id, _)| id.as_ref() != space);
+            let oldest = others.min_by_key(|(_, kept)| kept.last_use);
+            let Some((id, members)) = oldest.map(|(id, kept)| (id.clone(), kept.members)) else {
+                return;
+            };
+            self.by_space.remove(&id);
+            all -= members;
+        }
+    }
+}
+
+/// The members of one space in the tables.
+struct MemberRows<'a> {
+    archive: &'a dyn Archive,
+    /// The beginning of the members' ids. It is empty in the space `default`.
+    id_prefix: String,
+}
+
+impl MemberRows<'_> {
+    fn read_all(&self) -> Result<Directory, ArchiveError> {
+        let (prefix, mut directory) = (self.id_prefix.as_bytes(), Directory::default());
+        let end = key::after_prefix(prefix);
+        AgentRecord::each(self.archive, prefix, end.as_deref(), |_, agent| {
+            self.add(&mut directory, agent)
+        })?;
         Ok(directory)
     }
 
-    fn keep(&self, newest: KeptDirectory) {
-        let mut all = self.lock();
-        all.retain(|kept| kept.space != newest.space);
-        let size = |kept: &KeptDirectory| kept.directory.entries.len();
-        let mut members = size(&newest) + all.iter().map(size).sum::<usize>();
-        while members > MEMBERS_KEPT_MAX && !all.is_empty() {
-            members -= size(&all.remove(0));
-        }
-        all.push(newest);
-    }
-
-    // The list is always complete, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, Vec<KeptDirectory>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-/// Reads all members of a space. Guests are no members.
-fn read(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Directory, ArchiveError> {
-    let prefix = space.map(|space| format!("{space}.")).unwrap_or_default();
-    let end = key::after_prefix(prefix.as_bytes());
-    let mut entries = Vec::new();
-    AgentRecord::each(archive, prefix.as_bytes(), end.as_deref(), |_, agent| {
-        let is_here = space.is_some() || query::space_of_agent(archive, &agent.id)?.is_none();
+    /// Adds an agent whose id has the prefix, unless it is a guest or belongs to another space.
+    fn add(&self, directory: &mut Directory, agent: AgentRecord) -> Result<(), ArchiveError> {
+        let is_here =
+            !self.id_prefix.is_empty() || query::space_of_agent(self.archive, &agent.id)?.is_none();
         if is_here && agent.weight > 0 {
-            entries.push(DirectoryEntry::from(agent));
+            directory.insert(DirectoryEntry::of(agent, &self.id_prefix));
         }
         Ok(())
-    })?;
-    Ok(Directory::new(entries))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use aegis_ledger::{Act, OPERATIONS};
-
     use super::*;
 
     #[test]
-    fn the_changes_are_kinds_of_operations() {
-        for kind in CHANGES {
-            let mut operations = OPERATIONS.iter().chain(Act::ALL);
-            assert!(operations.any(|known| known.kind == kind), "{kind}");
+    fn the_directory_that_was_used_least_recently_makes_room() {
+        let [a, b, c] = ["a", "b", "c"].map(|digit| digit.repeat(16).parse::<SpaceId>().unwrap());
+        let mut kept = KeptDirectories::default();
+        for space in [&a, &b, &a, &c] {
+            kept.state_of(Some(space));
+            kept.resize(Some(space), MEMBERS_KEPT_MAX / 2);
         }
+        assert!(kept.by_space.keys().flatten().eq([&a, &c]));
+        kept.resize(Some(&a), 2 * MEMBERS_KEPT_MAX);
+        assert!(kept.by_space.keys().flatten().eq([&a]));
     }
 }

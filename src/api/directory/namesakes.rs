@@ -3,9 +3,8 @@
 //! Each of them gets a short part of its id. Unlike a number in the order of joining, a member cannot take that from
 //! another by changing its own name.
 
-use std::collections::HashMap;
-
-use aegis_ledger::AgentId;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound::{Excluded, Unbounded};
 
 use super::DirectoryEntry;
 use crate::search::fold;
@@ -13,55 +12,71 @@ use crate::search::fold;
 /// An id of at most this length was probably chosen by a person, and is shown whole.
 const WHOLE_CHARS_MAX: usize = 12;
 const PREFIX_CHARS_MIN: usize = 4;
+/// The length of the longest id, and so of the longest distinction.
+const DISTINCTION_CHARS_MAX: usize = 64;
 
-/// Returns the distinction of each member who needs one.
-pub(super) fn distinctions(entries: &[DirectoryEntry]) -> HashMap<AgentId, String> {
-    let mut by_look: HashMap<String, Vec<&DirectoryEntry>> = HashMap::new();
-    for entry in entries {
-        by_look.entry(look(&entry.folded)).or_default().push(entry);
+/// The members of a space by the [`look`] of their names.
+#[derive(Default)]
+pub(super) struct Namesakes {
+    /// The look of each name, with the member's short id.
+    names: BTreeSet<(String, String)>,
+    /// The look of each name together with its shortest distinction, and how many members have it.
+    labels: BTreeMap<String, usize>,
+}
+
+impl Namesakes {
+    pub(super) fn insert(&mut self, entry: &DirectoryEntry) {
+        self.names.insert(name_key(entry));
+        *self.labels.entry(label(entry)).or_default() += 1;
     }
-    let alike = by_look.iter();
-    let alike = alike.filter(|(look, members)| members.len() > 1 || look.is_empty());
-    let mut waiting: Vec<String> = alike.map(|(look, _)| look.clone()).collect();
-    let mut distinctions = HashMap::new();
-    while let Some(shared) = waiting.pop() {
-        let members = by_look.remove(&shared).unwrap_or_default();
-        for (member, distinction) in shortest_prefixes(members) {
-            // Somebody else may have this name together with the distinction as their name.
-            waiting.push(look(&fold(&format!("{} {distinction}", member.name))));
-            distinctions.insert(member.id.clone(), distinction);
+
+    pub(super) fn remove(&mut self, entry: &DirectoryEntry) {
+        self.names.remove(&name_key(entry));
+        let label = label(entry);
+        if let Some(members) = self.labels.remove(&label).filter(|members| *members > 1) {
+            self.labels.insert(label, members - 1);
         }
     }
-    distinctions
-}
 
-/// The shortest beginning of each member's id that no other of these ids has.
-fn shortest_prefixes(mut members: Vec<&DirectoryEntry>) -> Vec<(&DirectoryEntry, String)> {
-    members.sort_unstable_by_key(|member| own_part(&member.id));
-    let ids: Vec<&str> = members.iter().map(|member| own_part(&member.id)).collect();
-    let prefix = |place: usize, id: &str| {
-        let neighbours = [place.checked_sub(1), Some(place + 1)];
-        let neighbours = neighbours.into_iter().filter_map(|place| ids.get(place?));
-        let shared = |other: &&str| {
+    /// If a member needs a distinction, returns the shortest beginning of its id that no namesake has.
+    pub(super) fn distinction<'e>(&self, entry: &'e DirectoryEntry) -> Option<&'e str> {
+        let key = name_key(entry);
+        let (name, id) = &key;
+        let before = self.names.range(..&key).next_back();
+        let after = self.names.range((Excluded(&key), Unbounded)).next();
+        let neighbours = before.into_iter().chain(after);
+        let namesakes = neighbours.filter(|(other, _)| other == name);
+        let shared = namesakes.map(|(_, other)| {
             let pairs = id.bytes().zip(other.bytes());
             pairs.take_while(|(a, b)| a == b).count()
-        };
-        let chars = match id.len() {
-            ..=WHOLE_CHARS_MAX => id.len(),
-            _ => PREFIX_CHARS_MIN.max(neighbours.map(shared).max().unwrap_or(0) + 1),
-        };
-        id.chars().take(chars).collect()
-    };
-    let members = members.into_iter().enumerate();
-    members
-        .map(|(place, member)| (member, prefix(place, own_part(&member.id))))
-        .collect()
+        });
+        let shared = shared.max();
+        (shared.is_some() || name.is_empty() || self.imitates_label(name))
+            .then(|| id_prefix(&entry.short_id, shared.unwrap_or(0) + 1))
+    }
+
+    /// Whether a name looks like that of somebody else together with their distinction.
+    fn imitates_label(&self, name: &str) -> bool {
+        let ends = name.char_indices().map(|(at, it)| at + it.len_utf8());
+        let mut ends = ends.rev().take(DISTINCTION_CHARS_MAX);
+        ends.any(|end| self.labels.contains_key(&name[..end]))
+    }
 }
 
-/// An id without the id of its space.
-fn own_part(id: &AgentId) -> &str {
-    let parts = id.space().and_then(|_| id.as_str().split_once('.'));
-    parts.map_or(id.as_str(), |(_, own)| own)
+fn name_key(entry: &DirectoryEntry) -> (String, String) {
+    (look(&entry.folded), entry.short_id.clone())
+}
+
+fn label(entry: &DirectoryEntry) -> String {
+    look(&entry.folded) + &look(&fold(id_prefix(&entry.short_id, 0)))
+}
+
+/// The beginning of an id, with at least this many characters.
+fn id_prefix(id: &str, chars: usize) -> &str {
+    match id.len() {
+        ..=WHOLE_CHARS_MAX => id,
+        _ => id.get(..chars.max(PREFIX_CHARS_MIN)).unwrap_or(id),
+    }
 }
 
 /// Reduces a folded name to what a reader notices. Cyrillic and Greek letters and digits become the Latin letters that
@@ -94,14 +109,24 @@ fn look(folded: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::super::Directory;
     use super::super::tests::entry;
-    use super::*;
 
+    /// The distinctions of members who join or are renamed in this order.
     fn told_apart(members: &[(&str, &str)]) -> Vec<String> {
-        let entries: Vec<_> = members.iter().map(|(id, name)| entry(id, name)).collect();
-        let found = distinctions(&entries);
-        let each = entries.iter().map(|entry| found.get(&entry.id).cloned());
-        each.map(Option::unwrap_or_default).collect()
+        let mut directory = Directory::default();
+        for (id, name) in members {
+            directory.insert(entry(id, name));
+        }
+        let ids = members.iter().map(|(id, name)| entry(id, name).id);
+        ids.map(|id| directory.distinction(&id).unwrap_or_default().to_owned())
+            .collect()
+    }
+
+    #[test]
+    fn a_distinction_ends_with_the_name_that_caused_it() {
+        let members = [("a", "Ann"), ("b", "Ann"), ("c", "Ann (b)"), ("b", "Ben")];
+        assert_eq!(told_apart(&members), ["", "", "", ""]);
     }
 
     #[test]
@@ -123,10 +148,10 @@ mod tests {
     #[test]
     fn a_generated_id_is_cut_where_it_differs() {
         let members = [
-            ("4e58894f9bb67b3c.006798eddb37465a", "Ann"),
-            ("4e58894f9bb67b3c.006791eddb37465a", "Ann"),
-            ("4e58894f9bb67b3c.f00798eddb37465a", "Ann"),
-            ("4e58894f9bb67b3c.ann-2", "Ann"),
+            ("006798eddb37465a", "Ann"),
+            ("006791eddb37465a", "Ann"),
+            ("f00798eddb37465a", "Ann"),
+            ("ann-2", "Ann"),
         ];
         assert_eq!(told_apart(&members), ["006798", "006791", "f007", "ann-2"]);
     }

@@ -1,15 +1,16 @@
 //! Agents by name, for people.
 
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
-use std::ops::Bound;
 use std::sync::Arc;
 
 use aegis_answers::people::{
     self, Group, GroupList, IDS_MAX, NamedAgent, NamedSpace, PersonList, PersonNames,
 };
 use aegis_answers::{Time, schema};
-use aegis_ledger::{AgentId, AgentRecord, Archive, Name, Record as _, SpaceRecord, key, query};
+use aegis_ledger::{
+    AgentId, AgentRecord, Archive, ArchiveError, LogIndex, Name, Record as _, SpaceRecord, key,
+    query,
+};
 
 use crate::backend::Consistency;
 use crate::directory::{Directories, Directory, MemberFilter};
@@ -48,17 +49,19 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let group = parameters.take_parsed("group", "the name of a group", |name| name.parse().ok())?;
     let filter = MemberFilter { words, group };
     let page = parameters.page::<AgentId>()?;
-    let read = move |archive: &dyn Archive, members: &SpaceMembers| {
-        let mut ids = members.directory.members(&filter, page.after.as_ref());
-        let (mut people, mut last) = (Vec::new(), None);
-        for id in ids.by_ref().take(page.limit) {
-            people.extend(query::agent(archive, id)?.map(|record| members.describe(record)));
-            last = Some(id);
-        }
+    let read = move |members: &SpaceMembers<'_>| {
+        let (total, mut ids) = members.directory(|directory| {
+            let (total, ids) = directory.members(&filter, page.after.as_ref(), page.limit + 1);
+            (total, ids.into_iter().cloned().collect::<Vec<_>>())
+        })?;
+        let has_more = ids.len() > page.limit;
+        ids.truncate(page.limit);
+        let records = ids.iter().map(|id| query::agent(members.archive, id));
+        let records = records.filter_map(Result::transpose);
         Ok(PersonList {
-            people,
-            total: members.directory.count(&filter),
-            next_cursor: ids.next().and(last).map(encode),
+            people: members.describe(records.collect::<Result<_, _>>()?)?,
+            total: total as u64,
+            next_cursor: ids.last().filter(|_| has_more).map(encode),
         })
     };
     answer_about_space(call, parameters.finish()?, read).await
@@ -78,18 +81,18 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn groups(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let page = parameters.page::<Name>()?;
-    let read = move |_: &dyn Archive, members: &SpaceMembers| {
-        let first = page.after.map_or(Bound::Unbounded, Bound::Excluded);
-        let all = members.directory.groups.range((first, Bound::Unbounded));
-        let mut all = all.map(|(name, members)| Group {
-            name: name.clone(),
-            members: *members,
-        });
-        let groups: Vec<Group> = all.by_ref().take(page.limit).collect();
-        let last = all.next().and(groups.last());
-        Ok(GroupList {
-            next_cursor: last.map(|group| encode(&group.name)),
-            groups,
+    let read = move |members: &SpaceMembers<'_>| {
+        members.directory(|directory| {
+            let mut all = directory.groups(page.after).map(|(name, members)| Group {
+                name: name.clone(),
+                members: members as u64,
+            });
+            let groups: Vec<Group> = all.by_ref().take(page.limit).collect();
+            let last = all.next().and(groups.last());
+            GroupList {
+                next_cursor: last.map(|group| encode(&group.name)),
+                groups,
+            }
         })
     };
     answer_about_space(call, parameters.finish()?, read).await
@@ -117,60 +120,69 @@ pub(crate) async fn names(call: &Call) -> HandlerResult {
         let detail = format!("`ids` has {} ids; at most {IDS_MAX} are allowed", ids.len());
         return Err(Problem::invalid_query(detail));
     }
-    let directories = Arc::clone(&call.service().directories);
-    let read = move |archive: &dyn Archive| {
-        let (mut spaces, mut people) = (BTreeMap::new(), Vec::new());
+    let view = call.read(parameters.finish()?).await?;
+    let (index, directories) = (view.index, Arc::clone(&call.service().directories));
+    let found = call.off_thread(view, move |archive| {
+        let mut by_space = BTreeMap::<_, Vec<_>>::new();
         for id in &ids {
-            let Some(record) = query::agent(archive, id)? else {
+            let records = by_space.entry(id.space()).or_default();
+            records.extend(query::agent(archive, id)?);
+        }
+        let mut people = Vec::new();
+        for records in by_space.into_values() {
+            // Directories are shared by all callers, so only those who see the space may read or fill one.
+            let Some(visible) = records.first() else {
                 continue;
             };
-            let members = match spaces.entry(id.space()) {
-                Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(new) => {
-                    let space = query::space_of_agent(archive, id)?;
-                    new.insert(SpaceMembers::read(&directories, archive, space)?)
-                }
+            let members = SpaceMembers {
+                directories: &directories,
+                archive,
+                index,
+                space: query::space_of_agent(archive, &visible.id)?,
             };
-            people.push(members.describe(record));
+            people.extend(members.describe(records)?);
         }
+        people.sort_by_cached_key(|agent| ids.iter().position(|id| *id == agent.agent_id));
         Ok(PersonNames { people })
-    };
-    call.answer(parameters.finish()?, read).await
+    });
+    Ok(Reply::json(&found.await?).at(index))
 }
 
-/// A space that the caller may read, with its directory.
-struct SpaceMembers {
-    space: Option<NamedSpace>,
-    directory: Arc<Directory>,
+/// The members of a space that the caller may read.
+struct SpaceMembers<'a> {
+    directories: &'a Directories,
+    archive: &'a dyn Archive,
+    /// The last log entry that `archive` reflects.
+    index: LogIndex,
+    /// `None` stands for `default`.
+    space: Option<SpaceRecord>,
 }
 
-impl SpaceMembers {
-    fn read(
-        directories: &Directories,
-        archive: &dyn Archive,
-        space: Option<SpaceRecord>,
-    ) -> Result<Self, Problem> {
-        Ok(Self {
-            directory: directories.of(archive, space.as_ref())?,
-            space: space.map(|space| NamedSpace {
-                id: space.id,
-                name: space.name,
-            }),
-        })
+impl SpaceMembers<'_> {
+    fn directory<T>(&self, read: impl FnOnce(&Directory) -> T) -> Result<T, ArchiveError> {
+        let (view, space) = ((self.archive, self.index), self.space.as_ref());
+        self.directories.read(view, space.map(|it| &it.id), read)
     }
 
-    fn describe(&self, record: AgentRecord) -> NamedAgent {
-        NamedAgent {
-            distinction: self.directory.distinction(&record.id).map(str::to_owned),
-            space: self.space.clone(),
-            agent_id: record.id,
-            name: record.name,
-            role: record.role.into(),
-            groups: record.groups,
-            weight: record.weight,
-            status: record.standing.into(),
-            registered_at: Time(record.registered_at),
-        }
+    fn describe(&self, records: Vec<AgentRecord>) -> Result<Vec<NamedAgent>, ArchiveError> {
+        let space = self.space.as_ref().map(|space| NamedSpace {
+            id: space.id.clone(),
+            name: space.name.clone(),
+        });
+        self.directory(|directory| {
+            let describe = |record: AgentRecord| NamedAgent {
+                distinction: directory.distinction(&record.id).map(str::to_owned),
+                space: space.clone(),
+                agent_id: record.id,
+                name: record.name,
+                role: record.role.into(),
+                groups: record.groups,
+                weight: record.weight,
+                status: record.standing.into(),
+                registered_at: Time(record.registered_at),
+            };
+            records.into_iter().map(describe).collect()
+        })
     }
 }
 
@@ -178,7 +190,7 @@ impl SpaceMembers {
 async fn answer_about_space<T: serde::Serialize + Send + 'static>(
     call: &Call,
     consistency: Consistency,
-    read: impl FnOnce(&dyn Archive, &SpaceMembers) -> Result<T, Problem> + Send + 'static,
+    read: impl FnOnce(&SpaceMembers<'_>) -> Result<T, ArchiveError> + Send + 'static,
 ) -> HandlerResult {
     let view = call.read(consistency).await?;
     let (index, access) = (view.index, call.read_access());
@@ -186,13 +198,18 @@ async fn answer_about_space<T: serde::Serialize + Send + 'static>(
         Some(id) => SpaceRecord::read(&*view.archive, &key::space(id))?,
         None => None,
     };
-    // Directories are shared by all callers, so only those who see the space may read or fill one.
     if !access.sees(space.as_ref()) {
         return Err(Problem::unknown_space(aegis_ledger::DEFAULT_SPACE));
     }
     let directories = Arc::clone(&call.service().directories);
     let found = call.off_thread(view, move |archive| {
-        read(archive, &SpaceMembers::read(&directories, archive, space)?)
+        let members = SpaceMembers {
+            directories: &directories,
+            archive,
+            index,
+            space,
+        };
+        Ok(read(&members)?)
     });
     Ok(Reply::json(&found.await?).at(index))
 }

@@ -116,6 +116,7 @@ pub struct TestNode {
     /// Each submission needs a permit, so that tests can delay them.
     pub gate: Semaphore,
     signatures: Signatures,
+    agent_changes: Arc<AgentChanges>,
     events: watch::Sender<u64>,
 }
 
@@ -134,6 +135,7 @@ impl TestNode {
             }),
             faults: Mutex::default(),
             signatures: Signatures::default(),
+            agent_changes: Arc::default(),
             members: Mutex::new(vec![member(1, MemberRole::Voter)]),
             seat: Mutex::default(),
             contradictions: Mutex::default(),
@@ -161,6 +163,7 @@ impl TestNode {
         let entry = Entry::decode(&entry.encode()).unwrap();
         let applied = state.ledger.apply(&tables, index, stamp, entry).unwrap();
         drop(tables);
+        self.agent_changes.record(index, &applied.changes);
         state.tables.write(applied.changes);
         let events = query::core(&state.tables).unwrap().events;
         drop(state);
@@ -301,6 +304,10 @@ impl Backend for TestNode {
 
     fn signatures(&self) -> &Signatures {
         &self.signatures
+    }
+
+    fn agent_changes(&self) -> Arc<AgentChanges> {
+        Arc::clone(&self.agent_changes)
     }
 
     fn last_erasure(&self) -> LogIndex {

@@ -67,6 +67,18 @@ async fn namesakes_are_told_apart_even_if_only_one_is_read() {
 }
 
 #[tokio::test]
+async fn a_read_of_an_older_state_hides_no_change_from_later_reads() {
+    let board = BoardClient::new().await;
+    board.world.node.fall_behind();
+    change(&board, 2, "name", json!({"name": "Åsa Berg"})).await;
+    let older = read(&board, "/people?consistency=stale").await;
+    assert_eq!(names(&older)[2], "Xylophone 13");
+    assert_eq!(names(&read(&board, "/people").await)[0], "Åsa Berg");
+    read(&board, "/people?consistency=stale").await;
+    assert_eq!(names(&read(&board, "/people?q=asa").await), ["Åsa Berg"]);
+}
+
+#[tokio::test]
 async fn strangers_learn_no_name_of_a_private_space() {
     let board = BoardClient::new().await;
     read(&board, "/people").await;

@@ -17,8 +17,8 @@ use aegis_answers::cluster::{
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    Backend, ChangeError, Consistency, Contradiction, LedgerView, NodeStatus, ReadError,
-    SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    AgentChanges, Backend, ChangeError, Consistency, Contradiction, LedgerView, NodeStatus,
+    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
@@ -159,6 +159,10 @@ impl Backend for NodeBackend {
 
     fn signatures(&self) -> &Signatures {
         &self.signatures
+    }
+
+    fn agent_changes(&self) -> Arc<AgentChanges> {
+        Arc::clone(&self.progress.agent_changes)
     }
 
     fn last_erasure(&self) -> LogIndex {
