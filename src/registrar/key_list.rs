@@ -5,8 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::agents::Agent;
-use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
-use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX, Standing};
+use aegis_crypto::Kid;
+use aegis_ledger::{AgentId, Standing};
+use axum::body::Body;
 use axum::extract::State;
 use axum::routing::post;
 use axum::{Json, Router};
@@ -14,17 +15,20 @@ use http::StatusCode;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use crate::devices::{WAIT, key_refused};
+use crate::devices::DeviceStatement;
 use crate::invitation::Invitation;
 use crate::key_notes::{DeviceName, KeyNote};
 use crate::qr;
 use crate::queue::DeviceRequest;
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
-use crate::signed::{STATEMENT_SECONDS_MAX, Signed, not_signed};
+use crate::signed::{Signed, SignedHead};
+use crate::waiting_keys::{WAIT, key_refused};
 
 /// For this many seconds after joining, a member's first recovery code works at once.
 const JOINING_SECONDS: i64 = 3_600;
+/// A refused key is remembered for this many seconds after its waiting time.
+const REFUSAL_KEPT_SECONDS: i64 = 7 * 86_400;
 
 pub(crate) fn routes() -> Router<Arc<RegistrarServer>> {
     Router::new()
@@ -46,6 +50,7 @@ struct ListedKey {
     kid: Kid,
     name: Option<DeviceName>,
     is_code: bool,
+    is_replacement: bool,
     /// The time when the key was added, in Unix seconds.
     since: Option<i64>,
     /// For a key that waits: the time from which it works, in Unix seconds.
@@ -74,17 +79,11 @@ struct HolderRequest {
 
 /// A question about the key that signs it. The key need not work yet.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct HolderClaims {
-    /// The cluster's id.
-    aud: Digest,
+struct HolderQuestion {
     /// The agent's id, if the device knows it.
     sub: Option<AgentId>,
     /// A name for the device, unless it has one already.
     name: Option<DeviceName>,
-    jwk: Jwk,
-    /// The time when the statement expires, in Unix seconds.
-    exp: i64,
 }
 
 #[derive(Serialize)]
@@ -107,9 +106,6 @@ async fn list(
     State(registrar): State<Arc<RegistrarServer>>,
     Signed { member, .. }: Signed<IgnoredAny>,
 ) -> Result<Json<KeyList>, JoinRefusal> {
-    for kid in &member.retired_kids {
-        registrar.queue.key_notes().remove(kid)?;
-    }
     Ok(Json(registrar.list_keys(&member)?))
 }
 
@@ -134,25 +130,28 @@ async fn rename(
 /// wait. That gives a page that lies nothing new: the page that has just used the invitation could have kept it.
 async fn add_code(
     State(registrar): State<Arc<RegistrarServer>>,
-    Signed { member, body }: Signed<CodeRequest>,
+    head: SignedHead,
+    body: Body,
 ) -> Result<Json<KeyHolder>, JoinRefusal> {
-    let agent = member.agent_id.clone();
+    let CodeRequest { proof } = head.read_json(body).await?;
+    let (member, agent) = (&head.member, head.member.agent_id.clone());
     let is_first = member.more_kids.is_empty()
         && member.retired_kids.is_empty()
-        && registrar.waiting_keys(&agent)?.is_empty();
+        && registrar.waiting_keys(member)?.is_empty();
     let has_just_joined = now() - member.registered_at.timestamp().as_second() < JOINING_SECONDS;
     let wait = match is_first && has_just_joined {
         true => Duration::ZERO,
         false => WAIT,
     };
-    let kid = registrar.queue_device(&member, body.proof, wait).await?;
+    let kid = registrar
+        .queue_key(member, head.signer, proof, wait)
+        .await?;
     let notes = registrar.queue.key_notes();
     if notes.read(&kid)?.is_none() {
         let mut note = KeyNote::new(agent.clone(), Some(now()));
         note.is_code = true;
         notes.write(&kid, &note)?;
     }
-    registrar.register_waiting_devices(Some(&agent)).await?;
     Ok(Json(registrar.find_holder(&kid, Some(agent)).await?))
 }
 
@@ -161,24 +160,19 @@ async fn holder(
     State(registrar): State<Arc<RegistrarServer>>,
     Json(body): Json<HolderRequest>,
 ) -> Result<Json<KeyHolder>, JoinRefusal> {
-    let damaged = |_| not_signed("the request's signature is invalid");
-    let statement =
-        Jws::parse(&body.statement, Typ::DEVICE, STATEMENT_BYTES_MAX).map_err(damaged)?;
-    let claims: HolderClaims = statement.claims().map_err(damaged)?;
-    statement.verify(claims.jwk.public_key()).map_err(damaged)?;
-    let is_valid_now = (1..=STATEMENT_SECONDS_MAX).contains(&claims.exp.saturating_sub(now()));
-    if claims.aud != registrar.cluster_id || !is_valid_now {
-        return Err(not_signed(
-            "the request has expired, or is for another cluster",
-        ));
-    }
-    let (kid, notes) = (claims.jwk.public_key().kid(), registrar.queue.key_notes());
-    let note = notes.read(&kid)?;
-    let agent = note.as_ref().map(|note| note.agent.clone()).or(claims.sub);
+    let statement = DeviceStatement::read(&body.statement, &registrar)?;
+    let HolderQuestion { sub, name } = statement.content;
+    let (kid, notes) = (
+        statement.jwk.public_key().kid(),
+        registrar.queue.key_notes(),
+    );
+    let agent = notes.read(&kid)?.map(|note| note.agent).or(sub);
     let holder = registrar.find_holder(&kid, agent).await?;
+    // If the key was registered just now, that has changed its note.
+    let note = notes.read(&kid)?;
     let mut note = note.unwrap_or_else(|| KeyNote::new(holder.agent.clone(), Some(now())));
-    if note.name.is_none() && claims.name.is_some() {
-        note.name = claims.name;
+    if note.name.is_none() && name.is_some() {
+        note.name = name;
         notes.write(&kid, &note)?;
     }
     Ok(Json(holder))
@@ -187,8 +181,7 @@ async fn holder(
 impl RegistrarServer {
     fn list_keys(&self, member: &Agent) -> Result<KeyList, JoinRefusal> {
         let working = member.kids().map(|kid| (kid, None));
-        let waiting = self.waiting_keys(&member.agent_id)?.into_iter();
-        let waiting = waiting.filter(|key| member.kids().all(|kid| kid != key.kid));
+        let waiting = self.waiting_keys(member)?.into_iter();
         let mut devices = Vec::new();
         for (kid, from) in working.chain(waiting.map(|key| (key.kid, Some(key.from)))) {
             let note = self.queue.key_notes().read(&kid)?;
@@ -197,6 +190,7 @@ impl RegistrarServer {
                 kid,
                 name: note.name,
                 is_code: note.is_code,
+                is_replacement: note.is_replacement,
                 since: note.since,
                 from,
             });
@@ -213,7 +207,7 @@ impl RegistrarServer {
         let waiting =
             || Ok::<_, JoinRefusal>(self.queue.asked(kid)?.and_then(|asked| asked.device));
         if let Some(device) = waiting()? {
-            self.register_waiting_devices(Some(&device.agent)).await?;
+            self.advance_key(kid).await?;
             agent = Some(device.agent);
         }
         if let Some(DeviceRequest { agent, from, .. }) = waiting()? {
@@ -234,9 +228,12 @@ impl RegistrarServer {
 
     /// Deletes the notes about keys that were revoked or refused, and about those of removed members.
     pub(crate) async fn forget_ended_keys(&self) -> Result<(), JoinRefusal> {
+        let before = now() - REFUSAL_KEPT_SECONDS;
+        self.queue.forget_refused_devices(before)?;
         // A key is queued or registered before it gets its note, and it is registered before it leaves the queue. So in
         // this order, no key that is being added can be missed.
-        let noted = self.queue.key_notes().kids()?;
+        let notes = self.queue.key_notes();
+        let noted = notes.kids()?;
         if noted.is_empty() {
             return Ok(());
         }
@@ -247,7 +244,14 @@ impl RegistrarServer {
             .filter(|agent| !agent.status.known().is_some_and(Standing::is_final));
         let kept: BTreeSet<Kid> = waiting.chain(members.flat_map(Agent::kids)).collect();
         for kid in noted.iter().filter(|kid| !kept.contains(kid)) {
-            self.queue.key_notes().remove(kid)?;
+            let Some(note) = notes.read(kid)? else {
+                continue;
+            };
+            // An agent that is not found keeps its notes, since a token for another space finds nobody.
+            let agent = self.registered(&note.agent).await?;
+            if agent.is_some_and(|agent| agent.is_gone() || !agent.has(kid)) {
+                notes.remove(kid)?;
+            }
         }
         Ok(())
     }

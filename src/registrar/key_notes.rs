@@ -3,13 +3,15 @@
 //! They are not in the ledger, because they tell something about a person that no other member needs to know, and the
 //! ledger forgets nothing.
 
+use std::fs;
 use std::path::PathBuf;
-use std::{fs, io};
 
 use aegis_crypto::Kid;
 use aegis_files::state::{self, StateError};
 use aegis_ledger::AgentId;
 use serde::{Deserialize, Serialize};
+
+use crate::queue::kids_of_files;
 
 const NAME_CHARS_MAX: usize = 60;
 const EXTENSION: &str = "json";
@@ -41,6 +43,8 @@ pub(crate) struct KeyNote {
     /// The device that has the key. A recovery code has none until it is used.
     pub(crate) name: Option<DeviceName>,
     pub(crate) is_code: bool,
+    /// Whether the key came with a link for which an owner had asked.
+    pub(crate) is_replacement: bool,
     /// The time when the key was added, in Unix seconds. It is unknown for a key that was named later.
     pub(crate) since: Option<i64>,
 }
@@ -51,6 +55,7 @@ impl KeyNote {
             agent,
             name: None,
             is_code: false,
+            is_replacement: false,
             since,
         }
     }
@@ -79,19 +84,7 @@ impl KeyNotes {
 
     /// The keys that have a note.
     pub(crate) fn kids(&self) -> Result<Vec<Kid>, StateError> {
-        let entries = match fs::read_dir(&self.0) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-            entries => entries.map_err(StateError::at(&self.0))?,
-        };
-        let mut kids = Vec::new();
-        for entry in entries {
-            let path = entry.map_err(StateError::at(&self.0))?.path();
-            if path.extension().is_some_and(|found| found == EXTENSION) {
-                let stem = path.file_stem().and_then(|stem| stem.to_str());
-                kids.extend(stem.and_then(|stem| stem.parse::<Kid>().ok()));
-            }
-        }
-        Ok(kids)
+        kids_of_files(&self.0, EXTENSION)
     }
 }
 

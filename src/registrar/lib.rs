@@ -10,6 +10,7 @@ mod admission;
 mod client;
 mod devices;
 mod invitation;
+mod invitee_erasure;
 mod invitees;
 mod inviter;
 mod inviting;
@@ -35,6 +36,7 @@ mod routes;
 mod serve;
 mod server;
 mod signed;
+mod waiting_keys;
 
 pub use admission::JoinRules;
 pub use client::{JoinError, RegistrarClient, base_url};

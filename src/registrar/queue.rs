@@ -1,4 +1,4 @@
-//! Requests to join without an invitation. Each is a file in a folder until an operator decides on it.
+//! Requests to join without an invitation, and the waiting keys of members. Each is a file until it is decided.
 //!
 //! A file is named by the thumbprint of the requester's key, so a repeated request is the same request.
 
@@ -20,7 +20,7 @@ use crate::invitees::Invitees;
 use crate::key_notes::KeyNotes;
 use crate::replacement::ReplacementLink;
 
-/// The most pending requests.
+/// The most pending requests to join, and the most waiting keys of members.
 const WAITING_MAX: usize = 1_000;
 /// How long an invitation is valid that answers a request.
 const APPROVED_FOR: Duration = Duration::from_secs(30 * 86_400);
@@ -53,6 +53,9 @@ pub struct DeviceRequest {
     pub(crate) from: i64,
     /// The registration for the registrar to attest, signed with the new key.
     pub(crate) proof: String,
+    /// The member's key that asked for the new one. Released versions did not store it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) added_by: Option<Kid>,
     /// Set if an owner asked for the key, and not the member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replacement: Option<ReplacementLink>,
@@ -102,6 +105,23 @@ pub enum QueueError {
     State(#[from] StateError),
 }
 
+/// The keys whose thumbprints name the files with an extension.
+pub(crate) fn kids_of_files(folder: &Path, extension: &str) -> Result<Vec<Kid>, StateError> {
+    let entries = match fs::read_dir(folder) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries.map_err(StateError::at(folder))?,
+    };
+    let mut kids = Vec::new();
+    for entry in entries {
+        let path = entry.map_err(StateError::at(folder))?.path();
+        if path.extension().is_some_and(|found| found == extension) {
+            let stem = path.file_stem().and_then(|stem| stem.to_str());
+            kids.extend(stem.and_then(|stem| stem.parse::<Kid>().ok()));
+        }
+    }
+    Ok(kids)
+}
+
 /// The folder with the requests.
 pub struct JoinQueue(PathBuf);
 
@@ -133,7 +153,10 @@ impl JoinQueue {
         if self.file(kid, REFUSED).exists() {
             return Err(QueueError::Refused);
         }
-        if self.waiting()?.len() >= WAITING_MAX {
+        // Anybody can ask to join, which must not keep members from getting a recovery code.
+        let mut waiting = self.waiting()?;
+        waiting.retain(|(_, other)| other.device.is_some() == asking.device.is_some());
+        if waiting.len() >= WAITING_MAX {
             return Err(QueueError::Full);
         }
         let text =
@@ -143,24 +166,28 @@ impl JoinQueue {
 
     /// The pending requests, sorted by the thumbprints of their keys.
     pub fn waiting(&self) -> Result<Vec<(Kid, JoinRequest)>, QueueError> {
-        let unreadable = || StateError::at(&self.0);
-        let mut waiting = Vec::new();
-        for entry in fs::read_dir(&self.0).map_err(unreadable())? {
-            let path = entry.map_err(unreadable())?.path();
-            if path.extension().is_none_or(|kind| kind != REQUEST) {
-                continue;
-            }
-            let kid = path.file_stem().and_then(|kid| kid.to_str());
-            let Some(kid) = kid.and_then(|kid| kid.parse::<Kid>().ok()) else {
-                continue;
-            };
+        let mut waiting = self.read_all(REQUEST)?;
+        waiting.sort_by(|(a, _), (b, _)| a.as_str().cmp(b.as_str()));
+        Ok(waiting)
+    }
+
+    fn read_all(&self, kind: &str) -> Result<Vec<(Kid, JoinRequest)>, QueueError> {
+        let mut requests = Vec::new();
+        for kid in kids_of_files(&self.0, kind)? {
             // An operator may have decided on the request since the folder was read.
-            if let Some(asking) = self.asked(&kid)? {
-                waiting.push((kid, asking));
+            requests.extend(self.read(&kid, kind)?.map(|request| (kid, request)));
+        }
+        Ok(requests)
+    }
+
+    /// Deletes the refused keys of members whose waiting time ended before a time in Unix seconds.
+    pub(crate) fn forget_refused_devices(&self, before: i64) -> Result<(), QueueError> {
+        for (kid, request) in self.read_all(REFUSED)? {
+            if request.device.is_some_and(|device| device.from < before) {
+                state::remove(&self.file(&kid, REFUSED))?;
             }
         }
-        waiting.sort_by(|(a, _): &(Kid, JoinRequest), (b, _)| a.as_str().cmp(b.as_str()));
-        Ok(waiting)
+        Ok(())
     }
 
     /// The pending request of a key.
@@ -190,6 +217,11 @@ impl JoinQueue {
     /// Answers a request with an invitation, even if it was refused before.
     pub fn invite(&self, kid: &Kid, invitation: &str) -> Result<(), QueueError> {
         secret::create(&self.file(kid, INVITATION), invitation)?;
+        self.clear(kid)
+    }
+
+    /// Removes the request of a key, also a refused one.
+    pub(crate) fn clear(&self, kid: &Kid) -> Result<(), QueueError> {
         for kind in [REQUEST, REFUSED] {
             state::remove(&self.file(kid, kind))?;
         }
@@ -199,7 +231,8 @@ impl JoinQueue {
     /// Lets a further device of a member join at once.
     pub fn approve_device(&self, kid: &Kid, device: DeviceRequest) -> Result<(), QueueError> {
         let request = JoinRequest::of_device(DeviceRequest { from: 0, ..device });
-        Ok(state::write_json(&self.file(kid, REQUEST), &request)?)
+        state::write_json(&self.file(kid, REQUEST), &request)?;
+        Ok(state::remove(&self.file(kid, REFUSED))?)
     }
 
     /// Removes the request of a key that is registered now.
@@ -285,6 +318,54 @@ mod tests {
             [],
             "a request that was answered is still pending"
         );
+    }
+
+    /// A member's request for a key that works from the time 100, as released versions stored it.
+    fn device_request() -> JoinRequest {
+        let device = r#"{"agent":"ann","from":100,"proof":"p"}"#;
+        JoinRequest::of_device(serde_json::from_str(device).unwrap())
+    }
+
+    fn kid_of(number: usize) -> Kid {
+        let mut seed = [0; 32];
+        seed[..8].copy_from_slice(&u64::try_from(number).unwrap().to_be_bytes());
+        SecretKey::from_seed(&seed).public().kid()
+    }
+
+    #[test]
+    fn strangers_cannot_fill_the_queue_for_members() {
+        let folder = tempfile::tempdir().unwrap();
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        let stranger = JoinRequest {
+            device: None,
+            ..device_request()
+        };
+        queue.ask(&kid_of(0), &stranger).unwrap();
+        for number in 1..WAITING_MAX {
+            let [first, next] = [0, number].map(|number| queue.file(&kid_of(number), REQUEST));
+            fs::copy(first, next).unwrap();
+        }
+        let kid = kid_of(WAITING_MAX);
+        assert!(matches!(queue.ask(&kid, &stranger), Err(QueueError::Full)));
+        queue.ask(&kid, &device_request()).unwrap();
+    }
+
+    #[test]
+    fn the_refusal_of_a_device_ends_with_an_approval_or_with_time() {
+        let folder = tempfile::tempdir().unwrap();
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        let [approved, old] = [0, 1].map(kid_of);
+        for kid in [&approved, &old] {
+            queue.ask(kid, &device_request()).unwrap();
+            queue.refuse(kid).unwrap();
+        }
+        let device = device_request().device.unwrap();
+        queue.approve_device(&approved, device).unwrap();
+        assert_eq!(queue.refused(&approved).unwrap(), None);
+        for (before, is_kept) in [(100, true), (101, false)] {
+            queue.forget_refused_devices(before).unwrap();
+            assert_eq!(queue.refused(&old).unwrap().is_some(), is_kept);
+        }
     }
 
     #[test]

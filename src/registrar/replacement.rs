@@ -43,10 +43,17 @@ impl RegistrarServer {
         if !self.queue.claim(link.digest, &kid)? {
             return Err(used());
         }
+        // The same device may have opened an earlier link, which this one has replaced.
+        let earlier = self.queue.asked(&kid)?.or(self.queue.refused(&kid)?);
+        let earlier = earlier.and_then(|request| request.device?.replacement);
+        if earlier.is_some_and(|earlier| earlier.digest != link.digest) {
+            self.queue.clear(&kid)?;
+        }
         let device = DeviceRequest {
             agent,
             from: Invitation::until(WAIT),
             proof,
+            added_by: None,
             replacement: Some(link),
         };
         let from = device.from;
@@ -68,7 +75,12 @@ impl RegistrarServer {
         match self.link_state(&device.agent, link.digest).await {
             Ok(LinkState::Open | LinkState::Used) => return Ok(false),
             Err(refusal) if !refusal.is_final() => return Err(refusal),
-            Ok(LinkState::Unrecorded) | Err(_) => self.queue.refuse(kid)?,
+            Ok(LinkState::Unrecorded) | Err(_) => {}
+        }
+        // Another request may have refused the key meanwhile, or queued it with a newer link.
+        let waiting = self.queue.asked(kid)?.and_then(|asked| asked.device);
+        if waiting.as_ref() == Some(device) {
+            self.queue.refuse(kid)?;
         }
         Ok(true)
     }

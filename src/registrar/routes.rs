@@ -16,7 +16,7 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
-use crate::devices::{devices, key_refused};
+use crate::devices::devices;
 use crate::invitation::Invitation;
 use crate::joining::join;
 use crate::key_list;
@@ -28,6 +28,7 @@ use crate::queue::{JoinRequest, QueueError};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::registered::RegisteredKeys;
 use crate::server::RegistrarServer;
+use crate::waiting_keys::key_refused;
 use crate::{inviting, owners};
 
 /// How long an invitation is valid that a person gets by logging in.
@@ -176,7 +177,7 @@ async fn callback(
         None => format!("You are invited, {}.", plain(&invitation.name)),
         Some(_) => format!(
             "You take part already, as {id}. You can add a key for another device, or to replace a lost one. \
-             Revoke a lost key with `aegis agent end-key`."
+             Revoke a lost key on the page \"Your keys\"."
         ),
     };
     let inviter = registrar.inviter();
@@ -222,10 +223,8 @@ async fn requested(
     };
     let kid: Kid = kid.parse().map_err(|_| missing())?;
     let asked = registrar.queue.asked(&kid)?;
-    if let Some(device) = asked.and_then(|asked| asked.device) {
-        registrar
-            .register_waiting_devices(Some(&device.agent))
-            .await?;
+    if asked.is_some_and(|asked| asked.device.is_some()) {
+        registrar.advance_key(&kid).await?;
         if registrar.queue.asked(&kid)?.is_some() || registrar.queue.refused(&kid)?.is_none() {
             return Ok(Json(RequestStatus { invitation: None }));
         }

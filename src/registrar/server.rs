@@ -43,6 +43,8 @@ pub struct RegistrarServer {
     pub(crate) busy_spaces: BusySpaces,
     /// Held during an upload, since reading a list can take 500 MB.
     pub(crate) uploading: Mutex<()>,
+    /// Held while a waiting key is queued, refused or registered, so that only one of these happens to it at a time.
+    pub(crate) changing_waiting_keys: Mutex<()>,
     /// Held while a key is added, so that two requests cannot use the same invitation for different keys.
     adding: Mutex<()>,
 }
@@ -50,7 +52,7 @@ pub struct RegistrarServer {
 impl RegistrarServer {
     /// Creates a registrar that people find at `public_url`. It admits only those who are invited.
     pub fn new(
-        client: Client,
+        client: &Client,
         key: SecretKey,
         queue: JoinQueue,
         public_url: String,
@@ -58,7 +60,8 @@ impl RegistrarServer {
         cluster: ClusterFacts,
     ) -> Self {
         Self {
-            client,
+            // With a client for one space, the invitations of others would seem to have no record, and so to be valid.
+            client: client.in_all_spaces(),
             cluster_id,
             key,
             newcomer: None,
@@ -71,6 +74,7 @@ impl RegistrarServer {
             used_statements: UsedStatements::default(),
             busy_spaces: BusySpaces::default(),
             uploading: Mutex::default(),
+            changing_waiting_keys: Mutex::default(),
             adding: Mutex::default(),
         }
     }

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::agents::Agent;
-use aegis_crypto::{Digest, Jwk, Jws, Typ};
+use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
 use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{FromRequest, FromRequestParts, Request};
@@ -107,6 +107,8 @@ impl UsedStatements {
 /// The head of a request whose signature is valid. Its body has not been read yet.
 pub(crate) struct SignedHead {
     pub(crate) member: Agent,
+    /// The key that has signed the request.
+    pub(crate) signer: Kid,
     body: Digest,
 }
 
@@ -121,6 +123,14 @@ impl SignedHead {
             true => Ok(bytes),
             false => Err(not_signed("the body is not the one that was signed")),
         }
+    }
+
+    pub(crate) async fn read_json<T: DeserializeOwned>(
+        &self,
+        body: Body,
+    ) -> Result<T, JoinRefusal> {
+        let body = serde_json::from_slice(&self.read(body, JSON_BYTES_MAX).await?);
+        body.map_err(|error| refusal(StatusCode::BAD_REQUEST, "invalid_body", error))
     }
 }
 
@@ -140,8 +150,11 @@ impl FromRequestParts<Arc<RegistrarServer>> for SignedHead {
         let claims = RequestClaims::verify(text, registrar.cluster_id, &url, now)?;
         let member = registrar.holder(&claims.sub, &claims.jwk).await?;
         registrar.used_statements.use_once(&claims, now)?;
-        let body = claims.body;
-        Ok(Self { member, body })
+        Ok(Self {
+            member,
+            signer: claims.jwk.public_key().kid(),
+            body: claims.body,
+        })
     }
 }
 
@@ -160,8 +173,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<RegistrarServer>> for Signed<T> {
     ) -> Result<Self, JoinRefusal> {
         let (mut head, body) = request.into_parts();
         let head = SignedHead::from_request_parts(&mut head, registrar).await?;
-        let body = serde_json::from_slice(&head.read(body, JSON_BYTES_MAX).await?);
-        let body = body.map_err(|error| refusal(StatusCode::BAD_REQUEST, "invalid_body", error))?;
+        let body = head.read_json(body).await?;
         let member = head.member;
         Ok(Self { member, body })
     }

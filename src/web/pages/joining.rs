@@ -5,6 +5,7 @@ use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::page::{HtmlPage, Shell};
+use crate::replacement::Replacement;
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 
@@ -90,17 +91,25 @@ async fn read_member(api: &dyn Api, shell: &Shell) -> Result<Option<Agent>, ApiE
 
 pub(super) async fn keys(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let registrar = &RegistrarAddress::named(request);
+    let member = read_member(api, &shell).await?;
+    // The node has caught up by now, so a replacement that was refused a moment ago is gone.
+    shell.replacement = Replacement::read(api, request.reader).await?;
+    // `aegis ui` signs with a key file, so the keys of the browser do not matter there.
+    let script = match shell.signs {
+        true => Script::Reading,
+        false => Script::Keys,
+    };
     let page = KeysPage {
-        member: read_member(api, &shell).await?,
+        member,
         registrar,
         shell,
     };
     let origin = registrar.origin.as_deref();
-    Ok(HtmlPage::render(200, &page, Script::Keys, origin))
+    Ok(HtmlPage::render(200, &page, script, origin))
 }
 
 /// The page that makes and shows a recovery code.

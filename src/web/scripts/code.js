@@ -1,7 +1,7 @@
 // The page that makes a recovery code, and shows it until the member has saved it.
 
 import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
-import { registration } from './devices.js';
+import { pageFor, registration, withRegistrar } from './devices.js';
 import { readerIdentity } from './identity.js';
 import { updateIdentity } from './people.js';
 import { showState } from './reading.js';
@@ -22,7 +22,7 @@ async function showCode(identity, code) {
   showState(page, 'working');
   try {
     const key = /** @type {import('../../../clients/js/signing.js').Key} */ (await keyOfCode(code));
-    await updateIdentity(identity.agent, { code, seenKids: [...identity.seenKids ?? [], key.kid] });
+    await updateIdentity(identity.agent, { code });
     const member = { ...identity, type: page.dataset.type ?? '' };
     const proof = await registration(key, member, Number(page.dataset.weight));
     const { from } = await askRegistrar(identity, '/devices/code', { proof });
@@ -36,9 +36,7 @@ async function showCode(identity, code) {
     showState(page, 'offer');
     throw error;
   }
-  const isUsual = identity.registrar === `${location.origin}/registrar`;
-  const query = isUsual ? '' : `?registrar=${identity.registrar}`;
-  fillIn(page, 'address', `${location.origin}/recover${query}`);
+  fillIn(page, 'address', location.origin + pageFor('/recover', identity.registrar));
   fillIn(page, 'code', code);
   showState(page, 'code');
 }
@@ -49,10 +47,8 @@ async function enableCode() {
     showState(page, 'no-key');
     return;
   }
-  // A link must not replace the registrar that this browser knows.
-  const identity = { ...stored, registrar: stored.registrar || page.dataset.code || '' };
-  if (!identity.registrar || identity.registrar !== page.dataset.code) {
-    location.replace(identity.registrar ? `/keys/code?${new URLSearchParams({ registrar: identity.registrar })}` : '/keys');
+  const identity = withRegistrar(stored, page.dataset.code);
+  if (!identity) {
     return;
   }
   const sheet = /** @type {HTMLElement} */ (page.querySelector('[data-sheet]'));

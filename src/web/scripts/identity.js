@@ -3,14 +3,15 @@
 /**
  * `genesis` is the genesis document of the cluster. `registrar` is the registrar's address, and empty if the browser does
  * not know it. `type` is the agent's type. `isSignedOut` is true if pages must not sign in by themselves. `code` is a
- * recovery code that the member has not confirmed yet. `seenKids` are the waiting keys that the member has seen.
+ * recovery code that the member has not confirmed yet. `checkedReplacement` is the time of the last replacement key after
+ * which the member has checked their devices.
  *
  * While the browser joins, `link` is the digest of the link that it has used, `isInvited` tells an invitation from a
  * further device, and `isWaiting` says that the registrar has queued the key.
  * @typedef {{
  *   agent: string, cluster: string, genesis: string, pair: CryptoKeyPair, since: number, registrar: string,
- *   type: string, name?: string, isSignedOut?: boolean, code?: string, seenKids?: string[], link?: string,
- *   isInvited?: boolean, isWaiting?: boolean,
+ *   type: string, name?: string, isSignedOut?: boolean, code?: string, checkedReplacement?: string,
+ *   link?: string, isInvited?: boolean, isWaiting?: boolean,
  * }} Identity
  */
 
@@ -50,10 +51,10 @@ async function inDatabase(mode, act) {
  */
 export const readIdentity = (name = OWN) => inDatabase('readonly', (keys) => keys.get(name));
 
-/** The identity of the page's reader. There is none if somebody else has switched to their key in another tab. */
+/** The identity of the page's reader. There is none after another tab has signed out, or switched to another person. */
 export async function readerIdentity() {
   const identity = await readIdentity();
-  return identity?.agent === document.documentElement.dataset.reader ? identity : undefined;
+  return identity?.agent === document.documentElement.dataset.reader && !identity?.isSignedOut ? identity : undefined;
 }
 
 /**

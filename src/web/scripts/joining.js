@@ -3,12 +3,13 @@
 import { Key, readUnverified, sha256 } from '../../../clients/js/signing.js';
 import { deviceName, keyFault, persistKeys, surroundingApp } from './browser.js';
 import { dateAndTime, enableCopying, fillIn, onClick, showIf } from './controls.js';
-import { askAboutKey, registration, tellRegistrar } from './devices.js';
+import { askAboutKey, pageFor, registration, tellRegistrar, USUAL_REGISTRAR } from './devices.js';
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
 import { isClockWrong, signIn } from './pass.js';
 import { forgetJoining, rememberName, saveJoining, switchTo } from './people.js';
 import { showState } from './reading.js';
 import { keyOfCode, newCode } from './recovery.js';
+import { askRegistrar } from './registrar.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 /** @typedef {Pick<Identity, 'cluster' | 'genesis' | 'registrar'>} Site */
@@ -69,7 +70,17 @@ function goOn(address) {
 }
 
 /** @param {Identity} identity */
-const codePage = ({ registrar }) => `/keys/code?${new URLSearchParams({ registrar })}`;
+const codePage = ({ registrar }) => pageFor('/keys/code', registrar);
+
+/**
+ * Whether somebody who was invited must save a recovery code. People who log in on several devices need only one, but
+ * whoever needed a replacement link has lost theirs.
+ * @param {Identity} identity
+ */
+async function needsCode(identity) {
+  const listed = identity.isWaiting ? undefined : await askRegistrar(identity, '/devices/list').catch(console.error);
+  return !listed?.devices.some((/** @type {import('./devices.js').Device} */ device) => device.is_code);
+}
 
 /**
  * Makes a key that has signed in the key of this browser. After an invitation, the recovery code is the last step.
@@ -80,7 +91,7 @@ async function welcome(identity) {
   const answer = await fetch(`/read/agents/${encodeURIComponent(agent)}`);
   const { name, type } = answer.ok ? await answer.json() : identity;
   const isKept = await persistKeys();
-  const code = isInvited && !isKept ? newCode() : undefined;
+  const code = isInvited && !isKept && await needsCode(identity) ? newCode() : undefined;
   await switchTo({ agent, cluster, genesis, pair, since, registrar, name, type, code });
   await forgetJoining(identity);
   return goOn(isInvited ? codePage(identity) : '/');
@@ -186,7 +197,9 @@ async function join(site, { text, agent, name, weight, isDevice, claims }) {
     if (!code || status >= 500 || status === 408 || status === 429) {
       throw error;
     }
-    return await signIn(identity) ? refused(identity, error) : resume(identity);
+    // An earlier attempt may have succeeded.
+    const state = await awaitKey(identity);
+    return state === 'no-invitation' ? refused(identity, error) : state;
   }
   const state = await awaitKey(identity);
   return state === 'no-invitation' ? 'unreachable' : state;
@@ -219,6 +232,7 @@ async function openLink(site, link) {
     return link.isDevice ? 'device-expired' : 'expired';
   }
   onClick(page, 'join', () => {
+    // Until now the address had to contain the link, so that the reader could open it in another browser.
     history.replaceState(null, '', opened.pathname + opened.search);
     return start(() => join(site, link));
   });
@@ -237,12 +251,11 @@ async function recover(site, form) {
   if (!key) {
     return 'recover incomplete-code';
   }
-  // The manual puts the registrar at this address.
-  const registrar = site.registrar || `${location.origin}/registrar`;
   const agent = String(form.get('agent')).trim();
-  const asking = { ...site, registrar, agent, pair: key.pair, since: Date.now(), type: '' };
+  const asking = { ...site, agent, pair: key.pair, since: Date.now(), type: '' };
   const known = await askAboutKey(asking).catch((error) => error);
-  const identity = known.agent ? { ...asking, agent: known.agent } : { ...asking, ...site };
+  // A registrar that does not know the code is not remembered.
+  const identity = { ...asking, ...known.agent ? { agent: known.agent } : { registrar: '' } };
   if (!known.from && (!identity.agent || await signIn(identity))) {
     showIf(page, 'needs-id', true);
     return `recover ${agent || KEY_ENDED.includes(known.code) ? 'wrong-code' : 'no-lookup'}`;
@@ -268,13 +281,9 @@ async function enableJoining() {
     fillIn(page, 'true-time', dateAndTime(Date.parse(answer.headers.get('date') ?? '') / 1000));
     return 'clock';
   }
-  // The link must not stay in the address bar and in the history, unless the reader has to open it in another browser.
-  if (!surroundingApp()) {
-    history.replaceState(null, '', opened.pathname + opened.search);
-  }
   await rememberName(page);
   const genesis = await answer.text();
-  const site = { genesis, cluster: await sha256(genesis), registrar: page.dataset.registrar ?? '' };
+  const site = { genesis, cluster: await sha256(genesis), registrar: page.dataset.registrar || USUAL_REGISTRAR };
   if (opened.pathname === '/recover') {
     onClick(page, 'recover', ({ form }) => run(() => recover(site, new FormData(form ?? undefined))));
     return 'recover';

@@ -3,10 +3,10 @@
 import { Key } from '../../../clients/js/signing.js';
 import { deviceName, persistKeys } from './browser.js';
 import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
-import { deviceStatement, tellRegistrar } from './devices.js';
-import { forgetIdentity, JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
+import { deviceStatement, pageFor, tellRegistrar, withRegistrar } from './devices.js';
+import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
 import { signIn, signOut } from './pass.js';
-import { rememberName, switchTo, updateIdentity } from './people.js';
+import { forgetPerson, rememberName, switchTo, updateIdentity } from './people.js';
 import { showState } from './reading.js';
 import { newCode } from './recovery.js';
 import { askRegistrar } from './registrar.js';
@@ -38,11 +38,12 @@ function showList(name, items, describe) {
  * @param {ParentNode} row
  * @param {Device} device
  */
-function describeDevice(row, { name, is_code: isCode, since }) {
+function describeDevice(row, { name, is_code: isCode, is_replacement: isReplacement, since }) {
   const title = isCode ? `Recovery code${name ? `, used in ${name}` : ''}` : name;
   fillIn(row, 'device', title ?? 'Device without a name');
   fillIn(row, 'since', since ? dateAndTime(since) : '');
   showIf(row, 'since', since);
+  showIf(row, 'replacement', isReplacement);
   row.querySelector('input')?.setAttribute('value', name ?? '');
   showIf(row, 'renames', !isCode);
 }
@@ -52,7 +53,7 @@ function describeDevice(row, { name, is_code: isCode, since }) {
  * @param {Identity} identity
  * @param {{ devices: Device[] }} listed
  */
-async function showDevices(identity, { devices }) {
+function showDevices(identity, { devices }) {
   for (const row of keyRows) {
     const device = devices.find(({ kid }) => kid === row.dataset.kid);
     if (device) {
@@ -60,18 +61,16 @@ async function showDevices(identity, { devices }) {
     }
     onClick(row, 'rename', async ({ form }) => {
       const name = new FormData(form ?? undefined).get('name');
-      await showDevices(identity, await askRegistrar(identity, '/devices/name', { kid: row.dataset.kid, name }));
+      showDevices(identity, await askRegistrar(identity, '/devices/name', { kid: row.dataset.kid, name }));
       form?.closest('details')?.removeAttribute('open');
     });
   }
-  const waiting = devices.filter(({ from }) => from);
-  await updateIdentity(identity.agent, { seenKids: waiting.map(({ kid }) => kid) });
-  showList('waiting', waiting, (row, device) => {
+  showList('waiting', devices.filter(({ from }) => from), (row, device) => {
     describeDevice(row, device);
     fillIn(row, 'from', dateAndTime(device.from ?? 0));
     onClick(row, 'refuse', async () => {
       await tellRegistrar(identity, '/devices', { statement: await deviceStatement(identity, { refuse: device.kid }) });
-      await showDevices(identity, await askRegistrar(identity, '/devices/list'));
+      showDevices(identity, await askRegistrar(identity, '/devices/list'));
     });
   });
   const hasCode = devices.some((device) => device.is_code);
@@ -87,7 +86,7 @@ async function showLink(identity) {
   const { name = '', type = '', weight = '1' } = page.dataset;
   const statement = await deviceStatement({ ...identity, type }, 'add');
   const facts = new URLSearchParams({ name: [...name].slice(0, 40).join(''), weight });
-  const link = `${location.origin}/join?${new URLSearchParams({ registrar: identity.registrar })}#${statement}&${facts}`;
+  const link = `${location.origin}${pageFor('/join', identity.registrar)}#${statement}&${facts}`;
   const { width, path } = await askRegistrar(identity, '/devices/qr', { link });
   page.querySelector('.qr')?.setAttribute('viewBox', `0 0 ${width} ${width}`);
   page.querySelector('.qr path')?.setAttribute('d', path);
@@ -109,13 +108,13 @@ async function enableDevices(identity, ownKid) {
     location.assign(`/keys/code${location.search}#keys`);
   });
   showIf(page, 'unsaved-code', identity.code);
-  showState(page, 'has-key has-registrar');
   let listed = await askRegistrar(identity, '/devices/list');
   await updateIdentity(identity.agent, { registrar: identity.registrar });
   if (listed.devices.some((/** @type {Device} */ { kid, name }) => kid === ownKid && !name)) {
     listed = await askRegistrar(identity, '/devices/name', { kid: ownKid, name: deviceName() });
   }
-  await showDevices(identity, listed);
+  showDevices(identity, listed);
+  showState(page, 'has-key has-registrar');
 }
 
 /** @param {Identity} identity */
@@ -154,11 +153,8 @@ async function enableKeys() {
     location.reload();
   });
   onClick(page, 'forget', async () => {
-    // Somebody else may have switched to their own key in another tab.
-    if ((await readIdentity())?.agent === identity.agent) {
-      await forgetIdentity();
-      await signOut();
-    }
+    await forgetPerson(identity.agent);
+    await signOut();
     location.reload();
   });
   if (identity.agent !== document.documentElement.dataset.reader) {
@@ -166,20 +162,26 @@ async function enableKeys() {
     return;
   }
   persistKeys();
+  onClick(page, 'checked', async (button) => {
+    const notice = /** @type {HTMLElement} */ (button.closest('[data-time]'));
+    await updateIdentity(identity.agent, { checkedReplacement: notice.dataset.time });
+    notice.hidden = true;
+  });
   const { kid } = await Key.fromPair(identity.pair);
   for (const row of keyRows) {
     showIf(row, 'own', row.dataset.kid === kid);
     showIf(row, 'revokes', row.dataset.kid !== kid);
   }
-  // A link must not replace the registrar that this browser knows: another one could hide the keys that wait.
-  const registrar = identity.registrar || page.dataset.keys;
-  if (!registrar) {
-    showState(page, 'has-key no-registrar');
-  } else if (registrar === page.dataset.keys) {
-    await enableDevices({ ...identity, registrar }, kid);
-  } else {
-    // The policy of the page has to name the registrar.
-    location.replace(`/keys?${new URLSearchParams({ registrar })}`);
+  const member = withRegistrar(identity, page.dataset.keys);
+  if (member) {
+    showState(page, 'has-key');
+    await enableDevices(member, kid).catch((error) => {
+      showState(page, identity.registrar ? 'has-key' : 'has-key no-registrar');
+      // Where the usual address was only a guess, the form for the right one says enough.
+      if (identity.registrar || page.dataset.keys) {
+        throw error;
+      }
+    });
   }
 }
 

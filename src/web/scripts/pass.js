@@ -55,9 +55,11 @@ export const showNotice = (name) => document.querySelector(`[data-notice="${name
 /** Renews the pass of the page's reader, since a page can stay open for longer than a pass is valid. */
 export async function renewPass() {
   const identity = globalThis.isSecureContext && Date.now() - passRenewedAt > SIGN_IN_AGAIN_MS && await readerIdentity();
-  if (identity && !identity.isSignedOut) {
-    showNotice(await signIn(identity));
-    passRenewedAt = Date.now();
+  if (identity) {
+    const refusal = await signIn(identity);
+    showNotice(refusal);
+    document.querySelector(`[data-notice="${refusal}"]`)?.scrollIntoView();
+    passRenewedAt = refusal ? 0 : Date.now();
   }
 }
 
@@ -95,13 +97,18 @@ export async function recogniseReader() {
   root.toggleAttribute('data-shared', (await readIdentities(OTHER_PERSON)).length > 0);
   if (identity && (identity.isSignedOut || root.dataset.reader === identity.agent)) {
     sessionStorage.removeItem(SIGNED_IN_AT);
+    if (document.querySelector('[data-notice=replaced]')?.getAttribute('data-time') !== identity.checkedReplacement) {
+      showNotice('replaced');
+    }
     return;
   }
   const refusal = identity ? await signIn(identity) : 'no-key';
   if (refusal) {
-    const [joining] = await readIdentities(JOINING);
-    showNotice(refusal === 'unknown-key' && joining?.isWaiting ? undefined : refusal);
-    await (joining && finishJoining(joining));
+    const joining = await readIdentities(JOINING);
+    showNotice(refusal === 'unknown-key' && joining.some(({ isWaiting }) => isWaiting) ? undefined : refusal);
+    for (const one of joining) {
+      await finishJoining(one);
+    }
   } else if (Date.now() - Number(sessionStorage.getItem(SIGNED_IN_AT)) > SIGN_IN_AGAIN_MS) {
     sessionStorage.setItem(SIGNED_IN_AT, String(Date.now()));
     location.reload();

@@ -5,29 +5,37 @@ import { forgetIdentity, JOINING, OTHER_PERSON, readIdentity, saveIdentity } fro
 /** @typedef {import('./identity.js').Identity} Identity */
 
 /**
+ * Changes the identity of this browser while no other tab does. Otherwise one could overwrite a key.
+ * @param {(own: Identity | undefined) => Promise<unknown>} change
+ */
+const changeOwn = (change) => navigator.locks.request('aegis-keys', async () => change(await readIdentity()));
+
+/**
  * Lets pages read and sign as this person. The browser keeps the key of the person who used it before.
  * @param {Identity} identity
  */
-export async function switchTo(identity) {
-  const before = await readIdentity();
+export const switchTo = (identity) => changeOwn(async (before) => {
   if (before && before.agent !== identity.agent) {
     await saveIdentity(before, OTHER_PERSON + before.agent);
   }
   await saveIdentity({ ...identity, isSignedOut: false });
   await forgetIdentity(OTHER_PERSON + identity.agent);
-}
+});
 
 /**
  * Changes what the browser knows about a person, unless somebody else uses it by now.
  * @param {string | undefined} agent
  * @param {Partial<Identity>} changes
  */
-export async function updateIdentity(agent, changes) {
-  const identity = await readIdentity();
-  if (identity && identity.agent === agent) {
-    await saveIdentity({ ...identity, ...changes });
-  }
-}
+export const updateIdentity = (agent, changes) => changeOwn(async (own) => (
+  own && own.agent === agent && saveIdentity({ ...own, ...changes })
+));
+
+/**
+ * Deletes a person's key, unless somebody else uses the browser by now.
+ * @param {string} agent
+ */
+export const forgetPerson = (agent) => changeOwn(async (own) => own?.agent === agent && forgetIdentity());
 
 /**
  * Stores the name of the page's reader, under which others find this person in the browser.

@@ -16,7 +16,7 @@ async function remindOfKeys() {
   if (identity.registrar.startsWith(`${location.origin}/`)) {
     /** @type {{ devices: import('./devices.js').Device[] }} */
     const { devices } = await askRegistrar(identity, '/devices/list');
-    if (devices.some(({ kid, from }) => from && !identity.seenKids?.includes(kid))) {
+    if (devices.some(({ from }) => from)) {
       showNotice('new-key');
     }
     if (!devices.some((device) => device.is_code) && !await navigator.storage?.persisted?.()) {

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert';
 import { examine, finish, join, openWindow } from './browser.mjs';
-import { aegis, createSpace, invite, site } from './site.mjs';
+import { addMember, aegis, createSpace, invite, site } from './site.mjs';
 
 const INSTAGRAM = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_1 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148 Instagram 360.0';
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
@@ -14,6 +14,14 @@ const isHomeOf = async (page, { id }) => {
   await page.waitForURL(`${site}/`);
   await page.locator(`html[data-reader="${id}"]`).waitFor();
 };
+
+const keyRow = (page, text) => page.locator('[data-kid]', { hasText: text });
+/** The operator approves a member's waiting key. The registrar adds it when it is asked about it. */
+async function approve(page, { id }) {
+  const { kid } = JSON.parse(await aegis('registrar', 'pending', '-o', 'json')).find((asked) => asked.adds_key_to === id);
+  await aegis('registrar', 'approve', '--', kid);
+  assert((await page.request.get(`${site}/registrar/requests/${kid}`)).ok());
+}
 
 const space = await createSpace();
 const [ann, ben] = await Promise.all([invite(space, 'Ánn <b>Müller'), invite(space, 'بن علي')]);
@@ -45,6 +53,8 @@ await laptop.route(`${site}/registrar/join`, async (route) => {
   await route.fulfill({ status: 502, json: { code: 'cluster', detail: 'no leader' } });
 }, { times: 1 });
 await press(laptop, 'Join');
+await sees(laptop, 'Nothing is lost');
+assert(!laptop.url().includes('#'));
 await press(laptop, 'Try again');
 
 // The code stays until it is confirmed, and its copy says how to use it.
@@ -79,39 +89,44 @@ await press(tablet, 'Use this code');
 await isHomeOf(tablet, ann);
 
 // Another device waits. The member is told, and can refuse it.
-await laptop.goto(`${site}/keys`);
-await press(laptop, 'Add a device');
-await laptop.getByRole('img', { name: 'QR code' }).waitFor();
-const deviceLink = await laptop.getByLabel('The link for the other device').inputValue();
+async function linkForDevice(page) {
+  await page.goto(`${site}/keys`);
+  await press(page, 'Add a device');
+  await page.getByRole('img', { name: 'QR code' }).waitFor();
+  return page.getByLabel('The link for the other device').inputValue();
+}
+const deviceLink = await linkForDevice(laptop);
 await examine(laptop, 'keys-qr');
 const phone = await openWindow({ userAgent: ANDROID });
-const addPhone = async () => {
-  await phone.goto(deviceLink);
-  await sees(phone, 'You add this device for Ánn <b>Müller');
-  await press(phone, 'Join');
-  await sees(phone, 'It works from');
-};
-await addPhone();
+async function addDevice(page, link) {
+  await page.goto(link);
+  await sees(page, 'You add this device for Ánn <b>Müller');
+  await press(page, 'Join');
+  await sees(page, 'It works from');
+}
+await addDevice(phone, deviceLink);
 await examine(phone, 'key-waits');
 await laptop.goto(site);
-await laptop.getByRole('link', { name: 'check your devices' }).click();
+await laptop.getByRole('link', { name: 'refuse it' }).click();
 await laptop.locator('li', { hasText: 'Chrome on Android' }).getByRole('button', { name: 'Refuse' }).click();
 await laptop.getByRole('heading', { name: 'Keys that wait' }).waitFor({ state: 'hidden' });
 await phone.reload();
 await sees(phone, 'this key was refused');
 
 // After its time, any page lets it in.
-await addPhone();
+await addDevice(phone, deviceLink);
 await phone.goto(site);
-await sees(phone, 'Your key still has to wait');
-const pending = JSON.parse(await aegis('registrar', 'pending', '-o', 'json'));
-await aegis('registrar', 'approve', '--', pending.find((asked) => asked.adds_key_to === ann.id).kid);
-await laptop.reload();
-await laptop.locator('[data-kid]', { hasText: 'Chrome on Android' }).waitFor();
+await sees(phone, 'Your key does not work yet');
+await approve(phone, ann);
 await phone.reload();
 await isHomeOf(phone, ann);
 
-// The phone gets a name, is lost, and is revoked.
+// The phone gets a name, and is stolen. The key that the thief has added ends when the phone is revoked.
+const thief = await openWindow();
+await addDevice(thief, await linkForDevice(phone));
+await laptop.reload();
+await sees(laptop, 'Keys that wait');
+await keyRow(laptop, 'Chrome on Android').waitFor();
 const row = laptop.locator('[data-kid]').last();
 await row.getByText('Rename').click();
 await row.getByLabel('Name of this device').fill('私の<i>電話');
@@ -123,6 +138,8 @@ await press(laptop, 'Yes, revoke it');
 await laptop.locator('[data-kid]').nth(2).waitFor({ state: 'detached' });
 await phone.reload();
 await sees(phone, 'The key in this browser does not work any more');
+await thief.reload();
+await sees(thief, 'this key was refused');
 
 // Ben joins in the same browser, where the key is stored as released versions stored it.
 await tablet.evaluate(() => new Promise((resolve) => {
@@ -156,4 +173,45 @@ await press(tab, 'Vote');
 await tab.waitForURL(/#recorded$/);
 const { votes } = await (await tab.request.get(`${site}/read/proposals/${proposal}/votes`)).json();
 assert.deepEqual(votes.map((vote) => vote.voter), [ann.id]);
+
+// An owner asks for new keys. Ann refuses hers. Ben's works after its time, and his earlier device says so.
+const { page: owner } = await addMember(space, 'Olga Berg', { role: 'owner' });
+async function openReplacement(page, { id }) {
+  await owner.goto(`${site}/members/${id}/new-key`);
+  await press(owner, 'Create a replacement link');
+  await page.goto((await owner.getByText('/join#').filter({ visible: true }).innerText()).match(/https:\S+/)[0]);
+  await sees(page, 'The key works after two days');
+  await press(page, 'Join');
+  await sees(page, 'It works from');
+}
+await openReplacement(thief, ann);
+await tab.goto(`${site}/keys`);
+await sees(tab, 'Olga Berg asked for one');
+await examine(tab, 'keys-replacement');
+await tab.goto(`${site}/keys/code`);
+await sees(tab, 'Olga Berg has asked for a new key for you');
+await laptop.reload();
+await press(laptop, 'Refuse the new key');
+await laptop.getByText('Did you ask for a new key?').waitFor({ state: 'detached' });
+await thief.reload();
+await sees(thief, 'this key was refused');
+
+// This browser promises to keep keys, so the code is only offered.
+await phone.addInitScript(() => { navigator.storage.persist = async () => true; });
+await openReplacement(phone, ben);
+await approve(phone, ben);
+await phone.reload();
+await phone.getByRole('link', { name: 'Not now' }).click();
+await isHomeOf(phone, ben);
+await tab.goto(`${site}/keys`);
+await press(tab, 'Switch to بن علي');
+await isHomeOf(tab, ben);
+await tab.goto(`${site}/keys`);
+await keyRow(tab, 'Chrome on Android').getByText('From a link for which an owner asked').waitFor();
+await examine(tab, 'keys-replaced');
+await tab.goto(`${site}/keys/code`);
+await tab.getByRole('link', { name: 'Check your devices' }).click();
+await sees(tab, 'Add a device');
+await press(tab, 'I have checked my devices');
+await tab.getByText('Olga Berg asked for it').waitFor({ state: 'hidden' });
 await finish();

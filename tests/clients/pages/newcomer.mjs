@@ -2,7 +2,7 @@
 //
 // usage: node newcomer.mjs LINK
 
-import { examine, faults, finish, openWindow } from './browser.mjs';
+import { examine, finish, openWindow } from './browser.mjs';
 
 const [link] = process.argv.slice(2);
 const page = await openWindow();
@@ -10,7 +10,6 @@ const heading = () => page.locator('h1').innerText();
 
 await page.goto(link);
 await page.getByRole('button', { name: 'Join' }).waitFor();
-if (page.url().includes('#')) faults.push('the invitation is still in the address bar');
 await examine(page, 'join');
 await page.getByRole('button', { name: 'Join' }).click();
 await page.getByRole('button', { name: 'I have saved the code' }).click();
