@@ -49,9 +49,19 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     let (kept, _) = four.decide("Before");
     let register = ["agent", "register", "d", "--type", "human", "--key", &dora];
     four.ok(&[&register[..], &by].concat());
+    let folder = four.path("registrar");
+    let for_invitations =
+        |words: &[&str]| four.ok(&[&["registrar"], words, &by, &["--dir", &folder]].concat());
+    for id in ["kim", "kept"] {
+        for_invitations(&["invite", "--name", id, "--id", id]);
+    }
     let snapshot = four.path("snapshot");
     four.ok(&["snapshot", "save", &snapshot]);
 
+    for_invitations(&["invite", "--name", "Late", "--id", "late"]);
+    for id in ["kim", "late"] {
+        for_invitations(&["revoke", id]);
+    }
     four.ok(&[&["agent", "end-key", "b", &lost_phone][..], &by].concat());
     four.ok(&[&["agent", "remove", "d"][..], &by].concat());
     four.ok(&["act", "dismiss-operator", "c"]);
@@ -76,11 +86,14 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
         "agent d".to_owned(),
         "role operator of c".to_owned(),
         "delegation (all) of c to b".to_owned(),
+        "invitation of kim".to_owned(),
+        "invitation of late".to_owned(),
     ] {
         assert!(again.contains(&format!("\n  {ended}")), "{ended}: {output}");
     }
     assert!(!output.contains("WARNING"), "{output}");
     assert!(!output.contains("yourself"), "{output}");
+    assert!(!output.contains("invitation of kept"), "{output}");
 
     four.start_all().await;
     let vote_of = |agent: &str, key: &str, proposal: &str| {

@@ -168,8 +168,8 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
     );
     if !is_known {
         text.push_str(
-            "\nWARNING: tokens, keys, agents, roles and delegations that were revoked or removed after the snapshot\nwork \
-             again. Revoke or remove them again, or restore with --newer and data from after the snapshot:\na node's \
+            "\nWARNING: tokens, keys, agents, roles, delegations and invitations that were revoked or removed after the\nsnapshot \
+             work again. Revoke or remove them again, or restore with --newer and data from after the snapshot:\na node's \
              folder, a newer snapshot or an export of the audit log.",
         );
     }

@@ -1,5 +1,5 @@
-//! Finds what was revoked or removed after a snapshot was made: tokens, keys, agents, roles, memberships of groups and
-//! delegations.
+//! Finds what was revoked or removed after a snapshot was made: tokens, keys, agents, roles, memberships of groups,
+//! delegations and invitations.
 //!
 //! A restored cluster does not know these changes, so a revoked token would be valid again, and a lost phone could vote
 //! again. They are found by comparing the snapshot with newer data. A newer state shows all of them. An export of the
@@ -16,11 +16,13 @@ use aegis_crypto::{Digest, Kid};
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
     Act, AgentId, AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord,
-    DelegationRecord, ErasureNo, ErasureRecord, Name, Ordered, Record, Role, Standing, Table,
-    TokenNo, TokenRecord,
+    DelegationRecord, ErasureNo, ErasureRecord, InvitationsRecord, Name, Ordered, Record, Role,
+    Standing, Table, TokenNo, TokenRecord,
 };
 use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
 use anyhow::{Context as _, Result, bail, ensure};
+
+use super::invitations::compare_invitations;
 
 /// A token, key, agent, role or membership that was revoked or removed after the snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,6 +80,7 @@ pub(super) struct ComparedState {
     ended_tokens: BTreeSet<TokenNo>,
     /// The agents to whom votes are delegated, by the keys of the delegations.
     delegates: BTreeMap<Vec<u8>, AgentId>,
+    invitations: Vec<InvitationsRecord>,
     /// Hashes of the audit entries, in order.
     audit: Vec<Digest>,
     /// Orders to erase texts.
@@ -102,6 +105,7 @@ impl ComparedState {
                 let delegation = DelegationRecord::decode(value)?;
                 self.delegates.insert(key.to_vec(), delegation.to);
             }
+            Table::Invitations => self.invitations.push(InvitationsRecord::decode(value)?),
             Table::Audit => self.audit.push(AuditEntry::decode(value)?.hash),
             Table::Erasures => {
                 let order = ErasureRecord::decode(value)?;
@@ -167,6 +171,7 @@ impl NewerData {
             Table::Agents,
             Table::Tokens,
             Table::Delegations,
+            Table::Invitations,
             Table::Audit,
         ] {
             let mut taken = Ok(());
@@ -372,6 +377,11 @@ impl ComparedState {
             }
             Ok(())
         })?;
+        for after in &self.invitations {
+            let agent = self.agents.get(&after.agent);
+            let is_removed = agent.is_some_and(|agent| agent.standing.is_final());
+            compare_invitations(before, core.level, after, is_removed, found)?;
+        }
         present_agents(before, |agent| {
             if let Some(after) = self.agents.get(&agent.id) {
                 compare_agent(&agent, after, found);
@@ -429,7 +439,7 @@ const fn is_limited(standing: Standing) -> bool {
 }
 
 /// The kinds of commands that end something, as named in audit entries.
-const KINDS: [&str; 7] = [
+const KINDS: [&str; 8] = [
     "revoke_token",
     "remove_agent",
     "end_key",
@@ -437,6 +447,7 @@ const KINDS: [&str; 7] = [
     "grant_role",
     "dismiss_operator",
     "leave_group",
+    "revoke_invitation",
 ];
 
 /// The kinds of commands that change delegations.

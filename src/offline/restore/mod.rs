@@ -9,6 +9,7 @@
 
 mod ended;
 mod erased;
+mod invitations;
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
