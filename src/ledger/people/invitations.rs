@@ -37,7 +37,7 @@ pub const INVITATION_RULE: &str = "invitation";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum InvitationFault {
     #[error(
-        "whoever asked for the invitation is not an owner or a manager of this space at present"
+        "the invitation is from somebody who is not an owner or a manager of this space at present; ask for another one"
     )]
     NotAManager,
     #[error("only owners can give weights and ask for replacement keys")]
@@ -57,7 +57,7 @@ pub enum InvitationFault {
     RefusedLately,
     #[error("the invitation was used, revoked or replaced, or it has expired")]
     NotOpen,
-    #[error("the space of the invitation was removed")]
+    #[error("the space of the invitation does not exist any more")]
     SpaceRemoved,
 }
 

@@ -1,9 +1,12 @@
 //! Invitations: each works once, the latest one counts, and none lets an owner or a manager act as somebody else.
 
+use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::InvitationFault::*;
 use aegis_ledger::*;
+use serde_json::json;
 
+use crate::approvals::document;
 use crate::requests::at_newest_level;
 use crate::world::*;
 
@@ -22,8 +25,19 @@ struct Club {
 
 /// Returns the act that uses the invitation with this text, and registers the key with this number.
 pub fn using(world: &World, agent: AgentId, text: &str, key: u32) -> acts::UseInvitation {
+    using_with_weight(world, agent, text, key, 1)
+}
+
+pub fn using_with_weight(
+    world: &World,
+    agent: AgentId,
+    text: &str,
+    key: u32,
+    weight: u32,
+) -> acts::UseInvitation {
     let claims = world.claims(&Registration {
         id: Some(agent.clone()),
+        weight,
         ..world.unattested(key)
     });
     let signed_by = |signer| jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap();
@@ -277,6 +291,32 @@ fn owners_cannot_replace_the_keys_of_approvers_operators_and_reviewers() {
 }
 
 #[test]
+fn owners_cannot_replace_the_key_of_an_approver_whom_requests_name() {
+    let mut club = Club::new();
+    let mut request = document("1/2", &[]);
+    request["space"] = json!(club.space);
+    request["electorate"] = json!([club.id(MANAGER), club.id(MEMBER)]);
+    request["content"]["requester"] = json!(club.id(OWNER));
+    let owner = Principal::Agent(club.id(OWNER));
+    let no = club
+        .world
+        .propose_document(owner, &request.to_string())
+        .unwrap();
+    assert_fault(club.replace_key(OWNER, MEMBER), SpecialRights);
+    for (n, choice) in [(MEMBER, Choice::Against), (MANAGER, Choice::Against)] {
+        let claims = VoteClaims {
+            sub: club.id(n).into(),
+            ..club.world.vote(n, no, choice)
+        };
+        club.world.cast_ballot(club.world.sign(n, &claims)).unwrap();
+    }
+    club.world.certify(1);
+    club.world.tick_at(club.world.now + 60 * DAY_MS);
+    assert_eq!(club.world.ledger.open_proposals(), 0);
+    assert_fault(club.replace_key(OWNER, MEMBER), SpecialRights);
+}
+
+#[test]
 fn a_refused_batch_records_nothing_and_a_record_stays_small() {
     let mut club = Club::new();
     let mut batch = club.asked(OWNER, NEW, "x");
@@ -328,4 +368,46 @@ fn the_encoding_of_invitations_has_not_changed() {
         b"\x01\x01\x02a2\x01\x03\x04\x05\x01\x02\x06\x01\x07",
     );
     assert_eq!(record.encode(), [&head[..], &[0; 32], tail].concat());
+}
+
+#[test]
+fn the_encoding_of_the_acts_has_not_changed() {
+    let (agent, digest) = (id(1), Digest::ZERO);
+    let record = acts::RecordInvitations {
+        invitations: vec![SignedInvitation {
+            agent: agent.clone(),
+            digest,
+            weight: 3,
+        }],
+        adds_keys: true,
+        asked_by: Some(id(2)),
+        role: Role::Member,
+        expires_at: LedgerTime(5),
+    };
+    let using = acts::UseInvitation {
+        agent: agent.clone(),
+        digest,
+        name: "N".to_owned(),
+        attestation: "A".to_owned(),
+        proof: "P".to_owned(),
+    };
+    let acts = [
+        Act::from(record),
+        acts::RevokeInvitation { agent }.into(),
+        using.into(),
+    ];
+    let expected = [
+        [
+            &b"\x38\x01\x02a1"[..],
+            &[0; 32],
+            b"\x03\x01\x01\x02a2\x01\x05",
+        ]
+        .concat(),
+        b"\x39\x02a1".to_vec(),
+        [&b"\x3a\x02a1"[..], &[0; 32], b"\x01N\x01A\x01P"].concat(),
+    ];
+    assert_eq!(
+        acts.map(|act| postcard::to_allocvec(&act).unwrap()),
+        expected
+    );
 }

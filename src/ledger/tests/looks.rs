@@ -42,7 +42,7 @@ fn set_look(space: &str, colour: Option<&str>, footer: Option<&str>) -> acts::Se
     }
 }
 
-fn set_title(space: &str, title: &str) -> acts::SetLook {
+pub fn set_title(space: &str, title: &str) -> acts::SetLook {
     acts::SetLook {
         title: Some(title.to_owned()),
         ..set_look(space, None, None)
@@ -50,7 +50,7 @@ fn set_title(space: &str, title: &str) -> acts::SetLook {
 }
 
 /// Sets a logo whose file has the header of a WebP image, and this many bytes.
-fn set_logo(space: &str, bytes: Option<usize>) -> acts::SetLogo {
+pub fn set_logo(space: &str, bytes: Option<usize>) -> acts::SetLogo {
     let file = bytes.map(|bytes| {
         let mut file = b"RIFF\x11\0\0\0WEBPVP8L\x05\0\0\0\x2f".to_vec();
         file.resize(bytes, 0);

@@ -67,6 +67,7 @@ mod secret_progress;
 mod secret_recounts;
 mod secret_shares;
 mod secret_simulation;
+mod self_service;
 mod series;
 mod settings;
 mod spaces;

@@ -2,21 +2,25 @@
 //!
 //! Whoever asks for a link can use it. So these rules apply when an invitation is recorded, and again when it is used.
 
+use std::ops::ControlFlow;
+
 use aegis_crypto::claims::AgentType;
 
 use super::InvitationFault;
 use super::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
 use crate::memory::state::Ledger;
 use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{AgentSummary, Record as _, key};
+use crate::tables::archive::{ArchiveError, ScanOrder, Table};
+use crate::tables::record::{AgentSummary, ProposalRecord, Record as _, key};
 use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use crate::types::kinds::Role;
 
 /// How long only the operator can give an agent a key after it has refused one, or has lost special rights. Otherwise an
 /// owner could ask again until the agent is away, or take its rights for two days.
 const OPERATOR_ONLY_S: u64 = 30 * 86_400;
+/// How many of an agent's newest ballots are searched for an answer to a request for an approval.
+const BALLOTS_SEARCHED_MAX: usize = 1_000;
 
 impl Ledger {
     /// Fails unless whoever asked for the invitation may have it at present.
@@ -95,7 +99,8 @@ impl Ledger {
         Ok(agent.role == Role::Owner
             || agent.is_operator
             || agent.agent_type != AgentType::Human
-            || self.is_approver(tx, agent)?)
+            || self.is_approver(tx, agent)?
+            || has_answered_approval(tx, id)?)
     }
 
     /// Returns true if a request for an approval asks the agent, or a rule names one of its groups. Former versions of
@@ -122,4 +127,29 @@ impl Ledger {
         })?;
         Ok(is_named)
     }
+}
+
+/// Requesters can name approvers without a rule. Between two requests, only their ballots show who they are.
+fn has_answered_approval(tx: &Transaction<'_>, id: &AgentId) -> Result<bool, ArchiveError> {
+    let (prefix, mut proposals) = (key::voter(id), Vec::new());
+    let end = key::after_prefix(&prefix);
+    let mut visit = |row_key: &[u8], _: &[u8]| {
+        let number = row_key.get(prefix.len()..).and_then(<[u8]>::first_chunk);
+        proposals.extend(number.map(|bytes| ProposalNo(u64::from_be_bytes(*bytes))));
+        match proposals.len() < BALLOTS_SEARCHED_MAX {
+            true => ControlFlow::Continue(()),
+            false => ControlFlow::Break(()),
+        }
+    };
+    let (table, order) = (Table::VotesByVoter, ScanOrder::Descending);
+    tx.archive
+        .scan(table, &prefix, end.as_deref(), order, &mut visit)?;
+    for no in proposals {
+        let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+        let frozen = record.and_then(|record| record.frozen);
+        if frozen.is_some_and(|frozen| frozen.is_approval()) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
