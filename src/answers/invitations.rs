@@ -112,6 +112,14 @@ impl AgentInvitations {
         })
     }
 
+    /// Whether the latest invitation was one to join, and was revoked.
+    #[must_use]
+    pub fn is_revoked(&self) -> bool {
+        self.invitations.last().is_some_and(|latest| {
+            latest.purpose == InvitationPurpose::Join && latest.state == InvitationState::Revoked
+        })
+    }
+
     /// The invitations for another key for which owners have asked.
     pub fn replacements(&self) -> impl Iterator<Item = &InvitationEntry> {
         self.invitations.iter().filter(|invitation| {

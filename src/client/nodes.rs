@@ -277,6 +277,14 @@ impl Client {
         }
     }
 
+    /// Returns a copy of this client that reads from all spaces that its token may read.
+    pub fn in_all_spaces(&self) -> Self {
+        Self {
+            space: None,
+            ..self.copy()
+        }
+    }
+
     /// Returns a copy of this client that reads from any node's own data, without asking the leader.
     pub fn reading_stale(&self) -> Self {
         Self {

@@ -9,10 +9,11 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use aegis_client::{Client, ClientError};
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, Jws, JwsError, Kid, NumberText, SecretKey, Typ, jws};
-use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
+use aegis_ledger::{AgentId, LedgerTime, STATEMENT_BYTES_MAX};
 use serde::{Deserialize, Serialize};
 
 use crate::registered::RegisteredKeys;
+use crate::replacement::REPLACEMENT_OPEN_S;
 
 /// The signed claims of an invitation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,6 +110,13 @@ impl Invitation {
         let since = SystemTime::now().duration_since(UNIX_EPOCH);
         let end = since.unwrap_or_default().saturating_add(lasting);
         i64::try_from(end.as_secs()).unwrap_or(i64::MAX)
+    }
+
+    /// The time from which the ledger refuses the invitation.
+    pub(crate) fn recorded_expiry(&self) -> LedgerTime {
+        let wait_s = self.asked_by.as_ref().map_or(0, |_| REPLACEMENT_OPEN_S);
+        let end_s = self.exp.saturating_add(wait_s).unsigned_abs();
+        LedgerTime(end_s.saturating_mul(1_000))
     }
 
     /// Signs the invitation with the registrar's key. The result is the text of the invitation's link.

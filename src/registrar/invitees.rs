@@ -12,6 +12,7 @@ use std::time::Duration;
 use aegis_crypto::claims::AgentType;
 use aegis_files::state::{self, StateError};
 use aegis_ledger::{AgentId, SpaceId};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
@@ -75,9 +76,7 @@ impl Invitees {
     /// Remembers whom invitations are for. Changes their expiry by seconds where one would equal an earlier invitation:
     /// signatures are deterministic, so its link would be that of the earlier one, which has to end.
     pub(crate) fn note(&self, drafts: &mut [DraftInvitation]) -> Result<(), StateError> {
-        let path = self.0.join(LOCK);
-        let lock = File::create(&path).map_err(StateError::at(&path))?;
-        lock.lock().map_err(StateError::at(&path))?;
+        let _lock = self.lock()?;
         let space_of = |draft: &DraftInvitation| draft.invitation.agent_id.space();
         for drafts in drafts.chunk_by_mut(|a, b| space_of(a) == space_of(b)) {
             let file = self.file(drafts.first().and_then(space_of).as_ref());
@@ -93,8 +92,10 @@ impl Invitees {
                 {
                     invitation.exp = invitation.exp.max(until.saturating_add(1));
                 }
+                // A list that is loaded again still has the name under which a member was invited.
+                let member = earlier.filter(|_| invitation.keys.is_some());
                 let invitee = Invitee {
-                    name: invitation.name.clone(),
+                    name: member.map_or(&invitation.name, |it| &it.name).clone(),
                     until: invitation.exp,
                     r#type: invitation.r#type,
                     fingerprint: fingerprint.or(earlier.and_then(|earlier| earlier.fingerprint)),
@@ -104,6 +105,36 @@ impl Invitees {
             state::write_json(&file, &invitees)?;
         }
         Ok(())
+    }
+
+    /// Deletes what is known about some people.
+    pub(crate) fn forget(
+        &self,
+        is_forgotten: impl Fn(&AgentId, &Invitee) -> bool,
+    ) -> Result<(), StateError> {
+        let _lock = self.lock()?;
+        for (id, invitee) in self.singles()? {
+            if is_forgotten(&id, &invitee) {
+                let name = hex::encode(id.as_str());
+                state::remove(&self.0.join(format!("{name}.{SINGLE}")))?;
+            }
+        }
+        for file in self.files(OF_SPACE)? {
+            let mut invitees = read_file(&file)?;
+            let count = invitees.len();
+            invitees.retain(|id, invitee| !is_forgotten(id, invitee));
+            if invitees.len() < count {
+                state::write_json(&file, &invitees)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn lock(&self) -> Result<File, StateError> {
+        let path = self.0.join(LOCK);
+        let file = File::create(&path).map_err(StateError::at(&path))?;
+        file.lock().map_err(StateError::at(&path))?;
+        Ok(file)
     }
 
     /// Everybody who was invited.
@@ -131,9 +162,7 @@ impl Invitees {
             let Some(id) = id.and_then(|id| id.parse().ok()) else {
                 continue;
             };
-            let text = fs::read(&file).map_err(StateError::at(&file))?;
-            let invitee = serde_json::from_slice(&text).map_err(StateError::at(&file))?;
-            invitees.insert(id, invitee);
+            invitees.extend(read_json(&file)?.map(|invitee| (id, invitee)));
         }
         Ok(invitees)
     }
@@ -151,9 +180,14 @@ impl Invitees {
 }
 
 fn read_file(file: &Path) -> Result<InviteesById, StateError> {
+    Ok(read_json(file)?.unwrap_or_default())
+}
+
+/// Unlike [`state::read_json`], this reads files of any size.
+fn read_json<T: DeserializeOwned>(file: &Path) -> Result<Option<T>, StateError> {
     match fs::read(file) {
         Ok(text) => serde_json::from_slice(&text).map_err(StateError::at(file)),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(BTreeMap::new()),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         Err(error) => Err(StateError::at(file)(error)),
     }
 }
@@ -191,6 +225,19 @@ mod tests {
         let space = SPACE.parse().unwrap();
         assert_eq!(ids(invitees.of_space(Some(&space)).unwrap()), [member]);
         assert_eq!(invitees.all().unwrap().len(), 3);
+        invitees.forget(|id, _| id.as_str() != "ann").unwrap();
+        assert_eq!(ids(invitees.all().unwrap()), ["ann"]);
+    }
+
+    #[test]
+    fn a_link_for_another_key_keeps_the_name_of_the_first_invitation() {
+        let folder = tempfile::tempdir().unwrap();
+        let invitees = Invitees(folder.path().to_owned());
+        let mut renamed = draft("ann");
+        renamed.invitation.name = "Ann, flat 3".to_owned();
+        renamed.invitation.keys = Some(Digest::ZERO);
+        invitees.note(&mut [draft("ann"), renamed]).unwrap();
+        assert_eq!(invitees.all().unwrap().pop_first().unwrap().1.name, "Ann");
     }
 
     #[test]

@@ -4,13 +4,12 @@ use aegis_client::{Client, ClientError};
 use aegis_crypto::{Digest, SecretKey};
 use aegis_files::state::StateError;
 use aegis_ledger::acts::{RecordInvitations, RevokeInvitation};
-use aegis_ledger::{ACT_LIST_MAX, AgentId, LedgerTime, Principal, Role, SignedInvitation};
+use aegis_ledger::{ACT_LIST_MAX, AgentId, Principal, Role, SignedInvitation};
 use tokio::task::spawn_blocking;
 
 use crate::invitation::Invitation;
 use crate::invitees::DraftInvitation;
 use crate::queue::JoinQueue;
-use crate::replacement::REPLACEMENT_OPEN_S;
 
 /// Invitations cannot be issued.
 #[derive(Debug, thiserror::Error)]
@@ -98,7 +97,9 @@ impl Inviter<'_> {
     ) -> Result<Vec<String>, ClientError> {
         let signer = self.client.signing_rules().await?;
         let signer = signer.signer(Principal::Registrar, self.key);
-        let runs = invitations.chunk_by(|a, b| a.keys.is_some() == b.keys.is_some());
+        // A command records one purpose and one expiry time.
+        let kind = |one: &Invitation| (one.keys.is_some(), one.recorded_expiry());
+        let runs = invitations.chunk_by(|a, b| kind(a) == kind(b));
         let batches: Vec<_> = runs.flat_map(|run| run.chunks(ACT_LIST_MAX)).collect();
         let (mut signed, mut is_recording) = (Vec::with_capacity(invitations.len()), true);
         for batch in batches {
@@ -124,11 +125,7 @@ impl Inviter<'_> {
     }
 
     fn recording(&self, batch: &[Invitation], texts: &[String], role: Role) -> RecordInvitations {
-        let ends = batch.iter().map(|invitation| match invitation.asked_by {
-            Some(_) => invitation.exp.saturating_add(REPLACEMENT_OPEN_S),
-            None => invitation.exp,
-        });
-        let end_ms = ends.max().unwrap_or(0).unsigned_abs().saturating_mul(1_000);
+        let first = batch.first().expect("a chunk is not empty");
         let invitations = batch.iter().zip(texts);
         let invitations = invitations.map(|(invitation, text)| SignedInvitation {
             agent: invitation.agent_id.clone(),
@@ -137,10 +134,10 @@ impl Inviter<'_> {
         });
         RecordInvitations {
             invitations: invitations.collect(),
-            adds_keys: batch.iter().any(|invitation| invitation.keys.is_some()),
+            adds_keys: first.keys.is_some(),
             asked_by: self.asker.cloned(),
             role,
-            expires_at: LedgerTime(end_ms),
+            expires_at: first.recorded_expiry(),
         }
     }
 
@@ -157,5 +154,5 @@ impl Inviter<'_> {
 /// the administrator's token. Released versions invite in all these cases.
 fn cannot_record(error: &ClientError) -> bool {
     matches!(error, ClientError::Refused(problem)
-        if problem.code == "level_too_low" || matches!(problem.status, 401 | 403 | 404))
+        if problem.status == 404 || matches!(problem.code.as_str(), "level_too_low" | "unauthenticated" | "forbidden"))
 }

@@ -288,12 +288,14 @@ fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Resul
         .members
         .map(|max| max.saturating_sub(space.members));
     let free = free.map_or(usize::MAX, |free| free as usize);
+    let free = free.saturating_sub(roster.awaited());
     let free = free.min(INVITEES_MAX.saturating_sub(roster.invitees.len()));
     if new <= free {
         return Ok(());
     }
-    let detail =
-        format!("the space has room for {free} more people, not for {new}; ask the operator");
+    let detail = format!(
+        "the space has room for {free} more people, not for {new}; revoke invitations that are not needed, or ask the operator"
+    );
     Err(refusal(StatusCode::CONFLICT, "space_full", detail))
 }
 

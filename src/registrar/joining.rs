@@ -8,7 +8,7 @@ use aegis_client::ClientError;
 use aegis_crypto::Digest;
 use aegis_crypto::claims::RegistrationClaims;
 use aegis_ledger::acts::UseInvitation;
-use aegis_ledger::{AgentId, Principal};
+use aegis_ledger::{AgentId, InvitationFault, Principal, Role};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
@@ -86,7 +86,10 @@ pub(crate) async fn join(
             let used = registrar.use_invitation(&invitation, digest, &claims, proof);
             used.await?
         }
-        (LinkState::Unrecorded, None) => registrar.register(&invitation, &claims, proof).await?,
+        (LinkState::Unrecorded, None) => {
+            registrar.check_space_exists(&invitation).await?;
+            registrar.register(&invitation, &claims, proof).await?
+        }
         // A replacement link never works without its record, which a restore can lose.
         (LinkState::Used, _) | (LinkState::Unrecorded, Some(_)) => {
             registrar.check_has_key(&invitation, &claims).await?;
@@ -121,9 +124,22 @@ impl RegistrarServer {
         agent: &AgentId,
         digest: Digest,
     ) -> Result<LinkState, JoinRefusal> {
+        LinkState::among(&self.recorded(agent).await?, digest)
+    }
+
+    async fn recorded(&self, agent: &AgentId) -> Result<Vec<InvitationEntry>, ClientError> {
         let recorded = self.client.invitations_of(agent).await?;
-        let recorded = recorded.map(|recorded| recorded.invitations);
-        LinkState::among(&recorded.unwrap_or_default(), digest)
+        Ok(recorded.map_or_else(Vec::new, |recorded| recorded.invitations))
+    }
+
+    /// A restore can lose a space together with the records of its invitations. Their people would then join `default`.
+    async fn check_space_exists(&self, invitation: &Invitation) -> Result<(), JoinRefusal> {
+        let id = &invitation.agent_id;
+        if invitation.keys.is_none() && id.space().is_some() && self.space_of(id).await?.is_none() {
+            let detail = InvitationFault::SpaceRemoved;
+            return Err(refusal(StatusCode::CONFLICT, "refused", detail));
+        }
+        Ok(())
     }
 
     /// Fails unless the agent has the key already, which means that an earlier answer was lost.
@@ -152,19 +168,28 @@ impl RegistrarServer {
             digest,
             name: invitation.name.clone(),
             attestation: self.attest(claims),
-            proof,
+            proof: proof.clone(),
         };
         let signer = self.client.signing_rules().await?;
         let signer = signer.signer(Principal::Registrar, &self.key);
-        match self.client.act(act.into(), Some(&signer)).await {
-            Ok(_) => Ok(true),
-            Err(error @ ClientError::Refused(_)) => {
-                match self.link_state(&invitation.agent_id, digest).await? {
-                    LinkState::Used => self.check_has_key(invitation, claims).await.map(|()| false),
-                    _ => Err(error.into()),
-                }
+        let error = match self.client.act(act.into(), Some(&signer)).await {
+            Ok(_) => return Ok(true),
+            Err(error @ ClientError::Refused(_)) => error,
+            Err(error) => return Err(error.into()),
+        };
+        let recorded = self.recorded(&invitation.agent_id).await?;
+        let is_plain =
+            |last: &InvitationEntry| last.asked_by.is_none() && last.role == Role::Member;
+        match LinkState::among(&recorded, digest)? {
+            LinkState::Used => self.check_has_key(invitation, claims).await.map(|()| false),
+            // Without a committee the registrar's token counts, and not its key. Released versions let it be a manager's.
+            LinkState::Open
+                if error.refusal() == Some("forbidden")
+                    && recorded.last().is_some_and(is_plain) =>
+            {
+                self.register(invitation, claims, proof).await
             }
-            Err(error) => Err(error.into()),
+            _ => Err(error.into()),
         }
     }
 }

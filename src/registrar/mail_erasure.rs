@@ -23,7 +23,7 @@ const MEMBER_PAUSE: Duration = Duration::from_millis(50);
 const OUTBOX_PAUSE: Duration = Duration::from_secs(3_600);
 
 /// The time at which all texts of each agent were last erased, in Unix seconds.
-fn erased_at(erasures: Vec<Erasure>) -> BTreeMap<AgentId, i64> {
+pub(crate) fn erased_at(erasures: Vec<Erasure>) -> BTreeMap<AgentId, i64> {
     let mut erased = BTreeMap::new();
     for erasure in erasures {
         let is_complete = erasure.status == ErasureStatus::Done && erasure.proposal_id.is_none();

@@ -11,7 +11,9 @@ use aegis_answers::invitations::{self, InvitationEntry, InvitationState};
 use aegis_answers::spaces::Space;
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{AgentId, InvitationFault, InvitationPurpose, Role, SpaceId};
+use aegis_ledger::{
+    AgentId, InvitationFault, InvitationPurpose, KEYS_MAX, Role, SpaceId, Standing,
+};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
@@ -49,10 +51,14 @@ fn unknown() -> JoinRefusal {
     refusal(StatusCode::NOT_FOUND, "unknown_agent", detail)
 }
 
+pub(crate) fn may_invite(agent: &Agent) -> bool {
+    agent.status.known().is_some_and(Standing::may_vote)
+        && (agent.has_role(Role::Owner) || agent.has_role(Role::Manager))
+}
+
 impl SpaceManager {
     pub(crate) async fn of(registrar: &RegistrarServer, agent: Agent) -> Result<Self, JoinRefusal> {
-        let may_act = agent.status.known().is_some_and(|status| status.may_vote());
-        if !may_act || !(agent.has_role(Role::Owner) || agent.has_role(Role::Manager)) {
+        if !may_invite(&agent) {
             return Err(forbidden("only owners and managers look after invitations"));
         }
         let space = registrar.space_of(&agent.agent_id).await?;
@@ -253,6 +259,12 @@ pub(crate) async fn replace_key(
         asked_by: Some(manager.agent.agent_id.clone()),
         ..registered.invitation(registrar.cluster_id, REPLACEMENT_FOR)?
     };
+    // Otherwise the member would learn this only after the two days.
+    if registered.into_agent().kids().count() >= KEYS_MAX {
+        return Err(conflict(format_args!(
+            "this member has {KEYS_MAX} keys already; ask the operator to revoke the lost ones"
+        )));
+    }
     let link = manager
         .inviter(&registrar)
         .invite(invitation, Role::Member)

@@ -1,5 +1,6 @@
 //! The registrar's answers to requests that fail.
 
+use aegis_answers::ProblemDocument;
 use aegis_client::ClientError;
 use aegis_files::state::StateError;
 use aegis_ledger::INVITATION_RULE;
@@ -71,22 +72,23 @@ impl From<InviteError> for JoinRefusal {
     }
 }
 
-impl From<StateError> for JoinRefusal {
-    fn from(error: StateError) -> Self {
-        QueueError::State(error).into()
-    }
-}
-
 impl From<NotEnrolled> for JoinRefusal {
     fn from(error: NotEnrolled) -> Self {
         refusal(StatusCode::FORBIDDEN, "not_invited", error)
     }
 }
 
+/// Returns false for trouble of the cluster or of the registrar, such as a full disk or a token that was replaced. Such
+/// trouble passes, and must not end a key that waits.
+fn is_about_the_request(problem: &ProblemDocument) -> bool {
+    !matches!(problem.status, 401 | 408 | 429 | 500..)
+        && !matches!(problem.code.as_str(), "stale_seq" | "idempotency_mismatch")
+}
+
 impl From<ClientError> for JoinRefusal {
     fn from(error: ClientError) -> Self {
         match error {
-            ClientError::Refused(problem) => {
+            ClientError::Refused(problem) if is_about_the_request(&problem) => {
                 // The rule's name means nothing to members.
                 let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: "));
                 refusal(
@@ -117,5 +119,29 @@ impl From<QueueError> for JoinRefusal {
             }
         };
         refusal(status, code, chain(&error))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_refusals_by_the_rules_are_final() {
+        for (status, code, is_final) in [
+            (422, "policy_violation", true),
+            (409, "agent_removed", true),
+            (401, "unauthenticated", false),
+            (409, "stale_seq", false),
+            (504, "outcome_unknown", false),
+            (507, "low_space", false),
+        ] {
+            let error = ClientError::Refused(Box::new(ProblemDocument {
+                status,
+                code: code.to_owned(),
+                ..ProblemDocument::default()
+            }));
+            assert_eq!(JoinRefusal::from(error).is_final(), is_final, "{code}");
+        }
     }
 }

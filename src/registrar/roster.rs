@@ -1,23 +1,26 @@
 //! Who is in a space or was invited to it, and the invitations for a list of people.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use aegis_answers::agents::Agent;
 use aegis_answers::invitations::{InvitationEntry, InvitationState};
 use aegis_crypto::Digest;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{AgentId, Role, SpaceId};
+use aegis_ledger::{AgentId, InvitationPurpose, Role, SpaceId};
 
 use crate::invitation::Invitation;
 use crate::invitees::{DraftInvitation, Invitee};
 use crate::inviter::{InviteError, Inviter, in_background};
 use crate::lists::{KnownPerson, KnownState, ListPlan, PlannedRow, RowStep};
+use crate::owners::may_invite;
 
 /// The members of a space, and the people who were invited to it.
 pub struct Roster {
     space: Option<SpaceId>,
     agents: Vec<Agent>,
+    /// The owners and managers.
+    managers: BTreeSet<AgentId>,
     pub(crate) invitees: BTreeMap<AgentId, Invitee>,
     /// The latest recorded invitation of each person.
     latest: BTreeMap<AgentId, InvitationEntry>,
@@ -45,19 +48,27 @@ impl Roster {
         let Some(id) = row.id.as_ref().filter(|_| row.step == RowStep::InviteAgain) else {
             return false;
         };
-        let is_valid = self
-            .invitees
-            .get(id)
-            .is_some_and(|invitee| !invitee.has_expired());
         self.latest.get(id).is_some_and(|latest| {
             let has_weight = row
                 .person
                 .weight
                 .is_none_or(|weight| weight == latest.weight);
             // A list gives no roles, so it must not replace an invitation with one.
-            latest.role != Role::Member
-                || (is_valid && has_weight && latest.state == InvitationState::Open)
+            latest.role != Role::Member || (has_weight && self.works(latest))
         })
+    }
+
+    fn works(&self, entry: &InvitationEntry) -> bool {
+        let asker = entry.asked_by.as_ref();
+        entry.state == InvitationState::Open && asker.is_none_or(|id| self.managers.contains(id))
+    }
+
+    /// The number of people who can still join with their invitations.
+    pub(crate) fn awaited(&self) -> usize {
+        let latest = self.latest.values();
+        latest
+            .filter(|latest| latest.purpose == InvitationPurpose::Join && self.works(latest))
+            .count()
     }
 }
 
@@ -84,10 +95,13 @@ impl Inviter<'_> {
     pub async fn roster(&self, space: Option<&SpaceId>) -> Result<Roster, InviteError> {
         let recorded = self.client.invitations().await?.into_iter();
         let latest = recorded.filter_map(|mut one| Some((one.agent_id, one.invitations.pop()?)));
+        let agents = self.client.agents().await?;
+        let managers = agents.iter().filter(|agent| may_invite(agent));
         Ok(Roster {
             space: space.cloned(),
             latest: latest.collect(),
-            agents: self.client.agents().await?,
+            managers: managers.map(|agent| agent.agent_id.clone()).collect(),
+            agents,
             invitees: self.invitees(space).await?,
         })
     }
@@ -106,7 +120,7 @@ impl Inviter<'_> {
         }
         let (id, name) = (id.clone(), invitee.name.clone());
         let invitation = Invitation {
-            exp: invitee.until,
+            exp: entry.expires_at.timestamp().as_second(),
             weight: entry.weight,
             ..Invitation::new(self.cluster_id, id, name, invitee.r#type, Duration::ZERO)
         };

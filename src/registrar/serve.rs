@@ -57,6 +57,7 @@ impl RegistrarServer {
         tokio::select! {
             () = serve_http(service) => {}
             () = registrar.watch_devices(&note) => {}
+            () = registrar.watch_invitees(&note) => {}
             () = registrar.watch_addresses(&note) => {}
         }
     }

@@ -7,10 +7,11 @@ use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Output, Stdio};
 
+use aegis_crypto::{Jws, Typ};
 use aegis_files::secret;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
-use crate::cluster::{BIN, Cluster};
+use crate::cluster::{BIN, Cluster, eventually};
 use crate::examples::Dev;
 use crate::monitoring::project;
 use crate::pages::{completes, journey};
@@ -70,31 +71,52 @@ impl Drop for ServerProcess {
     }
 }
 
-/// A development cluster, and a folder for the registrar and for the people who join.
+/// A cluster, and a folder for the registrar and for the people who join.
 struct EnrolmentSetup {
-    dev: Dev,
+    _dev: Option<Dev>,
+    endpoint: String,
+    token_file: String,
+    registrar_key: String,
+    authority: String,
     folder: tempfile::TempDir,
 }
 
 impl EnrolmentSetup {
     fn new() -> Self {
+        let dev = Dev::start();
         Self {
-            dev: Dev::start(),
+            endpoint: dev.text("endpoint").to_owned(),
+            token_file: dev.text("token_file").to_owned(),
+            registrar_key: dev.text("registrar_key").to_owned(),
+            authority: format!("{}/ca.pem", dev.text("dir")),
+            _dev: Some(dev),
+            folder: tempfile::tempdir().unwrap(),
+        }
+    }
+
+    fn of(cluster: &Cluster) -> Self {
+        let file = |name: &str| cluster.data().join(name).display().to_string();
+        Self {
+            _dev: None,
+            endpoint: cluster.endpoints(),
+            token_file: file("operator/admin.token"),
+            registrar_key: file("operator/registrar.pem"),
+            authority: file("ca.pem"),
             folder: tempfile::tempdir().unwrap(),
         }
     }
 
     fn command(&self, words: &[&str]) -> Command {
-        self.command_at(self.dev.text("endpoint"), words)
+        self.command_at(&self.endpoint, words)
     }
 
     fn command_at(&self, endpoint: &str, words: &[&str]) -> Command {
         let mut command = Command::new(BIN);
         command
             .args(["--endpoint", endpoint])
-            .args(["--token-file", self.dev.text("token_file")])
+            .args(["--token-file", &self.token_file])
             .args(words)
-            .env("AEGIS_REGISTRAR_KEY", self.dev.text("registrar_key"))
+            .env("AEGIS_REGISTRAR_KEY", &self.registrar_key)
             .current_dir(self.folder.path());
         command
     }
@@ -173,6 +195,94 @@ fn an_invitation_works_only_once_even_after_a_restart() {
     assert_eq!(place.join_and_vote(&link, "new.pem"), id);
 }
 
+/// The claims of an invitation as 0.2.0 and 0.3.0 read them. Their `aegis join` refuses all others.
+const RELEASED_CLAIMS: [&str; 7] = ["agent_id", "aud", "exp", "keys", "kid", "name", "type"];
+
+/// `make upgrade-test` runs this with the `aegis join` of an older version.
+#[test]
+fn released_versions_can_join_with_invitations_of_weight_1() {
+    let place = EnrolmentSetup::new();
+    let _registrar = place.registrar(&[]);
+    let program = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| BIN.to_owned());
+    place.ok(&["space", "create", "garden"]);
+    let invite = [
+        "registrar",
+        "invite",
+        "--space",
+        "garden",
+        "--id",
+        "ann",
+        "--name",
+        "Ann",
+    ];
+    // The second link adds a key.
+    for (role, key) in [("owner", "first.pem"), ("member", "second.pem")] {
+        let link = place.ok(&[&invite[..], &["--role", role]].concat());
+        let statement = Jws::parse(link.split_once('#').unwrap().1, Typ::INVITATION, usize::MAX);
+        let claims: Map<String, Value> = statement.unwrap().claims().unwrap();
+        let is_released = |name: &String| RELEASED_CLAIMS.contains(&name.as_str());
+        assert!(claims.keys().all(is_released), "{claims:?}");
+        let mut join = Command::new(&program);
+        join.args(["join", &link, "--key", key]);
+        let joined = join.current_dir(place.folder.path()).output().unwrap();
+        assert!(joined.status.success(), "{joined:?}");
+    }
+    let agent = place.ok(&["-o", "json", "agent", "show", "ann", "--space", "garden"]);
+    let agent: Value = serde_json::from_str(&agent).unwrap();
+    assert_eq!(agent["role"], "owner");
+    assert_eq!(agent["more_kids"].as_array().unwrap().len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn below_level_6_links_have_no_record_and_are_revoked_later() {
+    let mut cluster = Cluster::init(1);
+    cluster.start_with(1, |node| {
+        node.env("AEGIS__CLUSTER__LEVEL", "5")
+            .env("AEGIS__CLUSTER__LEVEL_MAX", "5");
+    });
+    cluster.ready().await;
+    let place = EnrolmentSetup::of(&cluster);
+    let serve_with = |token: &str| {
+        let mut serve = Command::new(BIN);
+        serve.args(["--endpoint", &place.endpoint, "--token-file", token]);
+        serve.args(["registrar", "serve", "--listen", "127.0.0.1:0"]);
+        serve.args(["--registrar-key", &place.registrar_key]);
+        ServerProcess::start(serve.current_dir(place.folder.path()))
+    };
+    let _registrar = place.registrar(&[]);
+    let invite = |id: &str| place.ok(&["registrar", "invite", "--name", id, "--id", id]);
+    let [ann, ben, kim] = ["ann", "ben", "kim"].map(invite);
+    place.ok(&["join", &ann, "--key", "ann.pem"]);
+    place.refused(&["registrar", "revoke", "kim"], "level 6");
+    // The operator must not believe that this link makes an owner.
+    place.ok(&["space", "create", "garden"]);
+    let in_garden = ["registrar", "invite", "--name", "Olga", "--space", "garden"];
+    place.refused(&[&in_garden[..], &["--role", "owner"]].concat(), "level 6");
+    let homeless = place.ok(&in_garden);
+    place.ok(&["space", "remove", "garden"]);
+    place.refused(
+        &["join", &homeless, "--key", "olga.pem"],
+        "does not exist any more",
+    );
+
+    cluster.kill(1);
+    cluster.start_node(1);
+    cluster.ready().await;
+    eventually("the level has risen", async || {
+        place.run(&["cluster", "level", "raise"]);
+        let revoked = place.run(&["registrar", "revoke", "kim"]);
+        revoked.status.success().then_some(())
+    })
+    .await;
+    place.refused(&["join", &kim, "--key", "kim.pem"], "was revoked");
+    place.ok(&["join", &ben, "--key", "ben.pem"]);
+
+    // Without a committee, a manager's token is enough for a registrar.
+    place.ok(&["space", "role", "ann", "manager"]);
+    let _with_her_token = serve_with("ann.token");
+    place.ok(&["join", &invite("kim"), "--key", "kim.pem"]);
+}
+
 #[test]
 fn a_list_invites_everybody_once() {
     let place = EnrolmentSetup::new();
@@ -192,7 +302,7 @@ fn a_list_invites_everybody_once() {
 
     save(list);
     let table = place.ok(&invite);
-    let start = "name,id,link,Vorname,Name,Gewicht\nJürgen Müller,";
+    let start = "name,id,link,Vorname,Last name,Gewicht\nJürgen Müller,";
     assert!(table.starts_with(start), "{table}");
     let first = rows(&table);
     let id = place.join_and_vote(&first[0][2], "first.pem");
@@ -339,7 +449,7 @@ fn people_can_join_by_logging_in_at_a_provider() {
     let results = place.ok(&["-o", "json", "results", &proposal]);
     assert!(results.contains(r#""total_votes":1"#), "{results}");
     // A person whose agent was removed cannot join again.
-    let registrar_key = place.dev.text("registrar_key");
+    let registrar_key = &place.registrar_key;
     place.ok(&["agent", "remove", &id, "--registrar-key", registrar_key]);
     let (page, status) = browse(elsewhere.path(), &login);
     assert_eq!(status, "403", "{page}");
@@ -515,10 +625,9 @@ fn a_refused_requester_is_told_and_invitations_name_the_public_address() {
 fn joining_writes_all_files_that_are_needed_to_vote() {
     let place = EnrolmentSetup::new();
     place.ok(&["space", "create", "board"]);
-    let secure = place.dev.text("endpoint").replace("http://", "https://");
-    let authority = format!("{}/ca.pem", place.dev.text("dir"));
+    let secure = place.endpoint.replace("http://", "https://");
     let serve = ["registrar", "serve", "--listen", "127.0.0.1:0"];
-    let of_board = ["--ca-file", &authority, "--space", "board"];
+    let of_board = ["--ca-file", &place.authority, "--space", "board"];
     let serve = [&serve[..], &of_board].concat();
     let registrar = ServerProcess::start(&mut place.command_at(&secure, &serve));
     let invite = ["registrar", "invite", "--name", "Ann", "--space", "board"];

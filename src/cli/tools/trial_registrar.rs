@@ -52,7 +52,7 @@ impl TrialRegistrar {
         };
         let key = secret::read_key(&folder.registrar_key()).map_err(Failure::failed)?;
         let first_key = secret::read_key(&folder.newcomer_key()).map_err(Failure::failed)?;
-        let server = RegistrarServer::new(client, key, queue, public_url, cluster_id, cluster);
+        let server = RegistrarServer::new(&client, key, queue, public_url, cluster_id, cluster);
         let server = server.with_newcomer(newcomer.clone(), first_key);
         Ok(Self { server, listener })
     }

@@ -1,11 +1,10 @@
 // Owners and managers look after their space with signed requests, at two registrars that share no folder.
 
 import assert from 'node:assert';
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { promisify } from 'node:util';
 import { Key, readUnverified, sha256 } from '../../../clients/js/signing.js';
 import { askRegistrar } from '../../../src/web/scripts/registrar.js';
 import { aegis, binary, createSpace } from './site.mjs';
@@ -13,22 +12,22 @@ import { aegis, binary, createSpace } from './site.mjs';
 const unique = (name) => `${name}-${randomBytes(4).toString('hex')}`;
 const cluster = await sha256(readFileSync(process.env.AEGIS_GENESIS));
 
-async function startRegistrar() {
-  const dir = unique('registrar');
-  const server = spawn(binary, ['registrar', 'serve', '--listen', '127.0.0.1:0', '--dir', dir], { stdio: ['ignore', 'pipe', 'inherit'] });
+async function startRegistrar(dir, ...options) {
+  const server = spawn(binary, ['registrar', 'serve', '--listen', '127.0.0.1:0', '--dir', dir, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
   process.on('exit', () => server.kill());
   const [line] = await once(server.stdout, 'data');
-  return { dir, url: String(line).trim().split(' ').at(-1) };
+  return { dir, server, url: String(line).trim().split(' ').at(-1) };
 }
 
-const [first, second, space, otherSpace] = await Promise.all([startRegistrar(), startRegistrar(), createSpace(), createSpace()]);
+const [space, otherSpace] = await Promise.all([createSpace(), createSpace()]);
+// A registrar that was started for one space must know the revocations of all.
+const [first, second] = await Promise.all([startRegistrar(unique('first')), startRegistrar(unique('second'), '--space', otherSpace)]);
 const operator = (...words) => aegis('registrar', ...words, '--dir', first.dir);
 const atSecond = (link) => link.replace(first.url, second.url);
 const shown = async ({ agent }) => JSON.parse(await aegis('agent', 'show', agent, '-o', 'json'));
 
-/** Joins with a link. `program` can be another version of `aegis`. */
-async function join(link, file = `${unique('key')}.pem`, program = binary) {
-  const { stdout } = await promisify(execFile)(program, ['-o', 'json', 'join', link, '--key', file]);
+async function join(link, file = `${unique('key')}.pem`) {
+  const stdout = await aegis('-o', 'json', 'join', link, '--key', file);
   const { pair } = await Key.fromPem(readFileSync(file, 'utf8'));
   return { agent: JSON.parse(stdout).agent_id, cluster, pair, registrar: first.url, file };
 }
@@ -50,6 +49,31 @@ const manager = await inviteWithRole(space, '陈 伟', 'manager');
 const neighbour = await inviteWithRole(otherSpace, 'Nia', 'owner');
 assert.equal((await shown(owner)).role, 'owner');
 
+// Uploads are read one at a time, and only after the signature was checked. The others go on meanwhile.
+const { fetch } = globalThis;
+async function stalledUpload(asker) {
+  const stalled = {};
+  await new Promise((resolve) => {
+    globalThis.fetch = (url, { body, ...request }) => {
+      const start = (stream) => {
+        stream.enqueue(body.subarray(0, 1));
+        stalled.finish = () => {
+          stream.enqueue(body.subarray(1));
+          stream.close();
+        };
+      };
+      const answer = fetch(url, { ...request, body: new ReadableStream({ start }), duplex: 'half' });
+      resolve();
+      return answer;
+    };
+    stalled.outcome = upload({ ...asker, registrar: second.url }, 'Ben', false).catch((error) => error);
+  });
+  globalThis.fetch = fetch;
+  return stalled;
+}
+assert.equal((await (await stalledUpload({ ...manager, agent: owner.agent })).outcome).code, 'not_signed');
+const uploads = [await stalledUpload(owner), await stalledUpload(neighbour)];
+
 // The operator's second invitation ends the first, and a revoked link fails at every registrar.
 const inviteKim = () => operator('invite', '--space', space, '--id', 'kim', '--name', 'Kim');
 const [wrong, right] = [await inviteKim(), await inviteKim()];
@@ -69,7 +93,7 @@ assert.equal(await listed(neighbour, 'Lee, Ann'), undefined);
 await refused(about(neighbour, 'revoke', invited), { status: 404 });
 await about(owner, 'revoke', invited);
 await refused(join(atSecond(invited.link)), /was revoked/);
-const ann = await join(atSecond((await about(manager, 'renew', invited)).link), undefined, process.env.AEGIS_OLDER_BINARY);
+const ann = await join(atSecond((await about(manager, 'renew', invited)).link));
 const { state, asked_by: askedBy } = await listed(owner, 'Lee, Ann');
 assert.deepEqual([ann.agent, state, askedBy], [invited.agent, 'used', manager.agent]);
 await refused(invite(ann, { name: 'A friend' }), { status: 403 });
@@ -79,7 +103,7 @@ await refused(invite({ ...ann, agent: owner.agent }, { name: 'A friend' }), { co
 const list = `Name;Id;Weight\nLee, Ann;${ann.agent};1\nДмитрий;boss;3\nمريم;;1\n`;
 assert.match((await upload(manager, list, false)).problems.join(), /^Line 3: /);
 await refused(upload(manager, list, true), { code: 'doubtful_rows' });
-assert.deepEqual((await upload(owner, list, false)).counts, { new: 2, invited: 0, member: 1, removed: 0 });
+assert.deepEqual((await upload(owner, list, false)).counts, { new: 2, invited: 0, member: 1, removed: 0, mailed: 0 });
 assert.equal(await listed(owner, 'مريم'), undefined);
 const { people, table } = await upload(owner, list, true);
 assert.deepEqual(people.map(({ link }) => Boolean(link)), [false, true, true]);
@@ -89,10 +113,14 @@ assert.deepEqual([again.counts.new, again.people[1].link], [0, people[1].link]);
 await refused(about(manager, 'renew', { agent: people[1].agent_id }), { status: 403 });
 const heavy = await join(people[1].link);
 assert.equal((await shown(heavy)).weight, 3);
+const turnedAway = await Promise.race(uploads.map((one) => one.outcome.then(() => one)));
+assert.equal((await turnedAway.outcome).code, 'busy');
+const served = uploads.find((one) => one !== turnedAway);
+served.finish();
+assert.equal((await served.outcome).counts.new, 1);
 await refused(upload(owner, new Uint8Array(21 << 20), false), (error) => error.status === 413 || error instanceof TypeError);
 
 // A signature works once, and for one body.
-const { fetch } = globalThis;
 let sent;
 globalThis.fetch = (...request) => fetch(...(sent = request));
 await askRegistrar(owner, '/invitations/list');
@@ -114,16 +142,26 @@ await refused(join(stolen), /was revoked/);
 await refused(about(owner, 'replace-key', ann), /has refused/);
 assert.deepEqual((await shown(ann)).more_kids, []);
 
-// An operator can approve it.
-const [replacement, phone] = [(await about(owner, 'replace-key', heavy)).link, `${unique('phone')}.pem`];
+// A second link replaces the first, also for the same device. Its key waits across a restart, until an operator approves it.
+const phone = `${unique('phone')}.pem`;
+const pending = async () => JSON.parse(await aegis('registrar', 'pending', '--dir', second.dir, '-o', 'json'));
+await refused(join(atSecond((await about(owner, 'replace-key', heavy)).link), phone), /two days/);
+const { kid } = (await pending()).find((one) => one.adds_key_to === heavy.agent);
+const replacement = atSecond((await about(owner, 'replace-key', heavy)).link);
+assert.equal((await fetch(`${second.url}/requests/${kid}`)).status, 403);
+const openedAt = Math.floor(Date.now() / 1000);
 await refused(join(replacement, phone), /two days/);
 await refused(join(replacement), /already been used/);
-const [waiting] = JSON.parse(await operator('pending', '-o', 'json'));
-assert.deepEqual([waiting.adds_key_to, waiting.asked_by], [heavy.agent, owner.agent]);
-assert((await fetch(`${first.url}/requests/${waiting.kid}`)).ok);
+assert(JSON.parse(readFileSync(`${second.dir}/${kid}.request`)).device.from >= openedAt + 2 * 86_400);
+second.server.kill();
+await once(second.server, 'exit');
+const restarted = await startRegistrar(second.dir);
+assert((await fetch(`${restarted.url}/requests/${kid}`)).ok);
+const waiting = (await pending()).find((one) => one.kid === kid);
+assert.equal(waiting.asked_by, owner.agent);
 assert.deepEqual((await shown(heavy)).more_kids, []);
-await aegis('registrar', 'approve', '--dir', first.dir, '--', waiting.kid);
-assert((await fetch(`${first.url}/requests/${waiting.kid}`)).ok);
+await aegis('registrar', 'approve', '--dir', second.dir, '--', kid);
+assert((await fetch(`${restarted.url}/requests/${kid}`)).ok);
 assert.deepEqual((await shown(heavy)).more_kids, [waiting.kid]);
 
 // Nobody but the operator invites to `default`, and a removed manager's links fail.
@@ -135,4 +173,10 @@ const kept = await invite(manager, { name: 'Kept for later' });
 await aegis('agent', 'remove', manager.agent);
 await refused(join(kept.link), /not an owner or a manager/);
 await refused(askRegistrar(manager, '/invitations/list'), { code: 'not_signed' });
+await join((await invite(owner, { name: 'Kept for later' })).link);
+
+// Open invitations count towards the space's limit.
+await aegis('space', 'quota', otherSpace, '--members', '2');
+await invite(neighbour, { name: 'The last one' });
+await refused(invite(neighbour, { name: 'One too many' }), { code: 'space_full' });
 process.exit();

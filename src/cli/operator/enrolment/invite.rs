@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::invitations::InvitationState;
+use aegis_answers::invitations::AgentInvitations;
 use aegis_explain::time::{local, parse_seconds};
 use aegis_ledger::{AgentId, Role};
 use aegis_registrar::{Invitation, Inviter, JoinQueue, base_url};
@@ -108,10 +108,7 @@ pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(),
     let invitees = invitees.map_err(Failure::failed)?;
     let client = context.client()?;
     let (agents, recorded) = (client.agents().await?, client.invitations().await?);
-    let revoked = recorded.into_iter().filter(|recorded| {
-        let latest = recorded.invitations.last();
-        latest.is_some_and(|latest| latest.state == InvitationState::Revoked)
-    });
+    let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);
     let revoked: BTreeSet<_> = revoked.map(|recorded| recorded.agent_id).collect();
     let agents: BTreeMap<_, _> = agents
         .into_iter()

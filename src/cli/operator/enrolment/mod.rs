@@ -143,8 +143,11 @@ pub(crate) async fn run(
     }
 }
 
-/// Returns the id for an invited agent. A generated id says nothing about the person.
+/// Returns the id for an invited agent, with its space. A generated id says nothing about the person.
 async fn id_of(client: &Client, given: Option<&AgentId>) -> Result<AgentId, Failure> {
+    if let Some(id) = given.filter(|id| id.space().is_some()) {
+        return Ok(id.clone());
+    }
     if given.is_some() || home::current(client).await?.is_some() {
         return home::new_id(client, given).await;
     }

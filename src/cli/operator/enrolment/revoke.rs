@@ -6,12 +6,12 @@ use aegis_answers::invitations::InvitationState;
 use aegis_client::Client;
 use aegis_ledger::acts::RevokeInvitation;
 use aegis_ledger::{AgentId, Principal};
+use aegis_mailing::MailFolder;
 use aegis_registrar::JoinQueue;
 use clap::Args;
 
-use super::RegistrarKey;
+use super::{RegistrarKey, id_of};
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]
@@ -28,10 +28,7 @@ pub(crate) struct RevokeArgs {
 impl RevokeArgs {
     pub(super) async fn run(&self, context: &mut Context<'_>) -> Result<(), Failure> {
         let client = context.client()?;
-        let id = match self.id.space() {
-            Some(_) => self.id.clone(),
-            None => home::new_id(&client, Some(&self.id)).await?,
-        };
+        let id = id_of(&client, Some(&self.id)).await?;
         match self.state(&client, &id).await? {
             Some(InvitationState::Used) => {
                 let text = format_args!("the invitation of {id} has already been used");
@@ -49,6 +46,8 @@ impl RevokeArgs {
                     .await?;
             }
         }
+        let outbox = MailFolder::of_registrar(&self.dir).space_of(&id).outbox();
+        outbox.withdraw_invitation(&id).map_err(Failure::failed)?;
         context
             .console
             .line(format_args!("revoked the invitation of {id}"))

@@ -153,7 +153,7 @@ impl EnrolmentServeArgs {
             genesis: text(Some(genesis.into()), "the genesis document")?,
         };
         let (key, url) = (self.key.read()?, public_url.clone());
-        let registrar = RegistrarServer::new(client, key, queue, url, cluster_id, cluster);
+        let registrar = RegistrarServer::new(&client, key, queue, url, cluster_id, cluster);
         let registrar = registrar.with_logins(logins, space);
         context
             .console

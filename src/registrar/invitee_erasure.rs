@@ -1,0 +1,47 @@
+//! Deletes what the registrar's folder says about invited people, once their texts were erased or their invitation was
+//! revoked.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use aegis_answers::invitations::AgentInvitations;
+use aegis_client::until_answered;
+use tokio::time::interval;
+
+use crate::inviter::in_background;
+use crate::mail_erasure::erased_at;
+use crate::refusal::JoinRefusal;
+use crate::server::RegistrarServer;
+
+const INTERVAL: Duration = Duration::from_secs(3_600);
+
+impl RegistrarServer {
+    /// Deletes invitees in time, until this future is dropped. A failure is tried again.
+    pub(crate) async fn watch_invitees(&self, note: impl Fn(String)) {
+        let mut ticks = interval(INTERVAL);
+        loop {
+            ticks.tick().await;
+            if let Err(refusal) = self.forget_invitees().await {
+                let reason = refusal.detail();
+                note(format!(
+                    "cannot delete the names of former invitees: {reason}"
+                ));
+            }
+        }
+    }
+
+    async fn forget_invitees(&self) -> Result<(), JoinRefusal> {
+        let erased = erased_at(until_answered(|| self.client.erasures(None)).await?);
+        let recorded = until_answered(|| self.client.invitations()).await?;
+        let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);
+        let revoked: BTreeSet<_> = revoked.map(|recorded| recorded.agent_id).collect();
+        let invitees = self.queue.invitees();
+        // Until its link would have expired, a revoked invitation can be renewed.
+        let forgotten = in_background(move || {
+            invitees.forget(|id, invitee| {
+                erased.contains_key(id) || (revoked.contains(id) && invitee.has_expired())
+            })
+        });
+        Ok(forgotten.await?)
+    }
+}
