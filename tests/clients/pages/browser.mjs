@@ -22,6 +22,15 @@ export const browser = await chromium.launch({
 /** @type {string[]} */
 export const faults = [];
 
+// A journey that fails shows what its windows contain.
+process.once('uncaughtException', async (error) => {
+  console.error(error, ...faults);
+  for (const page of browser.contexts().flatMap((context) => context.pages())) {
+    console.error(`--- ${page.url()}\n${await page.locator('body').innerText({ timeout: 1_000 }).catch(String)}`);
+  }
+  process.exit(1);
+});
+
 /** Opens a window with its own storage, like another device. */
 export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {}) {
   // Caddy signs the certificate of the site itself.

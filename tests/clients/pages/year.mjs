@@ -41,8 +41,8 @@ async function propose(page, title, fillIn) {
   return page.url();
 }
 
-async function vote(page, answers, reason) {
-  for (const answer of answers) await page.getByRole('group').getByLabel(answer).first().check();
+async function vote(page, answer, reason) {
+  await page.getByRole('radio', { name: answer, exact: true }).check();
   if (reason) {
     await page.getByText('Give a reason').click();
     await page.getByLabel('Your reason').fill(reason);
@@ -51,10 +51,10 @@ async function vote(page, answers, reason) {
   await page.getByRole('heading', { name: 'Your vote' }).waitFor();
 }
 
-async function voteFromHome(page, title, answers, reason) {
+async function voteFromHome(page, title, answer, reason) {
   await page.goto(site);
   await follow(page, title);
-  await vote(page, answers, reason);
+  await vote(page, answer, reason);
 }
 
 /** Waits on the page of a vote until the browser has verified its result. */
@@ -131,13 +131,13 @@ await layla.route('**/api/v1/consensus/votes', async (route) => {
   }
   await route.continue();
 });
-await vote(layla, [/^For$/], 'السقف يسرب الماء.');
+await vote(layla, 'For', 'السقف يسرب الماء.');
 await sees(asa, '1 of 4 have voted');
 await step('others have seen the vote');
-await voteFromHome(mei, 'A new roof', [/^Against$/], '太贵了。');
+await voteFromHome(mei, 'A new roof', 'Against', '太贵了。');
 await look(mei, 'open-vote');
-await voteFromHome(oleg, 'A new roof', [/^For$/]);
-await vote(asa, [/^For$/]);
+await voteFromHome(oleg, 'A new roof', 'For');
+await vote(asa, 'For');
 await seesProof(layla);
 assert.match(await textOf(layla, '#outcome'), /^Approved 3 of 4/);
 assert.match(await textOf(layla, '#voters'), /王.* Against 太贵了。/);
@@ -179,11 +179,11 @@ await propose(mei, 'Who chairs the board?', async () => {
   await mei.getByText('More settings').click();
   await mei.getByLabel('Who sees the answers?').selectOption('Hidden until voting ends');
 });
-await vote(mei, ['ليلى حداد'], 'She listens.');
-await voteFromHome(asa, 'Who chairs the board?', ['Åsa Müller']);
+await vote(mei, 'ليلى حداد', 'She listens.');
+await voteFromHome(asa, 'Who chairs the board?', 'Åsa Müller');
 assert.doesNotMatch(await asa.content(), /She listens/);
-await voteFromHome(layla, 'Who chairs the board?', ['ليلى حداد']);
-await voteFromHome(newPhone, 'Who chairs the board?', ['ليلى حداد']);
+await voteFromHome(layla, 'Who chairs the board?', 'ليلى حداد');
+await voteFromHome(newPhone, 'Who chairs the board?', 'ليلى حداد');
 await seesProof(asa);
 assert.match(await textOf(asa, '#outcome'), /ليلى حداد wins/);
 await sees(asa, 'She listens.');
