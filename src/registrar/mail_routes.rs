@@ -6,12 +6,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_mailing::{ALLOW_PATH, CONFIRM_PATH, MailAddress, UNSUBSCRIBE_PATH};
+use axum::body::{Body, to_bytes};
 use axum::extract::{Path, State};
 use axum::response::{Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
+use tokio::time::timeout;
 
 use crate::invitation::Invitation;
 use crate::mail_desk::{MailError, MailQueuing};
@@ -21,10 +23,18 @@ use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::signed::Signed;
 
+const FORM_BYTES_MAX: usize = 4 * 1024;
+const FORM_TIMEOUT: Duration = Duration::from_secs(10);
+
 pub(crate) fn mail_routes() -> Router<Arc<RegistrarServer>> {
     Router::new()
         .route("/mail", post(settings))
         .route(CONFIRM_PATH, get(to_mail_page).post(confirm))
+}
+
+/// The routes that get forms instead of JSON. They read their bodies themselves.
+pub(crate) fn mail_forms() -> Router<Arc<RegistrarServer>> {
+    Router::new()
         .route(UNSUBSCRIBE_PATH, get(ask_to_unsubscribe).post(unsubscribe))
         .route(ALLOW_PATH, post(allow))
 }
@@ -139,11 +149,24 @@ async fn ask_to_unsubscribe(
     Ok(mail_page("Stop these mails?", &body))
 }
 
+/// Receives a form whose fields do not matter. A proxy that is still sending it would otherwise lose the answer.
+async fn skip_form(body: Body) -> Result<(), ErrorPage> {
+    match timeout(FORM_TIMEOUT, to_bytes(body, FORM_BYTES_MAX)).await {
+        Ok(Ok(_)) => Ok(()),
+        _ => {
+            let reason = "the form is too large, or did not arrive in time";
+            Err(ErrorPage::new(StatusCode::BAD_REQUEST, reason, ""))
+        }
+    }
+}
+
 /// Answers the form, and also the requests of mail providers (RFC 8058).
 async fn unsubscribe(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(token): Path<String>,
+    form: Body,
 ) -> Result<Response, ErrorPage> {
+    skip_form(form).await?;
     let (member, mailbox) = registrar.mail.subscriber(&token)?;
     registrar.mail.unsubscribe(&member, mailbox)?;
     Ok(mail_page("You are unsubscribed", &allow_form(&token)))
@@ -152,7 +175,9 @@ async fn unsubscribe(
 async fn allow(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(token): Path<String>,
+    form: Body,
 ) -> Result<Response, ErrorPage> {
+    skip_form(form).await?;
     let (_, mailbox) = registrar.mail.subscriber(&token)?;
     let unblocked = registrar.mail.folder.unblock(mailbox);
     unblocked.map_err(MailError::from)?;

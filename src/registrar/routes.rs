@@ -21,7 +21,7 @@ use crate::invitation::Invitation;
 use crate::joining::join;
 use crate::key_list;
 use crate::login::{LoginError, Logins, presentable};
-use crate::mail_routes::mail_routes;
+use crate::mail_routes::{mail_forms, mail_routes};
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
 use crate::pages::{ErrorPage, LOG_IN, escaped, page};
 use crate::queue::{JoinRequest, QueueError};
@@ -60,10 +60,11 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .with_state(registrar)
 }
 
-/// The routes that read their bodies themselves, after they have checked the signature.
+/// The routes that read their bodies themselves. An upload is read after its signature was checked.
 pub(crate) fn uploads(registrar: Arc<RegistrarServer>) -> Router {
     Router::new()
         .route("/invitations/upload", post(inviting::uploaded))
+        .merge(mail_forms())
         .layer(registrar.allow_cluster_page())
         .with_state(registrar)
 }

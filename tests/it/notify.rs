@@ -561,6 +561,8 @@ async fn only_electors_whose_vote_is_missing_are_reminded() {
     assert_eq!(status, 201, "{body}");
     let clock = WrongClock::new();
     clock.set("+49h");
+    // The receiver would reject the webhooks of a notifier whose clock is ahead.
+    told.refuse(Some("503"));
     told.notify_with(clock.rule());
     told.has_mailed("still missing", "a3").await;
     assert_eq!(told.mailed("still missing"), ["a3"]);
