@@ -11,12 +11,14 @@
 //! begins a comment.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 
+use super::Election;
+use super::ballots::{Ballots, unweighted};
 use super::fault::{FileFault, UncountableFile, number, quoted};
-use super::{Ballots, Election, name};
+use super::names::{self, key, name};
 
 const EXAMPLE: &str = "5:ANN>BOB=CYD";
 /// The greatest rating of a candidate.
@@ -41,41 +43,108 @@ pub(super) fn is_line(line: &str) -> bool {
 /// The candidates that were found so far.
 #[derive(Default)]
 struct KnownCandidates {
-    names: Vec<String>,
+    candidates: Vec<KnownCandidate>,
+    /// The candidates by their short and full names.
     places: BTreeMap<String, OptionNo>,
+    /// The candidates by what the spellings of these names have in common.
+    keys: BTreeMap<String, OptionNo>,
+}
+
+struct KnownCandidate {
+    name: String,
+    /// Whether the candidate has a line that begins with `=`.
+    is_introduced: bool,
+    spellings: BTreeSet<String>,
 }
 
 impl KnownCandidates {
-    fn add(&mut self, short: &str, whole: &str) -> Result<OptionNo, FileFault> {
-        let place = u8::try_from(self.names.len())
+    fn add(&mut self, short: String) -> Result<OptionNo, FileFault> {
+        let place = u8::try_from(self.candidates.len())
             .ok()
             .filter(|place| usize::from(*place) < OPTIONS_MAX);
-        let found = self.names.len() + 1;
+        let found = self.candidates.len() + 1;
         let option = OptionNo(place.ok_or(FileFault::Candidates { found })?);
-        let whole = name(whole)?;
-        self.places.insert(name(short)?, option);
-        self.places.entry(whole.clone()).or_insert(option);
-        self.names.push(whole);
+        self.know(&short, option);
+        self.candidates.push(KnownCandidate {
+            name: short,
+            is_introduced: false,
+            spellings: BTreeSet::new(),
+        });
         Ok(option)
     }
 
-    fn place(&mut self, said: &str) -> Result<OptionNo, FileFault> {
-        match self.places.get(&name(said)?) {
-            Some(option) => Ok(*option),
-            None => self.add(said, said),
+    fn know(&mut self, name: &str, option: OptionNo) {
+        self.places.entry(name.to_owned()).or_insert(option);
+        self.keys.entry(key(name)).or_insert(option);
+    }
+
+    /// Gives a candidate its full name. Ballots above may have used the short one.
+    fn introduce(&mut self, short: &str, whole: &str) -> Result<(), FileFault> {
+        let (short, whole) = (name(short)?, name(whole)?);
+        let option = match self.places.get(&short) {
+            Some(option) => *option,
+            None => self.add(short.clone())?,
+        };
+        self.know(&whole, option);
+        let candidate = &mut self.candidates[usize::from(option.0)];
+        if candidate.is_introduced && candidate.name != whole {
+            return Err(FileFault::Repeated { key: short });
         }
+        (candidate.name, candidate.is_introduced) = (whole, true);
+        Ok(())
+    }
+
+    fn place(&mut self, said: &str) -> Result<OptionNo, FileFault> {
+        if let Some(option) = self.places.get(said) {
+            return Ok(*option);
+        }
+        let said = name(said)?;
+        if let Some(option) = self.places.get(&said) {
+            return Ok(*option);
+        }
+        // Single letters like `a` and `A` are different candidates.
+        let Some(option) = self
+            .keys
+            .get(&key(&said))
+            .copied()
+            .filter(|_| said.len() > 1)
+        else {
+            return self.add(said);
+        };
+        self.places.insert(said.clone(), option);
+        self.candidates[usize::from(option.0)]
+            .spellings
+            .insert(said);
+        Ok(option)
+    }
+
+    fn remarks(&self) -> Vec<String> {
+        let has_list = self.candidates.iter().any(|known| known.is_introduced);
+        let remarks = self.candidates.iter().flat_map(|known| {
+            let unlisted = (has_list && !known.is_introduced).then(|| {
+                format!(
+                    "{:?} is not in the list of candidates, and counts as another one.",
+                    known.name
+                )
+            });
+            unlisted
+                .into_iter()
+                .chain(names::merged(&known.name, &known.spellings))
+        });
+        remarks.collect()
     }
 }
 
 pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
     let (mut known, mut ballots, mut title) =
         (KnownCandidates::default(), Ballots::default(), None);
-    let mut last = 1;
+    let (mut last, mut claimed) = (1, None);
     for (line, text) in (1..).zip(text.lines().map(str::trim)) {
         let read = match text.as_bytes().first() {
             None | Some(b'#') => continue,
             Some(b'{') => {
-                title = title.or_else(|| title_of(text));
+                title = title.or_else(|| names::title(field(text, "title")?));
+                claimed = claimed.or_else(|| field(text, "ballotcount")?.parse::<u64>().ok());
                 Ok(())
             }
             Some(b'=') => introduce(&mut known, text),
@@ -84,17 +153,24 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
         read.map_err(|fault| fault.at(line))?;
         last = line;
     }
-    ballots
-        .into_election(title, known.names)
-        .map_err(|fault| fault.at(last))
+    ballots.remarks.file = known.remarks();
+    let names = known.candidates.into_iter().map(|known| known.name);
+    let election = ballots.into_election(title, names.collect());
+    let mut election = election.map_err(|fault| fault.at(last))?;
+    let found = election.voters();
+    if let Some(claimed) = claimed.filter(|claimed| *claimed != found) {
+        let remark = format!("The file has {found} ballots, but its ballotcount is {claimed}.");
+        election.remarks.file.push(remark);
+    }
+    Ok(election)
 }
 
-/// Reads the title from a line like `{title: "..."}`.
-fn title_of(line: &str) -> Option<String> {
+/// Reads the value from a line like `{title: "..."}`.
+fn field<'l>(line: &'l str, wanted: &str) -> Option<&'l str> {
     let inner = line.trim_start_matches('{').split('}').next()?;
     let (key, value) = inner.split_once(':')?;
-    let unquoted = |text: &str| text.trim().trim_matches(['"', '\'']).to_owned();
-    (unquoted(key) == "title").then(|| super::title(&unquoted(value)))?
+    let unquoted = |text: &'l str| text.trim().trim_matches(['"', '\'']);
+    (unquoted(key) == wanted).then(|| unquoted(value))
 }
 
 fn introduce(known: &mut KnownCandidates, line: &str) -> Result<(), FileFault> {
@@ -102,9 +178,7 @@ fn introduce(known: &mut KnownCandidates, line: &str) -> Result<(), FileFault> {
     let whole = rest.trim_start().strip_prefix(':');
     let whole = whole.ok_or_else(|| not_a_ballot(line))?;
     let (whole, _) = split_name(whole)?;
-    known
-        .add(short, if whole.is_empty() { short } else { whole })
-        .map(drop)
+    known.introduce(short, if whole.is_empty() { short } else { whole })
 }
 
 fn not_a_ballot(line: &str) -> FileFault {
@@ -161,7 +235,7 @@ fn cast(ballots: &mut Ballots, known: &mut KnownCandidates, line: &str) -> Resul
         rest = sign.map_or("", |_| signs.as_str().trim_start());
     }
     ranks.extend(by_rating(place));
-    ballots.cast(count, ranks);
+    ballots.cast(unweighted(count), ranks);
     Ok(())
 }
 

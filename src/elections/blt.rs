@@ -7,6 +7,7 @@
 //! 3 1 3=4 0      three voters rank the first, then the third and the fourth alike
 //! 1 2 - 1 0      a skipped choice
 //! 1 2 0 1 0      the same, as Stack Exchange writes it
+//! 1 2 -=- 1 0    several marks for the second choice, without their candidates
 //! 0              the end of the ballots
 //! "Ann"          a name for each candidate, and the title
 //! ```
@@ -18,9 +19,11 @@ use std::collections::BTreeSet;
 
 use aegis_ledger::count::OptionNo;
 
+use super::Election;
+use super::ballots::{Ballots, check_candidates, unweighted};
 use super::fault::{FileFault, UncountableFile, number, quoted};
+use super::names::{name, title};
 use super::preflib::option;
-use super::{Ballots, Election, check_candidates, name, title};
 
 const EXAMPLE: &str = "3 1 2=4 0";
 /// Characters that may separate two quoted texts of a line.
@@ -101,14 +104,18 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
         );
         ballots.remarks.file.push(remark);
     }
-    let (names, title) = names(lines, candidates).map_err(|fault| fault.at(last + 1))?;
-    if seats > 1 {
-        let remark =
-            format!("The file is for {seats} seats, but only one winner is determined here.");
-        ballots.remarks.file.push(remark);
+    if let Some((line, _)) = next_numbers(&mut lines.clone()).filter(|(_, text)| is_ballot(text)) {
+        return Err(FileFault::EndedEarly { end: last }.at(line));
     }
+    let (names, title) = names(lines, candidates).map_err(|fault| fault.at(last + 1))?;
+    ballots.remarks.file.extend(remark_on_seats(seats));
     let election = without_withdrawn(ballots, names, &withdrawn, title);
     election.map_err(|fault| fault.at(last + 1))
+}
+
+pub(super) fn remark_on_seats(seats: u64) -> Option<String> {
+    (seats > 1)
+        .then(|| format!("The file is for {seats} seats, but only one winner is determined here."))
 }
 
 /// The next line that has more than a comment.
@@ -140,6 +147,14 @@ fn is_end(text: &str) -> bool {
 
 fn ends_ballot(text: &str) -> bool {
     words(text).next_back() == Some("0")
+}
+
+fn is_ballot(text: &str) -> bool {
+    let is_numeric = |word: &str| {
+        word.chars()
+            .all(|char| char.is_ascii_digit() || "-=".contains(char))
+    };
+    !is_end(text) && ends_ballot(text) && words(without_id(text)).all(is_numeric)
 }
 
 /// Whether a line ends with two zeros: one ends its ballot, the other the list of ballots.
@@ -270,6 +285,11 @@ impl<'t> BltRecord<'t> {
                     ranks.push(Vec::new());
                     continue;
                 }
+                if choice.split('=').any(|found| found == "-") {
+                    // The voter's choice is unknown, so the ballot ends here.
+                    ballots.remarks.unnamed += voters;
+                    break;
+                }
                 let rank = choice.split('=').map(|found| option(found, candidates));
                 let mut rank = rank
                     .collect::<Result<Vec<_>, _>>()
@@ -280,7 +300,7 @@ impl<'t> BltRecord<'t> {
                     ranks.push(rank);
                 }
             }
-            ballots.cast(voters, ranks);
+            ballots.cast(unweighted(voters), ranks);
         }
         Ok(())
     }

@@ -5,6 +5,8 @@ use aegis_spreadsheets::{ForeignFile, SheetError, SheetFault};
 
 /// The longest quotation of the file in an error, in characters.
 const QUOTED_CHARS_MAX: usize = 40;
+/// The most columns or questions that an error lists.
+const LISTED_MAX: usize = 30;
 
 /// The error of a file that cannot be counted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -85,9 +87,100 @@ pub(super) enum FileFault {
     )]
     Ambiguous,
     #[error(
-        "the column {column:?} has {found:?}, which is not a rank; leave the cell empty if there is none"
+        "the column {column:?} has {found:?}, which is not a rank; leave the cell empty if there is none, or, if the \
+         column is not a candidate, name it with --ignore or --weights"
     )]
     Rank { column: String, found: String },
+    #[error("this ballot comes after the 0 that ends the ballots in line {end}; remove that 0")]
+    EndedEarly { end: u64 },
+    #[error(
+        "--question, --weights, --candidate and --ignore are only for tables, and this file has another format"
+    )]
+    NoTable,
+    #[error("there are more than {most} {what}; remove those that are not needed")]
+    TooMany { what: &'static str, most: usize },
+    #[error("{option} {given:?} does not name one column; the columns are {columns}")]
+    UnknownColumn {
+        option: &'static str,
+        given: String,
+        columns: String,
+    },
+    #[error(
+        "the table has several questions; choose one with --question and its number: {questions}"
+    )]
+    Questions { questions: String },
+    #[error("--question {given:?} does not name one question; the questions are {questions}")]
+    UnknownQuestion { given: String, questions: String },
+    #[error(
+        "the column {column:?} looks like a choice, but its rank is not clear; use the headings `Choice 1`, `Choice 2` \
+         and so on, each once, or name the column with --ignore"
+    )]
+    UnplacedChoice { column: String },
+    #[error(
+        "it is not clear whether the column {column:?} is a candidate; name it with --candidate, --weights or --ignore"
+    )]
+    UnclearColumn { column: String },
+    #[error(
+        "{column} has ranks, but no heading; add the candidate's name, or use --ignore {column:?}"
+    )]
+    NoHeading { column: String },
+    #[error("the heading {found:?} is a ballot; add a first row with headings like `1st choice`")]
+    NoHeadings { found: String },
+    #[error(
+        "a second question seems to begin at the column {column:?}, since ballots have two first ranks; use headings like \
+         `Question [Ann]`, or, if it is one question, name the column with --candidate"
+    )]
+    JoinedQuestions { column: String },
+    #[error(
+        "{question:?} seems to have ratings, where 1 is the worst, but only ranks can be counted; if 1 is the best, put \
+         the word `rank` into its headings"
+    )]
+    Ratings { question: String },
+    #[error(
+        "the lists in the column {column:?} do not all name every candidate, so their order may mean nothing; put the \
+         word `ranking` or `approval` into its heading"
+    )]
+    UnclearLists { column: String },
+    #[error("it is not clear which candidates {found:?} names; write `|` between them")]
+    SharedRank { found: String },
+    #[error(
+        "--candidate is for tables with a column for each candidate, but this question has names in its cells"
+    )]
+    NoCandidateColumns,
+    #[error(
+        "the columns {first:?} and {second:?} both look like weights; choose one with --weights"
+    )]
+    SeveralWeights { first: String, second: String },
+    #[error("{what} is {found:?}, but must be a number like 12 or 0.75, from 0 to 10^15")]
+    Amount { what: String, found: String },
+    #[error(
+        "{what} is {found:?}, where the mark can separate thousands or decimals; remove the mark, or add a fourth \
+         decimal"
+    )]
+    AmbiguousAmount { what: String, found: String },
+    #[error(
+        "this row has {found} cells, but there are {headings} headings; put quotation marks around a cell that contains \
+         the separator, or add the missing heading"
+    )]
+    Overlong { found: usize, headings: usize },
+    #[error("this row begins with {found:?}, so it seems not to be a ballot; remove it")]
+    Totals { found: String },
+    #[error("{what} is missing: the file is incomplete or was edited")]
+    Lacks { what: String },
+    #[error("{what} appears twice; remove one")]
+    Twice { what: String },
+    #[error(
+        "the vote_type is {found:?}, but must be approval, choose-1, ordinal, cumulative or scoring"
+    )]
+    VoteType { found: String },
+    #[error("the file has {found} projects, but at most {OPTIONS_MAX} can be counted")]
+    Projects { found: usize },
+    #[error("the budget and the costs have too many digits; round them to two decimals")]
+    Decimals,
+    #[error("this ballot names the project {found:?}, which is not in the section PROJECTS")]
+    UnknownProject { found: String },
+    #[error("this ballot has {projects} projects, but points for {points}")]
+    Points { projects: usize, points: usize },
     #[error("a quotation mark is missing")]
     Quotation,
 }
@@ -134,4 +227,28 @@ pub(super) fn number(
         least,
         most,
     })
+}
+
+/// Compares a number that the file states with the number that was counted.
+pub(super) fn check_claim(key: &'static str, stated: &str, found: u64) -> Result<(), FileFault> {
+    let claimed = number(key, stated, 0, u64::MAX)?;
+    if claimed == found {
+        return Ok(());
+    }
+    let key = key.to_owned();
+    Err(FileFault::Claim {
+        key,
+        claimed,
+        found,
+    })
+}
+
+/// Joins the first items of a list for an error.
+pub(super) fn listed(items: impl ExactSizeIterator<Item = String>) -> String {
+    let more = items.len().saturating_sub(LISTED_MAX);
+    let shown: Vec<_> = items.take(LISTED_MAX).collect();
+    match more {
+        0 => shown.join(", "),
+        more => format!("{} and {more} more", shown.join(", ")),
+    }
 }

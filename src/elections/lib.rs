@@ -8,6 +8,8 @@
 //! | PrefLib: `.soc .soi .toc .toi .cat` | PrefLib, since September 2022 |
 //! | BLT: `.blt` | OpenSTV, Opavote, the tabulators of Scottish councils |
 //! | ABIF: `.abif` | abiftool |
+//! | Pabulib: `.pb` | Pabulib, the library of participatory budgets |
+//! | Scottish councils: `.csv` | the collection scot-elex |
 //! | tables: `.csv`, `.tsv`, `.txt`, `.xlsx` | spreadsheets, surveys, tabulators |
 //!
 //! `Ballots::cast` and [`RankedBallots::until_overvote`] have the rules for ballots that were not filled in
@@ -16,38 +18,49 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod abif;
+mod amount;
+mod ballots;
 mod blt;
-mod bounds;
 mod fault;
+mod names;
+mod pabulib;
 mod preflib;
+mod scottish;
 mod table;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io;
 use std::path::{Path, PathBuf};
 
 use aegis_ledger::OptionId;
-use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
+use aegis_ledger::count::{OptionNo, Weight};
 use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
-use unicode_normalization::UnicodeNormalization as _;
 
 use fault::FileFault;
 pub use fault::UncountableFile;
 
 /// The longest file that is read, in bytes.
 const FILE_BYTES_MAX: usize = 256 << 20;
-/// The longest name of a candidate, in characters.
-const NAME_CHARS_MAX: usize = 100;
-/// The longest title, in characters. Longer ones are cut off.
-const TITLE_CHARS_MAX: usize = 200;
-/// The longest id that is made from a name, in characters.
-const ID_CHARS_MAX: usize = 40;
 const JSON: ForeignFile = ForeignFile {
     what: "JSON, for which there is no common election format",
     way_out: "export it as CSV, .blt or ABIF",
 };
+
+/// What the user says about a file. All but `encoding` are for tables, and name columns by their headings.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ReadOptions {
+    /// The text encoding. By default it is detected.
+    pub encoding: Option<String>,
+    /// The question to count, by its number or a part of its text.
+    pub question: Option<String>,
+    /// The column with the weight of each ballot.
+    pub weights: Option<String>,
+    /// Columns that belong to candidates, although they look like something else.
+    pub candidates: Vec<String>,
+    /// Columns that are not counted.
+    pub ignored: Vec<String>,
+}
 
 /// An election with all its ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +70,19 @@ pub struct Election {
     pub candidates: Vec<Candidate>,
     /// The ballots. Equal ones are merged.
     pub ballots: Vec<RankedBallots>,
+    /// The money to spend, if the candidates are projects.
+    pub budget: Option<ElectionBudget>,
     pub remarks: FileRemarks,
+}
+
+/// The money of a participatory budget.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ElectionBudget {
+    pub amount: u64,
+    /// The cost of each candidate, in the order of `candidates`.
+    pub costs: Vec<u64>,
+    /// The figures above are the file's figures times this power of ten, which makes all of them whole.
+    pub scale: u64,
 }
 
 /// A candidate, whom voters can rank.
@@ -71,6 +96,8 @@ pub struct Candidate {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RankedBallots {
     pub count: u64,
+    /// The total weight of these voters, in parts per billion of a vote.
+    pub power_ppb: u128,
     /// The candidates of each rank, the best rank first. No candidate has two ranks. Only the first rank can be empty, and
     /// only in a `.cat` file.
     pub ranks: Vec<Vec<OptionNo>>,
@@ -108,8 +135,8 @@ pub enum ReadElectionError {
     },
 }
 
-/// Reads a file. Without `encoding`, the text encoding is detected.
-pub fn read(file: &Path, encoding: Option<&str>) -> Result<Election, ReadElectionError> {
+/// Reads a file.
+pub fn read(file: &Path, options: &ReadOptions) -> Result<Election, ReadElectionError> {
     let path = file.to_owned();
     let unreadable = |source| ReadElectionError::Unreadable {
         path: file.to_owned(),
@@ -120,18 +147,18 @@ pub fn read(file: &Path, encoding: Option<&str>) -> Result<Election, ReadElectio
         return Err(ReadElectionError::TooLong { path, bytes });
     }
     let content = std::fs::read(file).map_err(unreadable)?;
-    parse(content, encoding).map_err(|source| ReadElectionError::Uncountable { path, source })
+    parse(content, options).map_err(|source| ReadElectionError::Uncountable { path, source })
 }
 
 /// Parses the content of a file.
-pub fn parse(bytes: Vec<u8>, encoding: Option<&str>) -> Result<Election, UncountableFile> {
-    let file = DecodedFile::read(bytes, encoding, FILE_BYTES_MAX)?;
-    let mut election = ElectionFormat::of(file.text())?.parse(&file)?;
-    let mut remark = file.origin().remark();
-    if let (Some(remark), FileOrigin::Text { .. }) = (&mut remark, file.origin()) {
+pub fn parse(bytes: Vec<u8>, options: &ReadOptions) -> Result<Election, UncountableFile> {
+    let file = DecodedFile::read(bytes, options.encoding.as_deref(), FILE_BYTES_MAX)?;
+    let mut election = ElectionFormat::of(file.text())?.parse(&file, options)?;
+    let mut remarks = file.origin().remarks();
+    if let (Some(remark), FileOrigin::Text { .. }) = (remarks.last_mut(), file.origin()) {
         remark.push_str(" You can also name the encoding with --encoding.");
     }
-    election.remarks.file.extend(remark);
+    election.remarks.file.extend(remarks);
     Ok(election)
 }
 
@@ -140,6 +167,8 @@ enum ElectionFormat {
     Preflib,
     Blt,
     Abif,
+    Pabulib,
+    Scottish,
     Table,
 }
 
@@ -157,7 +186,11 @@ impl ElectionFormat {
             return Err(FileFault::Empty.at(1));
         };
         let mut rest = lines.map(|(_, line)| line);
-        if blt::is_blt(first, rest.clone()) {
+        if pabulib::is_head(first) {
+            Ok(Self::Pabulib)
+        } else if scottish::is_scottish(first, rest.clone()) {
+            Ok(Self::Scottish)
+        } else if blt::is_blt(first, rest.clone()) {
             Ok(Self::Blt)
         } else if preflib::is_old_head(first, rest.next()) {
             Err(FileFault::OldPreflib.at(at))
@@ -174,13 +207,22 @@ impl ElectionFormat {
         }
     }
 
-    fn parse(self, file: &DecodedFile) -> Result<Election, UncountableFile> {
+    fn parse(self, file: &DecodedFile, options: &ReadOptions) -> Result<Election, UncountableFile> {
+        let names_columns = options.question.is_some()
+            || options.weights.is_some()
+            || !options.candidates.is_empty()
+            || !options.ignored.is_empty();
+        if names_columns && self != Self::Table {
+            return Err(FileFault::NoTable.at(1));
+        }
         let text = file.text();
         match self {
             Self::Preflib => preflib::parse(text),
             Self::Blt => blt::parse(text),
             Self::Abif => abif::parse(text),
-            Self::Table => table::parse(file.sheet()),
+            Self::Pabulib => pabulib::parse(file.sheet()),
+            Self::Scottish => scottish::parse(file.sheet()),
+            Self::Table => table::parse(file, options),
         }
     }
 }
@@ -190,6 +232,12 @@ impl Election {
     pub fn voters(&self) -> u64 {
         let ranked: u64 = self.ballots.iter().map(|ballot| ballot.count).sum();
         ranked + self.remarks.blank
+    }
+
+    /// Whether some ballots count more or less than one vote.
+    pub fn is_weighted(&self) -> bool {
+        let mut ballots = self.ballots.iter();
+        ballots.any(|ballot| ballot.weight() != ballots::unweighted(ballot.count))
     }
 
     /// The candidates' names, in the order of `candidates`.
@@ -203,6 +251,13 @@ impl Election {
 }
 
 impl RankedBallots {
+    pub const fn weight(&self) -> Weight {
+        Weight {
+            heads: self.count,
+            power: self.power_ppb,
+        }
+    }
+
     /// Returns the candidates in the order in which a run-off counts them. If several candidates share a rank, the voter's
     /// choice there is unknown, so the ballot ends before that rank.
     pub fn until_overvote(&self) -> Vec<OptionNo> {
@@ -223,161 +278,4 @@ impl RankedBallots {
     pub fn first(&self) -> &[OptionNo] {
         self.ranks.first().map_or(&[], Vec::as_slice)
     }
-}
-
-/// The ballots while a file is read. Candidates have their positions in the file.
-#[derive(Debug, Default)]
-struct Ballots {
-    counts: HashMap<Vec<Vec<OptionNo>>, u64>,
-    remarks: FileRemarks,
-    /// Whether an empty first rank means that the voter approves nobody, as in a `.cat` file.
-    has_categories: bool,
-}
-
-impl Ballots {
-    /// Adds a ballot that `count` voters gave.
-    ///
-    /// If a rank is left out, the next one takes its place. If a candidate is named more than once, the best rank counts.
-    /// There is a remark for both.
-    fn cast(&mut self, count: u64, ranks: Vec<Vec<OptionNo>>) {
-        let mut seen = 0_u64;
-        let (mut kept, mut is_repeated) = (Vec::with_capacity(ranks.len()), false);
-        for mut rank in ranks {
-            rank.retain(|OptionNo(place)| {
-                let bit = 1_u64.checked_shl(u32::from(*place)).unwrap_or(0);
-                let is_new = seen & bit == 0;
-                seen |= bit;
-                is_repeated |= !is_new;
-                is_new
-            });
-            rank.sort_unstable();
-            kept.push(rank);
-        }
-        let (remarks, weight) = (&mut self.remarks, count);
-        if seen == 0 {
-            remarks.blank = remarks.blank.saturating_add(weight);
-            return;
-        }
-        while kept.last().is_some_and(Vec::is_empty) {
-            kept.pop();
-        }
-        let first = usize::from(self.has_categories);
-        if !self.has_categories && !is_repeated && kept.iter().any(Vec::is_empty) {
-            remarks.skipped = remarks.skipped.saturating_add(weight);
-        }
-        if is_repeated {
-            remarks.repeated = remarks.repeated.saturating_add(weight);
-        }
-        let mut place = 0;
-        kept.retain(|rank| {
-            place += 1;
-            place <= first || !rank.is_empty()
-        });
-        let voters = self.counts.entry(kept).or_default();
-        *voters = voters.saturating_add(count);
-    }
-
-    /// Builds the election. There must be 2 to [`OPTIONS_MAX`] names, all different.
-    fn into_election(
-        self,
-        title: Option<String>,
-        names: Vec<String>,
-    ) -> Result<Election, FileFault> {
-        check_candidates(names.len())?;
-        let mut known = BTreeSet::new();
-        if let Some(name) = names.iter().find(|name| !known.insert(name.as_str())) {
-            return Err(FileFault::SameName { name: name.clone() });
-        }
-        let mut order: Vec<_> = (0_u8..)
-            .zip(ids(&names))
-            .map(|(place, id)| (id, place))
-            .collect();
-        order.sort_unstable();
-        let places: BTreeMap<OptionNo, OptionNo> = (0..)
-            .zip(&order)
-            .map(|(place, (_, in_file))| (OptionNo(*in_file), OptionNo(place)))
-            .collect();
-        let candidates = order.into_iter().filter_map(|(id, in_file)| {
-            let name = names.get(usize::from(in_file))?.clone();
-            Some(Candidate { id, name })
-        });
-        let ballots = self.counts.into_iter().map(|(mut ranks, count)| {
-            for rank in &mut ranks {
-                for option in rank.iter_mut() {
-                    *option = places.get(option).copied().unwrap_or(*option);
-                }
-                rank.sort_unstable();
-            }
-            RankedBallots { count, ranks }
-        });
-        let mut ballots: Vec<_> = ballots.collect();
-        ballots.sort_unstable_by(|a, b| b.count.cmp(&a.count).then_with(|| a.ranks.cmp(&b.ranks)));
-        if ballots.is_empty() && self.remarks.blank == 0 {
-            return Err(FileFault::NoBallots);
-        }
-        Ok(Election {
-            title,
-            candidates: candidates.collect(),
-            ballots,
-            remarks: self.remarks,
-        })
-    }
-}
-
-fn check_candidates(found: usize) -> Result<(), FileFault> {
-    if (2..=OPTIONS_MAX).contains(&found) {
-        return Ok(());
-    }
-    Err(FileFault::Candidates { found })
-}
-
-/// Normalizes a text: composed letters (macOS writes accents as separate characters) and single spaces.
-fn line(text: &str) -> Option<String> {
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let line: String = words.join(" ").nfc().collect();
-    (!line.is_empty() && !line.chars().any(char::is_control)).then_some(line)
-}
-
-fn name(text: &str) -> Result<String, FileFault> {
-    let name = line(text).filter(|name| name.chars().count() <= NAME_CHARS_MAX);
-    name.ok_or_else(|| FileFault::Name {
-        found: fault::quoted(text),
-    })
-}
-
-fn title(text: &str) -> Option<String> {
-    line(text).map(|title| title.chars().take(TITLE_CHARS_MAX).collect())
-}
-
-/// Makes an id from each name. Names with letters outside a to z get a number instead.
-fn ids(names: &[String]) -> Vec<OptionId> {
-    let mut taken = BTreeSet::new();
-    let ids = (1..).zip(names).map(|(number, name): (usize, _)| {
-        let id = id_of(name).filter(|id| !taken.contains(id));
-        let id = id.unwrap_or_else(|| format!("option-{number}"));
-        taken.insert(id.clone());
-        id.parse().expect("it is plain ASCII and short")
-    });
-    ids.collect()
-}
-
-/// Makes an id like `zoe-adams` from `Zoë Adams`. Returns `None` if the name has other letters than a to z with accents.
-fn id_of(name: &str) -> Option<String> {
-    let mut id = String::new();
-    let is_accent = unicode_normalization::char::is_combining_mark;
-    for char in name
-        .nfd()
-        .filter(|char| !is_accent(*char))
-        .take(ID_CHARS_MAX)
-    {
-        match char {
-            _ if char.is_ascii_alphanumeric() => id.push(char.to_ascii_lowercase()),
-            _ if char.is_alphanumeric() => return None,
-            _ if id.ends_with('-') || id.is_empty() => {}
-            _ => id.push('-'),
-        }
-    }
-    let id = id.trim_end_matches('-').to_owned();
-    let is_word = ["for", "against", "abstain", "approve", "reject"].contains(&id.as_str());
-    (!id.is_empty() && !is_word && !id.starts_with("option-")).then_some(id)
 }

@@ -12,8 +12,10 @@ use std::collections::BTreeMap;
 
 use aegis_ledger::count::OptionNo;
 
-use super::fault::{FileFault, UncountableFile, number, quoted};
-use super::{Ballots, Election, check_candidates, name, title};
+use super::Election;
+use super::ballots::{Ballots, check_candidates, unweighted};
+use super::fault::{FileFault, UncountableFile, check_claim, number, quoted};
+use super::names::{name, title};
 
 const EXAMPLE: &str = "12: 1,{2,3}";
 const ALTERNATIVE: &str = "ALTERNATIVE NAME ";
@@ -21,8 +23,13 @@ const VOTERS: &str = "NUMBER VOTERS";
 
 /// Whether a comment line can only be a header line of this format.
 pub(super) fn is_head(line: &str) -> bool {
-    let key = line.trim_start_matches('#').trim_start();
+    let key = spaced(line.trim_start_matches('#'));
     key.starts_with(ALTERNATIVE) || key.starts_with("NUMBER ALTERNATIVES")
+}
+
+/// Returns a text with one plain space between its words. Word processors and web pages put in no-break spaces.
+fn spaced(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Whether these are the first lines of PrefLib's old format: the number of candidates, and the name of the first one.
@@ -58,7 +65,7 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
     for (line, text) in orders {
         let (count, ranks) = order(text, names.len()).map_err(|fault| fault.at(line))?;
         voters = voters.saturating_add(count);
-        ballots.cast(count, ranks);
+        ballots.cast(unweighted(count), ranks);
     }
     head.check(VOTERS, voters)?;
     let title = head
@@ -118,7 +125,7 @@ fn split_rank(text: &str) -> Option<(&str, Option<&str>)> {
 }
 
 struct PreflibHeader<'t> {
-    fields: BTreeMap<&'t str, HeaderField<'t>>,
+    fields: BTreeMap<String, HeaderField<'t>>,
     /// The line after the header. Errors about a missing field name this line.
     end: u64,
 }
@@ -141,13 +148,13 @@ impl<'t> PreflibHeader<'t> {
             let Some((key, value)) = text.trim_start_matches('#').split_once(':') else {
                 continue;
             };
-            let (key, value) = (key.trim(), value.trim());
+            let (key, value) = (spaced(key), value.trim());
             if head
                 .fields
-                .insert(key, HeaderField { line: *line, value })
+                .insert(key.clone(), HeaderField { line: *line, value })
                 .is_some()
             {
-                return Err(FileFault::Repeated { key: quoted(key) }.at(*line));
+                return Err(FileFault::Repeated { key: quoted(&key) }.at(*line));
             }
         }
         Ok(head)
@@ -179,17 +186,6 @@ impl<'t> PreflibHeader<'t> {
         let Some(field) = self.fields.get(key) else {
             return Ok(());
         };
-        let claimed =
-            number(key, field.value, 0, u64::MAX).map_err(|fault| fault.at(field.line))?;
-        if claimed == found {
-            return Ok(());
-        }
-        let key = key.to_owned();
-        Err(FileFault::Claim {
-            key,
-            claimed,
-            found,
-        }
-        .at(field.line))
+        check_claim(key, field.value, found).map_err(|fault| fault.at(field.line))
     }
 }

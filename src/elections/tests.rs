@@ -1,10 +1,18 @@
 //! Tests with one election in every format, with random elections that are written and read again, and with texts that are
 //! not elections.
 
+mod formats;
+mod tables;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
+use aegis_ledger::count::OPTIONS_MAX;
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use unicode_normalization::UnicodeNormalization as _;
 
+use super::names::ids;
 use super::*;
 
 const PREFLIB: &str = "\
@@ -83,7 +91,42 @@ fn named(election: &Election) -> BTreeMap<String, u64> {
 }
 
 fn read_text(text: &str) -> Result<Election, UncountableFile> {
-    parse(text.as_bytes().to_vec(), None)
+    parse(text.as_bytes().to_vec(), &ReadOptions::default())
+}
+
+fn encoded(encoding: &str) -> ReadOptions {
+    ReadOptions {
+        encoding: Some(encoding.to_owned()),
+        ..ReadOptions::default()
+    }
+}
+
+/// Returns the ballots in one line, like `2 Ann>Bob, 1 Bob`.
+fn shown(election: &Election) -> String {
+    let ballots = named(election)
+        .into_iter()
+        .map(|(ranks, count)| format!("{count} {ranks}"));
+    ballots.collect::<Vec<_>>().join(", ")
+}
+
+#[track_caller]
+fn ballots(text: &str) -> String {
+    shown(&read_text(text).unwrap_or_else(|refused| panic!("{refused}: {text}")))
+}
+
+#[track_caller]
+fn assert_refused(text: &str, expected: &str) {
+    let refused = match read_text(text) {
+        Ok(election) => panic!("{text} was read as {}", shown(&election)),
+        Err(refused) => refused.to_string(),
+    };
+    assert!(refused.contains(expected), "{refused}: {text}");
+}
+
+#[track_caller]
+fn assert_remark(text: &str, expected: &str) {
+    let remarks = read_text(text).unwrap().remarks.file.join(" ");
+    assert!(remarks.contains(expected), "{remarks}: {text}");
 }
 
 fn refusal(text: &str) -> String {
@@ -136,7 +179,11 @@ fn a_file_is_read_in_every_common_encoding() {
             ("a fence around", format!("```csv\n{text}```\n").into()),
             ("decomposed accents", text.nfd().collect::<String>().into()),
         ] {
-            assert_eq!(parse(bytes, None).unwrap(), expected, "{how}: {text}");
+            assert_eq!(
+                parse(bytes, &ReadOptions::default()).unwrap(),
+                expected,
+                "{how}: {text}"
+            );
         }
     }
     // Half of the bytes are zero, as in UTF-16 with Latin letters.
@@ -144,16 +191,19 @@ fn a_file_is_read_in_every_common_encoding() {
         .replace("山田 花子", "Hanako")
         .replace("Οδυσσέας", "Cyd");
     let bytes = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(parse(bytes, None).unwrap(), read_text(&text).unwrap());
+    assert_eq!(
+        parse(bytes, &ReadOptions::default()).unwrap(),
+        read_text(&text).unwrap()
+    );
 }
 
 #[test]
 fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
     let text = "Zoë,Þór\n1,2\n2,1\n1,2\n";
     let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(text);
-    let guessed = parse(bytes.to_vec(), None).unwrap();
+    let guessed = parse(bytes.to_vec(), &ReadOptions::default()).unwrap();
     assert!(guessed.remarks.file[0].contains("--encoding"));
-    let told = parse(bytes.to_vec(), Some("latin1")).unwrap();
+    let told = parse(bytes.to_vec(), &encoded("latin1")).unwrap();
     assert_eq!(
         (told.names(), told.remarks.file.len()),
         (guessed.names(), 0)
@@ -162,7 +212,9 @@ fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
 
     let mut damaged = PREFLIB.as_bytes().to_vec();
     damaged[PREFLIB.find("花").unwrap()] = b'?';
-    let refused = parse(damaged, None).unwrap_err().to_string();
+    let refused = parse(damaged, &ReadOptions::default())
+        .unwrap_err()
+        .to_string();
     assert!(
         refused.starts_with("line 8: the text is not valid UTF-8"),
         "{refused}"
@@ -170,16 +222,28 @@ fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
 
     let (bytes, _, _) = encoding_rs::SHIFT_JIS.encode("山田,花子\n1,2\n2,1\n");
     assert_eq!(
-        parse(bytes.to_vec(), Some("shift_jis")).unwrap().names(),
+        parse(bytes.to_vec(), &encoded("shift_jis"))
+            .unwrap()
+            .names(),
         ["山田", "花子"]
     );
-    let refused = parse(bytes.to_vec(), Some("klingon"))
+    let refused = parse(bytes.to_vec(), &encoded("klingon"))
         .unwrap_err()
         .to_string();
     assert!(
         refused.contains("\"klingon\" is not a known encoding"),
         "{refused}"
     );
+}
+
+#[test]
+fn a_workbook_is_counted_like_its_table() {
+    let workbook = include_bytes!("../../tests/data/ballots.xlsx");
+    let mut election = parse(workbook.into(), &ReadOptions::default()).unwrap();
+    let remark = election.remarks.file.pop().unwrap();
+    assert!(remark.ends_with("not \"Notes\"."), "{remark}");
+    let table = read_text("Ann,Ben,Cy\n1,2,3\n2,1,\n,,\n1,2,3\n");
+    assert_eq!(election, table.unwrap());
 }
 
 #[test]
@@ -199,7 +263,9 @@ fn the_error_for_a_foreign_file_names_its_kind() {
             "use the complete file",
         ),
     ] {
-        let refused = parse(bytes.to_vec(), None).unwrap_err().to_string();
+        let refused = parse(bytes.to_vec(), &ReadOptions::default())
+            .unwrap_err()
+            .to_string();
         assert!(
             refused.contains(name) && refused.contains(way_out),
             "{refused}"
@@ -599,8 +665,18 @@ fn written(candidates: usize, ballots: &[(u64, Vec<u8>)]) -> [String; 4] {
     [preflib, blt, abif, table]
 }
 
+/// `PROPTEST_CASES` and `PROPTEST_RNG_SEED` choose other cases.
+fn seeded(cases: u32) -> ProptestConfig {
+    ProptestConfig {
+        cases,
+        rng_seed: RngSeed::Fixed(43),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(256))]
+    #![proptest_config(seeded(256))]
 
     #[test]
     fn a_written_election_can_be_read_back((candidates, ballots) in elections()) {
@@ -611,8 +687,12 @@ proptest! {
         }
         let blank = expected.remove("").unwrap_or(0);
         for text in written(candidates, &ballots) {
-            let election = read_text(&text);
+            let mut election = read_text(&text);
             let is_table = text.contains(",count\n");
+            if is_table && election.as_ref().is_err_and(|refused| refused.to_string().contains("--candidate")) {
+                let candidates = (0..candidates).map(name).collect();
+                election = parse(text.clone().into(), &ReadOptions { candidates, ..ReadOptions::default() });
+            }
             if is_table && expected.is_empty() {
                 // A table with only numbers is ambiguous.
                 prop_assert!(election.is_err());
@@ -627,15 +707,19 @@ proptest! {
 
     #[test]
     fn any_text_is_read_or_refused_without_a_panic(bytes: Vec<u8>) {
-        let _ = parse(bytes, None);
+        let _ = parse(bytes, &ReadOptions::default());
     }
+}
+
+proptest! {
+    #![proptest_config(seeded(2_000))]
 
     #[test]
     fn a_damaged_file_is_read_or_refused_without_a_panic(
-        form in 0_usize..5,
-        edits in prop::collection::vec((any::<prop::sample::Index>(), "[0-9,;:#={}>\"\\[\\]/\n -]{0,3}"), 1..6),
+        form in prop::sample::select([[PREFLIB, BLT, ABIF, PLACES, RANKS].as_slice(), &formats::SAMPLES, &tables::SAMPLES].concat()),
+        edits in prop::collection::vec((any::<prop::sample::Index>(), "[0-9,;:#={}>\"\\[\\]/\n .()e\u{a0}１º-]{0,3}|[0-9]{18,22}"), 1..6),
     ) {
-        let mut text: Vec<char> = [PREFLIB, BLT, ABIF, PLACES, RANKS][form].chars().collect();
+        let mut text: Vec<char> = form.chars().collect();
         for (place, inserted) in edits {
             let at = place.index(text.len());
             text.splice(at..=at, inserted.chars());
@@ -647,6 +731,7 @@ proptest! {
         if let Ok(election) = read_text(&text) {
             let known = election.candidates.len();
             prop_assert!((2..=OPTIONS_MAX).contains(&known));
+            prop_assert!(election.budget.iter().all(|budget| budget.costs.len() == known));
             for ballot in &election.ballots {
                 let mut seen = BTreeSet::new();
                 let mut all = ballot.ranks.iter().flatten();

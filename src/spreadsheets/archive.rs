@@ -1,6 +1,6 @@
 //! Checks a workbook's ZIP archive before calamine opens it, since calamine has no limits of its own.
 //!
-//! An archive can lie about the sizes of its parts, so they are unpacked and counted. That is not enough: calamine keeps
+//! Not every archive declares its whole size, so its parts are unpacked and counted. That is not enough: calamine keeps
 //! every shared string and every style in memory, and copies a font's name into each style that uses it. So a few bytes
 //! of XML can cost any amount of memory, and this module also estimates that amount.
 
@@ -23,9 +23,11 @@ const STRING_BYTES: usize = 64;
 /// The memory that calamine needs for a style or another setting, besides its texts.
 const SETTING_BYTES: usize = 512;
 
-/// Counts the elements that calamine keeps in memory.
+/// Counts the elements that calamine keeps in memory, and those that it does not report.
 #[derive(Default)]
-struct KeptElements {
+pub(crate) struct ElementCounts {
+    /// The hidden rows of all sheets.
+    pub(crate) hidden_rows: usize,
     strings: usize,
     settings: usize,
     styles: usize,
@@ -35,7 +37,7 @@ struct KeptElements {
 }
 
 /// Fails unless the archive is a workbook that can be read with little time and memory.
-pub(crate) fn check(bytes: &[u8], bytes_max: usize) -> Result<(), SheetFault> {
+pub(crate) fn check(bytes: &[u8], bytes_max: usize) -> Result<ElementCounts, SheetFault> {
     let too_large = SheetFault::UnpacksTooLarge { bytes_max };
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(SheetFault::damaged)?;
     let mut left = bytes_max.saturating_mul(UNPACKED_FACTOR);
@@ -43,7 +45,7 @@ pub(crate) fn check(bytes: &[u8], bytes_max: usize) -> Result<(), SheetFault> {
     if archive.len() > PARTS_MAX || !usize::try_from(declared).is_ok_and(|size| size <= left) {
         return Err(too_large);
     }
-    let (mut kept, mut xml) = (KeptElements::default(), Vec::new());
+    let (mut counts, mut xml) = (ElementCounts::default(), Vec::new());
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(SheetFault::damaged)?;
         // One byte more than allowed is enough to see that the part is too large.
@@ -51,24 +53,25 @@ pub(crate) fn check(bytes: &[u8], bytes_max: usize) -> Result<(), SheetFault> {
         xml.clear();
         part.read_to_end(&mut xml).map_err(SheetFault::damaged)?;
         left = left.checked_sub(xml.len()).ok_or(too_large.clone())?;
-        kept.count(&xml);
+        counts.count(&xml);
     }
-    if kept.sheets > SHEETS_MAX || kept.bytes() > bytes_max.saturating_mul(MEMORY_FACTOR) {
+    if counts.sheets > SHEETS_MAX || counts.bytes() > bytes_max.saturating_mul(MEMORY_FACTOR) {
         return Err(too_large);
     }
-    if kept.sheets == 0 {
+    if counts.sheets == 0 {
         let has_part = |name: &str| archive.index_for_name(name).is_some();
         return Err(SheetFault::Foreign(ForeignFile::by_parts(has_part)));
     }
-    Ok(())
+    Ok(counts)
 }
 
-impl KeptElements {
+impl ElementCounts {
     fn count(&mut self, xml: &[u8]) {
         let settings_before = self.settings;
         for tag in xml.split(|byte| *byte == b'<').skip(1) {
             match local_name(tag) {
                 b"si" => self.strings += 1,
+                b"row" => self.hidden_rows += usize::from(is_hidden_row(tag)),
                 name @ (b"xf" | b"sheet" | b"font" | b"fill" | b"border" | b"numFmt"
                 | b"definedName" | b"Relationship") => {
                     self.settings += 1;
@@ -102,6 +105,12 @@ fn local_name(tag: &[u8]) -> &[u8] {
         }
     }
     &tag[start..]
+}
+
+/// Whether the tag of a row hides cells. Spreadsheets also hide the empty rows below a table.
+fn is_hidden_row(tag: &[u8]) -> bool {
+    let hides = |word: &[u8]| word.starts_with(b"hidden=\"1") || word.starts_with(b"hidden=\"true");
+    !tag.trim_ascii_end().ends_with(b"/>") && tag.split(u8::is_ascii_whitespace).any(hides)
 }
 
 /// Returns the length of the longest text that follows `=` and this quotation mark. No attribute is longer.

@@ -2,13 +2,15 @@
 //! any system.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{DecoderResult, Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{DecoderResult, Encoding, ISO_8859_2, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250};
 
 use crate::error::{SheetError, SheetFault};
 use crate::foreign::ForeignFile;
 
 /// The number of bytes from which an older encoding is guessed.
 const SAMPLE_BYTES: usize = 64 << 10;
+/// These bytes are letters in ISO-8859-2, and symbols in Windows-1250.
+const ISO_8859_2_LETTERS: &[u8] = b"\xa1\xa6\xa9\xab\xac\xae\xb1\xb5\xb6\xbb";
 
 /// Returns the encoding of a text, and whether it is a guess.
 pub(crate) fn encoding_of(
@@ -88,19 +90,26 @@ fn guess(bytes: &[u8]) -> &'static Encoding {
     let sample: Vec<u8> = sample.copied().take(SAMPLE_BYTES).collect();
     // A full sample may end within a character.
     detector.feed(&sample, sample.len() < SAMPLE_BYTES);
-    detector.guess(None, Utf8Detection::Deny)
+    let guessed = detector.guess(None, Utf8Detection::Deny);
+    // These two differ in only a few letters, and Excel writes the one of Windows.
+    let is_iso = sample.iter().any(|byte| ISO_8859_2_LETTERS.contains(byte));
+    match guessed == ISO_8859_2 && !is_iso {
+        true => WINDOWS_1250,
+        false => guessed,
+    }
 }
 
-/// Detects UTF-16 without a byte order mark. No other text has bytes that are zero, and UTF-16 has one in every
-/// separator and line end.
+/// Detects UTF-16 without a byte order mark. It has a zero byte in every space, separator and line end, and always on the
+/// same side. A few zeros in another text must not turn it into Chinese.
 fn utf_16(bytes: &[u8]) -> Option<&'static Encoding> {
     const LOOKED_AT: usize = 512;
+    /// At least one of this many characters is ASCII, in any script.
+    const ASCII_EVERY: usize = 16;
     let pairs = bytes.as_chunks::<2>().0.iter().take(LOOKED_AT);
     let zeros = |place: usize| pairs.clone().filter(|pair| pair[place] == 0).count();
     let (first, second) = (zeros(0), zeros(1));
+    let (most, fewest) = (first.max(second), first.min(second));
+    let is_regular = most > 1 && most * ASCII_EVERY >= pairs.len() && most > 3 * fewest;
     let is_binary = pairs.clone().any(|pair| *pair == [0, 0]);
-    if is_binary || first == second {
-        return None;
-    }
-    Some(if first > second { UTF_16BE } else { UTF_16LE })
+    (is_regular && !is_binary).then_some(if first > second { UTF_16BE } else { UTF_16LE })
 }

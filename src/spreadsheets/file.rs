@@ -3,6 +3,7 @@
 use crate::error::{SheetError, SheetFault};
 use crate::foreign::ForeignFile;
 use crate::sheet::Sheet;
+use crate::workbook::WorkbookSheet;
 use crate::{decode, workbook};
 
 /// The text of a file. Its lines end with `\n`, and it has no null character. A workbook's sheet becomes CSV with a line
@@ -21,13 +22,7 @@ pub enum FileOrigin {
         /// Whether the encoding is only the most likely one, so that the user should check the result.
         is_guessed: bool,
     },
-    Workbook {
-        sheet: String,
-        /// The visible sheets after `sheet`, which were not read.
-        later_sheets: Vec<String>,
-        /// The number of cells in the longest row.
-        columns: usize,
-    },
+    Workbook(WorkbookSheet),
 }
 
 impl DecodedFile {
@@ -45,13 +40,8 @@ impl DecodedFile {
             return Err(SheetFault::Foreign(foreign).into());
         }
         if bytes.starts_with(b"PK\x03\x04") {
-            let sheet = workbook::read(&bytes, bytes_max)?;
-            let origin = FileOrigin::Workbook {
-                sheet: sheet.name,
-                later_sheets: sheet.later_sheets,
-                columns: sheet.columns,
-            };
-            let text = sheet.csv;
+            let (sheet, text) = workbook::read(&bytes, bytes_max)?;
+            let origin = FileOrigin::Workbook(sheet);
             return Ok(Self { text, origin });
         }
         let (encoding, is_guessed) = decode::encoding_of(&bytes, encoding)?;
@@ -77,34 +67,35 @@ impl DecodedFile {
     /// Returns the text as a table.
     #[must_use]
     pub fn sheet(&self) -> Sheet<'_> {
-        match self.origin {
+        match &self.origin {
             FileOrigin::Text { .. } => Sheet::detect(&self.text),
-            FileOrigin::Workbook { columns, .. } => Sheet::of_workbook(&self.text, columns),
+            FileOrigin::Workbook(sheet) => Sheet::of_workbook(&self.text, sheet.columns),
         }
     }
 }
 
 impl FileOrigin {
-    /// A sentence that tells the user about a choice that may have been wrong.
+    /// Sentences that tell the user about choices that may have been wrong.
     #[must_use]
-    pub fn remark(&self) -> Option<String> {
+    pub fn remarks(&self) -> Vec<String> {
+        let mut remarks = Vec::new();
         match self {
-            Self::Text {
-                encoding,
-                is_guessed: true,
-            } => Some(format!(
+            Self::Text { is_guessed: false, .. } => {}
+            Self::Text { encoding, .. } => remarks.push(format!(
                 "The file does not name its encoding, and was read as {encoding}. If names look wrong, save it as \
                  UTF-8."
             )),
-            Self::Workbook {
-                sheet,
-                later_sheets,
-                ..
-            } if !later_sheets.is_empty() => Some(format!(
-                "Only the sheet \"{sheet}\" was read, not \"{}\".",
-                later_sheets.join("\", \"")
-            )),
-            _ => None,
+            Self::Workbook(sheet) => {
+                if !sheet.later_sheets.is_empty() {
+                    let (name, later) = (&sheet.name, sheet.later_sheets.join("\", \""));
+                    remarks.push(format!("Only the sheet \"{name}\" was read, not \"{later}\"."));
+                }
+                if sheet.has_hidden_rows {
+                    let remark = "The workbook has hidden or filtered rows. They are read like all others.";
+                    remarks.push(remark.to_owned());
+                }
+            }
         }
+        remarks
     }
 }

@@ -20,4 +20,5 @@ pub use error::{SheetError, SheetFault};
 pub use file::{DecodedFile, FileOrigin};
 pub use foreign::ForeignFile;
 pub use sheet::{Sheet, SheetRow, SheetRows};
+pub use workbook::WorkbookSheet;
 pub use write::CsvWriter;

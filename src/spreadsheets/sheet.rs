@@ -128,6 +128,15 @@ impl SheetRow {
         self.cells.iter().map(content)
     }
 
+    /// Returns a copy with at most this many cells.
+    #[must_use]
+    pub fn shortened(&self, width: usize) -> Self {
+        Self {
+            line: self.line,
+            cells: self.cells.iter().take(width).collect(),
+        }
+    }
+
     /// The number of cells, including empty ones.
     #[must_use]
     pub fn width(&self) -> usize {

@@ -46,7 +46,7 @@ fn archive(parts: &[(&str, &str)], method: CompressionMethod) -> Vec<u8> {
     archive.finish().unwrap().into_inner()
 }
 
-/// Makes a workbook with a hidden sheet, an empty one, one with these rows, and a last one.
+/// Makes a workbook with a hidden sheet, an empty one, one with these rows, another empty one, and a last one.
 fn workbook(rows: &str, strings: &str, styles: &str) -> Vec<u8> {
     let relationship = |id: &str, kind: &str, target: &str| {
         format!(r#"<Relationship Id="{id}" Type="{RELATIONSHIPS}/{kind}" Target="{target}"/>"#)
@@ -54,7 +54,7 @@ fn workbook(rows: &str, strings: &str, styles: &str) -> Vec<u8> {
     let package = relationship("w", "officeDocument", "xl/workbook.xml");
     let sheets = relationship("a", "worksheet", "a.xml") + &relationship("b", "worksheet", "b.xml");
     let names = r#"<workbook><sheets><sheet name="Old" state="hidden" r:id="b"/><sheet name="Empty" r:id="a"/>
-        <sheet name="Members" r:id="b"/><sheet name="Notes" r:id="a"/></sheets></workbook>"#;
+        <sheet name="Members" r:id="b"/><sheet name="Sheet3" r:id="a"/><sheet name="Notes" r:id="b"/></sheets></workbook>"#;
     let parts = [
         (
             "_rels/.rels",
@@ -122,7 +122,7 @@ fn older_encodings_are_guessed() {
     ];
     let wrong = lists.into_iter().filter_map(|(encoding, text)| {
         let file = DecodedFile::read(encoding.encode(text).0.into(), None, BYTES_MAX).unwrap();
-        assert!(file.origin().remark().is_some(), "{text}");
+        assert_eq!(file.origin().remarks().len(), 1, "{text}");
         (file.text() != text).then_some(file)
     });
     assert_eq!(wrong.collect::<Vec<_>>(), []);
@@ -144,6 +144,7 @@ fn the_error_for_another_kind_of_file_names_it() {
         (b"PK\x03\x04".to_vec(), "the workbook is damaged"),
         (b"\xd0\xcf\x11\xe0".to_vec(), "(.xls)"),
         (b"\x89PNG\r\n\x1a\n\0\0\0\r".to_vec(), "not a text"),
+        (b"Name\nAnn Lee\0\n".to_vec(), "not a text"),
         (vec![b'a'; BYTES_MAX + 1], "larger than 1 MB"),
     ] {
         let error = read(bytes).unwrap_err().to_string();
@@ -154,7 +155,7 @@ fn the_error_for_another_kind_of_file_names_it() {
 #[test]
 fn a_workbook_keeps_the_numbers_of_its_rows() {
     let rows = r#"<row r="2"><c r="A2" t="s"><v>0</v></c><c r="C2"><v>3</v></c><c r="D2" s="1"><v>45292</v></c></row>
-        <row r="5"><c r="B5" t="inlineStr"><is><t>two&#10;lines</t></is></c><c r="C5" t="e"><v>#N/A</v></c></row>
+        <row r="5" hidden="1"><c r="B5" t="inlineStr"><is><t>two&#10;lines</t></is></c><c r="C5" t="e"><v>#N/A</v></c></row>
         <row r="70000"><c r="A70000"><v>1.5</v></c><c r="XFD70000" s="1"/></row>"#;
     let styles = r#"<cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs>"#;
     let bytes = workbook(rows, "<si><t>Lee, \"Ann\"</t></si>", styles);
@@ -168,8 +169,11 @@ fn a_workbook_keeps_the_numbers_of_its_rows() {
     );
     let file = DecodedFile::read(bytes, None, BYTES_MAX).unwrap();
     assert_eq!(
-        file.origin().remark().unwrap(),
-        "Only the sheet \"Members\" was read, not \"Notes\"."
+        file.origin().remarks(),
+        [
+            "Only the sheet \"Members\" was read, not \"Notes\".",
+            "The workbook has hidden or filtered rows. They are read like all others."
+        ]
     );
 }
 
@@ -208,17 +212,18 @@ fn an_archive_is_refused_even_if_it_lies_about_its_size() {
     while let Some(at) = bytes.windows(4).position(|window| window == size) {
         bytes[at..at + 4].copy_from_slice(&100_u32.to_le_bytes());
     }
-    assert_eq!(read(bytes), Err(TOO_LARGE.into()));
+    let error = read(bytes).unwrap_err().to_string();
+    assert!(error.contains("larger than its declared"), "{error}");
 }
 
 #[test]
 fn written_texts_cannot_become_formulas() {
     let mut table = CsvWriter::new(["Müller", "a-b@c.org"]);
     table.row(["=1+1", "a;=1+2; @b"]);
-    table.row(["a\n+1", "\t-1"]);
+    table.row(["a\n+1", "\t-1", "＝1", "-"]);
     assert_eq!(
         table.for_excel(),
-        "\u{feff}Müller,a-b@c.org\n'=1+1,a;'=1+2;' @b\n\"a\n'+1\",\t'-1\n"
+        "\u{feff}Müller,a-b@c.org\n'=1+1,a;'=1+2;' @b\n\"a\n'+1\",\t'-1,'＝1,-\n"
     );
 }
 
@@ -290,7 +295,7 @@ proptest! {
         let text = table.plain();
         let mut reader = csv::ReaderBuilder::new();
         for row in reader.flexible(true).delimiter(separator).from_reader(text.as_bytes()).records() {
-            let is_formula = |cell: &str| cell.trim_start_matches(' ').starts_with(['=', '+', '-', '@']);
+            let is_formula = |cell: &str| cell != "-" && cell.trim_start_matches(' ').starts_with(['=', '+', '-', '@']);
             prop_assert!(!row.unwrap().iter().any(is_formula), "{text:?}");
         }
     }

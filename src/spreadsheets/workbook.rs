@@ -11,50 +11,75 @@ use calamine::{DataRef, ExcelDateTime, Reader as _, SheetType, SheetVisible, Xls
 use crate::archive;
 use crate::error::SheetFault;
 
-/// The number of empty sheets that may come before the table. Each of them can be as slow to read as a full one.
-const EMPTY_SHEETS_MAX: usize = 2;
+/// Only this many sheets are opened, since an empty one can be as slow to read as a full one. New workbooks have up to
+/// three.
+const OPENED_SHEETS_MAX: usize = 3;
 /// Excel's own limit. It applies here because a damaged file can have longer names.
 const SHEET_NAME_CHARS_MAX: usize = 31;
 
-/// The first visible sheet that is not empty.
-#[derive(Default)]
-pub(crate) struct FirstSheet {
-    pub(crate) name: String,
-    pub(crate) later_sheets: Vec<String>,
-    /// The cells, with a line for each row.
-    pub(crate) csv: String,
+/// The sheet of a workbook that was read: the first visible one that is not empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct WorkbookSheet {
+    pub name: String,
+    /// The visible sheets after it, except those that are known to be empty.
+    pub later_sheets: Vec<String>,
     /// The number of cells in the longest row.
-    pub(crate) columns: usize,
+    pub columns: usize,
+    /// Whether any sheet of the workbook has hidden rows.
+    pub has_hidden_rows: bool,
 }
 
-pub(crate) fn read(bytes: &[u8], bytes_max: usize) -> Result<FirstSheet, SheetFault> {
-    archive::check(bytes, bytes_max)?;
+type Workbook<'b> = Xlsx<Cursor<&'b [u8]>>;
+
+/// Returns the sheet, and its cells as CSV with a line for each row.
+pub(crate) fn read(bytes: &[u8], bytes_max: usize) -> Result<(WorkbookSheet, String), SheetFault> {
+    let counts = archive::check(bytes, bytes_max)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(SheetFault::damaged)?;
     let sheets = workbook.sheets_metadata().iter().filter(|sheet| {
         sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible
     });
     let names: Vec<String> = sheets.map(|sheet| sheet.name.clone()).collect();
-    for (at, name) in names.iter().enumerate().take(EMPTY_SHEETS_MAX + 1) {
+    for (at, name) in names.iter().enumerate().take(OPENED_SHEETS_MAX) {
         let (csv, columns) = convert(&mut workbook, name, bytes_max)?;
-        if columns > 0 {
-            return Ok(FirstSheet {
-                name: shortened(name),
-                later_sheets: names[at + 1..].iter().map(|name| shortened(name)).collect(),
-                csv,
-                columns,
-            });
+        if columns == 0 {
+            continue;
+        }
+        let mut later_sheets = Vec::new();
+        for (at, later) in names.iter().enumerate().skip(at + 1) {
+            if at >= OPENED_SHEETS_MAX || has_values(&mut workbook, later)? {
+                later_sheets.push(shortened(later));
+            }
+        }
+        let sheet = WorkbookSheet {
+            name: shortened(name),
+            later_sheets,
+            columns,
+            has_hidden_rows: counts.hidden_rows > 0,
+        };
+        return Ok((sheet, csv));
+    }
+    Ok(Default::default())
+}
+
+fn has_values(workbook: &mut Workbook<'_>, sheet: &str) -> Result<bool, SheetFault> {
+    let cells = workbook.worksheet_cells_reader(sheet);
+    let mut cells = cells.map_err(SheetFault::damaged)?;
+    while let Some(cell) = cells.next_cell().map_err(SheetFault::damaged)? {
+        if *cell.get_value() != DataRef::Empty {
+            return Ok(true);
         }
     }
-    Ok(FirstSheet::default())
+    Ok(false)
 }
 
 fn shortened(name: &str) -> String {
-    name.chars().take(SHEET_NAME_CHARS_MAX).collect()
+    let shown = name.chars().filter(|char| !char.is_control());
+    shown.take(SHEET_NAME_CHARS_MAX).collect()
 }
 
 /// Returns a sheet as CSV, and the number of cells in its longest row.
 fn convert(
-    workbook: &mut Xlsx<Cursor<&[u8]>>,
+    workbook: &mut Workbook<'_>,
     sheet: &str,
     bytes_max: usize,
 ) -> Result<(String, usize), SheetFault> {

@@ -2,8 +2,9 @@
 
 use std::borrow::Cow;
 
-/// Spreadsheets run a cell as a formula if it begins with one of these characters, even if it is quoted.
-const FORMULA_SIGNS: [char; 4] = ['=', '+', '-', '@'];
+/// Spreadsheets run a cell as a formula if it begins with one of these characters, even if it is quoted. East Asian
+/// versions also accept the wide forms.
+const FORMULA_SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 /// These characters begin a new cell or row in a spreadsheet that expects another separator than a comma, since it then
 /// does not see the quotation marks at the start of a cell.
 const CELL_BREAKS: [char; 4] = [';', '\t', '\r', '\n'];
@@ -22,8 +23,13 @@ impl CsvWriter {
     }
 
     pub fn row<T: AsRef<str>>(&mut self, cells: impl IntoIterator<Item = T>) {
-        for cell in cells {
-            let written = self.0.write_field(guarded(cell.as_ref()).as_bytes());
+        for (at, cell) in cells.into_iter().enumerate() {
+            let text = match cell.as_ref() {
+                // A dash stands for no value. Only at the start of a line could it run on into the next cell.
+                "-" if at > 0 => Cow::Borrowed("-"),
+                text => guarded(text),
+            };
+            let written = self.0.write_field(text.as_bytes());
             written.expect("writing to memory cannot fail");
         }
         let ended = self.0.write_record(None::<&[u8]>);

@@ -1,15 +1,18 @@
 //! Recognizes ranks as people write them: `1`, `1st choice`, `Rank 1`, `First choice`, `1. Wahl`.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use unicode_normalization::UnicodeNormalization as _;
+
+use crate::names::key;
 
 const ORDINALS: [&str; 10] = [
     "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth",
 ];
 /// What can follow the number, as in `1st`, `2nd`, `1.` and `1.0`.
-const ENDINGS: [&str; 11] = ["", "st", "nd", "rd", "th", ".", ".0", ",0", "º", "ª", "er"];
-const PLACE_WORDS: [&str; 8] = [
+const ENDINGS: [&str; 10] = ["", "st", "nd", "rd", "th", ".", ".0", ",0", ",00", "er"];
+const PLACE_WORDS: [&str; 15] = [
     "rank",
     "ranked",
     "ranking",
@@ -18,67 +21,195 @@ const PLACE_WORDS: [&str; 8] = [
     "pref",
     "place",
     "priority",
+    "wahl",
+    "rang",
+    "präferenz",
+    "choix",
+    "preferencia",
+    "scelta",
+    "keuze",
 ];
 
-/// The columns for the choices of a ballot, the first choice first.
-#[derive(Debug, Default, PartialEq, Eq)]
+/// Words before the number of a question, which is not the number of a choice.
+const QUESTION_WORDS: [&str; 3] = ["q", "question", "frage"];
+/// The length of the part of a heading that is searched, in bytes. A file without line ends is a single heading.
+const HEADING_BYTES_MAX: usize = 200;
+/// The most numbers of a heading that are tried as the number of its choice.
+const NUMBERS_MAX: usize = 8;
+
+/// The columns for the choices of a ballot.
+#[derive(Debug, PartialEq, Eq)]
 pub(super) struct ChoiceColumns {
+    /// The columns, the first choice first.
     pub(super) columns: Vec<usize>,
-    /// Whether the headings contain a word like "choice" or "rank".
-    pub(super) are_said: bool,
+    wording: ChoiceWording,
     /// Whether the headings are numbers and nothing else.
     pub(super) are_bare: bool,
 }
 
+/// How clearly a heading says that one of its numbers is that of a choice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum ChoiceWording {
+    /// `Option 1`
+    Unsaid,
+    /// `1. Wahl`, but also the first number of `Ward 1 choice 2`
+    Likely,
+    /// `Choice 1`, `1st choice`
+    Said,
+}
+
+/// A word of a heading, in lower case.
+struct HeadingWord {
+    text: String,
+    /// Whether it is a number in parentheses. Tabulators write the id of each column there.
+    is_id: bool,
+}
+
 impl ChoiceColumns {
-    /// Finds headings that differ only in a number, which counts from 1. This works in any language, and with further numbers
-    /// in a heading (`Mayor Choice 1 of 5`).
-    pub(super) fn find<'h>(headings: impl Iterator<Item = &'h str>) -> Self {
-        let mut series = BTreeMap::<String, BTreeMap<u64, usize>>::new();
-        for (column, heading) in headings.enumerate() {
-            let words = words(heading);
-            for (at, word) in words.iter().enumerate() {
-                let Some(number) = ordinal(word) else {
-                    continue;
-                };
-                let mut others = words.clone();
-                if let Some(word) = others.get_mut(at) {
-                    *word = "\0".to_owned();
+    /// Finds the series of headings that differ only in a number, which counts from 1. This works in any language, and with
+    /// further numbers in a heading (`Mayor Choice 1 of 5`). No column is in two series.
+    pub(super) fn find<'h>(headings: impl Iterator<Item = (usize, &'h str)>) -> Vec<Self> {
+        let mut patterns = BTreeMap::<_, Vec<(u64, usize)>>::new();
+        let mut said = Vec::new();
+        for (column, heading) in headings {
+            let words = split(heading);
+            said.extend(said_number(&words).map(|number| (number, column)));
+            for (at, number) in numbers(&words) {
+                for has_ids in [true, false] {
+                    let pattern = (wording(&words, at), has_ids, pattern(&words, at, has_ids));
+                    patterns.entry(pattern).or_default().push((number, column));
                 }
-                series
-                    .entry(others.join(" "))
-                    .or_default()
-                    .entry(number)
-                    .or_insert(column);
             }
         }
-        let runs = series.into_iter().map(|(others, columns)| {
-            let run = (1..)
-                .zip(columns)
-                .take_while(|(expected, (number, _))| expected == number);
-            (
-                others,
-                run.map(|(_, (_, column))| column).collect::<Vec<_>>(),
-            )
-        });
-        let longest = runs
-            .max_by_key(|(_, run)| run.len())
-            .filter(|(_, run)| !run.is_empty());
-        let Some((others, columns)) = longest else {
-            return Self::default();
-        };
-        Self {
-            columns,
-            are_said: others.split(' ').any(|word| PLACE_WORDS.contains(&word)),
-            are_bare: others == "\0",
+        let mut all = Vec::new();
+        // If the table names each choice once, the rest of the headings may differ: `Your first choice`, `And the second choice?`
+        if let Some(columns) = in_order(said).filter(|columns| columns.len() > 1) {
+            all.push(Self {
+                columns,
+                wording: ChoiceWording::Said,
+                are_bare: false,
+            });
         }
+        for ((wording, _, pattern), columns) in patterns.into_iter().rev() {
+            let are_bare = pattern == "\0";
+            all.extend(runs(&columns).into_iter().map(|columns| Self {
+                columns,
+                wording,
+                are_bare,
+            }));
+        }
+        all.sort_by_key(|series| {
+            Reverse((
+                series.columns.len() > 1,
+                series.wording,
+                series.columns.len(),
+            ))
+        });
+        let mut taken = BTreeSet::new();
+        all.retain(|series| {
+            let is_free = series.columns.iter().all(|column| !taken.contains(column));
+            taken.extend(series.columns.iter().copied().filter(|_| is_free));
+            is_free
+        });
+        all
+    }
+
+    /// Whether the headings have a word like "choice" or "rank" next to their number.
+    pub(super) fn are_said(&self) -> bool {
+        self.wording != ChoiceWording::Unsaid
     }
 }
 
+/// Returns the columns in the order of their numbers, if these are 1, 2, 3 and so on.
+fn in_order(mut columns: Vec<(u64, usize)>) -> Option<Vec<usize>> {
+    columns.sort_unstable();
+    let numbered = (1..).zip(columns);
+    numbered
+        .map(|(expected, (number, column))| (number == expected).then_some(column))
+        .collect()
+}
+
+/// Splits numbered columns with the same heading into series. A number that appears again begins the next question.
+fn runs(columns: &[(u64, usize)]) -> Vec<Vec<usize>> {
+    let mut runs = vec![BTreeMap::new()];
+    for (number, column) in columns {
+        match runs.last_mut().filter(|run| !run.contains_key(number)) {
+            Some(run) => drop(run.insert(*number, *column)),
+            None => runs.push(BTreeMap::from([(*number, *column)])),
+        }
+    }
+    let runs = runs
+        .into_iter()
+        .map(|run| in_order(run.into_iter().collect()));
+    runs.collect::<Option<_>>().unwrap_or_default()
+}
+
+/// The words that can be the number of a choice, each with its position.
+fn numbers(words: &[HeadingWord]) -> impl Iterator<Item = (usize, u64)> {
+    let numbers = words
+        .iter()
+        .enumerate()
+        .filter_map(|(at, word)| Some((at, ordinal(&word.text)?)));
+    let is_question = |at: usize| {
+        let before = at.checked_sub(1).and_then(|at| words.get(at));
+        before.is_some_and(|word| QUESTION_WORDS.contains(&word.text.as_str()))
+    };
+    numbers
+        .filter(move |(at, _)| !is_question(*at))
+        .take(NUMBERS_MAX)
+}
+
+fn wording(words: &[HeadingWord], at: usize) -> ChoiceWording {
+    let is_place = |word: &HeadingWord| PLACE_WORDS.contains(&word.text.as_str());
+    let mut before = words[..at].iter().rev();
+    let before = before.find(|word| !["no", "nr", "number"].contains(&word.text.as_str()));
+    let is_ordinal = words[at].text.ends_with(char::is_alphabetic);
+    let is_next = words.get(at + 1).is_some_and(is_place);
+    if before.is_some_and(is_place) || (is_ordinal && is_next) {
+        ChoiceWording::Said
+    } else if is_next {
+        ChoiceWording::Likely
+    } else {
+        ChoiceWording::Unsaid
+    }
+}
+
+fn said_number(words: &[HeadingWord]) -> Option<u64> {
+    let mut said = numbers(words).filter(|(at, _)| wording(words, *at) == ChoiceWording::Said);
+    said.next().map(|(_, number)| number)
+}
+
+/// Whether a heading is like `Choice 4`.
+pub(super) fn names_choice(heading: &str) -> bool {
+    let words = split(heading);
+    numbers(&words).any(|(at, _)| wording(&words, at) != ChoiceWording::Unsaid)
+}
+
+/// Returns a heading with a placeholder for the number at `at`.
+fn pattern(words: &[HeadingWord], at: usize, has_ids: bool) -> String {
+    let words = words
+        .iter()
+        .enumerate()
+        .filter_map(|(place, word)| match place == at {
+            true => Some("\0"),
+            false => (has_ids || !word.is_id).then_some(word.text.as_str()),
+        });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// Whether a heading has one of these words.
+pub(super) fn has_word(heading: &str, wanted: &[&str]) -> bool {
+    split(heading)
+        .iter()
+        .any(|word| wanted.contains(&word.text.as_str()))
+}
+
 /// Splits a heading into words. `rank1` becomes two words.
-fn words(heading: &str) -> Vec<String> {
-    let lower = heading.to_lowercase();
-    let mut words: Vec<String> = Vec::new();
+fn split(heading: &str) -> Vec<HeadingWord> {
+    let searched = &heading[..heading.floor_char_boundary(HEADING_BYTES_MAX)];
+    // Compatibility forms would turn the ending of `1ª` into a letter.
+    let lower = key(&searched.replace(['º', 'ª'], ""));
+    let mut words: Vec<HeadingWord> = Vec::new();
     let mut before = None;
     for char in lower.chars() {
         let is_new_number = char.is_ascii_digit() && before.is_some_and(char::is_alphabetic);
@@ -87,8 +218,11 @@ fn words(heading: &str) -> Vec<String> {
                 .last_mut()
                 .filter(|_| !is_new_number && before.is_some_and(char::is_alphanumeric))
             {
-                Some(word) => word.push(char),
-                None => words.push(char.to_string()),
+                Some(word) => word.text.push(char),
+                None => words.push(HeadingWord {
+                    text: char.to_string(),
+                    is_id: before == Some('(') && char.is_ascii_digit(),
+                }),
             }
         }
         before = Some(char);
@@ -128,7 +262,11 @@ pub(super) fn rank(cell: &str) -> Option<u64> {
         return number.to_string().parse().ok();
     }
     // Asian keyboards write full-width digits.
-    let lower = cell.nfkc().collect::<String>().to_lowercase();
+    let lower = cell
+        .replace(['º', 'ª'], "")
+        .nfkc()
+        .collect::<String>()
+        .to_lowercase();
     let mut words = lower
         .split_whitespace()
         .filter(|word| !PLACE_WORDS.contains(word));

@@ -1,79 +1,324 @@
 //! Tables with a column for each candidate, and ranks in the cells.
+//!
+//! Any column with small numbers looks like a candidate, and a heading like `No` or `Weight` can be one. So the ballots
+//! decide: a candidate's ranks fit between those of the others, while other numbers collide with them.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use aegis_ledger::count::OptionNo;
+use aegis_ledger::count::{OPTIONS_MAX, OptionNo, Weight};
+use aegis_spreadsheets::SheetRow;
 
-use super::super::fault::{FileFault, UncountableFile};
-use super::super::{check_candidates, name};
-use super::heading::rank;
-use super::{Ballots, Column, Election, ElectionTable, NO_CANDIDATES};
+use super::column::{Column, ColumnRole};
+use super::heading::{has_word, names_choice, rank};
+use super::lists::RANKING_WORDS;
+use super::questions::{QuestionLayout, TableQuestion, unplaced};
+use super::survey::ElectionTable;
+use super::voters::{VoterColumns, looks_like_weights};
+use crate::Election;
+use crate::ballots::{Ballots, add, check_candidates};
+use crate::fault::{FileFault, UncountableFile, quoted};
+use crate::names::name;
 
 /// The highest number that always counts as a rank. With more candidates, their number is the limit.
 const RANKS_LEAST: usize = 10;
+/// The fewest ballots that show a pattern.
+const PATTERN_ROWS_LEAST: usize = 3;
+/// A column with ranks and at most so many different texts is a candidate's, with unknown words for "not ranked".
+const UNKNOWN_WORDS_MAX: usize = 2;
+const RATING_WORDS: [&str; 7] = [
+    "rate", "rating", "ratings", "score", "scores", "stars", "points",
+];
 
-pub(super) fn parse(table: &ElectionTable<'_>) -> Result<Election, UncountableFile> {
-    let columns = table.columns.iter().enumerate();
-    let columns = columns.filter(|(at, column)| table.counts != Some(*at) && is_candidate(column));
-    let (columns, found): (Vec<_>, Vec<_>) = columns.unzip();
-    if found.iter().all(|column| column.ranks == 0) {
-        return Err(FileFault::NoLayout.at(table.head));
+/// Splits a heading like `Rank them [Ann]` into the question and the name.
+pub(super) fn bracketed(heading: &str) -> Option<(&str, &str)> {
+    heading.strip_suffix(']')?.rsplit_once('[')
+}
+
+pub(super) fn asks_for_ratings(question: &str) -> bool {
+    has_word(question, &RATING_WORDS) && !has_word(question, &RANKING_WORDS)
+}
+
+/// Whether a column belongs to a candidate, as far as it shows by itself. It is empty if nobody has ranked the candidate.
+pub(super) fn is_candidate(column: &Column) -> bool {
+    let is_unranked = column.is_empty() && column.unranked.is_none();
+    let is_row_number =
+        column.is_serial() && usize::try_from(column.numbers).is_ok_and(|rows| rows > OPTIONS_MAX);
+    let is_other =
+        column.heading.is_empty() || column.is_id() || is_row_number || is_doubtful(column);
+    !is_other && (is_unranked || has_ranks(column))
+}
+
+fn has_ranks(column: &Column) -> bool {
+    let texts = column.examples.iter().filter(|cell| rank(cell).is_none());
+    (column.numbers > 0 && column.numbers >= column.texts)
+        || (has_small_numbers(column) && texts.count() <= UNKNOWN_WORDS_MAX)
+}
+
+fn has_small_numbers(column: &Column) -> bool {
+    column
+        .greatest
+        .as_ref()
+        .is_some_and(|(rank, _)| usize::try_from(*rank).is_ok_and(|rank| rank <= OPTIONS_MAX))
+}
+
+/// Whether a heading can name a candidate as well as something else.
+fn is_doubtful(column: &Column) -> bool {
+    column.is_called(&["no"]) || looks_like_weights(column)
+}
+
+fn unclear(column: &Column) -> FileFault {
+    FileFault::UnclearColumn {
+        column: quoted(&column.label()),
     }
-    check_candidates(found.len()).map_err(|fault| fault.at(table.head))?;
-    for column in &found {
-        let most = u64::try_from(found.len().max(RANKS_LEAST)).unwrap_or(u64::MAX);
-        let greatest = column.greatest.as_ref().filter(|(rank, _)| *rank > most);
-        if let Some(cell) = column.odd.as_ref().or(greatest.map(|(_, cell)| cell)) {
-            let (column, found) = (column.heading.clone(), cell.text.clone());
-            return Err(FileFault::Rank { column, found }.at(cell.line));
+}
+
+/// Adds the columns that only the other candidates show to be candidates.
+pub(super) fn complete(
+    table: &ElectionTable<'_>,
+    question: &mut TableQuestion,
+) -> Result<(), UncountableFile> {
+    let at_head = |fault: FileFault| fault.at(table.head);
+    let known: Vec<_> = question
+        .columns
+        .iter()
+        .map(|at| &table.columns[*at])
+        .collect();
+    if known.len() > OPTIONS_MAX {
+        return check_candidates(known.len()).map_err(at_head);
+    }
+    let has_words = known.iter().any(|column| column.unranked.is_some());
+    let has_yes = known.iter().any(|column| column.is_called(&["yes"]));
+    for column in table
+        .open()
+        .filter(|column| !known.iter().any(|known| known.at == column.at))
+    {
+        let is_candidate = if looks_like_weights(column) {
+            match RankFit::of(table, column, &known) {
+                RankFit {
+                    collides: true,
+                    fills: false,
+                } => false,
+                RankFit {
+                    collides: false,
+                    fills: true,
+                } => true,
+                _ => return Err(at_head(unclear(column))),
+            }
+        } else if column.is_called(&["no"]) {
+            let cells: BTreeSet<_> = table.sample.iter().map(|row| row.cell(column.at)).collect();
+            let is_row_number =
+                cells.len() == table.sample.len() && RankFit::of(table, column, &known).collides;
+            has_yes || (has_ranks(column) && !is_row_number)
+        } else {
+            has_words
+                && column.is_empty()
+                && column.unranked.is_some()
+                && !column.heading.is_empty()
+        };
+        if is_candidate {
+            question.columns.push(column.at);
         }
     }
-    let names = names(&found).map_err(|fault| fault.at(table.head))?;
-    let mut ballots = Ballots::default();
-    let mut rows = HashMap::<Vec<u64>, u64>::new();
-    table.ballots(&mut ballots, |count, row| {
-        let cells = columns.iter().map(|column| row.cell(*column));
-        *rows
-            .entry(cells.map(|cell| rank(cell).unwrap_or(0)).collect())
-            .or_default() += count;
+    question.columns.sort_unstable();
+    Ok(())
+}
+
+/// How the numbers of a column relate to the ranks in other columns.
+#[derive(Default)]
+struct RankFit {
+    /// On some ballot the number is no rank, another candidate's rank, or beyond the next free rank.
+    collides: bool,
+    /// On some ballot the number is a rank that the others leave out.
+    fills: bool,
+}
+
+impl RankFit {
+    fn of(table: &ElectionTable<'_>, column: &Column, others: &[&Column]) -> Self {
+        let mut fit = Self::default();
+        for row in &table.sample {
+            let cell = row.cell(column.at);
+            if !cell.contains(char::is_numeric) && rank(cell).is_none() {
+                continue;
+            }
+            let ranks = ranks_of(row, others);
+            let last = ranks.iter().copied().max().unwrap_or(0);
+            match rank(cell).filter(|rank| *rank > 0 && !ranks.contains(rank) && rank - 1 <= last) {
+                Some(rank) => fit.fills |= rank < last,
+                None => fit.collides = true,
+            }
+        }
+        fit
+    }
+}
+
+/// The ranks in a row, with 0 for none.
+fn ranks_of(row: &SheetRow, columns: &[&Column]) -> Vec<u64> {
+    columns
+        .iter()
+        .map(|column| rank(row.cell(column.at)).unwrap_or(0))
+        .collect()
+}
+
+pub(super) fn parse(
+    table: &ElectionTable<'_>,
+    question: &TableQuestion,
+    voters: &VoterColumns,
+) -> Result<Election, UncountableFile> {
+    let at_head = |fault: FileFault| fault.at(table.head);
+    let own: BTreeSet<_> = question.columns.iter().copied().collect();
+    let (columns, others): (Vec<_>, Vec<_>) = table
+        .columns
+        .iter()
+        .partition(|column| own.contains(&column.at) || column.role == ColumnRole::Candidate);
+    check_candidates(columns.len()).map_err(at_head)?;
+    if question.layout == QuestionLayout::Grid && asks_for_ratings(&question.name) {
+        return Err(at_head(FileFault::Ratings {
+            question: quoted(&question.name),
+        }));
+    }
+    check_cells(&columns)?;
+    let others = others.into_iter().filter(|column| {
+        column.role == ColumnRole::Open
+            && !question.others.contains(&column.at)
+            && !voters.contains(column.at)
+    });
+    check_others(others, question.layout).map_err(at_head)?;
+    if question.layout == QuestionLayout::Ranks {
+        check_one_question(table, &columns).map_err(at_head)?;
+    }
+    let names = names(&columns).map_err(at_head)?;
+    let mut rows = HashMap::<Vec<u8>, Weight>::new();
+    let blank = table.ballots(|row| {
+        let ranks = columns
+            .iter()
+            .map(|column| rank(row.cell(column.at)).and_then(|rank| u8::try_from(rank).ok()));
+        add(
+            rows.entry(ranks.map(Option::unwrap_or_default).collect())
+                .or_default(),
+            voters.of(row)?,
+        );
         Ok(())
     })?;
-    for (row, count) in rows {
-        let mut ranked = BTreeMap::<u64, Vec<OptionNo>>::new();
+    let mut ballots = Ballots::default();
+    ballots.remarks.blank = blank;
+    for (row, voters) in rows {
+        let mut ranked = BTreeMap::<u8, Vec<OptionNo>>::new();
         for (option, rank) in (0..).map(OptionNo).zip(row).filter(|(_, rank)| *rank > 0) {
             ranked.entry(rank).or_default().push(option);
         }
         let last = ranked.keys().next_back().copied().unwrap_or(0);
         let ranks = (1..=last).map(|rank| ranked.remove(&rank).unwrap_or_default());
-        ballots.cast(count, ranks.collect());
+        ballots.cast(voters, ranks.collect());
     }
-    table.remark_on_others(&mut ballots, &columns);
-    ballots
-        .into_election(None, names)
-        .map_err(|fault| fault.at(table.head))
+    if let Some(word) = columns.iter().find_map(|column| column.unranked.as_ref()) {
+        let remark = format!(
+            "Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks."
+        );
+        ballots.remarks.file.push(remark);
+    }
+    ballots.into_election(None, names).map_err(at_head)
 }
 
-/// Whether a column belongs to a candidate. It can be empty if nobody has ranked the candidate.
-fn is_candidate(column: &Column) -> bool {
-    let is_ranked = column.ranks > 0 && column.ranks >= column.texts;
-    let is_unranked = column.ranks == 0 && column.texts == 0;
-    !column.heading.is_empty() && !column.is_called(&NO_CANDIDATES) && (is_ranked || is_unranked)
+/// Refuses a cell that is not a rank.
+fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
+    let most = u64::try_from(columns.len().max(RANKS_LEAST)).unwrap_or(u64::MAX);
+    for column in columns {
+        let greatest = column.greatest.as_ref().filter(|(rank, _)| *rank > most);
+        if let Some(cell) = column.odd.as_ref().or(greatest.map(|(_, cell)| cell)) {
+            let (column, found) = (column.label(), cell.text.clone());
+            return Err(FileFault::Rank { column, found }.at(cell.line));
+        }
+    }
+    Ok(())
 }
 
-/// Returns the candidates' names. Surveys repeat their question before each name: `Rank them [Ann]`.
+/// Refuses a column that is not counted, but may have a part of the ballots.
+fn check_others<'c>(
+    others: impl Iterator<Item = &'c Column>,
+    layout: QuestionLayout,
+) -> Result<(), FileFault> {
+    for column in others {
+        let may_be_ranks = has_small_numbers(column) && has_ranks(column);
+        // Programs write the numbers of the rows into a first column without a heading.
+        let is_index = column.at == 0 && column.is_serial();
+        if may_be_ranks && column.heading.is_empty() && !is_index {
+            return Err(FileFault::NoHeading {
+                column: column.label(),
+            });
+        }
+        let is_rating =
+            bracketed(&column.heading).is_some_and(|(question, _)| asks_for_ratings(question));
+        if may_be_ranks
+            && layout == QuestionLayout::Grid
+            && is_candidate(column)
+            && !is_index
+            && !is_rating
+        {
+            return Err(unclear(column));
+        }
+        if column.texts > 0 && layout == QuestionLayout::Ranks && names_choice(&column.heading) {
+            return Err(unplaced(column));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses ballots that are proper rankings only without one column, or only up to one column.
+fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
+    let rows = table.sample.iter().map(|row| ranks_of(row, columns));
+    let rows: Vec<_> = rows
+        .filter(|ranks| ranks.iter().any(|rank| *rank > 0))
+        .collect();
+    // A table with nothing but ones has approvals.
+    if rows.len() < PATTERN_ROWS_LEAST || rows.iter().flatten().all(|rank| *rank <= 1) {
+        return Ok(());
+    }
+    let count = |holds: &dyn Fn(&[u64]) -> bool| rows.iter().filter(|ranks| holds(ranks)).count();
+    let nearly_all = |holds: &dyn Fn(&[u64]) -> bool| count(holds) * 10 >= rows.len() * 9;
+    if count(&|ranks| !is_proper(ranks.iter())) * 2 <= rows.len() {
+        return Ok(());
+    }
+    for (at, column) in columns
+        .iter()
+        .enumerate()
+        .filter(|(_, column)| column.role == ColumnRole::Open)
+    {
+        if columns.len() > 2
+            && nearly_all(&|ranks| is_proper(ranks[..at].iter().chain(&ranks[at + 1..])))
+        {
+            return Err(unclear(column));
+        }
+    }
+    let is_named = columns
+        .iter()
+        .any(|column| column.role == ColumnRole::Candidate);
+    for (at, column) in columns.iter().enumerate().skip(2).filter(|_| !is_named) {
+        if nearly_all(&|ranks| is_proper(ranks[..at].iter()) && ranks[at..].contains(&1)) {
+            return Err(FileFault::JoinedQuestions {
+                column: quoted(&column.label()),
+            });
+        }
+    }
+    Ok(())
+}
+
+/// Whether the ranks are 1, 2, 3 and so on, in any order, and there is at least one. None is greater than 64.
+fn is_proper<'r>(ranks: impl Iterator<Item = &'r u64>) -> bool {
+    let (count, seen) = ranks
+        .filter(|rank| **rank > 0)
+        .fold((0, 0_u128), |(count, seen), rank| {
+            (count + 1, seen | 1 << (rank - 1))
+        });
+    count > 0 && seen == (1 << count) - 1
+}
+
+/// Returns the candidates' names, without the question if all headings have the same.
 fn names(columns: &[&Column]) -> Result<Vec<String>, FileFault> {
     let headings = columns.iter().map(|column| column.heading.as_str());
-    let parts = headings
-        .clone()
-        .map(|heading| heading.strip_suffix(']')?.rsplit_once('['));
-    let parts: Option<Vec<_>> = parts.collect();
-    let inner = parts.filter(|parts| {
-        let mut questions = parts.iter().map(|(question, _)| question);
-        let first = questions.next();
-        questions.all(|question| Some(question) == first)
-    });
+    let parts: Option<Vec<_>> = headings.map(bracketed).collect();
+    let inner = parts.filter(|parts| parts.windows(2).all(|pair| pair[0].0 == pair[1].0));
     match inner {
         Some(parts) => parts.into_iter().map(|(_, inner)| name(inner)).collect(),
-        None => headings.map(name).collect(),
+        None => columns.iter().map(|column| name(&column.label())).collect(),
     }
 }

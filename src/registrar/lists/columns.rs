@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use aegis_spreadsheets::SheetRow;
 use serde::Serialize;
 
 use super::error::UnreadableList;
@@ -13,6 +14,11 @@ use super::text::{quoted, words};
 pub struct ListColumn {
     pub heading: String,
     pub meaning: Meaning,
+    /// The position in a row.
+    #[serde(skip)]
+    pub(super) at: usize,
+    #[serde(skip)]
+    pub(super) kind: Option<HeadingKind>,
     /// Whether the table of links repeats the column.
     #[serde(skip)]
     pub(super) is_kept: bool,
@@ -37,6 +43,27 @@ pub enum Meaning {
 pub(super) struct ColumnHeading {
     pub(super) text: String,
     pub(super) kind: Option<HeadingKind>,
+}
+
+impl ListColumn {
+    /// The heading in the table of links, whose first column is already called `name`.
+    pub(super) fn kept_heading(&self) -> &str {
+        match (self.heading.eq_ignore_ascii_case("name"), self.meaning) {
+            (false, _) => &self.heading,
+            (true, Meaning::FirstName) => "First name",
+            (true, Meaning::LastName) => "Last name",
+            (true, _) => "Other name",
+        }
+    }
+}
+
+impl Meaning {
+    pub(super) const fn is_name(self) -> bool {
+        matches!(
+            self,
+            Self::Name | Self::FirstName | Self::MiddleName | Self::LastName
+        )
+    }
 }
 
 impl fmt::Display for Meaning {
@@ -73,14 +100,27 @@ pub(super) fn of(headings: &[ColumnHeading], line: u64) -> Result<Vec<ListColumn
         }
         meanings[at] = meaning;
     }
-    let columns = headings.iter().zip(meanings);
-    let columns = columns.map(|(heading, meaning)| ListColumn {
+    let columns = headings.iter().zip(meanings).enumerate();
+    let columns = columns.map(|(at, (heading, meaning))| ListColumn {
         heading: heading.text.clone(),
         meaning,
+        at,
+        kind: heading.kind,
         is_kept: !matches!(meaning, Meaning::Name | Meaning::Id)
             && heading.kind != Some(HeadingKind::Link),
     });
     Ok(columns.collect())
+}
+
+/// Returns the cells with this meaning that are not empty.
+pub(super) fn cells<'r>(
+    row: &'r SheetRow,
+    columns: &[ListColumn],
+    meaning: Meaning,
+) -> impl Iterator<Item = &'r str> {
+    let columns = columns.iter().filter(move |it| it.meaning == meaning);
+    let cells = columns.map(|column| row.cell(column.at));
+    cells.filter(|cell| !cell.is_empty())
 }
 
 fn all(headings: &[ColumnHeading], kind: HeadingKind) -> impl Iterator<Item = usize> {

@@ -31,6 +31,10 @@ pub enum UnreadableList {
     )]
     NoNameColumn { line: u64 },
     #[error(
+        "the sheet \"{sheet}\" has no heading like \"Name\"; add one, or move the sheet with the members to the front"
+    )]
+    SheetWithoutHeadings { sheet: String },
+    #[error(
         "line {line}: two columns have a heading like \"{heading}\"; rename or remove one of them"
     )]
     RepeatedColumn { line: u64, heading: String },
@@ -48,20 +52,30 @@ pub struct RefusedRow {
 pub enum RowFault {
     #[error("the name is missing")]
     NoName,
-    #[error("\"{0}\" looks like a title, a total or a note; remove it if it is not a person")]
+    #[error(
+        "\"{0}\" looks like a title, a total or a note; remove the row, or add a mail address or an id if it is a member"
+    )]
     NotAPerson(String),
+    #[error(
+        "\"{0}\" looks like a title or a heading; remove the row, or give the list the heading \"Name\""
+    )]
+    MayBeHeading(String),
     #[error("\"{0}\" is not a single name; check that the row fits the headings")]
     NotAName(String),
     #[error("the name \"{0}\" has damaged letters; correct it, or save the list as .xlsx")]
     Garbled(String),
     #[error("the name is longer than {NAME_CHARS_MAX} characters")]
     LongName,
+    #[error("a cell is too long for a name, a mail address, an id or a weight")]
+    LongCell,
     #[error(
         "the row has more cells than there are headings; put quotation marks around a text that contains the \
          separator"
     )]
     ExtraCells,
-    #[error("the row is above the headings; move it below them")]
+    #[error("the mail address is in the wrong column; check that the row fits the headings")]
+    Misaligned,
+    #[error("the row is above the headings; move it below them, or remove it")]
     AboveHeadings,
     #[error(
         "\"{0}\" is not a valid id; use letters from A to Z, digits, dots and hyphens, or leave the cell empty"
@@ -82,8 +96,8 @@ pub enum RowFault {
     #[error("the id belongs to \"{0}\"; correct the id or the name")]
     IdOfAnother(String),
     #[error(
-        "this may be \"{name}\", who was invited before; if so, put {id} into a column \"id\", and otherwise list \
-         both people with their ids"
+        "this may be \"{name}\", who was invited before; if so, remove the row or put {id} into a column \"id\"; \
+         if not, list both people, with names that tell them apart"
     )]
     MayBeKnown { name: String, id: AgentId },
 }

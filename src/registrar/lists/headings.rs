@@ -32,7 +32,9 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
     (
         HeadingKind::FullName,
         "full name, display name, complete name, first and last name, first name and last name, name and surname, \
-         vollständiger Name, Vor- und Nachname, Vorname und Nachname, nom complet, nom et prénom, prénom et nom, \
+         first name last name, last name first name, surname first name, vollständiger Name, Vor- und Nachname, \
+         Vorname und Nachname, Name und Vorname, Vorname Nachname, Nachname Vorname, Name Vorname, Vorname Name, \
+         nom complet, nom et prénom, prénom et nom, \
          nom prénom, prénom nom, nombre completo, nombre y apellidos, nombre y apellido, apellidos y nombre, \
          nome completo, nome e cognome, cognome e nome, nominativo, volledige naam, imię i nazwisko, nazwisko i imię, \
          jméno a příjmení, ad soyad, adı soyadı, ФИО, ПІБ, ονοματεπώνυμο, họ và tên, họ tên, nama lengkap, \
@@ -69,7 +71,7 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
     (
         HeadingKind::Mail,
         "mail, email, emails, email address, mail address, email 1, email 1 value, primary email, member email, \
-         contact email, E-Mail-Adresse, Mailadresse, courriel, mél, adresse email, adresse mail, adresse courriel, \
+         contact email, E-Mail-Adresse, Mailadresse, courriel, adresse mél, adresse email, adresse mail, adresse courriel, \
          adresse électronique, correo, correo electrónico, dirección de correo electrónico, endereço de email, \
          indirizzo email, posta elettronica, e-mailadres, e-post, e-postadress, e-postadresse, sähköposti, \
          adres email, e-posta, почта, эл. почта, электронная почта, البريد الإلكتروني, דוא\"ל, אימייל, ईमेल, อีเมล, \
@@ -78,13 +80,13 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
     (HeadingKind::Id, "id, agent id"),
     (
         HeadingKind::Weight,
-        "weight, weights, voting weight, vote weight, voting power, Gewicht, Stimmgewicht, Stimmengewicht, poids, \
-         poids du vote, peso, peso del voto, stemgewicht, waga, вес, 权重, 重み",
+        "weight, weights, voting weight, voting weights, vote weight, voting power, Gewicht, Stimmgewicht, \
+         Stimmengewicht, poids, poids du vote, peso, peso del voto, stemgewicht, waga, вес, 权重, 重み",
     ),
     (
         HeadingKind::Shares,
-        "shares, share, votes, number of votes, Anteile, Stimmen, parts, voix, tantièmes, votos, voti, millesimi, \
-         aandelen, stemmen",
+        "shares, share, number of shares, votes, number of votes, weighting, Anteile, Stimmen, Gewichtung, parts, voix, \
+         tantièmes, votos, voti, millesimi, aandelen, stemmen",
     ),
     (HeadingKind::Link, "link"),
 ];
@@ -139,9 +141,12 @@ impl HeadingKind {
             keys.find_map(|key| KINDS.get(key).copied())
         };
         // A remark does not change a heading like "Name (required)", but "Weight (kg)" is no voting weight.
-        let without_remark = || known(heading.split_once('(')?.0);
-        let is_certain = |kind: &Self| kind.is_name() || *kind == Self::Mail;
-        known(heading).or_else(|| without_remark().filter(is_certain))
+        let without_remark = || match known(heading.split_once(['(', '（'])?.0)? {
+            Self::Id | Self::Link => None,
+            Self::Weight => Some(Self::Shares),
+            kind => Some(kind),
+        };
+        known(heading).or_else(without_remark)
     }
 
     pub(super) const fn is_name(self) -> bool {
@@ -154,20 +159,21 @@ impl HeadingKind {
 
 /// Whether a text has a word like "members".
 pub(super) fn is_title(text: &str) -> bool {
-    let is_about_people = |word: &String| KINDS.get(word) == Some(&HeadingKind::Person);
     // "Member 1" is a usual name in a trial, and "Person" is a surname.
     let is_plural = |word: &String| word.ends_with('s') || word.starts_with("mitglieder");
-    let words = words(text);
-    words
-        .iter()
-        .any(|word| is_about_people(word) && is_plural(word))
+    let mut plurals = words(text).into_iter().filter(is_plural);
+    plurals.any(|word| KINDS.get(&word) == Some(&HeadingKind::Person))
+}
+
+/// Whether a text has a word like "name", as unknown headings often do.
+pub(super) fn mentions_names(text: &str) -> bool {
+    let mut words = words(text).into_iter();
+    words.any(|word| KINDS.get(&word) == Some(&HeadingKind::Name))
 }
 
 pub(super) fn is_total(cell: &str) -> bool {
-    if cell.len() > HEADING_BYTES_MAX || cell.contains('@') {
-        return false;
-    }
-    let words = words(cell);
+    let mut words = words(cell);
+    words.retain(|word| !word.starts_with(char::is_numeric));
     let is_known = |word: &str| TOTALS.contains(&word);
     words.first().is_some_and(|word| is_known(word))
         || is_known(&words.concat())

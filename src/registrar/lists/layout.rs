@@ -2,10 +2,10 @@
 
 use aegis_spreadsheets::{DecodedFile, FileOrigin, Sheet, SheetRow};
 
-use super::columns::{self, ColumnHeading, ListColumn};
+use super::columns::{self, ColumnHeading, ListColumn, Meaning};
 use super::error::{COLUMNS_MAX, UnreadableList};
 use super::headings::HeadingKind;
-use super::text::{address, cleaned, words};
+use super::text::{address, cleaned, is_data, words};
 
 /// The headings must be among this many rows that are not blank.
 const HEAD_ROWS: usize = 30;
@@ -18,6 +18,8 @@ const HEADING_CHARS_MAX: usize = 200;
 pub(super) struct ListLayout<'t> {
     pub(super) sheet: Sheet<'t>,
     pub(super) columns: Vec<ListColumn>,
+    /// The columns that have a meaning.
+    pub(super) used: Vec<ListColumn>,
     /// The first rows that are not blank, including titles and headings.
     pub(super) head: Vec<SheetRow>,
     /// The positions of the headings in `head`. The range is empty if there are none.
@@ -43,24 +45,44 @@ impl<'t> ListLayout<'t> {
             (sheet, head) = (undivided, first_rows(undivided)?);
             found = best_headings(&head);
         }
-        let HeadingRows { rows, mut headings } = match found {
-            Some(found) => found,
-            None => by_content(&head)?,
+        let workbook = match file.origin() {
+            FileOrigin::Workbook(workbook) => Some(workbook),
+            FileOrigin::Text { .. } => None,
         };
-        let line = head[rows.start].line();
-        // A workbook does not store empty headings, and no separator in a text can shift its cells.
-        if let FileOrigin::Workbook { columns, .. } = *file.origin() {
-            if columns > COLUMNS_MAX {
-                return Err(UnreadableList::TooManyColumns { line });
+        let HeadingRows { rows, mut headings } = match (found, workbook) {
+            (Some(found), _) => found,
+            // The first of several sheets may hold only instructions.
+            (None, Some(workbook)) if !workbook.later_sheets.is_empty() => {
+                let sheet = workbook.name.clone();
+                return Err(UnreadableList::SheetWithoutHeadings { sheet });
             }
-            headings.resize(columns, ColumnHeading::default());
+            (None, _) => by_content(&head)?,
+        };
+        // A workbook does not store empty headings, and no separator in a text can shift its cells.
+        if let Some(workbook) = workbook {
+            headings.resize(workbook.columns.min(COLUMNS_MAX), ColumnHeading::default());
         }
+        let columns = columns::of(&headings, head[rows.start].line())?;
+        let used = columns.iter().filter(|it| it.meaning != Meaning::Other);
         Ok(Self {
             sheet,
-            columns: columns::of(&headings, line)?,
+            used: used.cloned().collect(),
+            columns,
             head,
             heading_rows: rows,
         })
+    }
+
+    pub(super) fn headings(&self) -> &[SheetRow] {
+        &self.head[self.heading_rows.clone()]
+    }
+}
+
+/// Empty cells at the end do not count, since Excel saves thousands of them for a row with a colour.
+pub(super) fn check_width(row: &SheetRow) -> Result<(), UnreadableList> {
+    match (COLUMNS_MAX..row.width()).all(|at| row.cell(at).is_empty()) {
+        true => Ok(()),
+        false => Err(UnreadableList::TooManyColumns { line: row.line() }),
     }
 }
 
@@ -72,10 +94,8 @@ fn first_rows(sheet: Sheet<'_>) -> Result<Vec<SheetRow>, UnreadableList> {
         if row.is_blank() {
             continue;
         }
-        if row.width() > COLUMNS_MAX {
-            return Err(UnreadableList::TooManyColumns { line: row.line() });
-        }
-        head.push(row.clone());
+        check_width(row)?;
+        head.push(row.shortened(COLUMNS_MAX));
     }
     match head.is_empty() {
         true => Err(UnreadableList::Empty),
@@ -83,14 +103,15 @@ fn first_rows(sheet: Sheet<'_>) -> Result<Vec<SheetRow>, UnreadableList> {
     }
 }
 
-/// Returns the rows with the most known headings. Of equally good ones it takes the first, and two rows before one.
+/// Returns the rows with a heading of names, and with the most known headings. Of equally good ones it takes the first, and
+/// two rows before one.
 fn best_headings(head: &[SheetRow]) -> Option<HeadingRows> {
     let rows: Vec<_> = head.iter().map(headings_in).collect();
     let mut candidates = Vec::new();
     for (at, upper) in rows.iter().enumerate() {
         let next = head.get(at + 1);
         if let Some(lower) = rows.get(at + 1)
-            && next.is_some_and(|next| !has_address(next))
+            && !head[at..=at + 1].iter().any(has_address)
             && let Some(headings) = merged(upper, lower)
         {
             let rows = at..at + 2;
@@ -108,7 +129,11 @@ fn best_headings(head: &[SheetRow]) -> Option<HeadingRows> {
     }
     candidates.retain(|candidate| score(&candidate.headings) > 0);
     let candidates = candidates.into_iter().rev();
-    candidates.max_by_key(|candidate| score(&candidate.headings))
+    candidates.max_by_key(|HeadingRows { headings, .. }| {
+        let mut kinds = headings.iter().filter_map(|heading| heading.kind);
+        let has_names = kinds.any(|kind| kind.is_name() && kind != HeadingKind::Person);
+        (has_names, score(headings))
+    })
 }
 
 fn headings_in(row: &SheetRow) -> Vec<ColumnHeading> {
@@ -142,11 +167,11 @@ fn score(headings: &[ColumnHeading]) -> usize {
     points.sum()
 }
 
-/// Combines two rows of headings, such as `Name,,Mail` above `First,Last,`. Returns `None` if the upper row is a title,
-/// or the lower one is a person.
+/// Combines two rows of headings, such as `Name,,Mail` above `First,Last,`. Returns `None` if one of them is a title or a
+/// person.
 fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<ColumnHeading>> {
-    let filled = upper.iter().filter(|heading| !heading.text.is_empty());
-    if filled.count() < 2 && score(upper) < 2 {
+    let is_number = |heading: &ColumnHeading| heading.text.parse::<u64>().is_ok();
+    if score(upper) < 2 || lower.iter().any(is_number) {
         return None;
     }
     let (none, mut adds_kind) = (ColumnHeading::default(), false);
@@ -161,7 +186,11 @@ fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<Column
             continue;
         }
         let joined = format!("{} {}", above.text, below.text);
-        let joined_kind = HeadingKind::of(&joined).filter(|_| !above.text.is_empty());
+        // "First" above "name" is one heading, but "Name" above "Vorname" is the title of several columns.
+        let can_join = !above.text.is_empty()
+            && !above.text.contains(['(', '（'])
+            && below.kind.is_none_or(|it| it == HeadingKind::Name);
+        let joined_kind = HeadingKind::of(&joined).filter(|_| can_join);
         let is_remark = below.text.starts_with(['(', '[']);
         let kind = joined_kind.or(below.kind);
         if kind.is_none() && !is_remark && above.kind.is_some_and(HeadingKind::is_name) {
@@ -182,20 +211,18 @@ fn has_address(row: &SheetRow) -> bool {
     row.cells().any(|cell| address(cell).is_some())
 }
 
-/// Whether a cell is an address, a number or the like, and so no part of a name.
-fn is_data(cell: &str) -> bool {
-    cell.contains(|char: char| char == '@' || char.is_ascii_digit())
-}
-
-/// Whether a list without headings has lines like `Lee, Ann`. Programs write no space after a separator.
+/// Whether a list without headings has a name on each line, although some have a comma like `Lee, Ann`: either most lines
+/// have none, or a space follows each, which programs do not write after a separator.
 fn has_commas_within_names(text: &str, sheet: Sheet<'_>, head: &[SheetRow]) -> bool {
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     let mut after_commas = lines
         .take(HEAD_ROWS)
         .flat_map(|line| line.split(',').skip(1));
-    sheet.separator() == Some(',')
-        && after_commas.all(|rest| rest.starts_with(' '))
-        && !head.iter().any(|row| row.cells().skip(1).any(is_data))
+    let later_cells = || head.iter().flat_map(|row| row.cells().skip(1));
+    let are_rare = 2 * head.iter().filter(|row| row.width() > 1).count() <= head.len()
+        && !later_cells().any(|cell| cell.contains('@'));
+    let are_spaced = after_commas.all(|rest| rest.starts_with(' ')) && !later_cells().any(is_data);
+    sheet.separator() == Some(',') && (are_rare || are_spaced)
 }
 
 /// Finds the names and the mail addresses of a list without headings. The names must come first.

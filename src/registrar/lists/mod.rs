@@ -7,6 +7,7 @@ mod columns;
 mod error;
 mod headings;
 mod layout;
+mod name;
 mod person;
 mod plan;
 mod read;

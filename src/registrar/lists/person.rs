@@ -4,12 +4,18 @@ use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, WEIGHT_MAX};
 use aegis_spreadsheets::SheetRow;
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization as _;
 
-use super::columns::{ListColumn, Meaning};
+use super::columns::{ListColumn, Meaning, cells};
 use super::error::{NAME_CHARS_MAX, RowFault};
-use super::headings::is_total;
+use super::headings::{HeadingKind, is_title, is_total};
+use super::layout::ListLayout;
+use super::name::{self, is_note, name_in};
 use super::text::{address, cleaned, named_address, quoted};
 
+/// The longest cell that is interpreted. A character takes at most four bytes, and spaces and separate accents may still
+/// be removed.
+const CELL_BYTES_MAX: usize = 16 * NAME_CHARS_MAX;
 /// Separates the cells of a person. No decoded text contains this character.
 const CELL_END: char = '\0';
 
@@ -39,28 +45,29 @@ pub struct RowFingerprint {
 impl ListedPerson {
     pub(super) fn read(
         row: &SheetRow,
-        columns: &[ListColumn],
+        layout: &ListLayout<'_>,
         is_encoding_guessed: bool,
     ) -> Result<Self, RowFault> {
-        let first = row.cells().find(|cell| !cell.is_empty());
-        if let Some(total) = first.filter(|cell| is_total(cell)) {
-            return Err(RowFault::NotAPerson(quoted(total)));
+        let (columns, used) = (&layout.columns, &layout.used);
+        if used.iter().any(|it| row.cell(it.at).len() > CELL_BYTES_MAX) {
+            return Err(RowFault::LongCell);
+        }
+        let cell = |meaning| cells(row, used, meaning).next();
+        let written = name_in(row, used);
+        let name = named_address(&written).map_or(&*written, |(name, _)| name);
+        let mail_cell = cell(Meaning::Mail).map(cleaned);
+        let mail = address(mail_cell.as_ref().unwrap_or(&written));
+        if let Some(remark) = mail.is_none().then(|| remark_in(row, used, name)).flatten() {
+            return Err(RowFault::NotAPerson(quoted(remark)));
         }
         if row.cells().skip(columns.len()).any(|cell| !cell.is_empty()) {
             return Err(RowFault::ExtraCells);
         }
-        let cell = |meaning| cells(row, columns, meaning).next();
-        let written = name_in(row, columns)?;
-        let name = named_address(&written).map_or(&*written, |(name, _)| name);
-        let mail = cell(Meaning::Mail).map(cleaned);
-        if name.contains('@') && mail.as_ref().is_some_and(|mail| !mail.contains('@')) {
-            return Err(RowFault::NotAName(quoted(name)));
+        if mail_cell.as_ref().is_some_and(|cell| !cell.contains('@')) {
+            check_is_aligned(row, layout, name)?;
         }
         let id = cell(Meaning::Id).map(id).transpose()?;
-        check_name(name, is_encoding_guessed)?;
-        if id.is_none() && is_note(name) {
-            return Err(RowFault::NotAPerson(quoted(name)));
-        }
+        name::check(name, is_encoding_guessed)?;
         let mut cells = String::new();
         for cell in row.cells().take(columns.len()) {
             cells.push_str(cell);
@@ -69,7 +76,7 @@ impl ListedPerson {
         Ok(Self {
             line: row.line(),
             name: name.to_owned(),
-            mail: address(mail.as_ref().unwrap_or(&written)).map(str::to_owned),
+            mail: mail.map(str::to_owned),
             weight: cell(Meaning::Weight).map(weight).transpose()?,
             id,
             cells,
@@ -91,115 +98,36 @@ impl ListedPerson {
     }
 }
 
-/// Returns the cells with this meaning that are not empty.
-pub(super) fn cells<'r>(
-    row: &'r SheetRow,
-    columns: &[ListColumn],
-    meaning: Meaning,
-) -> impl Iterator<Item = &'r str> {
-    let places = (0..columns.len()).filter(move |at| columns[*at].meaning == meaning);
-    places
-        .map(|at| row.cell(at))
-        .filter(|cell| !cell.is_empty())
+/// Returns the text by which a row without a mail address seems to be a total, a note or a heading.
+fn remark_in<'r>(row: &'r SheetRow, used: &[ListColumn], name: &'r str) -> Option<&'r str> {
+    let parts = || used.iter().filter(|column| column.meaning.is_name());
+    let mut before_name = row.cells().take(parts().next()?.at);
+    let label = before_name.find(|cell| !cell.is_empty());
+    let id = cells(row, used, Meaning::Id).find(|id| HeadingKind::of(id).is_none());
+    // The number beside a total can stand in the column of ids.
+    let is_sum = is_total(name) && !id.is_some_and(|id| id.contains(char::is_alphabetic));
+    let is_heading = |cell| HeadingKind::of(cell).is_some_and(HeadingKind::is_name);
+    let is_remark = || {
+        is_note(name)
+            || parts().all(|column| is_heading(row.cell(column.at)))
+            || (is_title(name) && row.filled() == 1)
+    };
+    let remark = (is_sum || (id.is_none() && is_remark())).then_some(name);
+    label.filter(|label| is_total(label)).or(remark)
 }
 
-fn name_in(row: &SheetRow, columns: &[ListColumn]) -> Result<String, RowFault> {
-    let part = |meaning| {
-        let text = cells(row, columns, meaning).collect::<Vec<_>>().join(" ");
-        // A character takes at most four bytes, and spaces and separate accents may still be removed.
-        match text.len() > 16 * NAME_CHARS_MAX {
-            true => Err(RowFault::LongName),
-            false => Ok(cleaned(&text)),
-        }
+/// Checks a row whose mail cell has other text. The address may be in the name's cell, or have moved to the next one
+/// because of a comma in the name.
+fn check_is_aligned(row: &SheetRow, layout: &ListLayout<'_>, name: &str) -> Result<(), RowFault> {
+    let mail = layout.used.iter().find(|it| it.meaning == Meaning::Mail);
+    let next = mail.and_then(|mail| layout.columns.get(mail.at + 1));
+    let has_moved = |next: &ListColumn| {
+        next.kind != Some(HeadingKind::Mail) && address(row.cell(next.at)).is_some()
     };
-    if columns.iter().any(|column| column.meaning == Meaning::Name) {
-        return part(Meaning::Name);
+    match name.contains('@') || next.is_some_and(has_moved) {
+        true => Err(RowFault::Misaligned),
+        false => Ok(()),
     }
-    let (first, last) = (part(Meaning::FirstName)?, part(Meaning::LastName)?);
-    let middle = part(Meaning::MiddleName)?;
-    // A column "Name" beside a part of the name can also hold the whole name.
-    let contains = |whole: &str, part: &str| {
-        whole != part && format!(" {} ", whole.replace(',', " ")).contains(&format!(" {part} "))
-    };
-    let name = if !first.is_empty() && contains(&last, &first) {
-        last
-    } else if !last.is_empty() && contains(&first, &last) {
-        first
-    } else if first.starts_with(is_east_asian) && last.starts_with(is_east_asian) {
-        format!("{last} {first}")
-    } else {
-        format!("{first} {middle} {last}")
-    };
-    Ok(cleaned(&name))
-}
-
-/// Whether a character is Chinese, Japanese or Korean. Names in these scripts begin with the family name.
-const fn is_east_asian(char: char) -> bool {
-    matches!(char, '\u{3040}'..='\u{9fff}' | '\u{ac00}'..='\u{d7af}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
-}
-
-fn check_name(name: &str, is_encoding_guessed: bool) -> Result<(), RowFault> {
-    let has_cells =
-        name.contains([';', '\t', '\n', '|']) || (name.contains('@') && name.contains([',', '<']));
-    if name.is_empty() {
-        Err(RowFault::NoName)
-    } else if name.chars().count() > NAME_CHARS_MAX {
-        Err(RowFault::LongName)
-    } else if has_cells {
-        Err(RowFault::NotAName(quoted(name)))
-    } else if is_garbled(name) || (is_encoding_guessed && is_misdecoded(name)) {
-        Err(RowFault::Garbled(quoted(name)))
-    } else {
-        Ok(())
-    }
-}
-
-/// Whether an earlier program has damaged a name. Excel saves `?` for letters that its encoding lacks, and `Ã¼` for `ü`
-/// after it has read UTF-8 as Windows-1252.
-fn is_garbled(name: &str) -> bool {
-    let is_lost = |char: char| char.is_control() || matches!(char, '?' | '\u{fffd}');
-    let mut pairs = name.chars().zip(name.chars().skip(1));
-    name.contains(is_lost)
-        || pairs.any(|pair| {
-            matches!(
-                pair,
-                ('Â'..='Å' | 'Ð' | 'Ñ', '\u{a1}'..='\u{bf}') | ('Ã', 'Ÿ' | '–' | 'œ' | '„' | '‰')
-            )
-        })
-}
-
-/// Whether a name shows that the wrong encoding was guessed: `MŸller` and `Ren‚e` come from files of the Macintosh and
-/// of DOS.
-fn is_misdecoded(name: &str) -> bool {
-    let is_symbol = |char: char| {
-        matches!(char, '\u{a1}'..='\u{2fff}') && !char.is_alphabetic() && !"’´·–".contains(char)
-    };
-    let chars: Vec<_> = name.chars().collect();
-    let is_odd_capital = |at: usize| {
-        let follows_letter = chars[at - 1].is_alphabetic();
-        let beside = [chars.get(at - 1), chars.get(at + 1)];
-        let is_among_small = beside.into_iter().flatten().any(char::is_ascii_lowercase);
-        !chars[at].is_ascii() && chars[at].is_uppercase() && follows_letter && is_among_small
-    };
-    name.contains(is_symbol) || (1..chars.len()).any(is_odd_capital)
-}
-
-/// Whether a text in the column of names is a remark, a date, a placeholder or a spreadsheet's error like `#N/A`.
-fn is_note(name: &str) -> bool {
-    let is_date = |word: &str| {
-        let parts = word.split(['-', '/', '.']);
-        let numbers = parts.filter(|part| part.parse::<u16>().is_ok());
-        numbers.count() == 3
-    };
-    let is_placeholder = ["n/a", "null", "tbd"].contains(&name.to_ascii_lowercase().as_str());
-    name.starts_with(['#', '(', '*'])
-        || name.ends_with(':')
-        || name.contains(": ")
-        || name.split(' ').any(is_date)
-        || is_placeholder
-        || name
-            .chars()
-            .all(|char| char.is_ascii_punctuation() || " –—".contains(char))
 }
 
 fn id(cell: &str) -> Result<AgentId, RowFault> {
@@ -207,14 +135,15 @@ fn id(cell: &str) -> Result<AgentId, RowFault> {
     id.map_err(|_| RowFault::Id(quoted(cell)))
 }
 
-/// Reads `3`, `3.0` or `3,00`. `1.000` is refused, since it means 1 in some countries and 1000 in others.
+/// Reads `3`, `3.0`, `3,00` or `1 000`. `1.000` is refused, since it means 1 in some countries and 1000 in others.
 fn weight(cell: &str) -> Result<u32, RowFault> {
-    let digits = cleaned(cell).replace(' ', "");
-    let whole = match digits.split_once(['.', ',']) {
+    let text: String = cleaned(cell).nfkc().collect();
+    let whole = match text.split_once(['.', ',']) {
         Some((whole, "0" | "00")) => whole,
-        _ => &digits,
+        _ => &text,
     };
-    let weight = whole.parse().ok();
-    let weight = weight.filter(|weight| (1..=WEIGHT_MAX).contains(weight));
+    let is_grouped = whole.split(' ').skip(1).all(|group| group.len() == 3);
+    let weight = whole.replace(' ', "").parse().ok();
+    let weight = weight.filter(|weight| is_grouped && (1..=WEIGHT_MAX).contains(weight));
     weight.ok_or_else(|| RowFault::Weight(quoted(cell)))
 }

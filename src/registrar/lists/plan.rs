@@ -16,7 +16,7 @@ use super::columns::{ListColumn, Meaning};
 use super::error::{RefusedRow, RowFault};
 use super::person::{ListedPerson, RowFingerprint};
 use super::read::{MemberList, Understood};
-use super::text::{cleaned, quoted, words};
+use super::text::{cleaned, loosely, quoted};
 
 /// Somebody who was invited or has joined. An id can have two of these: from the invitation and from the ledger, whose
 /// names differ after a renaming.
@@ -194,7 +194,7 @@ impl ListPlan {
             && self.rows.iter().any(|row| row.person.mail.is_some());
         let kept = columns.iter().filter(|column| column.is_kept);
         let headings = ["name", "id", "link"].into_iter();
-        let headings = headings.chain(kept.map(|column| column.heading.as_str()));
+        let headings = headings.chain(kept.map(ListColumn::kept_heading));
         let mut table = CsvWriter::new(headings.chain(adds_mail.then_some("mail")));
         for (PlannedRow { person, .. }, link) in self.rows.iter().zip(links) {
             let Some((id, link)) = link else { continue };
@@ -241,7 +241,11 @@ impl KnownId<'_> {
 impl<'m> RowMatcher<'m> {
     fn new(people: &'m [ListedPerson], all: &'m [KnownPerson], rules: &PlanRules) -> Self {
         let mut known = BTreeMap::new();
-        for person in all.iter().filter(|it| it.id.space() == rules.space) {
+        // Without a space, a list can name people of any space by their whole ids.
+        let listed = people.iter().filter(|_| rules.space.is_none());
+        let listed: HashSet<_> = listed.filter_map(|person| person.id.as_ref()).collect();
+        let belongs = |it: &&KnownPerson| it.id.space() == rules.space || listed.contains(&it.id);
+        for person in all.iter().filter(belongs) {
             let entry = known.entry(&person.id).or_insert(KnownId {
                 id: &person.id,
                 name: &person.name,
@@ -387,16 +391,9 @@ fn pair<'k, 'm>(
 
 /// Puts the space's id in front of an id, unless it is there. Returns `None` if the id cannot belong to the space.
 fn in_space(id: &AgentId, space: Option<&SpaceId>) -> Option<AgentId> {
-    match (id.space().as_ref(), space) {
-        (named, _) if named == space => Some(id.clone()),
+    match (id.space(), space) {
         (None, Some(space)) => format!("{space}.{id}").parse().ok(),
-        _ => None,
+        (Some(named), Some(space)) if named != *space => None,
+        _ => Some(id.clone()),
     }
-}
-
-/// Returns the same text for `Lee, Zoë` and `zoe lee`.
-fn loosely(name: &str) -> String {
-    let mut words = words(name);
-    words.sort_unstable();
-    words.join(" ")
 }

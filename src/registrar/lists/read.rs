@@ -5,12 +5,13 @@ use std::collections::HashMap;
 use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
 use serde::Serialize;
 
-use super::columns::{ListColumn, Meaning};
+use super::columns::{ListColumn, Meaning, cells};
 use super::error::{BYTES_MAX, ROWS_MAX, RefusedRow, RowFault, UnreadableList};
-use super::headings::{HeadingKind, is_title};
-use super::layout::{ListLayout, SHORT_TITLE_ROWS};
-use super::person::{ListedPerson, cells};
-use super::text::{address, lines, quoted};
+use super::headings::{HeadingKind, is_title, mentions_names};
+use super::layout::{ListLayout, SHORT_TITLE_ROWS, check_width};
+use super::name::is_note;
+use super::person::ListedPerson;
+use super::text::{address, is_data, lines, loosely, quoted};
 
 /// The people in a list, and the rows that were refused.
 #[derive(Clone, Debug)]
@@ -39,6 +40,8 @@ struct ListReader<'l> {
     is_encoding_guessed: bool,
     people: Vec<ListedPerson>,
     refused: Vec<RefusedRow>,
+    /// The number of rows below the headings that were not blank.
+    rows: usize,
     /// The line of the last row that was not blank.
     previous_line: u64,
     /// Whether a person so far had nothing but a name.
@@ -60,8 +63,9 @@ impl MemberList {
         let mut reader = ListReader::new(&layout, file.origin());
         let mut rows = layout.sheet.rows();
         while let Some(row) = rows.next_row()? {
+            check_width(row)?;
             reader.take(row);
-            if reader.people.len() + reader.refused.len() > ROWS_MAX {
+            if reader.rows > ROWS_MAX {
                 return Err(UnreadableList::TooManyRows);
             }
         }
@@ -99,6 +103,7 @@ impl<'l> ListReader<'l> {
             ),
             people: Vec::new(),
             refused: Vec::new(),
+            rows: 0,
             previous_line: 0,
             has_bare_names: false,
             is_column_filled: vec![false; layout.columns.len()],
@@ -113,6 +118,8 @@ impl<'l> ListReader<'l> {
             return;
         }
         let line = row.line();
+        let headings = self.layout.headings().last();
+        self.rows += usize::from(headings.is_none_or(|headings| line > headings.line()));
         match self.person(row) {
             Ok(Some(person)) => self.add(person, row),
             Ok(None) => {}
@@ -123,13 +130,12 @@ impl<'l> ListReader<'l> {
 
     /// Returns `None` for a title or for headings.
     fn person(&mut self, row: &SheetRow) -> Result<Option<ListedPerson>, RowFault> {
-        let columns = &self.layout.columns;
-        let headings = &self.layout.head[self.layout.heading_rows.clone()];
+        let headings = self.layout.headings();
         if headings.iter().any(|heading| heading.line() == row.line()) {
             return Ok(None);
         }
         let is_above = headings.first().is_some_and(|top| row.line() < top.line());
-        if is_above && cells(row, columns, Meaning::Mail).any(|cell| address(cell).is_some()) {
+        if is_above && self.fits_columns(row) {
             return Err(RowFault::AboveHeadings);
         }
         // Lists that were joined, or printed on several pages, repeat their headings.
@@ -144,18 +150,28 @@ impl<'l> ListReader<'l> {
             self.skipped.push(row.line());
             return Ok(None);
         }
-        let person = ListedPerson::read(row, columns, self.is_encoding_guessed)?;
-        let is_heading = !headings.is_empty()
-            && person.mail.is_none()
-            && row.cells().filter_map(HeadingKind::of).count() > 1
-            && cells(row, columns, Meaning::Name).all(|name| HeadingKind::of(name).is_some());
-        if is_heading || self.is_apart(row) || (headings.is_empty() && self.is_title(row)) {
+        let person = ListedPerson::read(row, self.layout, self.is_encoding_guessed)?;
+        if person.mail.is_none() && self.is_apart(row) {
             return Err(RowFault::NotAPerson(quoted(&person.name)));
+        }
+        if person.mail.is_none() && headings.is_empty() && self.may_be_heading(row) {
+            return Err(RowFault::MayBeHeading(quoted(&person.name)));
         }
         if headings.is_empty() && person.name.matches(',').count() > 1 {
             return Err(RowFault::NotAName(quoted(&person.name)));
         }
         Ok(Some(person))
+    }
+
+    /// Whether a row above the headings is more like a person than like a title. Sorting can move headings into a list.
+    fn fits_columns(&self, row: &SheetRow) -> bool {
+        let used = &self.layout.used;
+        let mut names = used.iter().filter(|column| column.meaning.is_name());
+        let has_details = names.any(|column| !row.cell(column.at).is_empty())
+            && row.filled() > 1
+            && row.cells().any(is_data)
+            && !row.cells().any(|cell| is_note(cell) || is_title(cell));
+        has_details || cells(row, used, Meaning::Mail).any(|cell| address(cell).is_some())
     }
 
     /// Whether a row is a single cell after an empty line, below people who all have more.
@@ -164,8 +180,8 @@ impl<'l> ListReader<'l> {
         follows_gap && !self.has_bare_names && !self.people.is_empty() && row.filled() == 1
     }
 
-    /// Whether a row at the top of a list without headings has a word like "members", or is set off by the only gap.
-    fn is_title(&self, row: &SheetRow) -> bool {
+    /// Whether a row at the top of a list without headings has a word like "name", or is set off by the only gap.
+    fn may_be_heading(&self, row: &SheetRow) -> bool {
         let head = &self.layout.head;
         let mut top = head.iter().take(SHORT_TITLE_ROWS);
         let Some(at) = top.position(|top| top.line() == row.line()) else {
@@ -176,12 +192,16 @@ impl<'l> ListReader<'l> {
             (Some(gap), None) => at < gap && gap <= SHORT_TITLE_ROWS && head.len() > 2 * gap,
             _ => false,
         };
-        row.filled() == 1 && (is_set_off || row.cells().any(is_title))
+        (is_set_off && row.filled() == 1) || row.cells().any(mentions_names)
     }
 
     fn add(&mut self, person: ListedPerson, row: &SheetRow) {
-        let columns = &self.layout.columns;
-        let has = |meaning| columns.iter().any(|column| column.meaning == meaning);
+        let has = |meaning| {
+            self.layout
+                .used
+                .iter()
+                .any(|column| column.meaning == meaning)
+        };
         if person.mail.is_none() && has(Meaning::Mail) {
             self.without_address.push(person.line);
         }
@@ -197,12 +217,17 @@ impl<'l> ListReader<'l> {
 
     fn finish(mut self, origin: &FileOrigin) -> MemberList {
         let namesakes = self.refuse_repeated();
-        let mut notes: Vec<_> = origin.remark().into_iter().collect();
+        let mut notes = origin.remarks();
         if self.layout.heading_rows.is_empty() {
             notes
                 .push("The list has no headings, so its first row is read as a person.".to_owned());
         }
+        let two_headings = match self.layout.headings() {
+            [upper, lower] => vec![upper.line(), lower.line()],
+            _ => Vec::new(),
+        };
         for (numbers, note) in [
+            (&two_headings, "Two rows were read as headings"),
             (&self.skipped, "Titles and repeated headings were skipped"),
             (
                 &self.without_address,
@@ -212,7 +237,10 @@ impl<'l> ListReader<'l> {
                 &self.without_weight,
                 "The weight is missing, and is taken as 1",
             ),
-            (&namesakes, "Different people have the same name"),
+            (
+                &namesakes,
+                "Rows with the same name are taken as different people",
+            ),
         ] {
             if !numbers.is_empty() {
                 notes.push(format!("{note}: {}.", lines(numbers)));
@@ -247,7 +275,7 @@ impl<'l> ListReader<'l> {
     fn refuse_repeated(&mut self) -> Vec<u64> {
         let (mut seen, mut by_name) = (HashMap::new(), HashMap::<_, Vec<u64>>::new());
         self.people.retain(|person| {
-            let (line, name) = (person.line, person.name.to_lowercase());
+            let (line, name) = (person.line, loosely(&person.name));
             let fingerprint = person.fingerprint();
             let details = fingerprint.mail.unwrap_or(fingerprint.row);
             let key = (name.clone(), details, person.id.clone());
@@ -273,8 +301,8 @@ impl<'l> ListReader<'l> {
         let first = self.people.first().into_iter();
         let others = columns.iter().zip(first.flat_map(ListedPerson::cells));
         let others = others.filter(|(column, _)| column.meaning == Meaning::Other);
-        let notes = others.filter_map(|(ListColumn { heading, .. }, cell)| {
-            if lacks(Meaning::Weight) && HeadingKind::of(heading) == Some(HeadingKind::Shares) {
+        let notes = others.filter_map(|(ListColumn { heading, kind, .. }, cell)| {
+            if lacks(Meaning::Weight) && *kind == Some(HeadingKind::Shares) {
                 return Some(format!(
                     "Everybody gets one vote. To weight votes by \"{heading}\", rename that column to \"Weight\"."
                 ));
@@ -292,8 +320,8 @@ impl<'l> ListReader<'l> {
 
 fn format_of(origin: &FileOrigin, separator: Option<char>) -> String {
     let encoding = match origin {
-        FileOrigin::Workbook { sheet, .. } => {
-            return format!("an Excel workbook, sheet \"{}\"", quoted(sheet));
+        FileOrigin::Workbook(sheet) => {
+            return format!("an Excel workbook, sheet \"{}\"", quoted(&sheet.name));
         }
         FileOrigin::Text { encoding, .. } => encoding,
     };

@@ -79,6 +79,16 @@ fn names_are_found_in_every_usual_layout() {
         "Name,Contact,\n,Email,Phone\nAnn Lee,ann@x.org,1\nBen Ray,,2\n",
         "First,Last\nname,name\nAnn,Lee\nBen,Ray\n",
         "Name,Email\nNom,Courriel\nAnn Lee,\nBen Ray,\n",
+        "Name,,Flat\nVorname,Nachname,\nAnn,Lee,1\nBen,Ray,2\n",
+        "Nr;Name, Vorname;Ort\n1;Ann Lee;A\n2;Ben Ray;B\n",
+        "Name (required),Role\nAnn Lee,\nBen Ray,Chair\n",
+        "Details,Values\nName,Flat\nAnn Lee,1\nBen Ray,2\n",
+        "Name,Contact,Newsletter\nAnn Lee,Email,Email\nBen Ray,Post,Email\n",
+        "氏名（必須）,部屋\nAnn Lee,1\nBen Ray,2\n",
+        &format!(
+            "Name,Flat{0}\nAnn Lee,1{0}\nBen Ray,2{0}\n",
+            ",".repeat(600)
+        ),
         "Name,Role\nAnn Lee,Member\nName,Role\nBen Ray,Member,\n",
     ] {
         assert_eq!(names(text), ["Ann Lee", "Ben Ray"], "{text:?}");
@@ -92,6 +102,16 @@ fn names_are_found_in_every_usual_layout() {
     ] {
         assert_eq!(names(text), ["Lee, Ann", "Ben"], "{text:?}");
     }
+    assert_eq!(names("Ann\nBen, flat 3\n"), ["Ann", "Ben, flat 3"]);
+    assert_eq!(names("Ann Lee\nRay,Ben\n"), ["Ann Lee", "Ray,Ben"]);
+    assert_eq!(
+        names("First name,Last name\nMartín,García Martín\nSum,Wong\n"),
+        ["Martín García Martín", "Sum Wong"]
+    );
+    assert_eq!(
+        names("name,id,mail\nTotal Ltd,,t@x.org\nTotal Care,care,\nFlat 3: Ann,3,\n"),
+        ["Total Ltd", "Total Care", "Flat 3: Ann"]
+    );
     assert_eq!(names("姓,名\n山田,花子\n"), ["山田 花子"]);
     assert_eq!(names("Name\n101\nZoe\u{308}\n"), ["101", "Zoë"]);
 }
@@ -136,8 +156,16 @@ fn a_doubtful_row_is_refused_with_its_line() {
         ("Ben,,,1.5", "the weight \"1.5\""),
         ("Ben,,,1.000", "the weight"),
         ("Ben,,,0", "the weight"),
+        ("Ben,,,1 2", "the weight"),
+        ("Ray, Ben,none,b@x.org,", "wrong column"),
+        ("0,,b@x.org,", "the name is missing"),
+        ("#REF!,,b@x.org,", "the name is missing"),
+        ("Former members,,,", "a title"),
+        ("Total,25,,", "a total"),
+        (&format!("Ben,,{},", "x".repeat(4_000)), "too long"),
         ("Ray, Ben,,b@x.org,1", "more cells"),
-        ("b@x.org,,Ben,", "not a single name"),
+        ("b@x.org,,Ben,", "wrong column"),
+        ("Ben;Cy,,,", "not a single name"),
         ("Total,,,4", "a total"),
         ("#N/A,,,", "a note"),
         ("Exported 2026-01-02,,,", "a note"),
@@ -157,6 +185,10 @@ fn a_doubtful_row_is_refused_with_its_line() {
         (&b"Our members\nAnn\nBen\n"[..], 1),
         (b"Sunrise House\n\nAnn\nBen\n", 1),
         (b"Name,Flat\nAnn,1\nBen,2\n\nKept by the board\n", 5),
+        (b"Tenant name\nAnn\nBen\n", 1),
+        (b"Cy,3\nName,Flat\nAnn,1\nBen,2\n", 1),
+        (b"Cy,c@x.org\nName,Email\nAnn,\nBen,\n", 1),
+        (b"Name,Email\nAnn Lee,a@x.org\nBen,\nLee Ann,a@x.org\n", 4),
         (b"Ann\nBen\nAnn\n", 3),
         (b"Ann\nBen\nM\x9fller\n", 3),
     ] {
@@ -194,10 +226,28 @@ fn the_plan_says_what_was_understood() {
 }
 
 #[test]
+fn a_workbook_is_read_unless_its_first_sheet_may_be_the_wrong_one() {
+    let members = plan(include_bytes!("../../../tests/data/members.xlsx"));
+    let people = members.rows.iter().map(|row| &row.person);
+    let people: Vec<_> = people.map(|it| (it.line, &*it.name, it.weight)).collect();
+    assert_eq!(
+        people,
+        [(4, "Jürgen Müller", Some(3)), (5, "王 美", Some(1))]
+    );
+    assert!(members.understood.notes[0].contains("hidden or filtered rows"));
+    let other = include_bytes!("../../../tests/data/ballots.xlsx");
+    let error = MemberList::read(other.into(), None).unwrap_err();
+    let sheet = "Ballots".to_owned();
+    assert_eq!(error, UnreadableList::SheetWithoutHeadings { sheet });
+}
+
+#[test]
 fn shares_are_not_weights_and_managers_give_none() {
-    let shares = plan("Name,Shares\nAnn,3\n");
-    assert_eq!(shares.rows[0].person.weight, None);
-    assert!(shares.understood.notes[0].starts_with("Everybody gets one vote."));
+    for heading in ["Shares", "Weight (kg)"] {
+        let shares = plan(format!("Name,{heading}\nAnn,3\n"));
+        assert_eq!(shares.rows[0].person.weight, None);
+        assert!(shares.understood.notes[0].starts_with("Everybody gets one vote."));
+    }
     let rules = PlanRules {
         allows_weights: false,
         ..RULES
@@ -214,6 +264,16 @@ fn the_table_of_links_keeps_the_other_columns() {
         plan.table(&[link("ann"), link("ben"), None]).plain(),
         "name,id,link,Flat,Email\n'=1+1,ann,https://x/#ann,3,a@x.org\nBen,ben,https://x/#ben,4,\n"
     );
+}
+
+#[test]
+fn the_table_of_links_is_a_list_too() {
+    let first = plan("Vorname;Name\nAnn;Lee\n");
+    let link = Some(("p2".parse().unwrap(), "https://x/#1".to_owned()));
+    let table = first.table(&[link]).for_excel();
+    assert!(table.starts_with("\u{feff}name,id,link,Vorname,Last name\n"));
+    let known = invite(&first, KnownState::Invited);
+    assert_eq!(steps(&plan_with(table, &known, &RULES)), "InviteAgain p2");
 }
 
 #[test]
@@ -280,6 +340,12 @@ fn ids_and_known_people_belong_to_the_space() {
         steps(&plan_with(text, &known, &rules)),
         format!("Invite {SPACE}.ann, Invite {SPACE}.ben, refused 4, refused 5")
     );
+    let text = format!("name,id\nBen,{SPACE}.ben\nBen,\n");
+    let known = invite(&plan(text.clone()), KnownState::Joined);
+    assert_eq!(
+        steps(&plan_with(text, &known[..1], &RULES)),
+        format!("Joined {SPACE}.ben, Invite -")
+    );
 }
 
 #[test]
@@ -297,9 +363,9 @@ fn people_are_recognised_by_name_if_their_ids_were_not_used() {
 
 #[test]
 fn the_longest_list_is_read_and_a_longer_one_refused() {
-    let mut text: String = (0..ROWS_MAX).map(|row| format!("P{row}\n")).collect();
-    let list = MemberList::read(text.clone().into(), None).unwrap();
-    assert_eq!(list.people.len(), ROWS_MAX);
+    // Repeated headings count as rows, and are the quickest to read.
+    let mut text = "Name\n".repeat(ROWS_MAX) + "Ann\n";
+    assert_eq!(names(&text), ["Ann"]);
     text.push_str("Last\n");
     let error = MemberList::read(text.into(), None).unwrap_err();
     assert_eq!(error, UnreadableList::TooManyRows);
@@ -324,6 +390,27 @@ proptest! {
             let ids: Vec<_> = again.rows.iter().map(|row| (row.step, row.id.clone())).collect();
             let expected: Vec<_> = known.into_iter().map(|it| (RowStep::InviteAgain, Some(it.id))).collect();
             prop_assert_eq!(ids, expected);
+        }
+    }
+
+    #[test]
+    fn every_row_below_the_headings_is_a_valid_person_or_refused(
+        rows in prop::collection::vec(prop::array::uniform4("[ \"'#*(<>@,;:.0-3a-cÃé¼山\u{301}\u{200b}\u{1b}\t-]{0,6}|\\PC{0,4}"), 1..8),
+    ) {
+        let mut text = "Name,Email,Weight,id\nAnn Lee,ann@x.org,1,ann\n".to_owned();
+        let mut filled = 1;
+        for row in &rows {
+            text += &row.each_ref().map(|cell| format!("\"{}\"", cell.replace('"', "\"\""))).join(",");
+            text += ",\n";
+            filled += usize::from(row.iter().any(|cell| !cell.trim().is_empty()));
+        }
+        let plan = plan(text);
+        prop_assert_eq!(plan.rows.len() + plan.refused.len(), filled);
+        for PlannedRow { person, .. } in &plan.rows {
+            prop_assert!(!person.name.trim().is_empty() && !person.name.contains(char::is_control));
+        }
+        for row in &plan.refused {
+            prop_assert!(!row.reason.to_string().contains(char::is_control));
         }
     }
 }

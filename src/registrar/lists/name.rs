@@ -1,0 +1,111 @@
+//! Puts a name together from its cells, and recognises texts that are not names.
+
+use aegis_spreadsheets::SheetRow;
+
+use super::columns::{ListColumn, Meaning, cells};
+use super::error::{NAME_CHARS_MAX, RowFault};
+use super::headings::HeadingKind;
+use super::text::{cleaned, quoted};
+
+/// Programs write these instead of a missing value. A formula that refers to an empty cell gives 0.
+const PLACEHOLDERS: [&str; 5] = ["n/a", "#n/a", "null", "tbd", "0"];
+
+pub(super) fn name_in(row: &SheetRow, used: &[ListColumn]) -> String {
+    let part = |meaning| cleaned(&cells(row, used, meaning).collect::<Vec<_>>().join(" "));
+    if used.iter().any(|column| column.meaning == Meaning::Name) {
+        return part(Meaning::Name);
+    }
+    let (first, last) = (part(Meaning::FirstName), part(Meaning::LastName));
+    // A column "Name" beside a part of the name can also hold the whole name.
+    let is_whole = |meaning, text: &str, other: &str| {
+        let mut columns = used.iter().filter(|column| column.meaning == meaning);
+        columns.any(|column| column.kind == Some(HeadingKind::Name))
+            && text != other
+            && format!(" {} ", text.replace(',', " ")).contains(&format!(" {other} "))
+    };
+    let name = if is_whole(Meaning::LastName, &last, &first) {
+        last
+    } else if is_whole(Meaning::FirstName, &first, &last) {
+        first
+    } else if first.starts_with(is_east_asian) && last.starts_with(is_east_asian) {
+        format!("{last} {first}")
+    } else {
+        format!("{first} {} {last}", part(Meaning::MiddleName))
+    };
+    cleaned(&name)
+}
+
+/// Whether a character is Chinese, Japanese or Korean. Names in these scripts begin with the family name.
+const fn is_east_asian(char: char) -> bool {
+    matches!(char, '\u{3040}'..='\u{9fff}' | '\u{ac00}'..='\u{d7af}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
+}
+
+pub(super) fn check(name: &str, is_encoding_guessed: bool) -> Result<(), RowFault> {
+    let has_cells = name.contains([';', '\t', '\n', '|'])
+        || (name.contains('@') && name.contains([',', '<']))
+        || (name.starts_with('"') && name.matches('"').count() == 1);
+    if name.chars().count() > NAME_CHARS_MAX {
+        Err(RowFault::LongName)
+    } else if has_cells || (is_date(name) && !name.contains(char::is_alphabetic)) {
+        Err(RowFault::NotAName(quoted(name)))
+    } else if is_garbled(name) || (is_encoding_guessed && is_misdecoded(name)) {
+        Err(RowFault::Garbled(quoted(name)))
+    } else if is_placeholder(name) {
+        Err(RowFault::NoName)
+    } else {
+        Ok(())
+    }
+}
+
+/// Whether a text stands for a missing name: nothing, a dash, or a spreadsheet's error like `#REF!`.
+fn is_placeholder(name: &str) -> bool {
+    let is_punctuation = |char: char| char.is_ascii_punctuation() || " –—".contains(char);
+    name.chars().all(is_punctuation)
+        || (name.starts_with('#') && name.ends_with('!'))
+        || PLACEHOLDERS.iter().any(|it| it.eq_ignore_ascii_case(name))
+}
+
+/// Whether an earlier program has damaged a name. Excel saves `?` for letters that its encoding lacks, and `Ã¼` for `ü`
+/// after it has read UTF-8 as Windows-1252.
+fn is_garbled(name: &str) -> bool {
+    let is_lost = |char: char| char.is_control() || matches!(char, '?' | '\u{fffd}');
+    let mut pairs = name.chars().zip(name.chars().skip(1));
+    name.contains(is_lost)
+        || pairs.any(|pair| {
+            matches!(
+                pair,
+                ('Â'..='Å' | 'Ð' | 'Ñ', '\u{a1}'..='\u{bf}') | ('Ã', 'Ÿ' | '–' | 'œ' | '„' | '‰')
+            )
+        })
+}
+
+/// Whether a name shows that the wrong encoding was guessed: `MŸller` and `Ren‚e` come from files of the Macintosh and
+/// of DOS.
+fn is_misdecoded(name: &str) -> bool {
+    let is_symbol = |char: char| {
+        matches!(char, '\u{a1}'..='\u{2ff}' | '\u{2000}'..='\u{2fff}')
+            && !char.is_alphabetic()
+            && !"’´·–".contains(char)
+    };
+    let chars: Vec<_> = name.chars().collect();
+    let is_odd_capital = |at: usize| {
+        let follows_letter = chars[at - 1].is_alphabetic();
+        let beside = [chars.get(at - 1), chars.get(at + 1)];
+        let is_among_small = beside.into_iter().flatten().any(char::is_ascii_lowercase);
+        !chars[at].is_ascii() && chars[at].is_uppercase() && follows_letter && is_among_small
+    };
+    name.contains(is_symbol) || (1..chars.len()).any(is_odd_capital)
+}
+
+/// Whether a text is a remark, like `# Members`, `Board:` or `Exported 2026-01-02`.
+pub(super) fn is_note(text: &str) -> bool {
+    text.starts_with(['#', '(', '*'])
+        || text.ends_with(':')
+        || text.contains(": ")
+        || text.split(' ').any(is_date)
+}
+
+fn is_date(word: &str) -> bool {
+    let parts = word.split(['-', '/', '.']);
+    parts.filter(|part| part.parse::<u16>().is_ok()).count() == 3
+}
