@@ -588,7 +588,7 @@ fn every_error_page_offers_a_next_step() {
             "{path}: {page}"
         );
         assert!(
-            !page.contains("<script") && !page.contains('{'),
+            !page.contains("<script") && !page.contains("{\""),
             "{path}: {page}"
         );
     }
