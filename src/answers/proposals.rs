@@ -14,7 +14,6 @@ use aegis_ledger::{
     Status, Terms,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
-use serde_json::Value;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
@@ -208,14 +207,13 @@ impl ProposalCore {
     pub fn option_names(&self) -> BTreeMap<&str, String> {
         #[derive(Deserialize)]
         struct Election {
-            alternatives: Vec<Value>,
+            alternatives: Vec<String>,
         }
         let election = serde_json::from_str::<Election>(self.content.get()).ok();
         let names = election.map(|election| election.alternatives);
         let names = names.filter(|names| names.len() == self.options().len());
-        let names = names.iter().flatten().filter_map(Value::as_str);
         let ids = self.options().iter().map(DocumentOption::id);
-        ids.zip(names.map(str::to_owned)).collect()
+        ids.zip(names.into_iter().flatten()).collect()
     }
 
     /// The currency of the budget and of the costs, if the author has named one.

@@ -1,7 +1,7 @@
 //! Reads the API's answers.
 
 use aegis_answers::{Page, Raw, Target};
-use aegis_ledger::{Act, OPERATIONS, ProposalNo};
+use aegis_ledger::{Act, FullResult, OPERATIONS, ProposalNo, Statement};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use serde::de::DeserializeOwned;
@@ -21,8 +21,11 @@ pub trait Api: Send + Sync {
 /// The result of a recount on the reader's own machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecountVerdict {
-    /// The ballots give the certified result. The value is the number of ballots.
-    Proven { ballots: u64 },
+    /// The ballots give the certified result.
+    Proven {
+        statement: Box<Statement>,
+        result: FullResult,
+    },
     /// The certificate, the ballots or the texts do not match. The value says which.
     Wrong(String),
     /// There is nothing to verify yet, or this machine cannot verify it. The value says why.

@@ -8,6 +8,7 @@
 mod act_form;
 mod api;
 mod chart;
+mod invisible;
 mod look;
 mod moment;
 mod numbers;

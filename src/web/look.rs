@@ -158,7 +158,10 @@ mod tests {
     #[test]
     fn every_colour_is_readable_on_the_backgrounds_of_the_style_sheet() {
         let values = |name: &str| {
-            let after = include_str!("style.css").split(name).skip(1);
+            let (screens, _) = include_str!("style.css")
+                .split_once("@media print")
+                .unwrap();
+            let after = screens.split(name).skip(1);
             let colours = after.map(|rest| match rest.split_once(';').unwrap().0 {
                 "#fff" => Colour([255; 3]),
                 text => text.parse().unwrap(),

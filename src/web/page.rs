@@ -10,6 +10,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_ledger::Level;
 use askama::Template;
 
+use crate::invisible::visible;
 use crate::look::PageLook;
 use crate::people::SignedInMember;
 use crate::replacement::Replacement;
@@ -187,27 +188,9 @@ impl HtmlPage {
     }
 }
 
-/// Replaces characters that could hide other text or change its order. `shown` in `scripts/shown.js` does the same.
-pub(crate) fn visible(html: &str) -> String {
-    let html = html.replace("\r\n", "\n");
-    let is_hidden = |char: char| {
-        (char.is_control() && !matches!(char, '\n' | '\t'))
-            || matches!(char, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-    };
-    html.replace(is_hidden, "\u{fffd}")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn characters_that_hide_text_become_visible() {
-        assert_eq!(
-            visible("rm \u{202e}sselmrah\r\n\tx\u{1b}"),
-            "rm \u{fffd}sselmrah\n\tx\u{fffd}"
-        );
-    }
 
     #[test]
     fn the_style_has_no_comments() {

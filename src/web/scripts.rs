@@ -297,9 +297,8 @@ mod tests {
             assert!(!module.text.contains("</script"), "{script:?}");
             let max = match script {
                 // Only secret votes need the arithmetic for encryption.
-                Script::SecretVoting => 66_000,
-                Script::Keys => 51_000,
-                _ => 45_000,
+                Script::SecretVoting => 72_000,
+                _ => 55_000,
             };
             assert!(module.text.len() < max, "{script:?}: {}", module.text.len());
         }

@@ -106,7 +106,7 @@ fn a_newcomer_votes_in_firefox() {
 }
 
 #[test]
-fn a_member_proposes_votes_of_every_kind_and_delegates() {
+fn a_member_proposes_votes_of_every_kind() {
     let trial = Trial::start();
     completes(
         &mut journey("methods.mjs", &[&trial.link]),
@@ -117,8 +117,6 @@ fn a_member_proposes_votes_of_every_kind_and_delegates() {
             "Rank options: 1 Cocoa, 2 Tea",
             "Share credits between options: Cocoa: 4, Tea: 9",
             "Share a budget between options: Cocoa",
-            "delegated: demo-1 votes for you on everything",
-            "ended: nobody votes for you",
             "erasure: ordered",
             "search: found",
         ],
@@ -203,6 +201,7 @@ journeys! {
     members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
     an_owner_gives_a_space_its_own_look: "look.mjs",
     members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
+    members_confirm_their_addresses_get_mail_and_unsubscribe: "mail.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

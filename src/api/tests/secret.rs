@@ -212,6 +212,10 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         assert!(vote.get("vote").is_none());
         assert!(vote["encrypted"].as_str().unwrap().len() > 700);
     }
+    for page in [format!("/{id}"), format!("/{id}/votes")] {
+        let (status, html) = crate::pages::page(&world, &page, "").await;
+        assert!(status == 200 && !html.contains("Who voted how"), "{html}");
+    }
     let bundle = world.read(&format!("{path}/bundle")).await;
     let decryption = &bundle["decryption"];
     assert_eq!(decryption["shares"]["key"], bundle["terms"]["joint_key"]);

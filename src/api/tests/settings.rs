@@ -132,9 +132,38 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
         let text = serde_json::to_string(&events).unwrap();
         shown.push(("events".to_owned(), without_digests(&text)));
     }
+    let cookie = crate::pages::cookie(&world, 4, "a4").await;
+    for path in PAGES {
+        for cookie in ["", &cookie] {
+            let (status, html) = crate::pages::page(&world, path, cookie).await;
+            // Only the time that is left follows the real clock.
+            let parts = html
+                .split('<')
+                .filter(|it| !it.contains(" left.") && !it.contains("data-version"));
+            shown.push((
+                format!("{path} {status}"),
+                without_digests(&parts.collect::<String>()),
+            ));
+        }
+    }
     assert!(shown.len() > 150, "{}", shown.len());
     shown
 }
+
+/// The pages that could show something of the first vote.
+const PAGES: [&str; 11] = [
+    "/",
+    "/prop_1",
+    "/prop_1/votes",
+    "/prop_1/not-voted",
+    "/prop_1/progress",
+    "/prop_1/count.csv",
+    "/decisions",
+    "/minutes?from=2020-01-01&to=2099-01-01",
+    "/members/a1",
+    "/search?q=against",
+    "/search/results.csv?q=against",
+];
 
 /// All answers of the node are the same, no matter how the agents voted.
 #[tokio::test]

@@ -182,7 +182,7 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
     match done {
         Ok(next) => Redirect::to(&next).into_response(),
         Err(failure) => {
-            let request = server.request("", "", None);
+            let request = server.request("", "", Some(&form));
             respond(aegis_web::refused(&server.nodes, request, &failure.to_string()).await)
         }
     }

@@ -119,7 +119,8 @@ fn recount(bundle: Bytes, trusted: &TrustedDocuments) -> RecountVerdict {
     });
     match counted {
         Ok(proven) => RecountVerdict::Proven {
-            ballots: proven.decision().statement.ballots_count,
+            statement: Box::new(proven.decision().statement.clone()),
+            result: proven.result().clone(),
         },
         Err(error @ VerifyError::UnknownEpoch { .. }) => {
             RecountVerdict::Impossible(error.to_string())

@@ -9,6 +9,8 @@ use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use serde::Deserialize;
 
+use super::live::{Live, PageStage, SELDOM};
+use super::signed::parse;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
@@ -19,8 +21,6 @@ use crate::scripts::Script;
 
 /// The most appeals that the home page looks at.
 const WAITING_MAX: usize = 30;
-/// The length to which a notice shortens the grounds of an appeal, in characters.
-const NOTICE_CHARS_MAX: usize = 400;
 
 /// An appeal, with the names of the people in it.
 pub(super) struct AppealView {
@@ -87,14 +87,6 @@ impl AppealView {
     }
 }
 
-/// Shortens a text for a notice.
-pub(super) fn shortened(text: &str) -> String {
-    match text.char_indices().nth(NOTICE_CHARS_MAX) {
-        Some((end, _)) => format!("{} …", &text[..end]),
-        None => text.to_owned(),
-    }
-}
-
 fn is_approved(proposal: &Proposal) -> bool {
     let outcome = proposal.state.outcome.as_ref();
     outcome.is_some_and(|it| *it == Outcome::Approved) && proposal.r#type != ProposalType::Approval
@@ -118,8 +110,7 @@ enum Reviewers {
 impl AppealRules {
     async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
         let terms = read(api, proposals::TERMS.of(proposal.proposal_id)).await?;
-        serde_json::from_str(&terms.policy)
-            .map_err(|error| ApiError::unreadable("the terms of a vote", &error))
+        parse(&terms.policy)
     }
 
     /// The ledger's check of permissions decides in the same way.
@@ -233,6 +224,7 @@ struct AppealPage {
     /// The form that was refused, URL-encoded.
     form: String,
     refusal: Option<String>,
+    live: Live,
 }
 
 impl AppealPage {
@@ -249,11 +241,12 @@ impl AppealPage {
 
 pub(super) async fn page(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     id: &str,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
+    shell.visit(api, proposal.core.space.as_ref()).await?;
     let appeal = AppealView::read(api, &proposal).await?;
     let rights = AppealRights::read(api, &shell, &proposal, appeal.as_ref()).await?;
     let mut reviewers = Vec::new();
@@ -265,7 +258,14 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
+    let appellants = appeal.as_ref().map_or(0, |it| it.appellants.len());
+    let is_open = rights.reviewers.is_some();
     let page = AppealPage {
+        live: Live {
+            pause: is_open.then_some(SELDOM),
+            feed: None,
+            stage: Some(PageStage::new(format!("{appellants} {is_open}"))),
+        },
         id: *proposal.proposal_id,
         title: proposal.core.title,
         form: request.form.unwrap_or_default().to_owned(),

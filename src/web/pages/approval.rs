@@ -6,7 +6,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_explain::approval::ApprovalEnding;
 use aegis_explain::sentence;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, Lapse};
+use aegis_ledger::{AgentId, Approval, Lapse};
 use askama::Template;
 use jiff::Timestamp;
 
@@ -15,7 +15,7 @@ use super::answer::last_vote;
 use super::live::{Live, OFTEN, PageStage};
 use super::outcome::StateMark;
 use super::proof::Proof;
-use super::proposal::{SignedTexts, signed_members};
+use super::signed::{SignedMembers, SignedTexts, parse};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::{Moment, time_left};
 use crate::page::{HtmlPage, Shell};
@@ -47,7 +47,7 @@ struct ApprovalPage {
     can_approve: bool,
     can_refuse: bool,
     /// The members of the document that approvers sign.
-    signed: Vec<(String, String)>,
+    signed: SignedMembers,
     /// The voting digest, which identifies the document and the terms.
     digest: String,
     proof: Option<Proof>,
@@ -72,7 +72,15 @@ pub(super) async fn page(
     proposal: Proposal,
 ) -> Result<HtmlPage, ApiError> {
     let id = *proposal.proposal_id;
-    let approval = read(api, approvals::READ.of(id)).await?;
+    // The page takes these texts from the proposal, since that is compared with the signed document.
+    let request: Approval = parse(proposal.content.get())?;
+    let approval = ApprovalDetails {
+        title: proposal.title.clone(),
+        description: proposal.description.clone(),
+        requester: request.requester,
+        action: request.action,
+        ..read(api, approvals::READ.of(id)).await?
+    };
     let takes_answers = proposal.takes_ballots() && approval.status == ApprovalStatus::Pending;
     let reader = shell.reader.as_deref();
     let is_among = |ids: &[AgentId]| ids.iter().any(|id| Some(id.as_str()) == reader);
@@ -81,14 +89,14 @@ pub(super) async fn page(
     let can_refuse = can_approve || (may_answer && is_among(&approval.approved_by));
     let (signed, digest) = match can_refuse {
         true => {
-            let voting = SignedTexts::read(api, id, false).await?;
-            (signed_members(&voting, &["title"])?, voting.digest())
+            let voting = SignedTexts::read(api, &proposal).await?;
+            (voting.members(&["title"])?, voting.digest())
         }
         false => Default::default(),
     };
     let vote = last_vote(api, reader, &proposal).await?;
     let proof = match proposal.state.outcome {
-        Some(_) => Some(Proof::read(api, &shell, &proposal, vote.as_ref()).await?),
+        Some(_) => Some(Proof::read(api, &shell, &proposal, None, vote.as_ref()).await?),
         None => None,
     };
     let script = match &proof {

@@ -3,7 +3,7 @@
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_ledger::{Method, Terms};
 
-use super::answer::option_name;
+use super::answer::OptionNames;
 use crate::numbers::Figures;
 
 /// The kind of answer that a voting method expects.
@@ -69,7 +69,7 @@ impl BallotView {
     /// Builds the form for a method. `credits` is the number of credits that the voter has. `is_own` says that the voter's
     /// own machine serves the page.
     pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, is_own: bool) -> Self {
-        let names = proposal.option_names();
+        let names = OptionNames::of(proposal);
         let method = Method::ALL
             .into_iter()
             .find(|method| method.as_str() == terms.method);
@@ -112,7 +112,7 @@ impl BallotView {
                 .iter()
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
-                    name: option_name(&names, option.id()).to_owned(),
+                    name: names.get(option.id()),
                     cost: match option {
                         DocumentOption::Costly { cost, .. } => Some(*cost),
                         DocumentOption::Named(_) => None,

@@ -14,7 +14,7 @@ use aegis_ledger::count::OptionNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::answer::option_name;
+use super::answer::OptionNames;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::chart::FlowChart;
 use crate::numbers::Figures;
@@ -50,8 +50,8 @@ impl VoteCount {
         let full = full.filter(|_| withheld(&results).is_none());
         let options = full.iter().flat_map(|full| &full.rules.options);
         let ids: Vec<String> = options.map(|option| option.id.clone()).collect();
-        let names = proposal.option_names();
-        let names = ids.iter().map(|id| option_name(&names, id).to_owned());
+        let names = OptionNames::of(proposal);
+        let names = ids.iter().map(|id| names.get(id));
         Ok(Some(Self {
             by_option: full.and_then(|full| OptionCount::read(&full.count).ok()),
             names: names.collect(),

@@ -20,11 +20,30 @@ struct DecisionsPage {
     shell: Shell,
     /// The address and name of each filter, and whether it is in use.
     filters: [(String, &'static str, bool); 2],
+    /// The address of the minutes.
+    minutes: String,
     proposals: Vec<ProposalRow>,
     /// The text in the search box.
     query: &'static str,
     next: Option<String>,
     live: Live,
+}
+
+/// The name of the space whose proposals a list shows: the one in the address, or else the reader's own. `None` stands for
+/// all that the reader may see.
+pub(super) async fn listed_space(
+    api: &dyn Api,
+    shell: &mut Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<Option<String>, ApiError> {
+    let Some(name) = request.parameter("space") else {
+        return Ok(shell.space().map(|space| space.name.to_string()));
+    };
+    if name != DEFAULT_SPACE {
+        let space = read(api, spaces::READ.of(&name)).await?;
+        shell.visit(api, Some(&space.id)).await?;
+    }
+    Ok(Some(name))
 }
 
 pub(super) async fn page(
@@ -33,11 +52,7 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     shell.place = MenuPlace::Decisions;
-    let space = request.parameter("space");
-    if let Some(name) = space.as_ref().filter(|name| *name != DEFAULT_SPACE) {
-        let space = read(api, spaces::READ.of(name)).await?;
-        shell.visit(api, Some(&space.id)).await?;
-    }
+    let space = listed_space(api, &mut shell, request).await?;
     let address = |only_open: bool, cursor: Option<&str>| {
         let show = only_open.then_some("open");
         link(
@@ -62,6 +77,7 @@ pub(super) async fn page(
             (address(false, None), "All", !only_open),
             (address(true, None), "Open", only_open),
         ],
+        minutes: link("/minutes", &[("space", space.as_deref())]),
         proposals: ProposalRow::read_all(api, found.proposals).await?,
         live: Live::every(SELDOM),
         query: "",

@@ -5,8 +5,9 @@ use aegis_ledger::{ProposalNo, Step};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::appeal::{AppealRights, AppealView, shortened};
+use super::appeal::{AppealRights, AppealView};
 use super::steps::{can_copy, can_take};
+use super::text::shortened;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
 use crate::page::Shell;

@@ -12,7 +12,7 @@ use super::answer::own_answer;
 use super::appeal::WaitingAppeals;
 use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
-use crate::api::{Api, ApiError, read, visible_items};
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::{Moment, time_left};
 use crate::numbers::Figures;
 use crate::page::{HtmlPage, Shell};
@@ -76,7 +76,7 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
 
 pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
     let now = Timestamp::now();
-    let mut has_more = false;
+    let has_more;
     let voter = shell.reader.as_ref().filter(|_| !shell.only_reads());
     let mut open: Vec<OpenVote> = match voter {
         Some(reader) => {
@@ -89,9 +89,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
             let list = proposals::LIST
                 .target()
                 .with("status", Status::Voting.as_str());
-            let proposals = visible_items(api, list.with("limit", 20))
-                .await?
-                .into_iter();
+            let list = list.with_some("space", shell.space().map(|space| &space.name));
+            let found = read_if_visible(api, list.with("limit", OPEN_SHOWN)).await?;
+            has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
+            let proposals = found.into_iter().flat_map(|found| found.proposals);
             proposals.map(OpenVote::without_reader).collect()
         }
     };

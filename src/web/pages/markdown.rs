@@ -15,15 +15,21 @@ use aegis_answers::proposals::Proposal;
 use askama::filters::{Html, HtmlSafe, escape};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Parser, Tag};
 
-use super::text::{address_of, with_links};
-use crate::page::visible;
+use super::text::{address_of, separates_words, with_links};
+use crate::invisible::visible;
 
 /// Elements that are nested more deeply appear as typed. The limit also bounds the recursion.
 const DEPTH_MAX: usize = 10;
+/// Lists and quotes that are nested more deeply appear as typed, since a phone has no room for them.
+const INDENTS_MAX: usize = 4;
+/// The margin of a list has no room for larger numbers.
+const ITEM_NUMBER_MAX: u32 = 99;
 /// The white space that Markdown ignores around blocks.
 const BLANK: [char; 3] = [' ', '\t', '\n'];
-/// The number of characters before a mark in which the beginning of an address is looked for.
-const ADDRESS_CHARS_MAX: usize = 500;
+/// The marks around code and emphasis.
+const MARKS: [char; 3] = ['*', '_', '`'];
+/// A mark inside a longer word appears as typed.
+const WORD_CHARS_MAX: usize = 500;
 
 /// A description. It is displayed as an element that the page's script compares with the signed text.
 #[derive(Clone, Debug)]
@@ -121,11 +127,7 @@ struct MarkdownWriter<'w> {
 
 impl MarkdownWriter<'_> {
     fn document(&mut self) -> fmt::Result {
-        let elements = match self.depth < DEPTH_MAX {
-            true => parse(self.source),
-            false => Vec::new(),
-        };
-        self.blocks(0..self.source.len(), &elements)
+        self.blocks(0..self.source.len(), &parse(self.source))
     }
 
     /// Writes the blocks in a range. Everything between them becomes a paragraph, so nothing is lost.
@@ -150,6 +152,7 @@ impl MarkdownWriter<'_> {
         let written = match &block.tag {
             None if is_rule(&self.source[range.clone()]) => Some(self.html.write_str("<hr>")),
             Some(Tag::Heading { level, .. }) => self.heading(&range, *level, &block.children),
+            Some(Tag::List(_) | Tag::BlockQuote(_)) if self.depth >= INDENTS_MAX => None,
             Some(Tag::List(first)) => self.list(&range, first.is_some(), &block.children),
             Some(Tag::BlockQuote(_)) => self.quote(&range),
             Some(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => self.code_block(&range),
@@ -252,7 +255,10 @@ impl MarkdownWriter<'_> {
             self.html.write_str("</blockquote>")?;
             self.nested(after)
         };
-        (!quoted.trim().is_empty()).then(write)
+        // In `> 50 %`, the mark means "more than".
+        let text = quoted.trim_start();
+        let is_figure = text.starts_with(char::is_numeric) && item_mark(text, true).is_none();
+        (!text.is_empty() && !is_figure).then(write)
     }
 
     fn nested(&mut self, source: &str) -> fmt::Result {
@@ -301,10 +307,14 @@ impl MarkdownWriter<'_> {
     fn content_of(&self, element: &MarkdownElement<'_>) -> Option<(&'static str, Range<usize>)> {
         let Range { start, end } = element.range;
         let (before, typed) = (&self.source[..start], &self.source[start..end]);
+        let is_strict = element.tag == Some(Tag::Emphasis);
+        if !begins_word(before, is_strict) || !ends_word(&self.source[..end], &self.source[end..]) {
+            return None;
+        }
         let (name, mark_len) = match &element.tag {
             None => ("code", (typed.len() - between_marks(typed, '`')?.len()) / 2),
-            Some(Tag::Emphasis) if begins_word(before, false) => ("em", 1),
-            Some(Tag::Strong) if begins_word(before, true) => ("strong", 2),
+            Some(Tag::Emphasis) => ("em", 1),
+            Some(Tag::Strong) => ("strong", 2),
             Some(Tag::Link {
                 link_type: LinkType::Inline,
                 dest_url,
@@ -363,7 +373,8 @@ fn item_mark(item: &str, is_numbered: bool) -> Option<(Option<u32>, usize)> {
     let digits = mark.strip_suffix(['.', ')'])?;
     let number: u32 = digits.parse().ok()?;
     // A browser would drop leading zeros.
-    (number.to_string() == digits).then_some((Some(number), mark.len()))
+    (number <= ITEM_NUMBER_MAX && number.to_string() == digits)
+        .then_some((Some(number), mark.len()))
 }
 
 /// Returns the text between two equally long rows of a character.
@@ -374,16 +385,37 @@ fn between_marks(typed: &str, mark: char) -> Option<&str> {
         .then_some(text)
 }
 
-/// Whether a mark after this text can begin emphasis. In `2*3*4`, in `Mieter*innen` and in an address, the marks belong
-/// to the word. Scripts without spaces can still have bold text inside a sentence.
-fn begins_word(before: &str, is_strong: bool) -> bool {
-    let word = before.chars().rev().take(ADDRESS_CHARS_MAX);
-    let mut word = word.take_while(|char| !char.is_whitespace()).peekable();
-    let can_precede = |char: &char| match char.is_ascii() {
-        true => "([\"'*_".contains(*char),
-        false => !char.is_numeric() && (is_strong || !char.is_alphabetic()),
+/// Whether a mark after this text can begin an element. In `2*3*4`, in `Mieter*innen` and in an address, the marks
+/// belong to the word. Unless the check is strict, scripts without spaces can have marks inside a sentence.
+fn begins_word(before: &str, is_strict: bool) -> bool {
+    let can_precede = |char: char| match char.is_ascii() {
+        true => "([\"'".contains(char),
+        false => !char.is_numeric() && !(is_strict && char.is_alphabetic()),
     };
-    word.peek().is_none_or(can_precede) && !word.any(|char| char == '/')
+    word(before.chars().rev()).is_some_and(|word| {
+        let mut unmarked = word.chars().filter(|char| !MARKS.contains(char));
+        unmarked.next().is_none_or(can_precede) && !word.contains('/')
+    })
+}
+
+/// Whether a mark between these texts can end an element. Without the mark, `*3*4` would be another number, and the
+/// rest of the word would look like a part of an address before it.
+fn ends_word(before: &str, after: &str) -> bool {
+    let (Some(before), Some(after)) = (word(before.chars().rev()), word(after.chars())) else {
+        return false;
+    };
+    let is_joined = |char: char| char.is_ascii_alphanumeric() || char.is_numeric();
+    match before.contains('/') {
+        true => !after.contains(|char: char| char.is_ascii_alphanumeric()),
+        false => !after.trim_start_matches(MARKS).starts_with(is_joined),
+    }
+}
+
+/// The characters up to the end of a word. `None` if there are too many.
+fn word(chars: impl Iterator<Item = char>) -> Option<String> {
+    let mut chars = chars.take_while(|char| !separates_words(*char)).fuse();
+    let word = chars.by_ref().take(WORD_CHARS_MAX).collect();
+    chars.next().is_none().then_some(word)
 }
 
 /// In a list, further lines of a paragraph are indented only to show that they belong to the item.

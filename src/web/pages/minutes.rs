@@ -9,6 +9,7 @@ use jiff::tz::{Offset, TimeZone};
 use jiff::{Timestamp, ToSpan as _};
 
 use super::count::{CountView, VoteCount};
+use super::decisions::listed_space;
 use super::markdown::Description;
 use super::outcome::Headline;
 use crate::api::{Api, ApiError, read};
@@ -29,6 +30,8 @@ const DAYS_DEFAULT: i64 = 30;
 #[template(path = "minutes.html")]
 struct MinutesPage {
     shell: Shell,
+    /// The name of the space. `None` if the page is about all that the reader may see.
+    space: Option<String>,
     period: Period,
     items: Vec<MinutesItem>,
     /// The address of the page with earlier decisions, if there may be any.
@@ -79,7 +82,7 @@ impl Period {
 /// Finds the proposals that had a closing in a period, the last one first. Returns the cursor at which to go on as well.
 async fn closed_in(
     api: &dyn Api,
-    shell: &Shell,
+    space: Option<&str>,
     period: &Period,
     mut cursor: Option<String>,
 ) -> Result<(Vec<ProposalNo>, Option<String>), ApiError> {
@@ -88,7 +91,7 @@ async fn closed_in(
         let list = results::DECISIONS
             .target()
             .with("limit", SHOWN - found.len());
-        let list = list.with_some("space", shell.space().map(|space| &space.name));
+        let list = list.with_some("space", space);
         let page = read(api, list.with_some("cursor", cursor).stale()).await?;
         for decision in page.decisions {
             let day = period.day_of(decision.closed_at.timestamp());
@@ -109,11 +112,13 @@ async fn closed_in(
 
 pub(super) async fn page(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let period = Period::parse(request, Timestamp::now());
-    let (ids, cursor) = closed_in(api, &shell, &period, request.parameter("cursor")).await?;
+    let space = listed_space(api, &mut shell, request).await?;
+    let cursor = request.parameter("cursor");
+    let (ids, cursor) = closed_in(api, space.as_deref(), &period, cursor).await?;
     let mut decided: Vec<Proposal> = Vec::new();
     for id in ids.into_iter().rev() {
         let proposal = read(api, proposals::READ.of(id).stale()).await?;
@@ -147,18 +152,17 @@ pub(super) async fn page(
         let (from, to) = (period.from.to_string(), period.to.to_string());
         let offset = period.offset.seconds().to_string();
         let fields = [
-            ("from", &from),
-            ("to", &to),
-            ("offset", &offset),
-            ("cursor", &cursor),
+            ("space", space.as_deref()),
+            ("from", Some(&from)),
+            ("to", Some(&to)),
+            ("offset", Some(&offset)),
+            ("cursor", Some(&cursor)),
         ];
-        link(
-            "/minutes",
-            &fields.map(|(name, value)| (name, Some(value.as_str()))),
-        )
+        link("/minutes", &fields)
     });
     let page = MinutesPage {
         shell,
+        space,
         period,
         items,
         earlier,

@@ -10,7 +10,7 @@ use aegis_ledger::{Method, Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::answer::option_name;
+use super::answer::OptionNames;
 use super::count::VoteCount;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
@@ -58,23 +58,30 @@ impl StateMark {
         match status.known() {
             Some(Status::Draft | Status::Review) => Self::waiting("Not open yet"),
             Some(Status::Voting) => Self::waiting("Open"),
-            Some(
-                Status::Approved
+            Some(Status::Appealed) => Self::doubtful("Approved, under appeal"),
+            _ if is_approved(status) => Self::good("Approved"),
+            Some(Status::Escalated) => Self::doubtful("With the arbiter"),
+            Some(Status::Halted) => Self::doubtful("Stopped for review"),
+            Some(Status::NoQuorum) => Self::bad("Too few voted"),
+            Some(Status::NoConsensus) => Self::bad("No decision"),
+            Some(Status::Expired) => Self::bad("Never opened"),
+            _ => Self::bad(status_text(status)),
+        }
+    }
+}
+
+pub(super) fn is_approved(status: &Extensible<Status>) -> bool {
+    matches!(
+        status.known(),
+        Some(
+            Status::Approved
+                | Status::Appealed
                 | Status::Implementation
                 | Status::Executed
                 | Status::Monitoring
-                | Status::Closed,
-            ) => Self::good("Approved"),
-            Some(Status::Appealed) => Self::doubtful("Approved, under appeal"),
-            Some(Status::Escalated) => Self::doubtful("With the arbiter"),
-            Some(Status::Halted) => Self::doubtful("Stopped for review"),
-            Some(Status::NoConsensus) => Self::bad("No decision"),
-            Some(Status::Expired) => Self::bad("Never opened"),
-            Some(Status::Rejected | Status::NoQuorum | Status::Cancelled) | None => {
-                Self::bad(status_text(status))
-            }
-        }
-    }
+                | Status::Closed
+        )
+    )
 }
 
 /// Writes a status like `no_quorum` for people.
@@ -131,8 +138,7 @@ fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, Str
         let words = format!("{} of {} funded", funded.len(), proposal.options().len());
         return Some((words, format!("Funded: {}.", listed(&funded))));
     }
-    let names = proposal.option_names();
-    let winner = option_name(&names, proposal.state.winner.as_ref()?.as_str());
+    let winner = OptionNames::of(proposal).get(proposal.state.winner.as_ref()?.as_str());
     let tied = count.map(VoteCount::tied).unwrap_or_default();
     Some(match tied.is_empty() {
         true => (format!("{winner} wins"), String::new()),
@@ -150,7 +156,7 @@ fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
 fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<String> {
     let outcome = outcome_of(proposal);
     let reason = match outcome {
-        Some(Outcome::NoQuorum) => "too few have voted",
+        Some(Outcome::NoQuorum) => "nothing is decided",
         Some(Outcome::Escalated) => "the vote did not decide, so an arbiter does",
         Some(Outcome::Halted) => "too many votes are in doubt, so an administrator reviews them",
         Some(Outcome::Expired) => "the time was over before voting opened",

@@ -1,13 +1,17 @@
 //! The section that says whether a result is proven.
 
 use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results::ProposalResults;
 use aegis_answers::votes::VoteEntry;
 use aegis_answers::{Raw, Target, results};
 use aegis_crypto::Digest;
-use aegis_ledger::{ProposalType, Status};
+use aegis_ledger::{Outcome, ProposalType, Statement, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
+use serde_json::Value;
 
+use super::outcome::is_approved;
+use super::signed::is_document_of;
 use crate::api::{Api, ApiError, RecountVerdict};
 use crate::page::Shell;
 use crate::scripts::Script;
@@ -20,6 +24,8 @@ pub(super) struct Proof {
     check: ProofCheck,
     /// The outcome as the certificate names it.
     outcome: String,
+    /// The id of the option that has won. Empty if there is none.
+    winner: String,
     /// The id of the reader's vote. Empty if there is none.
     own_vote: String,
     /// Names the part of the page that is compared with the certificate.
@@ -46,6 +52,7 @@ impl Proof {
         api: &dyn Api,
         shell: &Shell,
         proposal: &Proposal,
+        count: Option<&ProposalResults>,
         own_vote: Option<&VoteEntry>,
     ) -> Result<Self, ApiError> {
         let (id, state) = (*proposal.proposal_id, &proposal.state);
@@ -59,7 +66,13 @@ impl Proof {
         } else if state.hidden && proposal.status == Status::Cancelled {
             ProofCheck::Impossible("The answers stay hidden, so nobody can count them.")
         } else {
-            let verdict = api.recount(id).await;
+            let mut verdict = api.recount(id).await;
+            if let Some(RecountVerdict::Proven { statement, result }) = &verdict {
+                let page = (proposal, &*document, count);
+                if let Some(part) = difference(page, statement, result.as_canonical()) {
+                    verdict = Some(RecountVerdict::Wrong(format!("the {part} on this page")));
+                }
+            }
             verdict.map_or(ProofCheck::InBrowser, ProofCheck::Recounted)
         };
         let outcome = state.outcome.as_ref();
@@ -68,6 +81,7 @@ impl Proof {
             cluster: shell.cluster.clone(),
             check,
             outcome: outcome.map(ToString::to_string).unwrap_or_default(),
+            winner: (state.winner.iter().map(ToString::to_string)).collect(),
             own_vote: own_vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
             subject: match proposal.r#type == ProposalType::Approval {
                 true => "the request with this title",
@@ -87,6 +101,83 @@ impl Proof {
         match self.check {
             ProofCheck::InBrowser => Script::Verifying,
             ProofCheck::Recounted(_) | ProofCheck::Impossible(_) => Script::Reading,
+        }
+    }
+}
+
+/// Names a part of a page that differs from the decision that was counted again.
+fn difference(
+    (proposal, document, count): (&Proposal, &[u8], Option<&ProposalResults>),
+    statement: &Statement,
+    result: &str,
+) -> Option<&'static str> {
+    let has_text = statement.proposal == *proposal.proposal_id
+        && statement.proposal_digest == Digest::of(document)
+        && is_document_of(document, proposal);
+    let counted: Value = serde_json::from_str(result).expect("a result is JSON");
+    let state = &proposal.state;
+    let winner = state.winner.as_ref().map(|id| id.as_str());
+    // A decision can be cancelled later, and results of the first tally version name no winner.
+    let has_outcome = state.outcome == Some(statement.outcome.into())
+        && (is_approved(&proposal.status) == (statement.outcome == Outcome::Approved)
+            || proposal.status == Status::Cancelled)
+        && counted.get("winner").is_none_or(|it| it.as_str() == winner);
+    let has_count = count.is_none_or(|count| {
+        let heads = count.results.breakdown;
+        let sides = [
+            ("for", heads.r#for),
+            ("against", heads.against),
+            ("abstain", heads.abstain),
+        ];
+        let is_counted = |(side, heads): &(&str, u64)| {
+            counted["choices"][side]["heads"].as_str() == Some(&heads.to_string())
+        };
+        let options = count.full_result.as_ref();
+        sides.iter().all(is_counted) && options.is_none_or(|it| it.get() == result)
+    });
+    let parts = [
+        ("text", has_text),
+        ("outcome", has_outcome),
+        ("count", has_count),
+    ];
+    parts.into_iter().find(|part| !part.1).map(|part| part.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::pages::signed::tests::{document, proposal};
+
+    #[test]
+    fn a_recount_proves_only_the_page_of_its_own_decision() {
+        let (document, zero) = (document().to_string(), Digest::ZERO);
+        let statement = json!({
+            "audit_entry": "1", "audit_hash": zero, "ballots_count": "1", "ballots_root": zero, "closed_at": "1",
+            "cluster": zero, "evidence": zero, "final_after": "1", "incarnation": "0", "index": "1", "ordinal": "1",
+            "outcome": "approved", "proposal": "prop_1", "proposal_digest": Digest::of(&document), "result": zero,
+            "round": "1", "version": "1",
+        });
+        let statement: Statement = serde_json::from_str(&statement.to_string()).unwrap();
+        for (changes, expected) in [
+            (json!({"winner": "a"}), None),
+            (json!({"winner": "a", "status": "cancelled"}), None),
+            (json!({"proposal_id": "prop_2"}), Some("text")),
+            (json!({"title": "Food"}), Some("text")),
+            (json!({"winner": "b"}), Some("outcome")),
+            (
+                json!({"winner": "a", "status": "rejected"}),
+                Some("outcome"),
+            ),
+            (
+                json!({"winner": "a", "outcome": "rejected"}),
+                Some("outcome"),
+            ),
+        ] {
+            let page = (&proposal(&changes), document.as_bytes(), None);
+            let found = difference(page, &statement, r#"{"winner":"a"}"#);
+            assert_eq!(found, expected, "{changes}");
         }
     }
 }

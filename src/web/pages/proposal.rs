@@ -1,17 +1,13 @@
 //! A proposal on which people vote, or whose voting has not opened yet.
 
-use std::collections::BTreeMap;
-
-use aegis_answers::proposals::{self, Proposal, SecretVoting, Voting};
+use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
-use aegis_crypto::{Digest, canonicalize};
 use aegis_explain::results::series_text;
 use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence};
-use aegis_ledger::{ProposalNo, Status, Terms};
+use aegis_ledger::{Status, Terms};
 use askama::Template;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
-use serde_json::value::RawValue;
 
 use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView};
@@ -19,6 +15,7 @@ use super::follow_up::FollowUp;
 use super::live::{Live, OFTEN, PageStage, SELDOM};
 use super::markdown::Description;
 use super::progress::VotingProgress;
+use super::signed::{SignedMembers, SignedTexts, parse};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::numbers::Figures;
@@ -29,8 +26,6 @@ use crate::scripts::Script;
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";
 const CANNOT_VOTE: &str = "You can read this, but not vote on it";
-/// The maximum depth of nested JSON values in a document.
-const DEPTH_MAX: u8 = 16;
 
 #[derive(Template)]
 #[template(path = "proposal.html")]
@@ -58,7 +53,7 @@ struct ProposalPage {
     waiting: Live,
     rules: Vec<Figures>,
     /// All members of the document and the terms that are not shown in words, exactly as they are signed.
-    signed: Vec<(String, String)>,
+    signed: SignedMembers,
     /// The voting digest: it identifies the document and the terms.
     digest: String,
 }
@@ -76,38 +71,6 @@ struct NoBallot {
     detail: &'static str,
     /// The exact reason, in the words of the API.
     reason: Option<String>,
-}
-
-/// The document and the terms that voters sign.
-pub(super) struct SignedTexts {
-    document: String,
-    terms: Terms,
-}
-
-impl SignedTexts {
-    pub(super) async fn read(
-        api: &dyn Api,
-        id: ProposalNo,
-        is_secret: bool,
-    ) -> Result<Self, ApiError> {
-        if is_secret {
-            let SecretVoting {
-                document, terms, ..
-            } = read(api, proposals::SECRET_BALLOT.of(id)).await?;
-            return Ok(Self { document, terms });
-        }
-        let Voting {
-            document, terms, ..
-        } = read(api, proposals::VOTING.of(id)).await?;
-        Ok(Self { document, terms })
-    }
-
-    /// The voting digest, which every ballot on this text and these terms contains.
-    pub(super) fn digest(&self) -> String {
-        self.terms
-            .voting_digest(Digest::of(&self.document))
-            .to_string()
-    }
 }
 
 /// The settings of a policy that matter to voters.
@@ -167,14 +130,14 @@ pub(super) async fn page(
         });
     }
     if proposal.takes_ballots() {
-        let voting = SignedTexts::read(api, *proposal.proposal_id, state.secret).await?;
+        let voting = SignedTexts::read(api, &proposal).await?;
         let progress = VotingProgress::read(api, &proposal).await?;
         let shown_elsewhere: &[&str] = match page.description.is_empty() {
             true => &["title", "justification"],
             false => &["title", "description", "justification"],
         };
         page.digest = voting.digest();
-        page.signed = signed_members(&voting, shown_elsewhere)?;
+        page.signed = voting.members(shown_elsewhere)?;
         let rules = rules(&voting.terms, progress.turnout.quorum_required);
         page.rules = rules.into_iter().map(Figures::of).collect();
         page.progress = Some(progress);
@@ -259,7 +222,8 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
     let is_undated = proposal.status != Status::Voting && proposal.state.opens_at.is_none();
     let opens = is_undated.then(|| "Voting has not opened yet.".to_owned());
     let unopened = proposal.state.unopened.as_ref();
-    let unopened = unopened.map(|reason| format!("Voting could not open: {reason}."));
+    let unopened =
+        unopened.map(|reason| format!("Voting could not open: {reason}.").replace('`', ""));
     let series = proposal.state.series.as_ref();
     let series = series.map(|series| format!("This vote repeats: {}.", series_text(series)));
     let round = match proposal
@@ -286,34 +250,4 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         .into_iter()
         .flatten()
         .collect()
-}
-
-fn parse<'a, T: Deserialize<'a>>(json: &'a str) -> Result<T, ApiError> {
-    serde_json::from_str(json).map_err(|error| ApiError::unreadable("the terms of a vote", &error))
-}
-
-/// Lists what a voter signs, member by member, without the members of the document that the page shows elsewhere. The page's script compares it with what it is about to sign.
-pub(super) fn signed_members(
-    voting: &SignedTexts,
-    shown_elsewhere: &[&str],
-) -> Result<Vec<(String, String)>, ApiError> {
-    let terms = serde_json::to_string(&voting.terms).expect("terms have only text keys");
-    let mut members = Vec::new();
-    for (part, object) in [
-        ("document", voting.document.as_str()),
-        ("terms", terms.as_str()),
-    ] {
-        for (name, value) in parse::<BTreeMap<String, &RawValue>>(object)? {
-            if part == "document" && shown_elsewhere.contains(&name.as_str()) {
-                continue;
-            }
-            let text = match value.get().starts_with('"') {
-                true => parse::<String>(value.get())?,
-                false => canonicalize(value.get(), DEPTH_MAX)
-                    .map_err(|error| ApiError::unreadable("the terms of a vote", &error))?,
-            };
-            members.push((format!("{part}.{name}"), text));
-        }
-    }
-    Ok(members)
 }

@@ -33,6 +33,7 @@ struct ResultPage {
     /// `None` if voting never opened.
     count: Option<CountView>,
     description: Description,
+    justification: Option<String>,
     follow_up: FollowUp,
     own_vote: Option<OwnVote>,
     proof: Proof,
@@ -65,10 +66,9 @@ pub(super) async fn page(
         None => (None, Voters::default()),
     };
     let vote = last_vote(api, reader, &proposal).await?;
-    let proof = Proof::read(api, &shell, &proposal, vote.as_ref()).await?;
-    let has_delegated = count
-        .as_ref()
-        .is_some_and(|it| it.results.results.delegated > 0);
+    let results = count.as_ref().map(|count| &count.results);
+    let proof = Proof::read(api, &shell, &proposal, results, vote.as_ref()).await?;
+    let has_delegated = results.is_some_and(|it| it.results.delegated > 0);
     let own_vote = match (vote, reader) {
         (Some(vote), _) => Some(OwnVote::cast(vote, &proposal)),
         (None, Some(reader)) if has_delegated => OwnVote::delegated(api, reader, &proposal).await?,
@@ -86,6 +86,7 @@ pub(super) async fn page(
         headline: Headline::new(&proposal, count.as_ref()),
         count: count_view,
         description: Description::of(&proposal),
+        justification: proposal.justification.clone(),
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,
         voters,

@@ -50,11 +50,12 @@ pub(super) fn can_copy(shell: &Shell, proposal: &Proposal) -> bool {
 
 pub(super) async fn page(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     (id, step): (&str, Step),
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
+    shell.visit(api, proposal.core.space.as_ref()).await?;
     let series = proposal.state.series.as_ref();
     let page = StepPage {
         id: *proposal.proposal_id,

@@ -1,4 +1,19 @@
-//! Finds the links in texts of users.
+//! Finds the links in texts of users, and shortens texts.
+
+/// The length to which notices and lists shorten a text, in characters.
+const SHORT_CHARS_MAX: usize = 400;
+
+pub(super) fn shortened(text: &str) -> String {
+    match text.char_indices().nth(SHORT_CHARS_MAX) {
+        Some((end, _)) => format!("{} …", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// Chinese and Japanese have no spaces around their punctuation.
+pub(super) fn separates_words(char: char) -> bool {
+    char.is_whitespace() || "，。、：；！？（）「」".contains(char)
+}
 
 /// A part of a text. A part with an address is a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,8 +25,8 @@ pub(super) struct TextPart {
 /// Finds the links in a text: web addresses, and ids of proposals like `prop_17`. The parts together are the whole text.
 pub(super) fn with_links(text: &str) -> Vec<TextPart> {
     let mut parts: Vec<TextPart> = Vec::new();
-    for word in text.split_inclusive(char::is_whitespace) {
-        let bare = word.trim_end();
+    for word in text.split_inclusive(separates_words) {
+        let bare = word.trim_end_matches(separates_words);
         let start = bare.trim_start_matches(['(', '<', '"', '\'']);
         // Addresses cannot contain these characters.
         let start = start.split(['"', '<', '>']).next().unwrap_or_default();
@@ -40,10 +55,16 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
 
 /// Returns the address to which a word leads, if it is a web address or the id of a proposal.
 pub(super) fn address_of(word: &str) -> Option<String> {
-    match word.starts_with("https://") || word.starts_with("http://") {
-        true => Some(word.to_owned()),
-        false => super::is_proposal(word).then(|| format!("/{word}")),
-    }
+    let Some(rest) = word
+        .strip_prefix("https://")
+        .or(word.strip_prefix("http://"))
+    else {
+        return super::is_proposal(word).then(|| format!("/{word}"));
+    };
+    // A user name, an escape or a letter that looks like another one would disguise the host.
+    let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b".-:[]".contains(&byte);
+    (!host.is_empty() && host.bytes().all(is_plain)).then(|| word.to_owned())
 }
 
 /// Removes the punctuation after a word. A parenthesis stays if it closes one within the word.
@@ -71,5 +92,20 @@ mod tests {
             .filter_map(|part| part.address.as_deref())
             .collect();
         assert_eq!(links, ["/prop_9", "https://example.org/a?b=1&c", "/prop_7"]);
+    }
+
+    #[test]
+    fn an_address_with_a_disguised_host_is_no_link() {
+        for host in [
+            "bank.example@evil.example",
+            "evil.example\\.bank.example",
+            "evil.example%2f.bank.example",
+            "b\u{430}nk.example",
+            "evil.example\u{2215}.bank.example",
+            "/evil.example",
+        ] {
+            assert_eq!(address_of(&format!("https://{host}/a")), None, "{host}");
+        }
+        assert!(address_of("https://ja.example:8443/東京?a=b@c").is_some());
     }
 }

@@ -11,6 +11,8 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::answer::answer;
+use super::live::{Live, SELDOM};
+use super::text::shortened;
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::numbers::Figures;
 use crate::page::{HtmlPage, Shell};
@@ -22,8 +24,6 @@ use crate::scripts::Script;
 pub(super) const LISTED_MAX: u64 = 60;
 /// The number of people on a page of a whole list.
 const PEOPLE_PER_PAGE: u64 = 200;
-/// The page of a vote shows this many characters of a reason.
-const REASON_CHARS_MAX: usize = 400;
 
 /// The votes of the current round, and the electors who have not voted.
 #[derive(Default, Template)]
@@ -60,10 +60,9 @@ impl Voters {
         let next = voters.add_votes(api, proposal, LISTED_MAX, None).await?;
         voters.has_more_votes = next.is_some();
         for reason in voters.votes.iter_mut().flat_map(|vote| &mut vote.reason) {
-            if let Some((end, _)) = reason.char_indices().nth(REASON_CHARS_MAX) {
-                reason.replace_range(end.., " …");
-                voters.has_more_votes = true;
-            }
+            let short = shortened(reason);
+            voters.has_more_votes |= short != *reason;
+            *reason = short;
         }
         voters.links_to_absent = proposal.state.electorate_size > Some(LISTED_MAX);
         if !voters.links_to_absent {
@@ -78,6 +77,10 @@ impl Voters {
             is_open: proposal.takes_ballots(),
             ..Self::default()
         }
+    }
+
+    const fn is_empty(&self) -> bool {
+        self.votes.is_empty() && self.delegated.is_empty() && self.absent.is_empty()
     }
 
     /// Reads a page of the votes, unless they are hidden or secret. Returns the cursor of the next page.
@@ -161,7 +164,10 @@ struct VoterListPage {
     shell: Shell,
     title: String,
     voters: Voters,
+    /// Whether the page would list answers that are hidden or secret.
+    is_withheld: bool,
     next: Option<String>,
+    live: Live,
 }
 
 /// A page of the whole list of votes, or of those who have not voted.
@@ -175,7 +181,8 @@ pub(super) async fn page(
     shell.visit(api, proposal.core.space.as_ref()).await?;
     let mut voters = Voters::empty(&proposal);
     let cursor = request.parameter("cursor");
-    let next = match request.path.ends_with("/votes") {
+    let lists_votes = request.path.ends_with("/votes");
+    let next = match lists_votes {
         _ if proposal.state.electorate_size.is_none() => None,
         true => {
             voters
@@ -187,6 +194,11 @@ pub(super) async fn page(
     let address = format!("/{}", request.path);
     let page = VoterListPage {
         next: next.map(|cursor| link(&address, &[("cursor", Some(&cursor))])),
+        is_withheld: lists_votes && (proposal.state.hidden || proposal.state.secret),
+        live: Live {
+            pause: voters.is_open.then_some(SELDOM),
+            ..Live::default()
+        },
         title: proposal.core.title,
         voters,
         shell,

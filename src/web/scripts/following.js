@@ -1,6 +1,7 @@
 // Keeps a page up to date, as pages/live.rs describes.
 
 import { localise } from './locale.js';
+import { renewPass } from './pass.js';
 import { pause, requestPage, showState } from './reading.js';
 
 // While a node does not answer, the page asks again after this time.
@@ -42,6 +43,7 @@ async function follow(notice) {
   }
   let { pause: ms, version = '' } = notice.dataset;
   let stageState = '';
+  let wasDenied = false;
   while (ms) {
     await pause(Number(ms));
     if (document.hidden) {
@@ -51,9 +53,15 @@ async function follow(notice) {
     const next = status === 200 && page?.querySelector('[data-live]');
     const { reader } = next ? page.documentElement.dataset : { reader: undefined };
     if ([401, 403, 404].includes(status) || (reader !== undefined && reader !== document.documentElement.dataset.reader)) {
-      showState(notice, 'denied');
-      return;
+      if (wasDenied) {
+        showState(notice, 'denied');
+        return;
+      }
+      // The read pass may have expired.
+      wasDenied = await renewPass().then(() => true, () => false);
+      continue;
     }
+    wasDenied = false;
     if (!next) {
       showState(notice, stageState || 'offline');
       ms = String(ASK_AGAIN_MS);

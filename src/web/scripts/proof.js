@@ -19,7 +19,9 @@ async function verifyShown(proof) {
   const { statement, document: text } = decision;
   const { title = '', description = '' } = text ?? {};
   const different = differences(document, /** @type {any} */ ({ document: { title, description }, terms: {} }));
-  if (statement.outcome !== proof.dataset.outcome || different.length) {
+  // Results of the first tally version name no winner.
+  const { winner = proof.dataset.winner } = decision.result ?? {};
+  if (statement.outcome !== proof.dataset.outcome || winner !== proof.dataset.winner || different.length) {
     return 'wrong';
   }
   const vote = proof.dataset.vote;

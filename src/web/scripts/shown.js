@@ -5,9 +5,11 @@ import { showsMarkdown } from './markdown.js';
 
 /** @typedef {import('../../../clients/js/client.js').Proposal} Proposal */
 
-// Pages replace characters that could hide other text or change its order.
-// eslint-disable-next-line no-control-regex
-const HIDING = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]/g;
+// Pages replace control characters and invisible ones, except for those that shape a letter or an emoji. `invisible.rs`
+// has the same rules.
+const SHAPING = /(?<=[^\p{ASCII}\p{DI}])(?:\ufe0f\u200d|\ufe0e|\ufe0f|[\u180b-\u180f]|[\u200b-\u200d]|[\u{e0100}-\u{e010f}])|\ufe0f(?=\u20e3)/u;
+const HIDING = /[\p{Cc}\p{DI}\u2028\u2029\ufff9-\ufffb]/u;
+const KEPT_OR_HIDING = new RegExp(`([\t\n]|${SHAPING.source})|${HIDING.source}`, 'gu');
 
 /**
  * Returns a signed value as pages show it.
@@ -15,7 +17,20 @@ const HIDING = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u20
  */
 export function shownText(value) {
   const text = typeof value === 'string' ? value : canonical(value);
-  return text.replaceAll('\r\n', '\n').replace(HIDING, '\ufffd');
+  return text.replaceAll('\r\n', '\n').replace(KEPT_OR_HIDING, (_, kept) => kept ?? '\ufffd');
+}
+
+/**
+ * JSON can write one number in several ways, like `100` and `100.0`.
+ * @param {string} shown
+ * @param {any} value
+ */
+function isSameValue(shown, value) {
+  try {
+    return shown === shownText(value) || (typeof value !== 'string' && shownText([JSON.parse(shown)]) === shownText([value]));
+  } catch {
+    return false;
+  }
 }
 
 /**
@@ -50,14 +65,16 @@ export function differences(page, { document, terms }) {
     Object.entries(/** @type {Record<string, any>} */ (object)).map(([name, value]) => [`${part}.${name}`, value])
   ));
   const ids = (document.options ?? []).map((/** @type {any} */ option) => option.id ?? option);
-  const names = document.content?.alternatives?.length === ids.length ? document.content.alternatives : ids;
-  const options = ids.map((/** @type {string} */ id, /** @type {number} */ index) => [`option.${id}`, names[index]]);
-  const isShown = (/** @type {any[]} */ [name, value]) => {
+  const given = document.content?.alternatives;
+  const names = Array.isArray(given) && given.length === ids.length && given.every((name) => typeof name === 'string') ? given : ids;
+  // The id follows a name that could be taken for another option.
+  const options = ids.map((/** @type {string} */ id, /** @type {number} */ index) => [`option.${id}`, names[index], `${names[index]} (${id})`]);
+  const isShown = (/** @type {any[]} */ [name, ...values]) => {
     if (name === 'document.description') {
       return showsDescription(page, document);
     }
     const elements = signedElements(page, name);
-    return elements.length > 0 && elements.every((element) => element.textContent === shownText(value));
+    return elements.length > 0 && elements.every((element) => values.some((value) => isSameValue(element.textContent ?? '', value)));
   };
   return [...members, ...options].filter((member) => !isShown(member)).map(([name]) => name);
 }

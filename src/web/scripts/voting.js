@@ -148,13 +148,14 @@ const recordedVote = () => document.getElementById('recorded')?.dataset.vote ?? 
  */
 function showIfUnsent(form) {
   const warning = /** @type {HTMLElement | null} */ (form.querySelector('[data-unsent]'));
-  if (warning && history.state?.replaces === recordedVote()) {
+  const { replaces, reason } = history.state ?? {};
+  const field = form.querySelector('textarea');
+  if (field && reason && [undefined, recordedVote()].includes(replaces)) {
+    field.value = reason;
+    field.closest('details')?.setAttribute('open', '');
+  }
+  if (warning && replaces === recordedVote()) {
     warning.hidden = false;
-    const reason = form.querySelector('textarea');
-    if (reason && history.state.reason) {
-      reason.value = history.state.reason;
-      reason.closest('details')?.setAttribute('open', '');
-    }
     form.closest('details')?.setAttribute('open', '');
     warning.focus();
   }
@@ -216,7 +217,7 @@ function enableVoting(form) {
       history.replaceState(null, '', '#recorded');
       location.reload();
     } else {
-      history.replaceState(null, '');
+      history.replaceState({ reason: history.state.reason }, '');
       challenge?.prepare(answerOf(form));
     }
   });

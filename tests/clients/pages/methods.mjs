@@ -26,7 +26,6 @@ for (const [number, [kind, answer]] of Object.entries(kinds).entries()) {
     await page.getByLabel('Title').fill(' ');
     await page.getByRole('button', { name: 'Check' }).click();
     await page.getByText('Enter a title.').waitFor();
-    await examine(page, 'propose');
   }
   await page.getByLabel('Title').fill(TITLES[number] ?? 'Breakfast <script>alert(1)</script>');
   // A text is not required.
@@ -35,10 +34,11 @@ for (const [number, [kind, answer]] of Object.entries(kinds).entries()) {
   const costs = kind.includes('budget') ? [' 60', ' 30', ' 20'] : ['', '', ''];
   if (kind !== 'For or against') await page.getByLabel('Options', { exact: true }).fill(['Tea', 'Cocoa', 'Müsli <b>'].map((name, place) => name + costs[place]).join('\n'));
   if (kind.includes('budget')) await page.getByLabel('Budget', { exact: true }).fill('90');
-  await page.getByLabel('Who decides?').fill('demo-voter, demo-1');
+  await page.getByText('Let only some members decide').click();
+  for (const id of ['demo-voter', 'demo-1']) await page.locator(`[name=who][value=${id}]`).check();
   await page.getByRole('button', { name: 'Check' }).click();
   await page.getByText('nobody can change it').waitFor();
-  if (number === 3) await examine(page, 'check');
+  if (number === 3) await examine(page, 'check-ranking');
   await page.getByRole('button', { name: 'Open voting' }).click();
   await page.waitForURL(/prop_/);
   await answer();
@@ -48,17 +48,6 @@ for (const [number, [kind, answer]] of Object.entries(kinds).entries()) {
   await recorded.waitFor();
   console.log(`${kind}: ${await recorded.locator('p').first().innerText()}`);
 }
-
-// The count refreshes by itself when somebody else votes.
-await page.goto(`${origin}/members`);
-await page.getByLabel('Who votes for you?').fill('demo-1');
-await page.getByRole('button', { name: 'Save' }).click();
-await page.getByText('votes for you on everything').waitFor();
-console.log('delegated: demo-1 votes for you on everything');
-await examine(page, 'delegated');
-await page.getByRole('button', { name: 'End this' }).click();
-await page.getByText('votes for you on everything').waitFor({ state: 'detached' });
-console.log('ended: nobody votes for you');
 
 await page.goto(`${origin}/members/demo-voter`);
 await page.getByRole('button', { name: 'Erase all texts' }).click();

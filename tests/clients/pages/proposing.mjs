@@ -20,7 +20,7 @@ const signed = async (name) => {
   await press(name);
   await page.waitForURL(/prop_\d+$/);
   const id = new URL(page.url()).pathname.slice(1);
-  return { id, ...JSON.parse(await aegis('proposals', 'show', id, '--json')) };
+  return { id, ...JSON.parse(await aegis('proposals', 'show', id, '--output', 'json')) };
 };
 
 // Summer time begins on the last Sunday of March, and ends on the last Sunday of October.
@@ -121,7 +121,7 @@ await page.getByText(`This is a copy of ${yard.id}`).waitFor();
 await check();
 await checked();
 assert.equal(await page.locator('#settings').innerText(), settings);
-assert.equal(JSON.parse(await aegis('proposals', 'show', yard.id, '--json')).status, 'cancelled');
+assert.equal(JSON.parse(await aegis('proposals', 'show', yard.id, '--output', 'json')).status, 'cancelled');
 
 // The rules refuse a second round. The author corrects that, and publishes a draft.
 await press('Change it');

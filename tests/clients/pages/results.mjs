@@ -17,7 +17,7 @@ const heading = (name) => page.getByRole('heading', { name, exact: true });
 
 // An open vote lists the votes as they come in, and keeps what Ann is typing.
 await eve.run('act', 'delegate', dara.id);
-const roof = await propose('A new roof', '--description', 'The old one leaks.', '--open');
+const roof = await propose('A new roof', '--description', 'The old one leaks.', '--content', '{"sum": 100.0}', '--open');
 await page.goto(`${site}/${roof}`);
 await page.getByText('Proposed by 李小本').waitFor();
 assert.match(await page.locator('time').first().innerText(), /^(Montag|Dienstag|Mittwoch|Donnerstag|Freitag|Samstag|Sonntag), \d/);
@@ -64,6 +64,7 @@ await page.getByRole('link', { name: 'See the result' }).click();
 await page.getByText('Your vote was counted').waitFor();
 assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it; more than half is needed\.$/);
 assert.match(await textOf('#count table'), /For 3 60,0 % Against 2 40,0 %/);
+assert.doesNotMatch(await textOf('main'), /committee|genesis|`/);
 await examine(page, 'result-in-space');
 await page.setViewportSize({ width: 375, height: 667 });
 const tops = [];
@@ -72,6 +73,24 @@ for (const name of ['The count', 'The proposal', 'Your vote', 'This result is pr
 }
 assert.deepEqual(tops, tops.toSorted((a, b) => a - b));
 assert(tops[0] < 667 / 2 + 100, `the count is ${tops[0]} pixels down`);
+
+// An author swaps the names of two options, and hides a word in invisible characters.
+const swapped = await propose(
+  'Lunch\u{e006e}\u{e006f}', '--method', 'plurality', '--options', 'fish,rice', '--content', '{"alternatives": ["Rice", "Fish"]}',
+  ...between(ann, ben),
+);
+await page.goto(`${site}/${swapped}`);
+assert.equal(await textOf('h1'), 'Lunch\ufffd\ufffd');
+await page.getByLabel('Rice (fish)').check();
+await page.getByRole('button', { name: 'Vote', exact: true }).click();
+await heading('Your vote is recorded').waitFor();
+
+// The page renews its read pass, and goes on following the vote.
+await page.context().clearCookies();
+await ben.run('vote', swapped, 'fish');
+await page.getByRole('link', { name: 'See the result' }).click();
+await page.getByText('Your vote was counted').waitFor();
+assert.equal(await textOf('#outcome'), 'Rice (fish) wins');
 
 // Hidden answers appear when the result is certified.
 const hidden = await propose('A new chair', '--hide-results', ...between(ben, cem));

@@ -32,7 +32,8 @@ for (const [kind, answer] of Object.entries({
   await page.getByLabel('Title').fill(`Breakfast: ${kind}`);
   await page.getByLabel(kind).check();
   if (kind !== 'For or against') await page.getByLabel('Options', { exact: true }).fill('Tea\nCocoa');
-  await page.getByLabel('Who decides?').fill(agent);
+  await page.getByText('Let only some members decide').click();
+  await page.locator(`[name=who][value=${agent}]`).check();
   await page.getByRole('button', { name: 'Check' }).click();
   await page.getByRole('button', { name: 'Open voting' }).click();
   await answer();

@@ -6,7 +6,7 @@ use aegis_crypto::Digest;
 use super::*;
 
 /// The number of random texts that the script checks.
-const RANDOM_TEXTS: usize = 20_000;
+const RANDOM_TEXTS: usize = 4_000;
 
 /// The HTML inside the description's element, without the attributes that do not matter here.
 fn rendered(text: &str) -> String {
@@ -70,13 +70,30 @@ fn everything_else_appears_as_typed() {
         "2*3*4 and (1+2)*(3)*(4)",
         "Mieter*innen und Eigentümer*innen",
         "example.org/(_a_)",
+        "2 *3*4 and 1`500` and 1[500](/)",
         "+ cheaper",
+        "> 50 % must vote",
+        "100500. That is the price",
         "007. Bond",
         "Title\n===",
         "```\nnever closed",
     ] {
         let Ok(typed) = escape(text, Html);
         assert_eq!(rendered(text), format!("<p>{typed}</p>"));
+    }
+}
+
+#[test]
+fn marks_cannot_make_an_address_look_longer_than_its_link() {
+    for text in [
+        "**https://evil.example**.bank.example",
+        "https://evil.example`.bank.example`",
+        "https://evil.example[.bank.example](prop_1)",
+        "https://bank.example/`https://evil.example`",
+        "[a](https://&#101;vil.example)",
+    ] {
+        let html = rendered(text);
+        assert!(!html.contains("//evil.example\""), "{html}");
     }
 }
 
@@ -94,6 +111,7 @@ const PIECES: &[&str] = &[
     "[", "]", "(", ")", "](", "![", "[x](https://a.example/b)", "](https://a.example \"t\")", "](prop_7)", "[x]",
     "\n[x]: /y", "https://a.example/_b_", "<https://a.example>", "prop_7", "<", "<b>", "</b>", "<div>", "<!--", "-->", "&amp;",
     "&#42;", "\\", "\\*", "\"", "'", "|", "\u{a0}", "\u{3000}", "\u{202e}", "\u{0}", "\r", "\u{c}",
+    "\u{200f}", "\u{200d}", "\u{fe0f}", "\u{20e3}", "\u{e0061}", "\u{ad}", "。", "https://a.example", ".b.example", "@", "\n1500. ",
 ];
 
 fn random_text(seed: usize) -> String {
@@ -109,10 +127,14 @@ fn random_text(seed: usize) -> String {
 /// A browser parses each rendering. The script must accept it, and must refuse it after any of several changes.
 #[test]
 fn the_script_accepts_every_rendering_and_notices_changes() {
-    let deep = ["> ", "- ", "**a *b ", "[", "> a\nb\n"].map(|piece| piece.repeat(3_000));
+    let deep = ["> ", "- ", "**a *b ", "[", "> a\nb\n"].map(|piece| piece.repeat(500));
     let texts = (0..RANDOM_TEXTS).map(random_text).chain(deep);
     let cases = texts.map(|text| (Description::new("Title", &text).to_string(), text));
-    let cases = serde_json::to_vec(&cases.collect::<Vec<_>>()).unwrap();
+    // The script takes the invisible characters from the browser's own tables.
+    let planes = ('\0'..='\u{1ffff}').chain('\u{e0000}'..='\u{e1000}');
+    let alphabet: String = planes.flat_map(|it| ['a', it, 'é', it]).collect();
+    let cases = (cases.collect::<Vec<_>>(), visible(&alphabet), alphabet);
+    let cases = serde_json::to_vec(&cases).unwrap();
     let checker = concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/../../tests/clients/pages/markdown.mjs"

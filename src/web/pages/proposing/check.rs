@@ -16,11 +16,10 @@ use super::sums::written_sum;
 use crate::api::{Api, ApiError, read};
 use crate::page::{HtmlPage, Shell};
 use crate::pages::markdown::Description;
+use crate::pages::signed::{DEPTH_MAX, SignedMembers, members};
 use crate::people::Names;
 use crate::scripts::Script;
 
-/// The maximum depth of nested JSON values in a document.
-const DEPTH_MAX: u8 = 16;
 /// The members of a document that the page shows as texts.
 const TEXTS: [&str; 3] = ["title", "description", "justification"];
 
@@ -44,7 +43,7 @@ struct CheckPage<'f> {
     /// The document as the author signs it, except for the salt.
     document: String,
     /// The members of the document that are not texts.
-    signed: Vec<(String, String)>,
+    signed: SignedMembers,
 }
 
 struct CheckedOption {
@@ -113,7 +112,7 @@ pub(super) async fn page(
             (false, Some(_)) => "Schedule voting",
             (false, None) => "Publish the draft",
         },
-        signed: signed_members(&document),
+        signed: members("document", &text, &TEXTS)?,
         document: text,
         title: draft.title,
         justification: draft.justification,
@@ -173,17 +172,6 @@ fn options(options: &[DocumentOption], names: &Value) -> Vec<CheckedOption> {
         },
     });
     options.collect()
-}
-
-fn signed_members(document: &Value) -> Vec<(String, String)> {
-    let members = document.as_object().into_iter().flatten();
-    let members = members.filter(|(name, _)| !TEXTS.contains(&name.as_str()));
-    let members = members.map(|(name, value)| {
-        let text = value.as_str().map(str::to_owned);
-        let text = text.unwrap_or_else(|| canonical(value));
-        (format!("document.{name}"), text)
-    });
-    members.collect()
 }
 
 fn canonical(value: &Value) -> String {

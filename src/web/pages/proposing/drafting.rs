@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use aegis_answers::proposals::{
     CURRENCY_CHARS_MAX, DocumentOption, DraftSettings, ProposalDraft, parse_share,
 };
+use aegis_ledger::count::OPTIONS_MAX;
 use aegis_ledger::{AnswerVisibility, Choice, OptionId, REPEATS_MAX};
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
 use super::choices::{CATEGORIES, Choices, MAJORITIES, RANKINGS, UNTIL, words};
-use super::fields::ProposalFields;
+use super::fields::{CHOSEN_MAX, ProposalFields};
 use super::sums::{TypedSum, split_sum};
 
 const TITLE_CHARS_MAX: usize = 200;
@@ -125,8 +126,10 @@ impl<'f> Drafter<'f> {
         }
         let lines = self.fields.typed("options").lines().map(str::trim);
         let lines = (1_usize..).zip(lines).filter(|(_, line)| !line.is_empty());
-        if lines.clone().count() < 2 {
-            self.refuse("options", "Give at least two options.");
+        match lines.clone().count() {
+            ..2 => self.refuse("options", "Give at least two options."),
+            2..=OPTIONS_MAX => {}
+            _ => return self.refuse("options", format!("Give at most {OPTIONS_MAX} options.")),
         }
         let (mut names, mut sums, mut ids) = (Vec::new(), Vec::new(), BTreeSet::new());
         for (number, line) in lines {
@@ -255,6 +258,10 @@ impl<'f> Drafter<'f> {
 
     fn electors(&mut self) {
         let who = BTreeSet::from_iter(self.fields.all("who"));
+        if self.fields.all("who").len() + self.fields.all("group").len() > CHOSEN_MAX {
+            let error = format!("Choose at most {CHOSEN_MAX} members or groups.");
+            return self.refuse("electors", error);
+        }
         let mut filter = Map::new();
         if self.fields.has("group") {
             filter.insert("groups".to_owned(), json!(self.fields.all("group")));
@@ -308,6 +315,9 @@ impl<'f> Drafter<'f> {
         };
         let error = "Write how often the vote repeats as a number, like 2.";
         let Some(every) = self.optional("every", interval, error) else {
+            if !self.fields.has("every") && (self.fields.has("times") || self.fields.has("until")) {
+                self.refuse("every", "Say how often the vote repeats.");
+            }
             return;
         };
         let times = |typed: &str| {
@@ -348,7 +358,8 @@ impl<'f> Drafter<'f> {
 fn share(typed: &str) -> Option<Value> {
     match typed.bytes().all(|byte| byte.is_ascii_digit()) {
         true => parse_share(&format!("{typed}%")),
-        false => parse_share(typed),
+        // A browser would sign `1.0` as `1`.
+        false => parse_share(typed).filter(|share| share.is_string() || typed.starts_with("0.")),
     }
 }
 
@@ -458,6 +469,15 @@ mod tests {
         let errors = drafted(form).unwrap_err().into_iter();
         let lines: Vec<_> = errors.map(|error| error.text[..6].to_owned()).collect();
         assert_eq!(lines, ["Line 4", "Line 5", "Line 6"]);
+    }
+
+    #[test]
+    fn no_setting_is_dropped_in_silence() {
+        assert_eq!(refused_fields("title=Tea&unit=days&times=3"), ["every"]);
+        let form = format!("title=Tea{}&results=secret", "&who=a".repeat(50_000));
+        assert_eq!(refused_fields(&form), ["electors"]);
+        let form = format!("title=Tea&kind=ranking&options={}", "a%0A".repeat(50_000));
+        assert_eq!(refused_fields(&form), ["options"]);
     }
 
     #[test]

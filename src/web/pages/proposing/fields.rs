@@ -5,9 +5,15 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
 use super::choices::{KINDS, USUAL_PERIOD_S, words};
+use crate::invisible::cleaned;
+
+/// The most members and groups that an author can choose.
+pub(super) const CHOSEN_MAX: usize = 1_000;
+/// Later fields are dropped. A form with so many has too many chosen members, and is refused for that.
+const FIELDS_MAX: usize = CHOSEN_MAX + 100;
 
 /// The fields that most proposals leave empty. The form folds them away.
-const FURTHER_SETTINGS: [&str; 9] = [
+const FURTHER_SETTINGS: [&str; 11] = [
     "start",
     "results",
     "majority",
@@ -15,6 +21,8 @@ const FURTHER_SETTINGS: [&str; 9] = [
     "quorum",
     "rounds",
     "every",
+    "times",
+    "until",
     "why",
     "threshold",
 ];
@@ -35,8 +43,8 @@ impl ProposalFields {
             zone,
         };
         for (name, value) in form_urlencoded::parse(form.as_bytes()) {
-            if !COMMANDS.contains(&&*name) {
-                fields.add(&name, value.replace("\r\n", "\n"));
+            if !COMMANDS.contains(&&*name) && fields.fields.len() < FIELDS_MAX {
+                fields.add(&name, cleaned(&value));
             }
         }
         fields

@@ -19,6 +19,9 @@ const ZEROS: [char; 5] = ['0', '٠', '۰', '०', '０'];
 /// The first character of the scripts of East Asia, which have no spaces between words.
 const FIRST_WITHOUT_SPACES: char = '\u{2e80}';
 
+/// The longest number, with its separators and decimals.
+const NUMBER_CHARS_MAX: usize = 40;
+
 /// A whole amount above zero, and the currency that was typed with it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct TypedSum<'t> {
@@ -36,8 +39,9 @@ pub(super) fn split_sum<'t>(line: &'t str, named: &str) -> Option<(&'t str, Type
     let is_of_number = |char: char| digit(char).is_some() || SEPARATORS.contains(&char);
     let first = line.trim_end_matches(is_of_number).len();
     // The longest number wins: `Trees 1 500` costs 1500, and `Roof 2027 500` costs 500.
-    let mut starts = line[first..].char_indices().map(|(at, _)| first + at);
-    starts.find_map(|start| {
+    let starts = line[first..].char_indices().rev().take(NUMBER_CHARS_MAX);
+    let starts: Vec<_> = starts.map(|(at, _)| first + at).collect();
+    starts.into_iter().rev().find_map(|start| {
         let amount = amount(&line[start..])?;
         let (name, before) = without_currency(&line[..start], named);
         let is_apart = |last: char| last.is_whitespace() || ":=;".contains(last);
