@@ -66,12 +66,13 @@ const REPEATED: [&str; 40] = [
 fn the_time_to_read_a_file_grows_linearly_with_its_length() {
     let folder = tempfile::tempdir().unwrap();
     let policy = folder.path().join("policy.json");
+    let options = aegis_elections::ReadOptions::default();
     for beginning in BEGINNINGS {
         for repeated in REPEATED {
             let text = format!("{beginning}{}", repeated.repeat(BYTES / repeated.len()));
             std::fs::write(&policy, &text).unwrap();
             let begun = Instant::now();
-            drop(aegis_elections::parse(text.into_bytes(), None));
+            drop(aegis_elections::parse(text.into_bytes(), &options));
             assert!(policy_file::read(&policy).is_err());
             let took = begun.elapsed();
             assert!(took < PATIENCE, "{beginning:?} {repeated:?}: {took:?}");

@@ -78,8 +78,9 @@ pub(super) enum FileFault {
     #[error("the file has {found} names for {candidates} candidates")]
     Names { found: usize, candidates: usize },
     #[error(
-        "this table has no column with a heading like `1st choice`, and none with ranks; it needs a row for \
-         each ballot, and a column for each choice or for each candidate"
+        "this table has no column with a heading like `1st choice`, and none with ranks; it needs one row of \
+         headings, a row for each ballot, and a column for each choice or for each candidate; in a workbook, it must be \
+         the first sheet"
     )]
     NoLayout,
     #[error(
@@ -151,6 +152,8 @@ pub(super) enum FileFault {
         "the columns {first:?} and {second:?} both look like weights; choose one with --weights"
     )]
     SeveralWeights { first: String, second: String },
+    #[error("the column {column:?} may have weights; name it with --weights or --ignore")]
+    UnclearWeights { column: String },
     #[error("{what} is {found:?}, but must be a number like 12 or 0.75, from 0 to 10^15")]
     Amount { what: String, found: String },
     #[error(

@@ -177,7 +177,7 @@ impl ElectionFormat {
     fn of(text: &str) -> Result<Self, UncountableFile> {
         let mut lines = (1..)
             .zip(text.lines().map(str::trim))
-            .filter(|(_, line)| !line.is_empty());
+            .filter(|(at, line)| !line.is_empty() && (*at > 1 || !line.starts_with("sep=")));
         let head = lines.clone().take_while(|(_, line)| line.starts_with('#'));
         if head.into_iter().any(|(_, line)| preflib::is_head(line)) {
             return Ok(Self::Preflib);

@@ -199,7 +199,7 @@ fn a_file_is_read_in_every_common_encoding() {
 
 #[test]
 fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
-    let text = "Zoë,Þór\n1,2\n2,1\n1,2\n";
+    let text = "Zoë Müller,François\n1,2\n2,1\n1,2\n";
     let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(text);
     let guessed = parse(bytes.to_vec(), &ReadOptions::default()).unwrap();
     assert!(guessed.remarks.file[0].contains("--encoding"));

@@ -30,7 +30,8 @@ pub use diagnosis::{
     read_metrics,
 };
 pub use option_count::{
-    CountSheet, Figure, FigureColumn, FigureTable, Funding, OptionCount, runoff_order, votes,
+    CountSheet, Figure, FigureColumn, FigureTable, FundedOption, Funding, OptionCount,
+    runoff_order, votes,
 };
 pub use rules::rules;
 pub use secret::{closed_round, missing_shares, repeated_round};

@@ -25,8 +25,8 @@ pub enum OptionCount {
 /// The count of a budget vote.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Funding {
-    funded: Vec<FundedOption>,
-    left_ppb: u128,
+    pub funded: Vec<FundedOption>,
+    pub left_ppb: u128,
 }
 
 impl Funding {
@@ -45,10 +45,10 @@ impl Funding {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-struct FundedOption {
-    option: OptionNo,
-    supporters: Weight,
-    paid_ppb: u128,
+pub struct FundedOption {
+    pub option: OptionNo,
+    pub supporters: Weight,
+    pub paid_ppb: u128,
 }
 
 /// A count as people read it: a table of figures, and sentences about it.

@@ -1,38 +1,71 @@
 //! `aegis count`: counts an election file without a cluster, with the ledger's own code.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use aegis_elections::{Election, RankedBallots};
-use aegis_explain::OptionCount;
+use aegis_elections::{Election, ElectionBudget, RankedBallots, ReadOptions};
+use aegis_explain::{FundedOption, Funding, OptionCount, votes};
 use aegis_ledger::count::{self, OptionNo, RunoffRound, Weight};
 use clap::{Args, ValueEnum};
 use serde_json::{Map, Value, json};
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::voter::sheet;
 
-/// The power of a ballot, in parts per billion.
-const ONE_PPB: u128 = 1_000_000_000;
-
 #[derive(Debug, Args)]
 pub(crate) struct CountArgs {
-    /// The election file: PrefLib (.soc, .soi, .toc, .toi, .cat), .blt, ABIF, or a table (.csv, .xlsx) with a column for each
-    /// candidate or for each choice
+    /// The election file: PrefLib (.soc, .soi, .toc, .toi, .cat), .blt, ABIF, Pabulib (.pb), or a table (.csv, .xlsx) with
+    /// a ballot in each row
     file: PathBuf,
     /// How to count the ballots
     #[arg(long, value_enum, default_value_t = CountMethod::All)]
     method: CountMethod,
+    #[command(flatten)]
+    reading: ElectionFileArgs,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ElectionFileArgs {
     /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
+    /// The question to count if a table has several: its number, or a part of its text
+    #[arg(long)]
+    question: Option<String>,
+    /// The column of a table with the weight of each ballot; by default one with a heading like `weight` or `voting power`
+    #[arg(long, value_name = "COLUMN")]
+    weights: Option<String>,
+    /// A column of a table that has a candidate's ranks, although it looks like something else; can be repeated
+    #[arg(long, value_name = "COLUMN")]
+    candidate: Vec<String>,
+    /// A column of a table that is not counted; can be repeated
+    #[arg(long, value_name = "COLUMN")]
+    ignore: Vec<String>,
+}
+
+impl ElectionFileArgs {
+    /// Reads a file, and prints the remarks about it.
+    pub(crate) fn read(&self, context: &mut Context<'_>, file: &Path) -> Result<Election, Failure> {
+        let options = ReadOptions {
+            encoding: self.encoding.clone(),
+            question: self.question.clone(),
+            weights: self.weights.clone(),
+            candidates: self.candidate.clone(),
+            ignored: self.ignore.clone(),
+        };
+        let election = aegis_elections::read(file, &options).map_err(Failure::failed)?;
+        for remark in &election.remarks.file {
+            context.console.note(plain(remark))?;
+        }
+        Ok(election)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum CountMethod {
-    /// All methods, side by side
+    /// All methods side by side, or `budget` if the file has one
     All,
     /// The candidate with the most first choices wins
     Plurality,
@@ -43,41 +76,41 @@ enum CountMethod {
     RankedChoice,
     /// Each candidate is compared with each other one (Schulze method)
     Condorcet,
+    /// Projects are funded by the method of equal shares; needs a Pabulib file
+    Budget,
 }
 
-/// A counting method, with its name in proposals.
-type NamedMethod = (&'static str, fn(&Election) -> OptionCount);
-
 impl CountMethod {
-    const fn counts(self) -> &'static [NamedMethod] {
-        const EACH: &[NamedMethod] = &[
-            ("plurality", plurality),
-            ("approval", approval),
-            ("ranked_choice", ranked_choice),
-            ("condorcet", condorcet),
-        ];
-        match (self, EACH) {
-            (Self::Plurality, [one, ..])
-            | (Self::Approval, [_, one, ..])
-            | (Self::RankedChoice, [_, _, one, ..])
-            | (Self::Condorcet, [_, _, _, one]) => std::slice::from_ref(one),
-            (_, all) => all,
-        }
+    /// Counts an election. Each result comes with the name of its method in proposals.
+    fn count(self, election: &Election) -> Result<Vec<(&'static str, OptionCount)>, Failure> {
+        let counted = match (self, &election.budget) {
+            (Self::Plurality, _) => ("plurality", plurality(election)),
+            (Self::Approval, _) => ("approval", approval(election)),
+            (Self::RankedChoice, _) => ("ranked_choice", ranked_choice(election)),
+            (Self::Condorcet, _) => ("condorcet", condorcet(election)),
+            (Self::Budget | Self::All, Some(budget)) => ("budget", equal_shares(election, budget)),
+            (Self::Budget, None) => {
+                let failure = Failure::say(Exit::Failed, "the file has no budget and no costs");
+                return Err(failure.advise("use a Pabulib file (.pb), or another method"));
+            }
+            (Self::All, None) => {
+                let each = [
+                    Self::Plurality,
+                    Self::Approval,
+                    Self::RankedChoice,
+                    Self::Condorcet,
+                ];
+                let each = each.into_iter().map(|method| method.count(election));
+                return Ok(each.collect::<Result<Vec<_>, _>>()?.concat());
+            }
+        };
+        Ok(vec![counted])
     }
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Failure> {
-    let election =
-        aegis_elections::read(&args.file, args.encoding.as_deref()).map_err(Failure::failed)?;
-    for remark in &election.remarks.file {
-        context.console.note(plain(remark))?;
-    }
-    let counted = args
-        .method
-        .counts()
-        .iter()
-        .map(|(name, count)| (*name, count(&election)));
-    let counted: Vec<(&str, OptionCount)> = counted.collect();
+    let election = args.reading.read(context, &args.file)?;
+    let counted = args.method.count(&election)?;
     if context.wants_json() {
         return context.console.json(&report(&election, &counted));
     }
@@ -106,7 +139,12 @@ fn sheet(election: &Election, counted: &[(&str, OptionCount)]) -> String {
     let remarks = remarks(election, &methods(counted));
     let gap = if remarks.is_empty() { "" } else { "\n\n" };
     let remarks = remarks.join("\n");
-    format!("{title}{voters} ballots, {candidates} candidates\n\n{found}{gap}{remarks}")
+    let weighted = if election.is_weighted() {
+        " weighted"
+    } else {
+        ""
+    };
+    format!("{title}{voters}{weighted} ballots, {candidates} candidates\n\n{found}{gap}{remarks}")
 }
 
 fn methods<'m>(counted: &[(&'m str, OptionCount)]) -> Vec<&'m str> {
@@ -157,16 +195,10 @@ pub(crate) fn remarks(election: &Election, methods: &[&str]) -> Vec<String> {
 }
 
 fn weighed(election: &Election) -> impl Iterator<Item = (&RankedBallots, Weight)> {
-    election.ballots.iter().map(|ballot| {
-        let power = ONE_PPB.saturating_mul(u128::from(ballot.count));
-        (
-            ballot,
-            Weight {
-                heads: ballot.count,
-                power,
-            },
-        )
-    })
+    election
+        .ballots
+        .iter()
+        .map(|ballot| (ballot, ballot.weight()))
 }
 
 fn plurality(election: &Election) -> OptionCount {
@@ -196,6 +228,31 @@ fn condorcet(election: &Election) -> OptionCount {
     OptionCount::Schulze(count::schulze(election.candidates.len(), ballots))
 }
 
+/// Funds projects. A ballot supports all projects that it ranks.
+fn equal_shares(election: &Election, budget: &ElectionBudget) -> OptionCount {
+    let supported = weighed(election).map(|(ballot, weight)| (ballot.ranks.concat(), weight));
+    let supported: Vec<(Vec<OptionNo>, Weight)> = supported.collect();
+    let ballots = supported
+        .iter()
+        .map(|(projects, weight)| (projects.as_slice(), *weight));
+    let counted = count::shares(&budget.costs, budget.amount, ballots);
+    let scale = u128::from(budget.scale);
+    let funded = counted.funded.iter().map(|funded| FundedOption {
+        option: funded.option,
+        supporters: funded.supporters,
+        paid_ppb: funded.paid_ppb / scale,
+    });
+    OptionCount::Funded(Funding {
+        funded: funded.collect(),
+        left_ppb: counted.left_ppb / scale,
+    })
+}
+
+/// Converts votes or money to a JSON number, which has decimals only if it needs them.
+fn number(ppb: u128) -> Value {
+    Value::Number(votes(ppb).parse().expect("a decimal is a JSON number"))
+}
+
 /// Builds the JSON output. With a single method, its result is merged into the fields of the election.
 fn report(election: &Election, counted: &[(&str, OptionCount)]) -> Value {
     let names = election.names();
@@ -205,6 +262,9 @@ fn report(election: &Election, counted: &[(&str, OptionCount)]) -> Value {
         "candidates": names,
         "remarks": remarks(election, &methods(counted)),
     });
+    if election.is_weighted() {
+        report["weighted"] = true.into();
+    }
     let results = counted
         .iter()
         .map(|(method, found)| result(method, found, &names));
@@ -225,19 +285,19 @@ fn result(method: &str, found: &OptionCount, names: &[String]) -> Value {
     let mut result = json!({"method": method, "winner": found.winner().as_ref().and_then(name)});
     match found {
         OptionCount::Totals(totals) => {
-            let votes = totals.options.iter().map(|weight| weight.heads.into());
+            let votes = totals.options.iter().map(|weight| number(weight.power));
             result["votes"] = by_name(&mut (0..).map(OptionNo).zip(votes));
         }
         OptionCount::Runoff(runoff) => {
             let round = |round: &RunoffRound| {
                 let votes = round.continuing.iter();
-                let mut votes = votes.map(|(option, weight)| (*option, weight.heads.into()));
+                let mut votes = votes.map(|(option, weight)| (*option, number(weight.power)));
                 let left = round.elimination.as_ref();
                 let tied = left.and_then(|left| left.tie.as_ref());
                 let tied = tied.map(|tie| tie.options.iter().filter_map(name).collect::<Vec<_>>());
                 json!({
                     "votes": by_name(&mut votes),
-                    "exhausted": round.exhausted.heads,
+                    "exhausted": number(round.exhausted.power),
                     "eliminated": left.and_then(|left| name(&left.option)),
                     "tied": tied.unwrap_or_default(),
                 })
@@ -245,14 +305,23 @@ fn result(method: &str, found: &OptionCount, names: &[String]) -> Value {
             result["rounds"] = runoff.rounds.iter().map(round).collect();
         }
         OptionCount::Schulze(schulze) => {
-            let votes =
-                |power: &u128| Value::from(u64::try_from(power / ONE_PPB).unwrap_or(u64::MAX));
-            let row =
-                |row: &Vec<u128>| by_name(&mut (0..).map(OptionNo).zip(row.iter().map(votes)));
+            let row = |row: &Vec<u128>| {
+                by_name(&mut (0..).map(OptionNo).zip(row.iter().copied().map(number)))
+            };
             result["pairwise"] =
                 by_name(&mut (0..).map(OptionNo).zip(schulze.pairwise.iter().map(row)));
         }
-        OptionCount::Funded(_) => {}
+        OptionCount::Funded(funding) => {
+            let funded = funding.funded.iter().map(|funded| {
+                json!({
+                    "name": name(&funded.option),
+                    "paid": number(funded.paid_ppb),
+                    "supporters": funded.supporters.heads,
+                })
+            });
+            let funded: Value = funded.collect();
+            return json!({"method": method, "funded": funded, "left": number(funding.left_ppb)});
+        }
     }
     result
 }

@@ -30,7 +30,7 @@ const PLACE_WORDS: [&str; 15] = [
     "keuze",
 ];
 
-/// Words before the number of a question, which is not the number of a choice.
+/// Words before the number of a question.
 const QUESTION_WORDS: [&str; 3] = ["q", "question", "frage"];
 /// The length of the part of a heading that is searched, in bytes. A file without line ends is a single heading.
 const HEADING_BYTES_MAX: usize = 200;
@@ -50,6 +50,8 @@ pub(super) struct ChoiceColumns {
 /// How clearly a heading says that one of its numbers is that of a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum ChoiceWording {
+    /// `Q1`, which can also be a question of its own
+    Question,
     /// `Option 1`
     Unsaid,
     /// `1. Wahl`, but also the first number of `Ward 1 choice 2`
@@ -116,7 +118,12 @@ impl ChoiceColumns {
 
     /// Whether the headings have a word like "choice" or "rank" next to their number.
     pub(super) fn are_said(&self) -> bool {
-        self.wording != ChoiceWording::Unsaid
+        self.wording > ChoiceWording::Unsaid
+    }
+
+    /// Whether the headings are like `Q1`, `Q2`.
+    pub(super) fn are_questions(&self) -> bool {
+        self.wording == ChoiceWording::Question
     }
 }
 
@@ -150,13 +157,7 @@ fn numbers(words: &[HeadingWord]) -> impl Iterator<Item = (usize, u64)> {
         .iter()
         .enumerate()
         .filter_map(|(at, word)| Some((at, ordinal(&word.text)?)));
-    let is_question = |at: usize| {
-        let before = at.checked_sub(1).and_then(|at| words.get(at));
-        before.is_some_and(|word| QUESTION_WORDS.contains(&word.text.as_str()))
-    };
-    numbers
-        .filter(move |(at, _)| !is_question(*at))
-        .take(NUMBERS_MAX)
+    numbers.take(NUMBERS_MAX)
 }
 
 fn wording(words: &[HeadingWord], at: usize) -> ChoiceWording {
@@ -169,6 +170,8 @@ fn wording(words: &[HeadingWord], at: usize) -> ChoiceWording {
         ChoiceWording::Said
     } else if is_next {
         ChoiceWording::Likely
+    } else if before.is_some_and(|word| QUESTION_WORDS.contains(&word.text.as_str())) {
+        ChoiceWording::Question
     } else {
         ChoiceWording::Unsaid
     }
@@ -182,7 +185,7 @@ fn said_number(words: &[HeadingWord]) -> Option<u64> {
 /// Whether a heading is like `Choice 4`.
 pub(super) fn names_choice(heading: &str) -> bool {
     let words = split(heading);
-    numbers(&words).any(|(at, _)| wording(&words, at) != ChoiceWording::Unsaid)
+    numbers(&words).any(|(at, _)| wording(&words, at) > ChoiceWording::Unsaid)
 }
 
 /// Returns a heading with a placeholder for the number at `at`.

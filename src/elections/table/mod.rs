@@ -29,7 +29,7 @@ use super::{Election, ReadOptions};
 use column::ColumnRole;
 use questions::{QuestionLayout, TableQuestion};
 use survey::ElectionTable;
-use voters::VoterColumns;
+use voters::{VoterColumns, has_amounts};
 
 pub(super) fn parse(
     file: &DecodedFile,
@@ -74,7 +74,11 @@ fn remarks_on_others(
         .then(|| format!("Columns that are not counted: {}.", labels.join(", ")));
     let numeric = others.filter(|column| {
         let is_open = column.role == ColumnRole::Open && !question.others.contains(&column.at);
-        is_open && column.numbers == table.rows && !column.is_serial() && !column.is_about_voter()
+        is_open
+            && column.numbers + column.texts == table.rows
+            && has_amounts(column)
+            && !column.is_serial()
+            && !column.is_id()
     });
     let numeric = numeric.map(|column| {
         let label = quoted(&column.label());

@@ -57,8 +57,7 @@ pub(super) fn parse(
     let candidates = NamedCandidates::read(&written.cells).map_err(at_head)?;
     check_columns(table, question, voters, list, &candidates).map_err(at_head)?;
     let meaning = list.map_or(ListMeaning::Ranking, |list| list.meaning);
-    let mut ballots = Ballots::default();
-    ballots.remarks.blank = blank;
+    let mut ballots = Ballots::with_empty_rows(blank);
     for (row, voters) in written.rows {
         let mut ranks = Vec::with_capacity(row.len());
         for cell in row {
@@ -80,7 +79,7 @@ pub(super) fn parse(
             ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, ranks),
         }
     }
-    ballots.remarks.file = candidates.remarks;
+    ballots.remarks.file.extend(candidates.remarks);
     let mut election = ballots
         .into_election(None, candidates.names)
         .map_err(at_head)?;

@@ -13,7 +13,7 @@ use super::heading::{has_word, names_choice, rank};
 use super::lists::RANKING_WORDS;
 use super::questions::{QuestionLayout, TableQuestion, unplaced};
 use super::survey::ElectionTable;
-use super::voters::{VoterColumns, looks_like_weights};
+use super::voters::{VoterColumns, looks_like_weights, may_be_weights};
 use crate::Election;
 use crate::ballots::{Ballots, add, check_candidates};
 use crate::fault::{FileFault, UncountableFile, quoted};
@@ -63,7 +63,7 @@ fn has_small_numbers(column: &Column) -> bool {
 
 /// Whether a heading can name a candidate as well as something else.
 fn is_doubtful(column: &Column) -> bool {
-    column.is_called(&["no"]) || looks_like_weights(column)
+    column.is_called(&["no"]) || may_be_weights(column)
 }
 
 fn unclear(column: &Column) -> FileFault {
@@ -78,45 +78,48 @@ pub(super) fn complete(
     question: &mut TableQuestion,
 ) -> Result<(), UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
-    let known: Vec<_> = question
+    let mut known: Vec<_> = question
         .columns
         .iter()
         .map(|at| &table.columns[*at])
         .collect();
-    if known.len() > OPTIONS_MAX {
-        return check_candidates(known.len()).map_err(at_head);
-    }
+    let check_most = |known: &[&Column]| match known.len() {
+        found if found > OPTIONS_MAX => Err(at_head(FileFault::Candidates { found })),
+        _ => Ok(()),
+    };
+    check_most(&known)?;
     let has_words = known.iter().any(|column| column.unranked.is_some());
     let has_yes = known.iter().any(|column| column.is_called(&["yes"]));
-    for column in table
+    let others = table
         .open()
-        .filter(|column| !known.iter().any(|known| known.at == column.at))
-    {
-        let is_candidate = if looks_like_weights(column) {
-            match RankFit::of(table, column, &known) {
-                RankFit {
-                    collides: true,
-                    fills: false,
-                } => false,
-                RankFit {
-                    collides: false,
-                    fills: true,
-                } => true,
-                _ => return Err(at_head(unclear(column))),
-            }
-        } else if column.is_called(&["no"]) {
-            let cells: BTreeSet<_> = table.sample.iter().map(|row| row.cell(column.at)).collect();
-            let is_row_number =
-                cells.len() == table.sample.len() && RankFit::of(table, column, &known).collides;
-            has_yes || (has_ranks(column) && !is_row_number)
-        } else {
-            has_words
+        .filter(|column| !question.columns.contains(&column.at));
+    let (weights, others): (Vec<_>, Vec<_>) = others.partition(|column| may_be_weights(column));
+    let is_candidate = |column: &&Column| {
+        if !column.is_called(&["no"]) {
+            return has_words
                 && column.is_empty()
                 && column.unranked.is_some()
-                && !column.heading.is_empty()
-        };
-        if is_candidate {
-            question.columns.push(column.at);
+                && !column.heading.is_empty();
+        }
+        let cells = table.sample.iter().map(|row| row.cell(column.at));
+        let is_unique = cells.collect::<BTreeSet<_>>().len() == table.sample.len();
+        has_yes
+            || (has_ranks(column) && !(is_unique && RankFit::of(table, column, &known).collides))
+    };
+    let added: Vec<_> = others.into_iter().filter(is_candidate).collect();
+    known.extend(added);
+    check_most(&known)?;
+    question.columns = known.iter().map(|column| column.at).collect();
+    for column in weights {
+        match RankFit::of(table, column, &known) {
+            RankFit {
+                collides: true,
+                fills: false,
+            } => {}
+            RankFit { collides, fills } if collides == fills && looks_like_weights(column) => {
+                return Err(at_head(unclear(column)));
+            }
+            RankFit { .. } => question.columns.push(column.at),
         }
     }
     question.columns.sort_unstable();
@@ -170,6 +173,9 @@ pub(super) fn parse(
         .columns
         .iter()
         .partition(|column| own.contains(&column.at) || column.role == ColumnRole::Candidate);
+    if columns.len() < 2 || columns.iter().all(|column| column.is_ballot()) {
+        return Err(at_head(FileFault::NoLayout));
+    }
     check_candidates(columns.len()).map_err(at_head)?;
     if question.layout == QuestionLayout::Grid && asks_for_ratings(&question.name) {
         return Err(at_head(FileFault::Ratings {
@@ -199,8 +205,7 @@ pub(super) fn parse(
         );
         Ok(())
     })?;
-    let mut ballots = Ballots::default();
-    ballots.remarks.blank = blank;
+    let mut ballots = Ballots::with_empty_rows(blank);
     for (row, voters) in rows {
         let mut ranked = BTreeMap::<u8, Vec<OptionNo>>::new();
         for (option, rank) in (0..).map(OptionNo).zip(row).filter(|(_, rank)| *rank > 0) {

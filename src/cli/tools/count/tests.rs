@@ -6,15 +6,11 @@ use proptest::prelude::*;
 use super::*;
 
 fn read(text: &str) -> Election {
-    aegis_elections::parse(text.into(), None).unwrap()
+    aegis_elections::parse(text.into(), &ReadOptions::default()).unwrap()
 }
 
 fn counted(election: &Election, method: CountMethod) -> Value {
-    let counts = method
-        .counts()
-        .iter()
-        .map(|(name, count)| (*name, count(election)));
-    report(election, &counts.collect::<Vec<_>>())
+    report(election, &method.count(election).unwrap())
 }
 
 /// Thirteen ballots, one of which gives two candidates the first rank.
@@ -30,11 +26,7 @@ Zoë Þórsdóttir,山田 花子,Οδυσσέας,count
 #[test]
 fn all_methods_are_shown_side_by_side() {
     let election = read(SMALL);
-    let counts: Vec<_> = CountMethod::All
-        .counts()
-        .iter()
-        .map(|(name, count)| (*name, count(&election)))
-        .collect();
+    let counts = CountMethod::All.count(&election).unwrap();
     let expected = "\
 13 ballots, 3 candidates
 
@@ -91,6 +83,48 @@ fn three_methods_elect_three_different_mayors_of_burlington() {
     assert_eq!(pairs["Kurt Wright"]["Andy Montroll"], 3668);
 }
 
+#[test]
+fn all_columns_of_a_tabulator_decide_the_run_off() {
+    let rows = ["A,B\n".repeat(4), "B,C\n".repeat(3), "C,B\n".repeat(2)].concat();
+    let election = read(&format!("Mayor Choice 1 (45),Mayor Choice 2 (50)\n{rows}"));
+    let report = counted(&election, CountMethod::RankedChoice);
+    assert_eq!(report["winner"], "B");
+    assert_eq!(report["rounds"][1]["votes"], json!({"A": 4, "B": 5}));
+    assert_eq!(report.get("weighted"), None);
+}
+
+#[test]
+fn weights_decide_in_every_method() {
+    let election = read("votingPower,choice1,choice2\n2.5,Ann,Bob\n1,Bob,Ann\n1,Bob,\n");
+    let report = counted(&election, CountMethod::All);
+    assert_eq!(
+        (&report["ballots"], &report["weighted"]),
+        (&json!(3), &json!(true))
+    );
+    let results = report["results"].as_array().unwrap();
+    assert!(results.iter().all(|result| result["winner"] == "Ann"));
+    assert_eq!(results[0]["votes"], json!({"Ann": 2.5, "Bob": 2}));
+    assert_eq!(results[2]["rounds"][0]["votes"], results[0]["votes"]);
+    assert_eq!(results[3]["pairwise"]["Ann"]["Bob"], 2.5);
+}
+
+#[test]
+fn a_budget_is_spent_by_equal_shares() {
+    // Each voter has 25. The pool has the most votes, but its supporters cannot pay for it.
+    let election = read(
+        "META\nbudget;100\nvote_type;approval\nPROJECTS\nproject_id;cost;name\n1;90;Pool\n2;40.5;Park\n3;20;Bench\n\
+         VOTES\nvoter_id;vote\na;1,2\nb;1,2\nc;1\nd;3\n",
+    );
+    let expected = json!({
+        "title": null, "ballots": 4, "candidates": ["Bench", "Park", "Pool"], "remarks": [],
+        "method": "budget", "left": 39.5,
+        "funded": [{"name": "Park", "paid": 40.5, "supporters": 2}, {"name": "Bench", "paid": 20, "supporters": 1}],
+    });
+    assert_eq!(counted(&election, CountMethod::All), expected);
+    assert_eq!(counted(&election, CountMethod::Approval)["winner"], "Pool");
+    assert!(CountMethod::Budget.count(&read(SMALL)).is_err());
+}
+
 /// A voter's ranks, by the candidates' letters; 0 is none.
 type Ranks = BTreeMap<String, u8>;
 
@@ -128,7 +162,10 @@ proptest! {
             let cells = voter.values().map(|rank| if *rank == 0 { String::new() } else { rank.to_string() });
             write!(text, "\n{}", cells.collect::<Vec<_>>().join(",")).unwrap();
         }
-        let election = read(&text);
+        // Random ranks can look like the numbers of a column that is no candidate.
+        let candidates = names.iter().map(|name| (*name).clone()).collect();
+        let options = ReadOptions { candidates, ..ReadOptions::default() };
+        let election = aegis_elections::parse(text.clone().into(), &options).unwrap();
 
         let rounds = counted(&election, CountMethod::RankedChoice)["rounds"].clone();
         for round in rounds.as_array().unwrap() {

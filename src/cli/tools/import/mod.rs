@@ -18,13 +18,14 @@ use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::tools::count::remarks;
+use crate::tools::count::{ElectionFileArgs, remarks};
 use crate::tools::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
 use crate::voter::sheet;
 use booth::Booth;
+
+const COUNT_IT: &str = "count it with `aegis count`, which needs no cluster";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ImportCommand {
@@ -47,9 +48,8 @@ pub(crate) struct ImportArgs {
     /// The time limit of the import, like 90m or 12h; if it takes longer, nothing is decided
     #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = parse_seconds)]
     period: u64,
-    /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
-    #[arg(long, value_name = "NAME")]
-    encoding: Option<String>,
+    #[command(flatten)]
+    reading: ElectionFileArgs,
 }
 
 /// The methods that count rankings.
@@ -73,10 +73,10 @@ impl RankedMethod {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> Result<(), Failure> {
     let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
-    let election =
-        aegis_elections::read(&args.file, args.encoding.as_deref()).map_err(Failure::failed)?;
-    for remark in &election.remarks.file {
-        context.console.note(plain(remark))?;
+    let election = args.reading.read(context, &args.file)?;
+    if election.is_weighted() || election.budget.is_some() {
+        let text = "the file has weights or a budget, but an import gives each voter one vote for one winner";
+        return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
     for remark in remarks(&election, &[args.method.as_str()]) {
         context.console.note(remark)?;
@@ -86,8 +86,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
         let text = format!(
             "the file has {voters} ballots, but a proposal has at most {ELECTORATE_MAX} electors"
         );
-        let advice = "count it with `aegis count`, which needs no cluster";
-        return Err(Failure::say(Exit::Failed, text).advise(advice));
+        return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
     let client = context.client()?;
     check_level(&client).await?;

@@ -1,0 +1,215 @@
+//! What a column of a table contains.
+
+use super::heading::{has_word, rank};
+use crate::fault::quoted;
+use crate::names::key;
+
+/// The number of different cells that are kept of each column.
+const EXAMPLES_MAX: usize = 16;
+/// Cells that mean that the voter has made no choice.
+const UNRANKED: [&str; 14] = [
+    "",
+    "-",
+    "--",
+    "–",
+    "—",
+    "n/a",
+    "n.a",
+    "#n/a",
+    "no opinion",
+    "no answer",
+    "not ranked",
+    "unranked",
+    "skipped",
+    "(blank)",
+];
+/// Cells that mean the same in place of a rank. In place of a name, they can also be an option.
+const EMPTY_OR_OPTION: [&str; 7] = [
+    "na",
+    "nan",
+    "null",
+    "none",
+    "blank",
+    "abstain",
+    "abstention",
+];
+/// Headings of columns whose numbers identify a ballot or where it was cast.
+const IDS: [&str; 13] = [
+    "id",
+    "ballot",
+    "ballotid",
+    "voter",
+    "voterid",
+    "nr",
+    "overvoterank",
+    "responseid",
+    "respondentid",
+    "castvoterecord",
+    "precinct",
+    "precinctid",
+    "timestamp",
+];
+/// Words in headings of columns that say who has voted. Candidates can be voters too.
+const VOTER_WORDS: [&str; 7] = [
+    "id",
+    "name",
+    "voter",
+    "member",
+    "respondent",
+    "user",
+    "username",
+];
+
+/// What the user or a heading says about a column.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum ColumnRole {
+    #[default]
+    Open,
+    Candidate,
+    /// The number of voters with the ballot.
+    Count,
+    Weights,
+    Ignored,
+}
+
+/// A column, with statistics about its cells.
+#[derive(Default)]
+pub(super) struct Column {
+    /// The position in the table, from 0.
+    pub(super) at: usize,
+    pub(super) heading: String,
+    /// The letters and digits of the heading, in lower case.
+    letters: String,
+    pub(super) role: ColumnRole,
+    /// The number of cells with a rank or another number.
+    pub(super) numbers: u64,
+    pub(super) texts: u64,
+    /// The number of cells with the rank 1.
+    pub(super) firsts: u64,
+    /// The first cell with a word for "not ranked".
+    pub(super) unranked: Option<String>,
+    /// The first cell that is not a rank.
+    pub(super) odd: Option<Cell>,
+    /// The greatest rank.
+    pub(super) greatest: Option<(u64, Cell)>,
+    /// The first different cells with a number or a text.
+    pub(super) examples: Vec<String>,
+    /// The last number, and how many numbers were greater by 1 than the one before.
+    steps: (Option<u64>, u64),
+}
+
+#[derive(Clone)]
+pub(super) struct Cell {
+    pub(super) line: u64,
+    pub(super) text: String,
+}
+
+fn is_among(cell: &str, words: &[&str]) -> bool {
+    let cell = cell.trim_end_matches('.');
+    words.iter().any(|word| cell.eq_ignore_ascii_case(word))
+}
+
+pub(super) fn is_unranked(cell: &str) -> bool {
+    is_among(cell, &UNRANKED)
+}
+
+pub(super) fn is_empty_or_option(cell: &str) -> bool {
+    is_among(cell, &EMPTY_OR_OPTION)
+}
+
+impl Column {
+    pub(super) fn new(at: usize, heading: &str) -> Self {
+        Self {
+            at,
+            heading: heading.replace('\n', " "),
+            letters: key(heading)
+                .chars()
+                .filter(|char| char.is_alphanumeric())
+                .collect(),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn examine_cell(&mut self, text: &str, line: u64) {
+        if text.is_empty() {
+            return;
+        }
+        let found = rank(text);
+        if found.is_none() && (is_unranked(text) || is_empty_or_option(text)) {
+            self.unranked.get_or_insert_with(|| text.to_owned());
+            return;
+        }
+        if self.examples.len() < EXAMPLES_MAX && !self.examples.iter().any(|known| known == text) {
+            self.examples.push(text.to_owned());
+        }
+        let cell = || Cell {
+            line,
+            text: quoted(text),
+        };
+        let (before, steps) = self.steps;
+        let is_step = found.is_some() && before.and_then(|before| before.checked_add(1)) == found;
+        self.steps = (found, steps + u64::from(is_step));
+        match found {
+            Some(rank) if rank > 0 => {
+                self.numbers += 1;
+                self.firsts += u64::from(rank == 1);
+                if self
+                    .greatest
+                    .as_ref()
+                    .is_none_or(|(greatest, _)| rank > *greatest)
+                {
+                    self.greatest = Some((rank, cell()));
+                }
+            }
+            _ => {
+                // A 0 for "not ranked", or 1.5, is also meant as a rank.
+                let is_number = text.bytes().any(|byte| byte.is_ascii_digit())
+                    && text
+                        .replace(',', ".")
+                        .parse::<f64>()
+                        .is_ok_and(f64::is_finite);
+                *if is_number || found.is_some() {
+                    &mut self.numbers
+                } else {
+                    &mut self.texts
+                } += 1;
+                self.odd.get_or_insert_with(cell);
+            }
+        }
+    }
+
+    /// The heading, or the position if there is none.
+    pub(super) fn label(&self) -> String {
+        match self.heading.is_empty() {
+            true => format!("column {}", self.at + 1),
+            false => self.heading.clone(),
+        }
+    }
+
+    /// Whether the heading is one of these, which are written without spaces and punctuation.
+    pub(super) fn is_called(&self, names: &[&str]) -> bool {
+        names.contains(&self.letters.as_str())
+    }
+
+    pub(super) const fn is_empty(&self) -> bool {
+        self.numbers == 0 && self.texts == 0
+    }
+
+    /// Whether the cells count upwards, as the numbers of rows do.
+    pub(super) const fn is_serial(&self) -> bool {
+        self.texts == 0 && self.numbers > 1 && self.steps.1 + 1 == self.numbers
+    }
+
+    /// Whether the heading is like `Ballot 7`, as in a table with a column instead of a row for each ballot.
+    pub(super) fn is_ballot(&self) -> bool {
+        ["ballot", "voter"].contains(&self.letters.trim_end_matches(char::is_numeric))
+    }
+
+    pub(super) fn is_id(&self) -> bool {
+        self.heading == "#" || self.is_called(&IDS)
+    }
+
+    pub(super) fn is_about_voter(&self) -> bool {
+        self.is_id() || has_word(&self.heading, &VOTER_WORDS)
+    }
+}
