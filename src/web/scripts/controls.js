@@ -21,7 +21,7 @@ export function showIf(within, condition, holds) {
 }
 
 /** @param {number} seconds since 1970 */
-export const dateAndTime = (seconds) => new Date(seconds * 1000).toLocaleString(undefined, { dateStyle: 'long', timeStyle: 'short' });
+export const dateAndTime = (seconds) => new Date(seconds * 1000).toLocaleString(navigator.languages, { dateStyle: 'long', timeStyle: 'short' });
 
 /**
  * Shows why something has failed.

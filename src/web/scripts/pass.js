@@ -102,7 +102,10 @@ export async function recogniseReader() {
     }
     return;
   }
-  const refusal = identity ? await signIn(identity) : 'no-key';
+  const refusal = identity ? await signIn(identity).catch((error) => {
+    console.error(error);
+    return 'no-answer';
+  }) : 'no-key';
   if (refusal) {
     const joining = await readIdentities(JOINING);
     showNotice(refusal === 'unknown-key' && joining.some(({ isWaiting }) => isWaiting) ? undefined : refusal);

@@ -20,7 +20,9 @@ export function newCode() {
  * @param {string} typed
  */
 export async function keyOfCode(typed) {
-  const digits = typed.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
+  // People also paste the whole text that they have saved.
+  const [written] = typed.match(/\b(?:[0-9A-Z]{4} ){6}[0-9A-Z]{2}\b/) ?? [typed];
+  const digits = written.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
   const values = Array.from(digits, (digit) => DIGITS.indexOf(digit));
   if (values.length !== CODE_DIGITS || values.includes(-1)) {
     return undefined;

@@ -15,6 +15,15 @@ const isHomeOf = async (page, { id }) => {
   await page.locator(`html[data-reader="${id}"]`).waitFor();
 };
 
+/** Pages read some things without asking the leader, so a node can still show the state of a moment ago. */
+async function seesAfterReload(page, text) {
+  for (let attempt = 0; attempt < 5; attempt += 1) {
+    await page.reload();
+    const shown = page.getByText(text).filter({ visible: true }).first();
+    if (await shown.waitFor({ timeout: 4_000 }).then(() => true, () => false)) return;
+  }
+  await sees(page, text);
+}
 const keyRow = (page, text) => page.locator('[data-kid]', { hasText: text });
 /** The operator approves a member's waiting key. The registrar adds it when it is asked about it. */
 async function approve(page, { id }) {
@@ -71,6 +80,10 @@ await press(laptop, 'I have saved the code');
 await isHomeOf(laptop, ann);
 await laptop.goto(ann.link);
 await isHomeOf(laptop, ann);
+await laptop.goto(`${site}/recover`);
+await laptop.getByLabel('Recovery code').fill(copied.replaceAll('\n', ' '));
+await press(laptop, 'Use this code');
+await sees(laptop, 'This code is right');
 
 // The code works at once, without an id.
 const tablet = await openWindow();
@@ -136,8 +149,7 @@ await sees(laptop, 'Revoke 私の<i>電話?');
 await examine(laptop, 'keys-revoke');
 await press(laptop, 'Yes, revoke it');
 await laptop.locator('[data-kid]').nth(2).waitFor({ state: 'detached' });
-await phone.reload();
-await sees(phone, 'The key in this browser does not work any more');
+await seesAfterReload(phone, 'The key in this browser does not work any more');
 await thief.reload();
 await sees(thief, 'this key was refused');
 
@@ -189,7 +201,7 @@ await tab.goto(`${site}/keys`);
 await sees(tab, 'Olga Berg asked for one');
 await examine(tab, 'keys-replacement');
 await tab.goto(`${site}/keys/code`);
-await sees(tab, 'Olga Berg has asked for a new key for you');
+await seesAfterReload(tab, 'Olga Berg has asked for a new key for you');
 await laptop.reload();
 await press(laptop, 'Refuse the new key');
 await laptop.getByText('Did you ask for a new key?').waitFor({ state: 'detached' });
@@ -210,8 +222,15 @@ await tab.goto(`${site}/keys`);
 await keyRow(tab, 'Chrome on Android').getByText('From a link for which an owner asked').waitFor();
 await examine(tab, 'keys-replaced');
 await tab.goto(`${site}/keys/code`);
+await seesAfterReload(tab, 'You have a new key for which Olga Berg has asked');
 await tab.getByRole('link', { name: 'Check your devices' }).click();
 await sees(tab, 'Add a device');
 await press(tab, 'I have checked my devices');
 await tab.getByText('Olga Berg asked for it').waitFor({ state: 'hidden' });
+
+// A browser that cannot sign in for the moment does not say that its key is lost.
+await laptop.context().clearCookies();
+await laptop.route(`${site}/sign-in`, (route) => route.fulfill({ status: 503 }));
+await laptop.goto(`${site}/${proposal}`);
+await sees(laptop, 'This browser has your key, but could not sign in');
 await finish();

@@ -32,10 +32,9 @@ export async function invite(space, name, ...options) {
 }
 
 /** Somebody joins in a window of their own. `windowOptions` go to `openWindow`. */
-export async function addMember(space, name, { role, ...windowOptions } = {}) {
-  const [{ id, link }, page] = await Promise.all([invite(space, name), openWindow(windowOptions)]);
+export async function addMember(space, name, { role = 'member', ...windowOptions } = {}) {
+  const [{ id, link }, page] = await Promise.all([invite(space, name, '--role', role), openWindow(windowOptions)]);
   await join(page, link);
-  if (role) await aegis('space', 'role', id, role, '--space', space);
   return { id, name, page };
 }
 
