@@ -110,6 +110,7 @@ impl Edge {
             .route("/", answer.clone())
             .route("/{page}", answer.clone())
             .route("/{page}/{part}", answer.clone())
+            .route("/members/{id}/{step}", answer.clone())
             .route("/read/{*path}", answer)
             .merge(session.layer(receive))
     }

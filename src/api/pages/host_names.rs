@@ -1,6 +1,8 @@
 //! Redirects browsers from the host name of a space to the cluster's public address. No page is served under such a
 //! name: a key that a browser created there would be missing at every other address.
 
+use std::net::Ipv4Addr;
+
 use aegis_ledger::{SpaceRecord, query};
 use http::header::LOCATION;
 use http::request::Parts;
@@ -15,7 +17,10 @@ use crate::server::reply::Reply;
 /// Returns the redirect for a request to a space's host name, and `None` for all other requests.
 pub(super) async fn redirect(edge: &Edge, head: &Parts) -> Result<Option<Reply>, Problem> {
     let public_host = edge.settings.public_host();
-    let Some(host) = host_of(head).filter(|host| Some(host) != public_host.as_ref()) else {
+    // A name with a final dot is the same host, but another address for a browser's keys.
+    let host = host_of(head).map(|host| host.trim_end_matches('.').to_owned());
+    let is_name = |host: &String| host.contains('.') && host.parse::<Ipv4Addr>().is_err();
+    let Some(host) = host.filter(|host| is_name(host) && Some(host) != public_host.as_ref()) else {
         return Ok(None);
     };
     // A node that cannot read its tables renders only the page that says so.

@@ -60,7 +60,7 @@ async fn a_host_name_redirects_to_the_public_url() {
     }
     for (host, path, expected) in [
         ("Club.example:443", "/", Some("/?space=club")),
-        ("board.example", "/", Some("/")),
+        ("board.example.", "/", Some("/")),
         ("board.example", "/prop_1?a=b", Some("/prop_1?a=b")),
         ("aegis.example", "/", None),
         ("other.example", "/", None),
