@@ -240,7 +240,9 @@ fn schema(form: Form) -> Value {
         }
         Form::Name => component("Name"),
         Form::Role => json!({"type": "string", "enum": Role::ALL.map(Role::as_str)}),
-        Form::Digest => json!({"type": "string", "pattern": "^[0-9a-f]{64}$"}),
+        Form::Digest => {
+            json!({"type": "string", "pattern": "^[0-9a-f]{64}$", "examples": ["5e".repeat(32)]})
+        }
         Form::Invitation => json!({
             "type": "object",
             "properties": {

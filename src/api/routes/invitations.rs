@@ -41,7 +41,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 #[utoipa::path(
     get,
     path = invitations::READ.template(),
-    operation_id = "read_invitations",
+    operation_id = "read_invitations_of_agent",
     tag = "agents",
     params(("id" = String, Path, description = "The agent's id"), super::parameters::ConsistencyParameter),
     responses((status = 200, description = "The invitations", body = AgentInvitations)),

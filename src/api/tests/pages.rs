@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_crypto::{Digest, Typ, jws};
-use aegis_ledger::{BallotAnswer, Command, Entry, Principal};
+use aegis_ledger::{Act, BallotAnswer, Command, Entry, Ordered, Principal, acts};
 use futures::future::join_all;
 use serde_json::{Value, json};
 
@@ -217,12 +217,15 @@ async fn words(world: &ApiWorld, path: &str, cookie: &str) -> String {
 }
 
 fn let_days_pass(world: &ApiWorld, days: u64) {
-    world.node.advance(days * 86_400_000);
-    world.node.apply(Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::Tick,
-    });
+    // The grace period for late ballots begins with the first entry after a deadline.
+    for _ in 0..days {
+        world.node.advance(86_400_000);
+        world.node.apply(Entry {
+            principal: Principal::System,
+            request: None,
+            command: Command::Tick,
+        });
+    }
 }
 
 #[tokio::test]
@@ -242,7 +245,7 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
     let (first, next) = rows(&format!("/{proposal}/votes")).await;
     assert_eq!((first, rows(&next.unwrap()).await), (200, (10, None)));
     let absent = words(&world, &format!("/{proposal}/not-voted"), "").await;
-    assert_eq!(absent.matches(',').count(), 39, "{absent}");
+    assert_eq!(absent.matches("Agent ").count(), 40, "{absent}");
 }
 
 #[tokio::test]
@@ -264,7 +267,7 @@ async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
         body["approvals"] = json!(approved);
         world.post("/votes").json(&body).send().await.ok(201);
     }
-    let_days_pass(&world, 8);
+    let_days_pass(&world, 9);
     let cookie = cookie(&world, 1, "a1").await;
     let shown = words(&world, &format!("/{proposal}"), &cookie).await;
     for expected in [
@@ -291,9 +294,14 @@ async fn a_result_says_what_was_erased() {
     assert!(words(&world, &path, "").await.contains("Against Too far"));
 
     let erasures = format!("/proposals/{proposal}/erasures");
-    world.admin(&erasures, &json!({})).await.done();
-    let_days_pass(&world, 8);
-    let_days_pass(&world, 1);
+    let act = Ordered::Act(Act::EraseProposal(acts::EraseProposal {
+        proposal: proposal.parse().unwrap(),
+        ground: None,
+    }));
+    let signature = command(ADMINISTRATOR, &world.order("administrator", &act));
+    let order = world.post(&erasures).json(&json!({"signature": signature}));
+    order.send().await.done();
+    let_days_pass(&world, 9);
     let shown = words(&world, &path, "").await;
     assert!(shown.contains("Against The reason was erased."), "{shown}");
     assert!(shown.contains("No proof The text that was"), "{shown}");
