@@ -1,8 +1,8 @@
 //! Deletes what the registrar's folder says about invited people, once their texts were erased or their invitation was
-//! revoked.
+//! revoked, and about replacement links that have expired.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use aegis_answers::invitations::AgentInvitations;
 use aegis_client::until_answered;
@@ -11,6 +11,7 @@ use tokio::time::interval;
 use crate::inviter::in_background;
 use crate::mail_erasure::erased_at;
 use crate::refusal::JoinRefusal;
+use crate::replacement::REPLACEMENT_FOR;
 use crate::server::RegistrarServer;
 
 const INTERVAL: Duration = Duration::from_secs(3_600);
@@ -31,6 +32,8 @@ impl RegistrarServer {
     }
 
     async fn forget_invitees(&self) -> Result<(), JoinRefusal> {
+        self.queue
+            .forget_claims(SystemTime::now() - REPLACEMENT_FOR)?;
         let erased = erased_at(until_answered(|| self.client.erasures(None)).await?);
         let recorded = until_answered(|| self.client.invitations()).await?;
         let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);

@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::lists::RowFingerprint;
+use crate::queue::files_of_kind;
 
 /// The most people who are invited to one space.
 pub(crate) const INVITEES_MAX: usize = 200_000;
@@ -119,7 +120,7 @@ impl Invitees {
                 state::remove(&self.0.join(format!("{name}.{SINGLE}")))?;
             }
         }
-        for file in self.files(OF_SPACE)? {
+        for file in files_of_kind(&self.0, OF_SPACE)? {
             let mut invitees = read_file(&file)?;
             let count = invitees.len();
             invitees.retain(|id, invitee| !is_forgotten(id, invitee));
@@ -140,7 +141,7 @@ impl Invitees {
     /// Everybody who was invited.
     pub fn all(&self) -> Result<InviteesById, StateError> {
         let mut invitees = self.singles()?;
-        for file in self.files(OF_SPACE)? {
+        for file in files_of_kind(&self.0, OF_SPACE)? {
             invitees.extend(read_file(&file)?);
         }
         Ok(invitees)
@@ -156,7 +157,7 @@ impl Invitees {
 
     fn singles(&self) -> Result<InviteesById, StateError> {
         let mut invitees = BTreeMap::new();
-        for file in self.files(SINGLE)? {
+        for file in files_of_kind(&self.0, SINGLE)? {
             let id = file.file_stem().and_then(|id| id.to_str());
             let id = id.and_then(|id| String::from_utf8(hex::decode(id).ok()?).ok());
             let Some(id) = id.and_then(|id| id.parse().ok()) else {
@@ -165,17 +166,6 @@ impl Invitees {
             invitees.extend(read_json(&file)?.map(|invitee| (id, invitee)));
         }
         Ok(invitees)
-    }
-
-    fn files(&self, kind: &str) -> Result<Vec<PathBuf>, StateError> {
-        let mut files = Vec::new();
-        for entry in fs::read_dir(&self.0).map_err(StateError::at(&self.0))? {
-            let path = entry.map_err(StateError::at(&self.0))?.path();
-            if path.extension().is_some_and(|found| found == kind) {
-                files.push(path);
-            }
-        }
-        Ok(files)
     }
 }
 

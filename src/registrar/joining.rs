@@ -79,7 +79,8 @@ pub(crate) async fn join(
     let is_new = match (state, invitation.asked_by.clone()) {
         (LinkState::Open, Some(asked_by)) => {
             let link = ReplacementLink { digest, asked_by };
-            let from = registrar.queue_replacement(link, invitation.agent_id, &claims, proof)?;
+            let from = registrar.queue_replacement(link, invitation.agent_id, &claims, proof);
+            let from = from.await?;
             return Ok((StatusCode::ACCEPTED, Json(JoinAnswer::Waiting { from })));
         }
         (LinkState::Open, None) => {

@@ -22,13 +22,12 @@ use serde::{Deserialize, Serialize};
 use crate::invitation::Invitation;
 use crate::inviter::Inviter;
 use crate::refusal::{JoinRefusal, refusal};
+use crate::replacement::REPLACEMENT_FOR;
 use crate::server::RegistrarServer;
 use crate::signed::Signed;
 
 /// How long the invitations of owners and managers are valid.
 pub(crate) const INVITED_FOR: Duration = Duration::from_secs(14 * 86_400);
-/// How long a replacement link can be opened.
-const REPLACEMENT_FOR: Duration = Duration::from_secs(7 * 86_400);
 
 /// An owner or a manager of a space other than `default`.
 pub(crate) struct SpaceManager {

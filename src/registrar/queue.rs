@@ -5,7 +5,7 @@
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, Kid};
@@ -105,21 +105,26 @@ pub enum QueueError {
     State(#[from] StateError),
 }
 
-/// The keys whose thumbprints name the files with an extension.
-pub(crate) fn kids_of_files(folder: &Path, extension: &str) -> Result<Vec<Kid>, StateError> {
+pub(crate) fn files_of_kind(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, StateError> {
     let entries = match fs::read_dir(folder) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
         entries => entries.map_err(StateError::at(folder))?,
     };
-    let mut kids = Vec::new();
+    let mut files = Vec::new();
     for entry in entries {
         let path = entry.map_err(StateError::at(folder))?.path();
         if path.extension().is_some_and(|found| found == extension) {
-            let stem = path.file_stem().and_then(|stem| stem.to_str());
-            kids.extend(stem.and_then(|stem| stem.parse::<Kid>().ok()));
+            files.push(path);
         }
     }
-    Ok(kids)
+    Ok(files)
+}
+
+/// The keys whose thumbprints name the files with an extension.
+pub(crate) fn kids_of_files(folder: &Path, extension: &str) -> Result<Vec<Kid>, StateError> {
+    let files = files_of_kind(folder, extension)?.into_iter();
+    let kids = files.filter_map(|file| file.file_stem()?.to_str()?.parse().ok());
+    Ok(kids.collect())
 }
 
 /// The folder with the requests.
@@ -249,6 +254,17 @@ impl JoinQueue {
         }
     }
 
+    /// Deletes the reservations of replacement links that were opened before this time.
+    pub(crate) fn forget_claims(&self, before: SystemTime) -> Result<(), StateError> {
+        for file in files_of_kind(&self.0, CLAIMED)? {
+            let opened_at = fs::metadata(&file).and_then(|about| about.modified());
+            if opened_at.map_err(StateError::at(&file))? < before {
+                state::remove(&file)?;
+            }
+        }
+        Ok(())
+    }
+
     /// The people who were invited with this folder.
     #[must_use]
     pub fn invitees(&self) -> Invitees {
@@ -366,6 +382,20 @@ mod tests {
             queue.forget_refused_devices(before).unwrap();
             assert_eq!(queue.refused(&old).unwrap().is_some(), is_kept);
         }
+    }
+
+    #[test]
+    fn a_replacement_link_is_reserved_for_one_key_until_it_is_forgotten() {
+        let folder = tempfile::tempdir().unwrap();
+        let queue = JoinQueue::open(folder.path()).unwrap();
+        let claims = |number| queue.claim(Digest::ZERO, &kid_of(number)).unwrap();
+        assert!(claims(0));
+        queue.forget_claims(SystemTime::UNIX_EPOCH).unwrap();
+        assert!(claims(0) && !claims(1));
+        queue
+            .forget_claims(SystemTime::now() + APPROVED_FOR)
+            .unwrap();
+        assert!(claims(1));
     }
 
     #[test]

@@ -16,6 +16,8 @@ use crate::queue::{DeviceRequest, JoinRequest};
 use crate::refusal::{JoinRefusal, used};
 use crate::server::RegistrarServer;
 
+/// How long a replacement link can be opened.
+pub(crate) const REPLACEMENT_FOR: Duration = Duration::from_secs(7 * 86_400);
 const WAIT: Duration = Duration::from_secs(2 * 86_400);
 /// How long the ledger keeps a replacement open after its link has expired, in seconds: the waiting time, and a day for
 /// a registrar that is down.
@@ -32,7 +34,7 @@ pub struct ReplacementLink {
 
 impl RegistrarServer {
     /// Lets the key of a replacement link wait. Returns the time from which it works, in Unix seconds.
-    pub(crate) fn queue_replacement(
+    pub(crate) async fn queue_replacement(
         &self,
         link: ReplacementLink,
         agent: AgentId,
@@ -40,6 +42,7 @@ impl RegistrarServer {
         proof: String,
     ) -> Result<i64, JoinRefusal> {
         let kid = claims.jwk.public_key().kid();
+        let _turn = self.changing_waiting_keys.lock().await;
         if !self.queue.claim(link.digest, &kid)? {
             return Err(used());
         }
@@ -75,12 +78,7 @@ impl RegistrarServer {
         match self.link_state(&device.agent, link.digest).await {
             Ok(LinkState::Open | LinkState::Used) => return Ok(false),
             Err(refusal) if !refusal.is_final() => return Err(refusal),
-            Ok(LinkState::Unrecorded) | Err(_) => {}
-        }
-        // Another request may have refused the key meanwhile, or queued it with a newer link.
-        let waiting = self.queue.asked(kid)?.and_then(|asked| asked.device);
-        if waiting.as_ref() == Some(device) {
-            self.queue.refuse(kid)?;
+            Ok(LinkState::Unrecorded) | Err(_) => self.queue.refuse(kid)?,
         }
         Ok(true)
     }

@@ -398,13 +398,13 @@ fn the_encoding_of_the_acts_has_not_changed() {
     ];
     let expected = [
         [
-            &b"\x38\x01\x02a1"[..],
+            &b"\x31\x01\x02a1"[..],
             &[0; 32],
             b"\x03\x01\x01\x02a2\x01\x05",
         ]
         .concat(),
-        b"\x39\x02a1".to_vec(),
-        [&b"\x3a\x02a1"[..], &[0; 32], b"\x01N\x01A\x01P"].concat(),
+        b"\x32\x02a1".to_vec(),
+        [&b"\x33\x02a1"[..], &[0; 32], b"\x01N\x01A\x01P"].concat(),
     ];
     assert_eq!(
         acts.map(|act| postcard::to_allocvec(&act).unwrap()),

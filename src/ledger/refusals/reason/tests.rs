@@ -1047,7 +1047,7 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
         (ChangeInvitations, "record, use or revoke this invitation"),
         (
             Invitation(InvitationFault::SpaceRemoved),
-            "the space of the invitation was removed",
+            "the space of the invitation does not exist any more",
         ),
         (AllowSecretVotes, "allow secret votes"),
         (
