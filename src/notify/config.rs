@@ -195,6 +195,11 @@ impl NotifyConfig {
         (self.webhook.len(), self.approver.len(), self.voter.len())
     }
 
+    #[must_use]
+    pub const fn mails_members(&self) -> bool {
+        self.members.is_some()
+    }
+
     /// The client that sends mail, if a mail server is configured.
     pub(crate) fn mailer(&self) -> Result<Option<Arc<Mailer>>, NotifyError> {
         let mail = self.mail.as_ref();

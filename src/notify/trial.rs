@@ -1,5 +1,7 @@
 //! Sends one test message to every receiver.
 
+use std::sync::Arc;
+
 use aegis_crypto::Digest;
 use futures::future::{BoxFuture, join_all};
 use uuid::Uuid;
@@ -9,6 +11,7 @@ use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::delivery::DeliveryVerdict;
 use crate::error::NotifyError;
+use crate::mail::Mailer;
 use crate::message::WebhookMessage;
 use crate::notice::Notice;
 use crate::webhook::WebhookSubscription;
@@ -41,6 +44,13 @@ async fn to_person(address: Address, notice: &Notice) -> ReceiverAnswer {
     sent.map_err(|error| error.to_string())
 }
 
+/// Members get no test message, so this only connects and logs in.
+async fn to_mail_server(mailer: Arc<Mailer>) -> ReceiverAnswer {
+    let connection = mailer.connect().await.map_err(|error| error.to_string())?;
+    connection.close().await;
+    Ok("connected; no mail was sent".to_owned())
+}
+
 fn name_of(address: &Address) -> String {
     match address {
         Address::Mail(_, to) => format!("mail to {}", to.email),
@@ -66,6 +76,10 @@ pub async fn try_receivers(
             names.push(format!("{}: {}", approver.agent, name_of(&address)));
             trials.push(Box::pin(to_person(address, &notice)));
         }
+    }
+    if let Some(mailer) = mailer.filter(|_| config.mails_members()) {
+        names.push("members: mail server".to_owned());
+        trials.push(Box::pin(to_mail_server(mailer)));
     }
     let answers = names.into_iter().zip(join_all(trials).await);
     let answers = answers.map(|(receiver, answer)| TrialAnswer {

@@ -555,6 +555,7 @@ async fn only_electors_whose_vote_is_missing_are_reminded() {
     assert_eq!(status, 201, "{body}");
     told.noted("cannot send mail to members").await;
     told.receive();
+    assert!(told.aegis(&["test"]).contains("members: mail server"));
     told.has_mailed("A vote is open", "a3").await;
     let ballot = told.cluster.ballot(1, "prop_1").await;
     let (status, body) = told.cluster.post(1, "/votes", &ballot.vote(2, "for")).await;

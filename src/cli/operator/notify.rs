@@ -88,8 +88,12 @@ async fn serve(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), F
     };
     let mut notifier = notifier.start(client, cluster)?;
     let (webhooks, approvers, voters) = config.receivers();
+    let members = match config.mails_members() {
+        true => ", and the members who have entered an address",
+        false => "",
+    };
     context.console.line(format_args!(
-        "notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}"
+        "notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"
     ))?;
     loop {
         tokio::select! {

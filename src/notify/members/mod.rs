@@ -85,6 +85,10 @@ impl MemberNotifier {
                 "members get no mail yet: no registrar has run in the folder that [members] names";
             self.post.notes.say(note.to_owned()).await?;
         }
+        if self.post.cluster.page("").is_none() {
+            let note = "mails to members have no links to their votes: set `api.public_url` on the nodes, and restart";
+            self.post.notes.say(note.to_owned()).await?;
+        }
         // The position is read before the list, so that no vote that opens in between is missed.
         let from = match self.records.place()? {
             Some(place) => place,
