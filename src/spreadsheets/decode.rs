@@ -2,13 +2,19 @@
 //! any system.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{DecoderResult, Encoding, ISO_8859_2, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250};
+use encoding_rs::{
+    DecoderResult, Encoding, ISO_8859_2, ISO_8859_4, ISO_8859_13, UTF_8, UTF_16BE, UTF_16LE,
+    WINDOWS_1250, WINDOWS_1252, WINDOWS_1254, WINDOWS_1257,
+};
 
 use crate::error::{SheetError, SheetFault};
 use crate::foreign::ForeignFile;
 
 /// The number of bytes from which an older encoding is guessed.
 const SAMPLE_BYTES: usize = 64 << 10;
+/// Characters that are usual in Western Europe. `æ`, `õ` and `û` are left out, since their bytes are the only sign of
+/// Croatian or Hungarian in many names.
+const WESTERN: &str = "àáâãäåçèéêëìíîïñòóôöøùúüßœÀÁÂÄÅÇÈÉÊÍÎÑÓÔÖØÚÜŒ’–€\u{a0}";
 /// These bytes are letters in ISO-8859-2, and symbols in Windows-1250.
 const ISO_8859_2_LETTERS: &[u8] = b"\xa1\xa6\xa9\xab\xac\xae\xb1\xb5\xb6\xbb";
 
@@ -91,11 +97,25 @@ fn guess(bytes: &[u8]) -> &'static Encoding {
     // A full sample may end within a character.
     detector.feed(&sample, sample.len() < SAMPLE_BYTES);
     let guessed = detector.guess(None, Utf8Detection::Deny);
-    // These two differ in only a few letters, and Excel writes the one of Windows.
-    let is_iso = sample.iter().any(|byte| ISO_8859_2_LETTERS.contains(byte));
-    match guessed == ISO_8859_2 && !is_iso {
-        true => WINDOWS_1250,
-        false => guessed,
+    // The detector knows prose, and a few names tell it little: it reads "Hélène" as "Hélčne", and "Dąbrowska" as
+    // "Dšbrowska". So the more common encoding is taken if it fits too.
+    let latin = [
+        WINDOWS_1250,
+        WINDOWS_1254,
+        WINDOWS_1257,
+        ISO_8859_2,
+        ISO_8859_4,
+        ISO_8859_13,
+    ];
+    let (western, _) = WINDOWS_1252.decode_without_bom_handling(&sample);
+    let is_western = |char: char| char.is_ascii() || WESTERN.contains(char);
+    let is_iso_letter = |byte| ISO_8859_2_LETTERS.contains(byte);
+    if latin.contains(&guessed) && western.chars().all(is_western) {
+        WINDOWS_1252
+    } else if guessed == ISO_8859_2 && !sample.iter().any(is_iso_letter) {
+        WINDOWS_1250
+    } else {
+        guessed
     }
 }
 

@@ -103,13 +103,17 @@ fn a_stray_quotation_mark_does_not_swallow_rows() {
 
 #[test]
 fn older_encodings_are_guessed() {
-    let lists: [(&Encoding, &str); 15] = [
+    let lists: [(&Encoding, &str); 19] = [
         (WINDOWS_1252, "Jürgen Müller\nAnn Lee"),
         (WINDOWS_1252, "José García\nBen"),
         (WINDOWS_1252, "Zoë Adams\nBen"),
         (WINDOWS_1252, "Søren Ødegård\nÅsa Lind"),
         (WINDOWS_1252, "Hélène Lefèvre\nFrançois Noël"),
         (WINDOWS_1250, "Łukasz Wałęsa\nMałgorzata Dąbrowska"),
+        (WINDOWS_1252, "Hélène Roy\nBen"),
+        (WINDOWS_1252, "Anaïs Benoît\nBen"),
+        (WINDOWS_1250, "Jiří Dvořák\nTomáš Černý"),
+        (WINDOWS_1250, "Győző Erdős\nBen"),
         (WINDOWS_1251, "Иван Петров\nМария Смирнова"),
         (WINDOWS_1253, "Γιώργος Παπαδόπουλος\nΜαρία Νικολάου"),
         (WINDOWS_1254, "Ayşe Yılmaz\nÇağla Doğan"),

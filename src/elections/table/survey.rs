@@ -3,7 +3,6 @@
 use aegis_spreadsheets::{DecodedFile, FileOrigin, Sheet, SheetRow};
 
 use super::column::{Column, ColumnRole};
-use super::heading::rank;
 use super::lists;
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
@@ -151,9 +150,8 @@ impl<'t> ElectionTable<'t> {
             .zip(cells)
             .all(|(heading, cell)| heading == cell)
             && row.filled() == self.filled
-            && row
-                .cells()
-                .any(|cell| !cell.is_empty() && rank(cell).is_none())
+            // Below headings that are only numbers, the same numbers are a ballot.
+            && row.cells().any(|cell| cell.contains(char::is_alphabetic))
     }
 
     /// Returns the fault for a row that begins with a word like `Total`, unless rows above have it as a name.

@@ -82,7 +82,7 @@ pub enum RowFault {
     )]
     Id(String),
     #[error(
-        "the weight \"{0}\" is not a whole number from 1 to {WEIGHT_MAX}; write it without a dot or a comma"
+        "the weight \"{0}\" is not a whole number from 1 to {WEIGHT_MAX}, without a dot or a comma"
     )]
     Weight(String),
     #[error("only an owner can give somebody a weight other than 1")]

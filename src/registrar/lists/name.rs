@@ -7,14 +7,14 @@ use super::error::{NAME_CHARS_MAX, RowFault};
 use super::headings::HeadingKind;
 use super::text::{cleaned, quoted};
 
-/// Programs write these instead of a missing value. A formula that refers to an empty cell gives 0.
-const PLACEHOLDERS: [&str; 5] = ["n/a", "#n/a", "null", "tbd", "0"];
+/// Programs write these instead of a missing value. A formula that refers to an empty cell gives 0. "Null" is a surname.
+const PLACEHOLDERS: [&str; 8] = ["n/a", "N/A", "#N/A", "null", "NULL", "tbd", "TBD", "0"];
 
 pub(super) fn name_in(row: &SheetRow, used: &[ListColumn]) -> String {
-    let part = |meaning| cleaned(&cells(row, used, meaning).collect::<Vec<_>>().join(" "));
-    if used.iter().any(|column| column.meaning == Meaning::Name) {
-        return part(Meaning::Name);
+    if let Some(whole) = cells(row, used, Meaning::Name).next() {
+        return cleaned(whole);
     }
+    let part = |meaning| cleaned(&parts(row, used, meaning).collect::<Vec<_>>().join(" "));
     let (first, last) = (part(Meaning::FirstName), part(Meaning::LastName));
     // A column "Name" beside a part of the name can also hold the whole name.
     let is_whole = |meaning, text: &str, other: &str| {
@@ -33,6 +33,20 @@ pub(super) fn name_in(row: &SheetRow, used: &[ListColumn]) -> String {
         format!("{first} {} {last}", part(Meaning::MiddleName))
     };
     cleaned(&name)
+}
+
+/// Whether a list has columns for first and last names, and the row lacks one of them.
+pub(super) fn is_partial(row: &SheetRow, used: &[ListColumn]) -> bool {
+    let has = |meaning| parts(row, used, meaning).next().is_some();
+    has(Meaning::FirstName) != has(Meaning::LastName)
+}
+
+fn parts<'r>(
+    row: &'r SheetRow,
+    used: &[ListColumn],
+    meaning: Meaning,
+) -> impl Iterator<Item = &'r str> {
+    cells(row, used, meaning).filter(|cell| !is_placeholder(cell))
 }
 
 /// Whether a character is Chinese, Japanese or Korean. Names in these scripts begin with the family name.
@@ -62,7 +76,7 @@ fn is_placeholder(name: &str) -> bool {
     let is_punctuation = |char: char| char.is_ascii_punctuation() || " –—".contains(char);
     name.chars().all(is_punctuation)
         || (name.starts_with('#') && name.ends_with('!'))
-        || PLACEHOLDERS.iter().any(|it| it.eq_ignore_ascii_case(name))
+        || PLACEHOLDERS.contains(&name)
 }
 
 /// Whether an earlier program has damaged a name. Excel saves `?` for letters that its encoding lacks, and `Ã¼` for `ü`

@@ -9,7 +9,7 @@ use super::columns::{ListColumn, Meaning, cells};
 use super::error::{BYTES_MAX, ROWS_MAX, RefusedRow, RowFault, UnreadableList};
 use super::headings::{HeadingKind, is_title, mentions_names};
 use super::layout::{ListLayout, SHORT_TITLE_ROWS, check_width};
-use super::name::is_note;
+use super::name::{is_note, is_partial};
 use super::person::ListedPerson;
 use super::text::{address, is_data, lines, loosely, quoted};
 
@@ -48,6 +48,7 @@ struct ListReader<'l> {
     has_bare_names: bool,
     is_column_filled: Vec<bool>,
     skipped: Vec<u64>,
+    with_partial_name: Vec<u64>,
     without_address: Vec<u64>,
     without_weight: Vec<u64>,
 }
@@ -108,6 +109,7 @@ impl<'l> ListReader<'l> {
             has_bare_names: false,
             is_column_filled: vec![false; layout.columns.len()],
             skipped: Vec::new(),
+            with_partial_name: Vec::new(),
             without_address: Vec::new(),
             without_weight: Vec::new(),
         }
@@ -202,6 +204,9 @@ impl<'l> ListReader<'l> {
                 .iter()
                 .any(|column| column.meaning == meaning)
         };
+        if is_partial(row, &self.layout.used) {
+            self.with_partial_name.push(person.line);
+        }
         if person.mail.is_none() && has(Meaning::Mail) {
             self.without_address.push(person.line);
         }
@@ -218,6 +223,11 @@ impl<'l> ListReader<'l> {
     fn finish(mut self, origin: &FileOrigin) -> MemberList {
         let namesakes = self.refuse_repeated();
         let mut notes = origin.remarks();
+        let accented = self.people.iter().find(|person| !person.name.is_ascii());
+        if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| self.is_encoding_guessed)
+        {
+            notes.push(format!("Check that line {line} has the name \"{name}\"."));
+        }
         if self.layout.heading_rows.is_empty() {
             notes
                 .push("The list has no headings, so its first row is read as a person.".to_owned());
@@ -229,6 +239,10 @@ impl<'l> ListReader<'l> {
         for (numbers, note) in [
             (&two_headings, "Two rows were read as headings"),
             (&self.skipped, "Titles and repeated headings were skipped"),
+            (
+                &self.with_partial_name,
+                "The first or the last name is missing",
+            ),
             (
                 &self.without_address,
                 "The mail address is missing or not valid",

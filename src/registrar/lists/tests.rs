@@ -211,6 +211,7 @@ fn the_plan_says_what_was_understood() {
             ],
             "notes": [
                 "The file does not name its encoding, and was read as windows-1252. If names look wrong, save it as UTF-8.",
+                "Check that line 3 has the name \"Jürgen Müller\".",
                 "Titles and repeated headings were skipped: line 1.",
                 "The mail address is missing or not valid: line 4.",
                 "The weight is missing, and is taken as 1: line 4.",
@@ -239,6 +240,16 @@ fn a_workbook_is_read_unless_its_first_sheet_may_be_the_wrong_one() {
     let error = MemberList::read(other.into(), None).unwrap_err();
     let sheet = "Ballots".to_owned();
     assert_eq!(error, UnreadableList::SheetWithoutHeadings { sheet });
+}
+
+#[test]
+fn a_missing_part_of_a_name_is_pointed_out() {
+    let text = "First name,Last name\nAnn,Null\nBen,#N/A\n,Ray\n";
+    assert_eq!(names(text), ["Ann Null", "Ben", "Ray"]);
+    assert_eq!(
+        plan(text).understood.notes,
+        ["The first or the last name is missing: lines 3 and 4."]
+    );
 }
 
 #[test]

@@ -33,7 +33,7 @@ pub(super) struct InviteListArgs {
     /// Write the table of links to this new file, for Excel, instead of printing it
     #[arg(long, value_name = "FILE", requires = "file", conflicts_with = "name")]
     out: Option<PathBuf>,
-    /// Show how the list is read, and invite nobody. With --json, print every row
+    /// Show how the list is read, and invite nobody. With `-o json`, print every row
     #[arg(long, requires = "file", conflicts_with = "name")]
     dry_run: bool,
     /// Invite the others if some rows are refused
