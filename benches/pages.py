@@ -83,12 +83,12 @@ class Space:
         """Opens a vote, and casts the ballots of the last members."""
         document = {"title": "A new roof", "description": "It leaks.", "type": "decision", "content": {}}
         proposal = self.client.propose({**document, "open": True})
-        claims = {**self.client.read(proposal).ballot, "confidence": "1", "iat": int(time.time()), "seq": 1}
+        claims: dict[str, Any] = {**self.client.read(proposal).ballot, "confidence": "1", "iat": int(time.time())}
         ballots = []
         for number, (agent, key) in enumerate(list(self.keys.items())[-voters:]):
             choice = "against" if number % 3 == 0 else "for"
-            signed = {**claims, "sub": agent, "jti": str(uuid.uuid4()), "choice": choice}
-            ballot = {"proposal_id": proposal, "vote": choice, "confidence": 1}
+            signed = {**claims, "sub": agent, "jti": str(uuid.uuid4()), "seq": 1, "choice": choice}
+            ballot: dict[str, Any] = {"proposal_id": proposal, "vote": choice, "confidence": 1}
             if number % 10 == 0:
                 reason = f"salt:{uuid.uuid4().hex}\nThe attic is wet after every storm."
                 ballot["justification"], signed["justification_sha256"] = reason, sha256(reason)

@@ -1,7 +1,7 @@
 //! The title, logo, colour and footers with which a page is shown.
 
 use aegis_answers::looks::{self, Logo, Look, Looks};
-use aegis_ledger::{Colour, DEFAULT_SPACE, Image, SpaceId};
+use aegis_ledger::{Colour, DEFAULT_SPACE, Image, Name, SpaceId};
 use bytes::Bytes;
 
 use crate::api::{Api, ApiError, read_if_visible};
@@ -12,6 +12,7 @@ use crate::page::Shell;
 pub(crate) struct PageLook {
     /// The space whose look this is. `None` stands for the cluster.
     space: Option<SpaceId>,
+    space_name: Option<Name>,
     /// The title of the space, or else its name. `None` if the page belongs to the cluster.
     space_title: Option<String>,
     colour: Option<Colour>,
@@ -27,6 +28,7 @@ impl PageLook {
         let colour = own.and_then(|own| own.colour).or(cluster.colour);
         Self {
             space: space.cloned(),
+            space_name: own.map(|own| own.space.clone()),
             space_title: own.map(title),
             colour: colour.map(|colour| *colour),
             logo: own.and_then(|own| own.logo).or(cluster.logo),
@@ -79,6 +81,12 @@ impl Shell {
             self.cluster.clone_from(title);
         }
         self.look = PageLook::new(space, looks);
+    }
+
+    /// The name of the space whose look the page has, unless the reader is its member.
+    pub(crate) fn visited_space(&self) -> Option<&str> {
+        let name = self.look.space_name.as_ref().map(Name::as_str);
+        name.filter(|name| *name != self.space_name())
     }
 
     /// The name for people of the space whose look the page has, or else of the cluster.

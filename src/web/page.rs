@@ -14,7 +14,7 @@ use crate::invisible::visible;
 use crate::look::PageLook;
 use crate::people::SignedInMember;
 use crate::replacement::Replacement;
-use crate::request::BrowserRequest;
+use crate::request::{BrowserRequest, link};
 use crate::scripts::{Script, hash};
 
 /// The places in a template's HTML for the style and the script. Texts of users cannot contain them, since templates
@@ -113,12 +113,13 @@ impl Shell {
     }
 
     /// The links of the header: address, name, and whether the page is this place.
-    pub(crate) fn links(&self) -> [(&'static str, &'static str, bool); 4] {
+    pub(crate) fn links(&self) -> [(String, &'static str, bool); 4] {
+        let in_space = |page| link(page, &[("space", self.visited_space())]);
         [
-            ("/", "For you", MenuPlace::ForYou),
-            ("/decisions", "Decisions", MenuPlace::Decisions),
-            ("/members", "Members", MenuPlace::Members),
-            ("/cluster", "Cluster", MenuPlace::Cluster),
+            ("/".to_owned(), "For you", MenuPlace::ForYou),
+            (in_space("/decisions"), "Decisions", MenuPlace::Decisions),
+            (in_space("/members"), "Members", MenuPlace::Members),
+            ("/cluster".to_owned(), "Cluster", MenuPlace::Cluster),
         ]
         .map(|(address, name, place)| (address, name, place == self.place))
     }

@@ -8,6 +8,8 @@ use aegis_ledger::{AgentId, DEFAULT_SPACE, Role, Standing};
 use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use futures::future::BoxFuture;
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
 use crate::numbers::listed;
@@ -24,7 +26,7 @@ use crate::page::Shell;
 {%- if is_former %} (former member){% endif %}"#
 )]
 pub(crate) struct Person {
-    /// The name in lower case. It is the first field, so people are sorted by it.
+    /// The name without case and accents. It is the first field, so people are sorted by it.
     order: String,
     pub(crate) id: String,
     pub(crate) name: String,
@@ -39,8 +41,10 @@ impl HtmlSafe for Person {}
 
 impl From<&NamedAgent> for Person {
     fn from(agent: &NamedAgent) -> Self {
+        let letters = agent.name.trim().nfkd();
+        let letters = letters.filter(|letter| !is_combining_mark(*letter));
         Self {
-            order: agent.name.trim().to_lowercase(),
+            order: letters.flat_map(char::to_lowercase).collect(),
             id: agent.agent_id.to_string(),
             name: agent.name.clone(),
             distinction: agent.distinction.clone(),
@@ -203,6 +207,12 @@ mod tests {
             unknown.link().0,
             r#"<bdi translate="no">&#34;&#62;&#60;</bdi>"#
         );
+    }
+
+    #[test]
+    fn people_are_sorted_without_case_and_accents() {
+        let names = ["anna", "Åsa", "Ben", "Émile", "Zoe"];
+        assert!(names.map(|name| person(name, None, "active")).is_sorted());
     }
 
     #[test]

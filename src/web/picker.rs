@@ -6,6 +6,7 @@
 use aegis_answers::people::{self, NamedAgent};
 use askama::Template;
 use askama::filters::HtmlSafe;
+use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
@@ -50,9 +51,15 @@ fn values<'f>(form: &'f str, name: &'f str) -> impl Iterator<Item = String> + 'f
 
 /// Shortens what somebody has typed to a search that the API accepts.
 pub(crate) fn search_words(typed: &str) -> String {
-    let words = typed.split_whitespace().take(SEARCH_WORDS_MAX);
-    let words = words.collect::<Vec<_>>().join(" ");
-    words.chars().take(SEARCH_CHARS_MAX).collect()
+    let is_letter = |letter: char| letter.is_alphanumeric() || is_combining_mark(letter);
+    let mut words = 0;
+    let pieces = typed.split_inclusive(|letter| !is_letter(letter));
+    let pieces = pieces.take_while(|piece| {
+        words += usize::from(piece.starts_with(is_letter));
+        words <= SEARCH_WORDS_MAX
+    });
+    let words: String = pieces.flat_map(str::chars).take(SEARCH_CHARS_MAX).collect();
+    words.trim().to_owned()
 }
 
 #[derive(Debug, Template)]
@@ -61,8 +68,9 @@ pub(crate) struct Picker {
     field: PickerField,
     search: String,
     choices: Vec<PersonChoice>,
-    /// Says how many members match.
-    status: String,
+    /// The number of members that match, and how many of them are not listed.
+    matches: u64,
+    unlisted: u64,
     /// The id of somebody who cannot be chosen.
     excluded: String,
 }
@@ -114,7 +122,8 @@ impl Picker {
         let others = others.filter(|agent| names.agent(agent.agent_id.as_str()).is_none());
         choices.extend(others.map(|agent| PersonChoice::new(agent, false)));
         Ok(Self {
-            status: status(matches.len(), total),
+            matches: total,
+            unlisted: total.saturating_sub(matches.len() as u64),
             field,
             search,
             choices,
@@ -124,7 +133,11 @@ impl Picker {
 
     /// Removes somebody who cannot be chosen.
     pub(crate) fn without(mut self, id: &str) -> Self {
+        let listed = self.choices.len();
         self.choices.retain(|choice| choice.person.id != id);
+        if self.choices.len() < listed {
+            self.matches = self.matches.saturating_sub(1);
+        }
         id.clone_into(&mut self.excluded);
         self
     }
@@ -141,23 +154,31 @@ impl Picker {
             is_multiple: true,
         };
         let picker = Self::read(api, shell, field, request.query).await?;
-        Ok(HtmlPage::part(&picker))
+        let excluded = request.parameter("without").unwrap_or_default();
+        Ok(HtmlPage::part(&picker.without(&excluded)))
     }
-}
 
-fn status(shown: usize, total: u64) -> String {
-    let all = grouped(&total.to_string());
-    match total {
-        0 => "Nobody has this name.".to_owned(),
-        1 => "1 member".to_owned(),
-        _ if u64::try_from(shown) == Ok(total) => format!("{all} members"),
-        _ => format!("These are the first {shown} of {all} members. Search to find others."),
+    fn status(&self) -> String {
+        let all = grouped(&self.matches.to_string());
+        match (self.matches, self.unlisted) {
+            (0, _) if self.search.is_empty() => "There is nobody to choose.".to_owned(),
+            (0, _) => "Nobody that you can choose has this name.".to_owned(),
+            (1, _) => "1 member".to_owned(),
+            (_, 0) => format!("{all} members"),
+            _ => format!("These are the first of {all} members. Search to find others."),
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_search_is_cut_after_a_few_words() {
+        assert_eq!(search_words(" Seán O'Brien "), "Seán O'Brien");
+        assert_eq!(search_words("a.b.c.d.e.f.g.h.i.j.k"), "a.b.c.d.e.");
+    }
 
     #[test]
     fn a_form_tells_who_is_chosen_and_whether_it_only_searches() {

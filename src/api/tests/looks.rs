@@ -71,4 +71,7 @@ async fn a_host_name_redirects_to_the_public_url() {
         assert_eq!(location, expected.as_deref(), "{host}{path}");
         assert_eq!(reply.status, if location.is_some() { 303 } else { 200 });
     }
+    // A visitor stays in the space.
+    let (_, first) = page(&world, "/?space=club", "").await;
+    assert!(first.contains(r#"href="/members?space=club""#), "{first}");
 }

@@ -300,7 +300,7 @@ async fn a_result_says_what_was_erased() {
     }));
     let signature = command(ADMINISTRATOR, &world.order("administrator", &act));
     let order = world.post(&erasures).json(&json!({"signature": signature}));
-    order.send().await.done();
+    order.send().await.ok(200);
     let_days_pass(&world, 9);
     let shown = words(&world, &path, "").await;
     assert!(shown.contains("Against The reason was erased."), "{shown}");

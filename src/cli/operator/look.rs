@@ -8,7 +8,7 @@ use aegis_answers::looks::Look;
 use aegis_answers::plain;
 use aegis_client::Client;
 use aegis_ledger::acts::{SetHostName, SetLogo, SetLook};
-use aegis_ledger::{Act, Image, LOGO_BYTES_MAX, Name};
+use aegis_ledger::{Act, DEFAULT_SPACE, Image, LOGO_BYTES_MAX, Name};
 use clap::{Args, ValueEnum};
 
 use crate::connection::context::Context;
@@ -54,15 +54,24 @@ enum LookPart {
 
 impl LookArgs {
     /// Returns the new value of a part, or `None` if it stays as it is.
-    fn changed<T: Clone>(&self, part: LookPart, given: Option<&T>) -> Option<Option<T>> {
-        (given.is_some() || self.remove.contains(&part)).then(|| given.cloned())
+    fn changed<T: Clone>(
+        &self,
+        part: LookPart,
+        given: Option<&T>,
+    ) -> Result<Option<Option<T>>, Failure> {
+        let is_removed = self.remove.contains(&part);
+        if is_removed && given.is_some() {
+            let why = "--remove names a part that another option sets; leave one of them out";
+            return Err(Failure::say(Exit::Usage, why));
+        }
+        Ok((is_removed || given.is_some()).then(|| given.cloned()))
     }
 
     /// Builds the command for the title, the colour and the footer, if one of them changes. It must repeat the others.
     async fn set_look(&self, client: &Client) -> Result<Option<SetLook>, Failure> {
-        let title = self.changed(LookPart::Title, self.title.as_ref());
-        let colour = self.changed(LookPart::Colour, self.colour.as_ref());
-        let footer = self.changed(LookPart::Footer, self.footer.as_ref());
+        let title = self.changed(LookPart::Title, self.title.as_ref())?;
+        let colour = self.changed(LookPart::Colour, self.colour.as_ref())?;
+        let footer = self.changed(LookPart::Footer, self.footer.as_ref())?;
         if title.is_none() && colour.is_none() && footer.is_none() {
             return Ok(None);
         }
@@ -82,11 +91,15 @@ pub(crate) async fn run(
     args: &LookArgs,
 ) -> Result<(), Failure> {
     let mut acts = Vec::from_iter(args.set_look(client).await?.map(Act::from));
-    if let Some(path) = args.changed(LookPart::Logo, args.logo.as_ref()) {
+    if let Some(path) = args.changed(LookPart::Logo, args.logo.as_ref())? {
         let file = path.as_deref().map(read_logo).transpose()?;
         acts.push(SetLogo::new(args.name.clone(), file.as_deref()).into());
     }
-    if let Some(host) = args.changed(LookPart::HostName, args.host_name.as_ref()) {
+    if let Some(host) = args.changed(LookPart::HostName, args.host_name.as_ref())? {
+        if args.name.as_str() == DEFAULT_SPACE {
+            let why = "only spaces have host names; the cluster's address is `api.public_url`";
+            return Err(Failure::say(Exit::Usage, why));
+        }
         if host.is_some() && client.status().await?.public_url.is_none() {
             let why = "a host name redirects to `api.public_url`; set that on all nodes first";
             return Err(Failure::say(Exit::Failed, why));

@@ -138,7 +138,7 @@ fn person(agent: &NamedAgent) -> Person {
 
 async fn list(
     api: &dyn Api,
-    shell: Shell,
+    mut shell: Shell,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let selection = MemberSelection {
@@ -158,6 +158,10 @@ async fn list(
     });
     let groups = people::GROUPS.target().with("space", space);
     let groups = visible_items(api, groups.with("limit", GROUPS_SHOWN).stale()).await?;
+    if let Some(member) = members.first() {
+        let space = member.space.as_ref();
+        shell.visit(api, space.map(|space| &space.id)).await?;
+    }
     let delegations = match (&shell.member, &selection.space) {
         (Some(own), None) => Some(OwnDelegations::read(api, &own.person.id).await?),
         _ => None,

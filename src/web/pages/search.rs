@@ -1,11 +1,11 @@
 //! The results of a search.
 
-use aegis_answers::Target;
 use aegis_answers::search::{self, SearchHit, SearchPassage, SearchResults};
+use aegis_answers::{Target, people};
 use askama::Template;
 
 use super::outcome::StateMark;
-use crate::api::{Api, ApiError, read};
+use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::Moment;
 use crate::page::{HtmlPage, Shell};
 use crate::people::{Names, Person};
@@ -16,6 +16,7 @@ use crate::spreadsheet;
 /// How many results a page shows. The file for spreadsheet programs has up to `ROWS_MAX`.
 const SHOWN: usize = 50;
 const ROWS_MAX: usize = 10_000;
+const PEOPLE_SHOWN: usize = 20;
 
 #[derive(Template)]
 #[template(path = "search.html")]
@@ -49,8 +50,14 @@ impl FoundText {
     }
 }
 
-fn target(query: &str, cursor: Option<String>) -> Target<SearchResults> {
-    let target = search::SEARCH.target().with("q", query);
+/// Searches texts. The API would read all agents to search their names, so the page asks the list of members instead.
+fn target(shell: &Shell, query: &str, cursor: Option<&str>) -> Target<SearchResults> {
+    // Reasons can be searched from the same level on as they can be erased.
+    let kinds = match shell.erases_texts {
+        true => "titles,texts,reasons",
+        false => "titles,texts",
+    };
+    let target = search::SEARCH.target().with("q", query).with("in", kinds);
     target.with_some("cursor", cursor)
 }
 
@@ -60,27 +67,29 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
-    let search = target(&query, request.parameter("cursor")).with("limit", SHOWN);
-    let (results, refusal) = match read(api, search).await {
-        Ok(results) => (Some(results), None),
-        Err(error) if error.status == 400 => (None, Some(error.detail)),
+    let cursor = request.parameter("cursor");
+    let search = target(&shell, &query, cursor.as_deref()).with("limit", SHOWN);
+    let (hits, next, refusal) = match read(api, search).await {
+        Ok(results) => (results.hits, results.next_cursor, None),
+        Err(error) if error.status == 400 => (Vec::new(), None, Some(error.detail)),
         Err(error) => return Err(error),
     };
-    let (hits, agents, next) = results.map_or_else(Default::default, |results| {
-        (results.hits, results.agents, results.next_cursor)
-    });
+    let mut members = Vec::new();
+    if refusal.is_none() && cursor.is_none() {
+        let list = people::LIST.target().with("space", shell.space_name());
+        let list = list.with("q", &query).with("limit", PEOPLE_SHOWN);
+        members = visible_items(api, list.stale()).await?;
+    }
     let next = next
         .as_deref()
         .map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
-    let found = agents.iter().map(|agent| &agent.agent_id);
-    let voters = hits.iter().filter_map(|hit| hit.agent_id.as_ref());
-    let names = Names::read(api, found.chain(voters)).await?;
+    let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
     let hits = hits.into_iter().map(|hit| FoundText::new(hit, &names));
     let page = SearchPage {
         download: link("/search/results.csv", &[("q", Some(&query))]),
         next,
         refusal,
-        people: agents.iter().map(|it| names.of(&it.agent_id)).collect(),
+        people: members.iter().map(Person::from).collect(),
         hits: hits.collect(),
         query,
         shell,
@@ -89,15 +98,20 @@ pub(super) async fn page(
 }
 
 /// The results as a file for spreadsheet programs.
-pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
+pub(super) async fn csv(
+    api: &dyn Api,
+    shell: &Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
-    let (mut hits, mut next) = (Vec::new(), Some(target(&query, None)));
+    let (mut hits, mut next) = (Vec::new(), Some(target(shell, &query, None)));
     while let Some(search) = next.take_if(|_| hits.len() < ROWS_MAX) {
         let page = read(api, search.largest_pages()).await?;
         hits.extend(page.hits);
         let cursor = page.next_cursor;
-        next = cursor.map(|cursor| target(&query, Some(cursor)));
+        next = cursor.map(|cursor| target(shell, &query, Some(&cursor)));
     }
+    let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
     let headings = [
         "proposal",
         "title",
@@ -105,6 +119,7 @@ pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<H
         "submitted",
         "reason of",
         "passage",
+        "name",
     ];
     let rows = hits.into_iter().map(|hit| {
         let SearchPassage {
@@ -112,13 +127,18 @@ pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<H
             found,
             after,
         } = hit.passage;
+        let voter = hit
+            .agent_id
+            .map(|id| (id.to_string(), names.of(id).label()));
+        let (id, name) = voter.unwrap_or_default();
         [
             hit.proposal_id.to_string(),
             hit.title,
             hit.status.to_string(),
             hit.created_at.timestamp().to_string(),
-            hit.agent_id.map(|id| id.to_string()).unwrap_or_default(),
+            id,
             format!("{before}{found}{after}"),
+            name,
         ]
     });
     Ok(HtmlPage::csv(spreadsheet::texts(headings, rows)))

@@ -24,15 +24,15 @@ function enableActing(form) {
     const { act = '', route = '', next } = form.dataset;
     // An empty field stands for a member that is left out, which the signed document contains as `null`.
     const fields = [...new FormData(form)].map(([name, value]) => [name, String(value) || null]);
-    const { agent, space, ...members } = Object.fromEntries(fields);
+    const { agent, space, erasure, ...members } = Object.fromEntries(fields);
     const client = await signingClient();
     if (!client) {
       showState(form, 'no-key');
       return;
     }
     showState(form, 'sending');
-    const inPath = { ...agent && { agent }, ...space && { space } };
-    const path = route.replace('{id}', encodeURIComponent(agent ?? space ?? ''));
+    const inPath = { ...agent && { agent }, ...space && { space }, ...erasure && { erasure } };
+    const path = route.replace('{id}', encodeURIComponent(agent ?? space ?? erasure ?? ''));
     const send = () => (act === 'remove_agent' ? removeAgent(client, agent) : client.act(act, path, members, inPath));
     if (await untilAnswered(form, client, send) === undefined) {
       return;

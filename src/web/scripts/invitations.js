@@ -1,12 +1,18 @@
 // The list of invitations: who has not joined yet, with their links, and who has.
 
-import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
+import { dateAndTime, enableCopying, fillIn, onClick, showIf } from './controls.js';
 import { askRegistrar } from './registrar.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 
 // The most ids whose names the API returns at once.
 const NAMES_MAX = 100;
+// The most people in each of the two lists, and the number from which the list has a search field.
+const ROWS_MAX = 50;
+const SEARCH_FROM = 6;
+
+// Counts how often the invitations were read, so that a slow answer cannot replace a newer one.
+let readings = 0;
 
 /**
  * Whether the registrar mails a link, or why not, by id. It says this only when it invites.
@@ -62,6 +68,9 @@ async function readLabels(ids) {
   return labels;
 }
 
+/** @type {(invitation: any, labels: Map<string, string>) => string} */
+const nameOf = ({ agent_id: id, name }, labels) => labels.get(id) ?? name ?? id;
+
 /** @param {string} time in the format of RFC 3339 */
 const localTime = (time) => dateAndTime(Date.parse(time) / 1000);
 
@@ -72,7 +81,7 @@ const localTime = (time) => dateAndTime(Date.parse(time) / 1000);
  */
 function fillInvitation(row, invitation, labels) {
   const { agent_id: id, asked_by: asker, purpose, state, link } = invitation;
-  const [name, until] = [labels.get(id) ?? invitation.name ?? id, localTime(invitation.expires_at)];
+  const [name, until] = [nameOf(invitation, labels), localTime(invitation.expires_at)];
   fillIn(row, 'name', name);
   fillIn(row, 'created', localTime(invitation.created_at));
   fillIn(row, 'until', until);
@@ -86,22 +95,22 @@ function fillInvitation(row, invitation, labels) {
   offerMessage(row, { name, until, link });
 }
 
+/** @param {string} text */
+const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
 /**
- * Shows the invitations of the reader's space.
+ * Lists the open and expired invitations that match the search field.
+ * @param {HTMLElement} part
  * @param {Identity} identity
- * @param {any[]} earlier the invitations of the pages before `cursor`
- * @param {string} [cursor]
+ * @param {any[]} waiting
+ * @param {Map<string, string>} labels
  */
-export async function showInvitations(identity, earlier = [], cursor = undefined) {
-  const part = /** @type {HTMLElement} */ (document.querySelector('[data-invitations]'));
-  const { invitations, next_cursor: next } = await askRegistrar(identity, '/invitations/list', { cursor });
-  const all = [...earlier, ...invitations].sort((a, b) => (a.name ?? '').localeCompare(b.name ?? ''));
-  const waiting = all.filter(({ purpose, state }) => state === 'open' || (purpose === 'join' && state === 'expired'));
-  const labels = await readLabels(waiting.flatMap(({ agent_id: id, asked_by: asker, purpose }) => (
-    [asker, purpose === 'key' && id].filter(Boolean)
-  )));
-  fillIn(part, 'waiting', `${waiting.length}${next ? '+' : ''}`);
-  fillList(part, 'waiting', waiting, (row, invitation) => {
+function showWaiting(part, identity, waiting, labels) {
+  const search = /** @type {HTMLInputElement} */ (part.querySelector('[type=search]'));
+  search.oninput = () => showWaiting(part, identity, waiting, labels);
+  const words = folded(search.value).split(/\s+/);
+  const matches = waiting.filter((invitation) => words.every((word) => folded(nameOf(invitation, labels)).includes(word)));
+  fillList(part, 'waiting', matches.slice(0, ROWS_MAX), (row, invitation) => {
     fillInvitation(row, invitation, labels);
     for (const action of ['renew', 'revoke']) {
       onClick(row, action, async (button) => {
@@ -114,28 +123,53 @@ export async function showInvitations(identity, earlier = [], cursor = undefined
       });
     }
   });
-  showJoined(part, all.filter(({ purpose, state }) => purpose === 'key' || state === 'used'), next);
-  showIf(part, 'next', next);
-  onClick(part, 'more', () => showInvitations(identity, all, next));
+  fillIn(part, 'matches', matches.length.toLocaleString());
+  showIf(part, 'many', waiting.length >= SEARCH_FROM || search.value);
+  showIf(part, 'unlisted', matches.length > ROWS_MAX);
+  showIf(part, 'unmatched', search.value && !matches.length);
 }
 
 /**
- * Counts the people who have joined. Their names are read when the reader opens the list.
- * @param {HTMLElement} part
- * @param {any[]} joined
- * @param {unknown} hasMore
+ * Shows the invitations of the reader's space. The first page of a long list appears while the others are read.
+ * @param {Identity} identity
  */
-function showJoined(part, joined, hasMore) {
-  const details = /** @type {HTMLDetailsElement} */ (part.querySelector('[data-joined]'));
-  fillIn(details, 'joined', `${joined.length}${hasMore ? '+' : ''}`);
-  const show = async () => {
-    const labels = await readLabels(joined.map(({ agent_id: id }) => id));
-    fillList(details, 'joined', joined, (row, { agent_id: id, purpose, ended_at: at }) => {
-      row.querySelector('a')?.setAttribute('href', `/members/${id}`);
-      fillIn(row, 'name', labels.get(id) ?? id);
-      fillIn(row, 'at', purpose === 'join' ? localTime(at) : '');
+export async function showInvitations(identity) {
+  const part = /** @type {HTMLElement} */ (document.querySelector('[data-invitations]'));
+  readings += 1;
+  const reading = readings;
+  /** @type {(all: any[], more: string) => Promise<void>} */
+  const show = async (all, more) => {
+    const waiting = all.filter(({ purpose, state }) => state === 'open' || (purpose === 'join' && state === 'expired'));
+    const joined = all.filter(({ purpose, state }) => purpose === 'key' || state === 'used');
+    /** @type {(invitation: any) => string} */
+    const joinedAt = ({ purpose, ended_at: at }) => (purpose === 'join' ? at : '');
+    const latest = joined.sort((a, b) => joinedAt(b).localeCompare(joinedAt(a))).slice(0, ROWS_MAX);
+    const members = [...latest, ...waiting.filter(({ purpose }) => purpose === 'key')].map(({ agent_id: id }) => id);
+    const labels = await readLabels([...members, ...waiting.flatMap(({ asked_by: asker }) => asker ?? [])]);
+    if (reading !== readings) {
+      return;
+    }
+    const { compare } = new Intl.Collator();
+    showWaiting(part, identity, waiting.sort((a, b) => compare(nameOf(a, labels), nameOf(b, labels))), labels);
+    fillList(part, 'joined', latest, (row, invitation) => {
+      row.querySelector('a')?.setAttribute('href', `/members/${invitation.agent_id}`);
+      fillIn(row, 'name', nameOf(invitation, labels));
+      fillIn(row, 'at', joinedAt(invitation) && localTime(joinedAt(invitation)));
     });
+    fillIn(part, 'waiting', waiting.length.toLocaleString() + more);
+    fillIn(part, 'joined', joined.length.toLocaleString() + more);
+    showIf(part, 'earlier', joined.length > ROWS_MAX);
   };
-  details.ontoggle = () => details.open && show().catch(showProblem);
-  details.dispatchEvent(new Event('toggle'));
+  const all = [];
+  for (let cursor; reading === readings;) {
+    const { invitations, next_cursor: next } = await askRegistrar(identity, '/invitations/list', { cursor });
+    all.push(...invitations);
+    if (!cursor || !next) {
+      await show(all, next ? '+' : '');
+    }
+    if (!next) {
+      return;
+    }
+    cursor = next;
+  }
 }

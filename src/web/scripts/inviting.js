@@ -43,12 +43,13 @@ function typedPerson(line) {
  */
 async function requestOf(identity, form) {
   const fields = new FormData(form);
-  const [lines, file] = [String(fields.get('names')).trim(), /** @type {File} */ (fields.get('list'))];
+  const [lines, file] = [String(fields.get('names')).trimEnd(), /** @type {File} */ (fields.get('list'))];
   if (Boolean(lines) === Boolean(file.name)) {
     throw new Error(lines ? 'type names or choose a list, but not both' : 'type a name, or choose a list');
   }
   if (lines) {
-    const people = lines.split(/\s*\n\s*/).map(typedPerson);
+    // Empty lines are sent too, since the answer counts lines.
+    const people = lines.split('\n').map(typedPerson);
     return (confirm, namesakes) => askRegistrar(identity, '/invitations', { people, confirm, namesakes });
   }
   if (file.size > LIST_BYTES_MAX) {

@@ -11,9 +11,9 @@ const TYPING_MS = 150;
  * @param {Document} found
  */
 function showMatches(picker, found) {
-  const { picker: name = '', type = '', excluded } = picker.dataset;
+  const { picker: name = '', type = '' } = picker.dataset;
   picker.querySelectorAll('.choices label:not(:has(:checked))').forEach((label) => label.remove());
-  const kept = [excluded, ...[...picker.querySelectorAll('input')].map((input) => input.checked && input.value)];
+  const kept = [...picker.querySelectorAll('input')].map((input) => input.checked && input.value);
   for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (found.querySelectorAll('.choices input'))) {
     if (!kept.includes(input.value)) {
       Object.assign(input, { name, type });
@@ -31,7 +31,8 @@ for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelec
   search.addEventListener('input', async () => {
     const typed = search.value;
     await pause(TYPING_MS);
-    const answer = typed === search.value && await requestPage(`/people?person-search=${encodeURIComponent(typed)}`);
+    const query = new URLSearchParams({ 'person-search': typed, without: picker.dataset.excluded ?? '' });
+    const answer = typed === search.value && await requestPage(`/people?${query}`);
     const found = answer && (answer.status === 200 ? answer.response : null);
     document.querySelector('[data-offline]')?.toggleAttribute('hidden', found !== null);
     if (found && typed === search.value) {

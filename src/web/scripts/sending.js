@@ -41,7 +41,8 @@ export async function untilAnswered(form, client, send) {
         console.error(error);
         const detail = form.querySelector('[data-fill=refusal]');
         if (detail && error instanceof Refused) {
-          detail.textContent = error.detail;
+          // People do not know the names of the API's fields.
+          detail.textContent = error.detail.replace(/^`\w+`: /, '').replaceAll('`', '');
         }
         const state = error instanceof Refused ? 'refused' : 'failed';
         showState(form, error instanceof Mismatch ? 'different' : state);

@@ -44,7 +44,7 @@ await owner.getByLabel('Title').fill(TITLE);
 await owner.getByLabel('Footer').fill(FOOTER);
 await owner.getByLabel('Colour', { exact: true }).fill('#ff66cc');
 await owner.getByRole('button', { name: 'Save', exact: true }).click();
-await owner.getByText('too pale').waitFor();
+await owner.getByText('not accepted: text in this colour is too pale').waitFor();
 await examine(owner, 'look-too-pale');
 await save(owner, 'Use the darker colour');
 const colour = await owner.getByLabel('Colour', { exact: true }).inputValue();

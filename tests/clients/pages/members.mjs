@@ -26,6 +26,11 @@ await shown(owner, /Line 5/);
 assert(!await button(owner, 'Invite').isVisible());
 await examine(owner, 'invite-problems');
 await button(owner, 'Back').click();
+await upload(readFileSync(new URL('../../data/members.xlsx', import.meta.url)));
+await shown(owner, 'Jürgen Müller');
+await shown(owner, 'hidden or filtered rows');
+await examine(owner, 'invite-workbook');
+await button(owner, 'Back').click();
 await upload(list);
 await button(owner, 'Invite').click();
 await shown(owner, 'Not joined yet: 3');
@@ -37,6 +42,11 @@ await examine(owner, 'invited');
 
 const [ann, namesake] = await Promise.all([openWindow(), openWindow()]);
 await join(ann, annsLink);
+
+await owner.getByLabel('Names').fill('\nBo Ek\n\nbo@example.org');
+await button(owner, 'Check before you invite').click();
+await shown(owner, /^Line 4/);
+await button(owner, 'Back').click();
 
 // A name that is known needs a second answer.
 await owner.getByLabel('Names').fill('ann  lee');
@@ -55,6 +65,15 @@ await invitation('ليلى حداد').filter({ hasNotText: replaced }).waitFor()
 assert.notEqual(await linkIn(invitation('ليلى حداد')), revoked);
 await owner.getByText('Joined: 3').click();
 await shown(owner, /^Ann Lee \(\w{4,}\)$/);
+assert((await invitation('ليلى حداد').locator('pre').textContent()).includes(`vote in ${space}.`));
+
+// A long list of invitations can be searched.
+await upload(['Name', ...Array.from({ length: 60 }, (_, n) => `Zoë ${String.fromCharCode(65 + (n % 26))}${'a'.repeat(1 + n / 26)}`)].join('\n'));
+await button(owner, 'Invite').click();
+await shown(owner, 'These are the first of 61.');
+await owner.getByLabel('Search by name').fill('zoe zaa');
+assert.deepEqual(await owner.getByRole('heading', { level: 3 }).allInnerTexts(), ['Zoë Zaa']);
+await examine(owner, 'invitations-searched');
 
 // The list is sorted by name, tells the namesakes apart, and has nobody of another space.
 await ann.goto(`${site}/members`);
@@ -63,6 +82,11 @@ assert.deepEqual(names.map((name) => name.toLowerCase().replace(/\s+/g, ' ').rep
 assert.notEqual(names[0].slice(-5), names[1].slice(-5));
 assert.equal(await ann.getByRole('link', { name: 'Invite people' }).count(), 0);
 
+await ann.goto(`${site}/search?q=asa`);
+await ann.getByRole('link', { name: 'Åsa Berg' }).click();
+assert.match(await ann.locator('dl').innerText(), /Owner[^]*Invited by\s+The operator/);
+await ann.goto(`${site}/members`);
+
 // A delegation does not reach a vote that is open already.
 await owner.goto(`${site}/propose`);
 await owner.getByLabel('Title').fill('A new roof');
@@ -70,6 +94,7 @@ await owner.getByRole('button', { name: 'Check' }).click();
 await owner.getByRole('button', { name: 'Open voting' }).click();
 await owner.waitForURL(/prop_/);
 await ann.getByRole('link', { name: 'Let somebody vote for you' }).click();
+await shown(ann, /^2 members$/);
 await examine(ann, 'delegate');
 await ann.getByLabel('Search by name').fill('asa');
 await shown(ann, /^1 member$/);
@@ -107,6 +132,7 @@ await owner.getByRole('radio', { name: /^Reader/, checked: true }).waitFor();
 // Every member sees who has asked for a new key.
 await owner.getByRole('link', { name: 'Help with a lost device' }).click();
 await button(owner, 'Create a replacement link').click();
+await owner.getByText('Show the message').click();
 await shown(owner, /Hello 李安.*https:/s);
 await examine(owner, 'new-key');
 await ann.goto(page);
@@ -118,6 +144,9 @@ await owner.getByRole('link', { name: 'Remove this member' }).click();
 await examine(owner, 'removal-question');
 await button(owner, 'Remove').click();
 await owner.getByRole('heading', { name: '李安 (former member)' }).waitFor();
+await button(owner, 'Erase all texts').click();
+await button(owner, 'Keep the texts').click();
+await shown(owner, 'An order was withdrawn.');
 await ann.goto(`${site}/members`);
 assert.deepEqual(await ann.getByRole('rowheader').allInnerTexts(), ['Ann Lee', 'Åsa Berg']);
 await finish();

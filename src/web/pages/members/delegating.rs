@@ -161,6 +161,7 @@ pub(super) async fn page(
     let delegate = chosen.and_then(|id| names.agent(&id));
     // A link must not make somebody of another space look like a member with the same name.
     let delegate = delegate.filter(|to| to.space.as_ref() == shell.space());
+    let delegate = delegate.filter(|to| to.agent_id.as_str() != reader);
     let Some(to) = delegate else {
         let picker = Picker::read(api, &shell, DELEGATE, request.query).await?;
         let page = DelegatePage {

@@ -45,7 +45,7 @@ pub(super) async fn new_key(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
-    if !member.allows(Role::Owner) {
+    if !member.allows(Role::Owner) || member.agent.role == Role::Owner {
         return super::member::page(api, shell, id).await;
     }
     let RegistrarAddress { address, origin } = RegistrarAddress::named(request);

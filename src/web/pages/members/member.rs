@@ -2,7 +2,8 @@
 
 use aegis_answers::erasures::{self, Erasure, ErasureStatus};
 use aegis_answers::people::{self, Group, NamedAgent};
-use aegis_answers::{Decimal, agents, governance, spaces};
+use aegis_answers::{agents, governance, spaces};
+use aegis_explain::results::percent;
 use aegis_ledger::{Name, PowerSource, Role, Standing};
 use askama::Template;
 
@@ -11,6 +12,7 @@ use super::inviting::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
+use crate::numbers::Figures;
 use crate::page::{HtmlPage, Shell};
 use crate::people::{Person, groups};
 use crate::request::{BrowserRequest, link};
@@ -80,7 +82,7 @@ struct MemberPage {
     member: ShownMember,
     joined: Moment,
     history: InvitationHistory,
-    reputation: Option<Decimal>,
+    reputation: Option<Figures>,
     delegations: Vec<GivenDelegation>,
     /// The groups of the space to which a manager can add the member.
     other_groups: Vec<Group>,
@@ -92,8 +94,10 @@ fn due(erasure: &Erasure) -> Moment {
     erasure.due_at.into()
 }
 
-pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
+    let space = member.agent.space.as_ref();
+    shell.visit(api, space.map(|space| &space.id)).await?;
     let id = member.person.id.as_str();
     let mut other_groups = match member.allows(Role::Manager) {
         true => groups(api, &shell).await?,
@@ -130,7 +134,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPa
 
 /// A member's reputation, if it is the member's voting power in some votes. Elsewhere it would only mark those who have
 /// voted with the minority.
-async fn reputation(api: &dyn Api, member: &NamedAgent) -> Result<Option<Decimal>, ApiError> {
+async fn reputation(api: &dyn Api, member: &NamedAgent) -> Result<Option<Figures>, ApiError> {
     let policies = read_if_visible(api, governance::POLICIES.target().stale()).await?;
     let mut policies = policies.map(|found| found.policies).unwrap_or_default();
     policies.retain(|found| found.policy.power == PowerSource::Reputation);
@@ -143,14 +147,11 @@ async fn reputation(api: &dyn Api, member: &NamedAgent) -> Result<Option<Decimal
         chosen.values().any(|name| *name == found.policy.name)
             || categories.any(|category| !chosen.contains_key(category))
     });
-    Ok(match applies {
-        true => Some(
-            read(api, agents::READ.of(&member.agent_id))
-                .await?
-                .reputation,
-        ),
-        false => None,
-    })
+    if !applies {
+        return Ok(None);
+    }
+    let agent = read(api, agents::READ.of(&member.agent_id)).await?;
+    Ok(Some(Figures::of(percent(agent.reputation.0))))
 }
 
 #[derive(Template)]
