@@ -73,12 +73,11 @@ const SHARED: [&str; 9] = sources![
 ];
 
 /// The modules that the pages about keys have.
-const KEY_MODULES: [&str; 6] = sources![
+const KEY_MODULES: [&str; 5] = sources![
     "scripts/browser.js",
     "scripts/controls.js",
     "scripts/devices.js",
     "scripts/people.js",
-    "scripts/recovery.js",
     "scripts/registrar.js"
 ];
 
@@ -118,8 +117,13 @@ impl Script {
                 "scripts/proof.js"
             ])
         });
-        static JOINING: LazyLock<Module> =
-            LazyLock::new(|| with_key_modules(&sources!["scripts/joining.js"]));
+        static JOINING: LazyLock<Module> = LazyLock::new(|| {
+            with_key_modules(&sources![
+                "scripts/preflight.js",
+                "scripts/recovery.js",
+                "scripts/joining.js"
+            ])
+        });
         static KEYS: LazyLock<Module> = LazyLock::new(|| {
             with_key_modules(&sources![
                 "../../clients/js/client.js",
@@ -138,7 +142,7 @@ impl Script {
             ])
         });
         static RECOVERY_CODE: LazyLock<Module> =
-            LazyLock::new(|| with_key_modules(&sources!["scripts/code.js"]));
+            LazyLock::new(|| with_key_modules(&sources!["scripts/recovery.js", "scripts/code.js"]));
         static KEY_REMINDERS: LazyLock<Module> = LazyLock::new(|| {
             join(&sources![
                 "scripts/registrar.js",

@@ -1,12 +1,13 @@
 // Gives this browser a member's key: with an invitation, with a link from another device, or with a recovery code.
 
 import { Key, readUnverified, sha256 } from '../../../clients/js/signing.js';
-import { deviceName, keyFault, persistKeys, surroundingApp } from './browser.js';
+import { deviceName, persistKeys } from './browser.js';
 import { dateAndTime, enableCopying, fillIn, onClick, showIf } from './controls.js';
 import { askAboutKey, pageFor, registration, tellRegistrar, USUAL_REGISTRAR } from './devices.js';
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
 import { isClockWrong, signIn } from './pass.js';
 import { forgetJoining, rememberName, saveJoining, switchTo } from './people.js';
+import { keyFault, surroundingApp } from './preflight.js';
 import { showState } from './reading.js';
 import { keyOfCode, newCode } from './recovery.js';
 import { askRegistrar } from './registrar.js';

@@ -8,7 +8,6 @@ import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.
 import { signIn, signOut } from './pass.js';
 import { forgetPerson, rememberName, switchTo, updateIdentity } from './people.js';
 import { showState } from './reading.js';
-import { newCode } from './recovery.js';
 import { askRegistrar } from './registrar.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
@@ -103,10 +102,7 @@ async function showLink(identity) {
  */
 async function enableDevices(identity, ownKid) {
   onClick(page, 'add', () => showLink(identity));
-  onClick(page, 'make-code', async () => {
-    await updateIdentity(identity.agent, { code: (await readIdentity())?.code ?? newCode() });
-    location.assign(`/keys/code${location.search}#keys`);
-  });
+  page.querySelector('[data-code-link]')?.setAttribute('href', `${pageFor('/keys/code', identity.registrar)}#keys`);
   showIf(page, 'unsaved-code', identity.code);
   let listed = await askRegistrar(identity, '/devices/list');
   await updateIdentity(identity.agent, { registrar: identity.registrar });

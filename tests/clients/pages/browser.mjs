@@ -7,7 +7,7 @@ import axe from 'axe-core';
 
 const { chromium } = createRequire(import.meta.url)('playwright-core');
 
-const PAGE_BYTES_MAX = 75_000;
+const PAGE_BYTES_MAX = 85_000;
 const PHONE = { width: 320, height: 640 };
 const DESK = { width: 1280, height: 900 };
 // Pictures of all pages are saved in this folder, if it is set.

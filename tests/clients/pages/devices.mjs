@@ -199,6 +199,7 @@ async function openReplacement(page, { id }) {
 await openReplacement(thief, ann);
 await tab.goto(`${site}/keys`);
 await sees(tab, 'Olga Berg asked for one');
+await sees(tab, 'Add a device');
 await examine(tab, 'keys-replacement');
 await tab.goto(`${site}/keys/code`);
 await seesAfterReload(tab, 'Olga Berg has asked for a new key for you');
