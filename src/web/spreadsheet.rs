@@ -34,6 +34,12 @@ mod tests {
     use super::*;
 
     #[test]
+    fn texts_are_safe_where_semicolons_separate_cells() {
+        let rows = std::iter::once(["Müller;=1+2;".to_owned()]);
+        assert_eq!(texts(["Text"], rows), "\u{feff}Text\nMüller;'=1+2;\n");
+    }
+
+    #[test]
     fn names_cannot_become_formulas() {
         let table = FigureTable {
             heading: "Option",

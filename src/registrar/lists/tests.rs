@@ -375,7 +375,7 @@ fn people_are_recognised_by_name_if_their_ids_were_not_used() {
 #[test]
 fn the_longest_list_is_read_and_a_longer_one_refused() {
     // Repeated headings count as rows, and are the quickest to read.
-    let mut text = "Name\n".repeat(ROWS_MAX) + "Ann\n";
+    let mut text = "Name\nAnn\n".to_owned() + &"Name\n".repeat(ROWS_MAX - 1);
     assert_eq!(names(&text), ["Ann"]);
     text.push_str("Last\n");
     let error = MemberList::read(text.into(), None).unwrap_err();
