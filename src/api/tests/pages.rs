@@ -301,7 +301,8 @@ async fn a_result_says_what_was_erased() {
     let signature = command(ADMINISTRATOR, &world.order("administrator", &act));
     let order = world.post(&erasures).json(&json!({"signature": signature}));
     order.send().await.ok(200);
-    let_days_pass(&world, 9);
+    // The order waits for seven days, and then each tick does a part of it.
+    let_days_pass(&world, 14);
     let shown = words(&world, &path, "").await;
     assert!(shown.contains("Against The reason was erased."), "{shown}");
     assert!(shown.contains("No proof The text that was"), "{shown}");
