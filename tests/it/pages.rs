@@ -23,7 +23,12 @@ struct Trial {
 
 impl Trial {
     fn start() -> Self {
-        let (process, output) = Running::start(Command::new(BIN).args(["dev", "--free-ports"]));
+        Self::with_options(&[])
+    }
+
+    fn with_options(options: &[&str]) -> Self {
+        let mut command = Command::new(BIN);
+        let (process, output) = Running::start(command.args(["dev", "--free-ports"]).args(options));
         let mut lines = output.lines().map(Result::unwrap);
         let mut value_after = |start: &str| {
             let line = lines.find(|line| line.trim_start().starts_with(start));
@@ -107,7 +112,7 @@ fn a_newcomer_votes_in_firefox() {
 
 #[test]
 fn a_member_proposes_votes_of_every_kind() {
-    let trial = Trial::start();
+    let trial = Trial::with_options(&["--agents", "5"]);
     completes(
         &mut journey("methods.mjs", &[&trial.link]),
         &[
@@ -115,8 +120,9 @@ fn a_member_proposes_votes_of_every_kind() {
             "Choose one option: Tea",
             "Choose several options: Tea, Müsli <b>",
             "Rank options: 1 Cocoa, 2 Tea",
-            "Share credits between options: Cocoa: 4, Tea: 9",
+            "Share credits between options: Tea: 9, Cocoa: 4",
             "Share a budget between options: Cocoa",
+            "secret: Your answer is encrypted.",
             "erasure: ordered",
             "search: found",
         ],

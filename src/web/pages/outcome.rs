@@ -6,7 +6,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::{Extensible, Time};
 use aegis_explain::results::{ABSTENTIONS_LEFT_OUT, support, tie};
 use aegis_explain::{capitalised, sentence};
-use aegis_ledger::{Method, Outcome, ProposalType, Status};
+use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
@@ -202,10 +202,10 @@ impl ProposalRow {
         let names = Names::read(api, proposals.iter().map(|proposal| &proposal.author)).await?;
         let mut rows = Vec::with_capacity(proposals.len());
         for proposal in proposals {
-            // Only the full result says what a budget has funded.
-            let is_funded = proposal.method == Method::Budget
-                && outcome_of(&proposal) == Some(Outcome::Approved);
-            let count = match is_funded {
+            // Only the full result says what a budget has funded, and whether options were tied.
+            let has_chosen =
+                !proposal.options().is_empty() && outcome_of(&proposal) == Some(Outcome::Approved);
+            let count = match has_chosen {
                 true => VoteCount::read(api, &proposal).await?,
                 false => None,
             };

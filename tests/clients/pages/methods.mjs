@@ -2,10 +2,12 @@
 //
 // usage: node methods.mjs LINK
 
+import assert from 'node:assert';
 import { examine, finish, join, openWindow } from './browser.mjs';
 
 const [link] = process.argv.slice(2);
-const page = await openWindow();
+// The page of a secret vote has the modules that encrypt.
+const page = await openWindow({ bytesMax: 95_000 });
 await join(page, link);
 const origin = new URL(page.url()).origin;
 
@@ -48,6 +50,22 @@ for (const [number, [kind, answer]] of Object.entries(kinds).entries()) {
   await recorded.waitFor();
   console.log(`${kind}: ${await recorded.locator('p').first().innerText()}`);
 }
+
+// A secret vote can open once the committee has made a key for it.
+const committee = async () => (await page.request.get(`${origin}/api/v1/consensus/committee`)).json();
+while (!(await committee()).joint_keys.ready);
+await page.goto(`${origin}/propose`);
+await page.getByLabel('Title').fill('A new treasurer');
+await page.getByText('More settings').click();
+await page.getByLabel('Who sees the answers?').selectOption('Secret for ever');
+await page.getByRole('button', { name: 'Check' }).click();
+await page.getByRole('button', { name: 'Open voting' }).click();
+await page.getByLabel('Against').check();
+assert.doesNotMatch(await page.locator('main').innerText(), /committee|genesis|`/);
+await examine(page, 'secret-ballot');
+await page.getByRole('button', { name: 'Vote', exact: true }).click();
+console.log(`secret: ${(await page.locator('#recorded p').first().innerText()).split(' Your ballot')[0]}`);
+assert.match(await page.locator('#voters').innerText(), /^Not voted yet/);
 
 await page.goto(`${origin}/members/demo-voter`);
 await page.getByRole('button', { name: 'Erase all texts' }).click();

@@ -23,7 +23,7 @@ await examine(page, 'proposal');
 await page.evaluate(() => { document.querySelector('h1').textContent = 'Should the laundry open at nine?'; });
 await page.getByLabel('For', { exact: true }).check();
 await page.getByRole('button', { name: 'Vote' }).click();
-await page.getByText('nothing was signed').waitFor();
+await page.getByText('does not show what you would sign').waitFor();
 console.log('changed page: nothing was signed');
 
 // A vote by keyboard alone, while the network is away.

@@ -93,12 +93,12 @@ for (const shown of ['4\u202f000 €', ann.name, omar.name, 'Saturday', 'Sunday'
 }
 
 // The page shows something else than what would be signed.
-for (const selector of ['.prose strong', '[data-setting$=results]', '[data-setting="cost/roof"]']) {
+for (const selector of ['.prose strong', '[data-setting$=results]', '[data-setting="cost/option-02"]']) {
   const element = page.locator(selector);
   const shown = await element.textContent();
   await element.evaluate((changed) => { changed.textContent = '400'; });
   await press('Schedule voting');
-  await page.getByText('nothing was signed').waitFor();
+  await page.getByText('does not show what you would sign').waitFor();
   await element.evaluate((changed, text) => {
     changed.textContent = text;
     document.querySelector('[data-state=different]').hidden = true;
@@ -109,7 +109,7 @@ assert.equal(yard.description, TEXT);
 assert.equal(Date.parse(yard.opens_at), Date.parse(`${saturday}T${opensUtc}:00Z`));
 assert.equal(Date.parse(yard.voting_deadline), Date.parse(`${sunday}T${closesUtc}:00Z`));
 assert.deepEqual(yard.electorate, [ann.id, omar.id].sort());
-assert.deepEqual(yard.options, [{ cost: 1500, id: 'trees' }, { cost: 3000, id: 'roof' }]);
+assert.deepEqual(yard.options, [{ cost: 1500, id: 'option-01' }, { cost: 3000, id: 'option-02' }]);
 
 // Only the author and the owner can cancel. A copy has the same texts and settings.
 await omar.page.goto(`${site}/${yard.id}/cancel`);

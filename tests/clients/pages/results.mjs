@@ -127,6 +127,7 @@ await page.goto(`${site}/decisions`);
 const row = (title) => page.locator('main li', { hasText: title }).innerText();
 assert.match(await row('Summer party'), new RegExp(`${opens}.*Proposed by 李小本`, 's'));
 assert.match(await row('The yard'), /Funded: Trees\./);
+assert.match(await row('Drinks'), /By the rule for ties/);
 await examine(page, 'decisions-in-space');
 await page.getByRole('link', { name: 'Minutes' }).click();
 assert.match(await textOf('main'), /A new roof.*The old one leaks\. Approved.*A new chair.*Rejected/);

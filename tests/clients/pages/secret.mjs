@@ -16,7 +16,7 @@ const pem = readFileSync(file, 'utf8');
 const { jwk } = await Key.fromPem(pem);
 const pkcs8 = [...Buffer.from(pem.split('-----')[2], 'base64')];
 // Only the page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 82_000 });
+const page = await openWindow({ bytesMax: 95_000 });
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
 

@@ -6,7 +6,7 @@ use aegis_answers::proposals::{
     CURRENCY_CHARS_MAX, DocumentOption, DraftSettings, ProposalDraft, parse_share,
 };
 use aegis_ledger::count::OPTIONS_MAX;
-use aegis_ledger::{AnswerVisibility, Choice, OptionId, REPEATS_MAX};
+use aegis_ledger::{AnswerVisibility, OptionId, REPEATS_MAX};
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
@@ -15,8 +15,6 @@ use super::fields::{CHOSEN_MAX, ProposalFields};
 use super::sums::{TypedSum, split_sum};
 
 const TITLE_CHARS_MAX: usize = 200;
-/// The longest id of an option, in characters.
-const OPTION_ID_CHARS_MAX: usize = 40;
 /// The methods whose result follows from the sums of the ballots. No others can be secret.
 const SECRET_METHODS: [&str; 4] = ["simple_majority", "super_majority", "plurality", "approval"];
 
@@ -131,7 +129,7 @@ impl<'f> Drafter<'f> {
             2..=OPTIONS_MAX => {}
             _ => return self.refuse("options", format!("Give at most {OPTIONS_MAX} options.")),
         }
-        let (mut names, mut sums, mut ids) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let (mut names, mut sums) = (Vec::new(), Vec::new());
         for (number, line) in lines {
             let (name, cost) = match kind {
                 "budget" => self.costly_option(number, line),
@@ -142,24 +140,20 @@ impl<'f> Drafter<'f> {
                 self.refuse("options", error);
             }
             names.push(name);
-            let id = option_id(name, names.len(), &mut ids);
+            let id = option_id(names.len());
             self.draft.options.push(match cost {
                 Some(TypedSum { amount: cost, .. }) => DocumentOption::Costly { cost, id },
                 None => DocumentOption::Named(id),
             });
             sums.extend(cost.map(|cost| (number, cost)));
         }
-        let mut content = Map::new();
-        let ids = self.draft.options.iter().map(DocumentOption::id);
-        if ids.ne(names.iter().copied()) {
-            content.insert("alternatives".to_owned(), json!(names));
-        }
+        let mut content = json!({"alternatives": names});
         if kind == "budget"
             && let Some(currency) = self.budget(&sums)
         {
-            content.insert("currency".to_owned(), json!(currency));
+            content["currency"] = json!(currency);
         }
-        self.draft.content = Some(content.into());
+        self.draft.content = Some(content);
     }
 
     fn costly_option(&mut self, number: usize, line: &'f str) -> (&'f str, Option<TypedSum<'f>>) {
@@ -363,19 +357,11 @@ fn share(typed: &str) -> Option<Value> {
     }
 }
 
-/// Derives an id from an option's name. The ledger accepts only ASCII letters, digits and a few signs.
-fn option_id(name: &str, place: usize, taken: &mut BTreeSet<OptionId>) -> OptionId {
-    let words = name.split(|char: char| !char.is_ascii_alphanumeric());
-    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
-    let words = words.join("-").to_lowercase();
-    let own = words.chars().take(OPTION_ID_CHARS_MAX).collect();
-    let numbered = (place..).map(|number| format!("option-{number}"));
-    // `for`, `against` and `abstain` have a meaning of their own on ballots.
-    let ids = std::iter::once(own).chain(numbered);
-    let ids = ids.filter(|id: &String| Choice::parse(id).is_none());
-    let mut ids = ids.filter_map(|id| id.parse::<OptionId>().ok());
-    ids.find(|id| taken.insert(id.clone()))
-        .expect("there are more numbers than options")
+/// Ids say nothing about their options, since they stay when a proposal is erased. They sort in the order of the form,
+/// which is the order that decides ties.
+fn option_id(place: usize) -> OptionId {
+    let id = format!("option-{place:02}").parse();
+    id.expect("ids can contain letters, digits and hyphens")
 }
 
 #[cfg(test)]
@@ -441,22 +427,19 @@ mod tests {
     }
 
     #[test]
-    fn options_get_ids_from_their_names() {
-        let form = "title=Tea&kind=ranking&options=Option+2%0A%E5%B1%B1%0AFor%0ANorth+gate!";
-        let document = drafted(form).unwrap();
-        let ids = json!(["option-2", "option-3", "option-4", "north-gate"]);
-        assert_eq!(document["options"], ids);
-        let names = json!(["Option 2", "山", "For", "North gate!"]);
-        assert_eq!(document["content"]["alternatives"], names);
-        let document = drafted("title=Tea&kind=plurality&options=a%0Ab").unwrap();
-        assert_eq!(document["content"], json!({}));
+    fn the_names_of_options_are_only_where_an_erasure_reaches_them() {
+        let document = drafted("title=Chair&kind=ranking&options=Zoe+Lee%0A%0A%E5%B1%B1").unwrap();
+        assert_eq!(document["options"], json!(["option-01", "option-02"]));
+        let content = json!({"alternatives": ["Zoe Lee", "山"]});
+        assert_eq!(document["content"], content);
     }
 
     #[test]
     fn a_budget_takes_its_currency_from_the_sums() {
         let form = "title=Yard&kind=budget&budget=4.000&options=Trees+1+500%0ARoof+3000+€";
         let document = drafted(form).unwrap();
-        let options = json!([{"id": "trees", "cost": 1_500}, {"id": "roof", "cost": 3_000}]);
+        let options =
+            json!([{"id": "option-01", "cost": 1_500}, {"id": "option-02", "cost": 3_000}]);
         assert_eq!(document["options"], options);
         assert_eq!(document["budget"], 4_000);
         assert_eq!(document["content"]["currency"], "€");
