@@ -67,7 +67,8 @@ fn remarks_on_others(
 ) -> Vec<String> {
     let others = table.columns.iter().filter(|column| {
         let is_used = question.columns.contains(&column.at) || voters.contains(column.at);
-        !is_used && !(column.heading.is_empty() && column.is_empty())
+        let is_padding = column.heading.is_empty() && column.is_empty();
+        !is_used && !is_padding
     });
     let labels: Vec<_> = others.clone().map(|column| column.label()).collect();
     let labels = (!labels.is_empty())
