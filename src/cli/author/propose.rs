@@ -126,7 +126,7 @@ struct Flags {
     /// What is proposed, in one line
     #[arg(long, required_unless_present = "file")]
     title: Option<String>,
-    /// A longer description, which pages show as Markdown; by default the title
+    /// A longer text, in Markdown; by default the title
     #[arg(long, value_name = "TEXT")]
     description: Option<String>,
     /// What kind of decision it is, by default `decision`; some types change the cluster when they are approved (see
