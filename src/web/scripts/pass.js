@@ -107,10 +107,9 @@ export async function recogniseReader() {
     return 'no-answer';
   }) : 'no-key';
   if (refusal) {
-    const joining = await readIdentities(JOINING);
-    showNotice(refusal === 'unknown-key' && joining.some(({ isWaiting }) => isWaiting) ? undefined : refusal);
-    for (const one of joining) {
-      await finishJoining(one);
+    showNotice(refusal);
+    for (const joining of await readIdentities(JOINING)) {
+      await finishJoining(joining);
     }
   } else if (Date.now() - Number(sessionStorage.getItem(SIGNED_IN_AT)) > SIGN_IN_AGAIN_MS) {
     sessionStorage.setItem(SIGNED_IN_AT, String(Date.now()));

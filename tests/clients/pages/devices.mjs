@@ -10,10 +10,7 @@ const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/14
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const sees = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
-const isHomeOf = async (page, { id }) => {
-  await page.waitForURL(`${site}/`);
-  await page.locator(`html[data-reader="${id}"]`).waitFor();
-};
+const isHomeOf = (page, { id }) => page.locator(`html[data-reader="${id}"] #home`).waitFor();
 
 /** Pages read some things without asking the leader, so a node can still show the state of a moment ago. */
 async function seesAfterReload(page, text) {
@@ -191,7 +188,7 @@ const { page: owner } = await addMember(space, 'Olga Berg', { role: 'owner' });
 async function openReplacement(page, { id }) {
   await owner.goto(`${site}/members/${id}/new-key`);
   await press(owner, 'Create a replacement link');
-  await page.goto((await owner.getByText('/join#').filter({ visible: true }).innerText()).match(/https:\S+/)[0]);
+  await page.goto((await owner.locator('pre', { hasText: '/join#' }).textContent()).match(/https:\S+/)[0]);
   await sees(page, 'The key works after two days');
   await press(page, 'Join');
   await sees(page, 'It works from');
