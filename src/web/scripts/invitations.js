@@ -117,6 +117,8 @@ function showWaiting(part, identity, waiting, labels) {
         if (confirm(button.dataset.question)) {
           await askRegistrar(identity, `/invitations/${action}`, { agent_id: invitation.agent_id });
           mailStates.delete(invitation.agent_id);
+          // Its link has ended, and a long list takes a while to read again.
+          row.remove();
           await showInvitations(identity);
           part.querySelector('h2')?.focus();
         }
@@ -130,7 +132,7 @@ function showWaiting(part, identity, waiting, labels) {
 }
 
 /**
- * Shows the invitations of the reader's space. The first page of a long list appears while the others are read.
+ * Shows the invitations of the reader's space. When the page opens, the beginning of a long list appears while the rest is read.
  * @param {Identity} identity
  */
 export async function showInvitations(identity) {
@@ -164,7 +166,7 @@ export async function showInvitations(identity) {
   for (let cursor; reading === readings;) {
     const { invitations, next_cursor: next } = await askRegistrar(identity, '/invitations/list', { cursor });
     all.push(...invitations);
-    if (!cursor || !next) {
+    if (!next || (!cursor && reading === 1)) {
       await show(all, next ? '+' : '');
     }
     if (!next) {
