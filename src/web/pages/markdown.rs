@@ -390,7 +390,7 @@ fn between_marks(typed: &str, mark: char) -> Option<&str> {
 fn begins_word(before: &str, is_strict: bool) -> bool {
     let can_precede = |char: char| match char.is_ascii() {
         true => "([\"'".contains(char),
-        false => !char.is_numeric() && !(is_strict && char.is_alphabetic()),
+        false => !(char.is_numeric() || is_strict && char.is_alphabetic()),
     };
     word(before.chars().rev()).is_some_and(|word| {
         let mut unmarked = word.chars().filter(|char| !MARKS.contains(char));
