@@ -80,8 +80,6 @@ pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX, EVENTS_KEPT};
 pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
 pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
-pub use look::colour::{Colour, ColourError};
-pub use look::image::{Image, ImageFormat, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, LogoError};
 pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
@@ -103,10 +101,10 @@ pub use people::custody::refusing_key;
 pub use people::deciders::OBJECTION_S;
 pub use people::groups::GROUPS_MAX;
 pub use people::guests::GuestKeyRecord;
+pub use people::invitations::SignedInvitation;
 pub use people::invitations::record::{
     InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation,
 };
-pub use people::invitations::{INVITATION_RULE, InvitationFault, SignedInvitation};
 pub use people::keys::KEYS_MAX;
 pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
 pub use reading::query;
@@ -117,6 +115,7 @@ pub use recount::{
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
+pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::policy::{
@@ -153,12 +152,14 @@ pub use tables::terms::{OptionTerms, Terms};
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks};
 pub use types::codec;
+pub use types::colour::{Colour, ColourError};
 pub use types::condition::{Condition, Field, Scalar};
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
     AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
     ProposalNo, SeatName, SpaceId, TokenNo, VoteId,
 };
+pub use types::image::{Image, ImageFormat, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, LogoError};
 pub use types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};
 pub use types::kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome,

@@ -11,9 +11,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
-use crate::refusal::JoinRefusal;
+use crate::refusal::{JoinRefusal, not_signed};
 use crate::server::RegistrarServer;
-use crate::signed::{STATEMENT_SECONDS_MAX, not_signed};
+use crate::signed::STATEMENT_SECONDS_MAX;
 use crate::waiting_keys::{WAIT, WaitingKey};
 
 /// The claims of a statement about devices. Unlike a signed request, it can be sent by another device, and repeatedly.

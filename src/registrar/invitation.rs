@@ -6,14 +6,14 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use aegis_client::{Client, ClientError};
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, Jws, JwsError, Kid, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, LedgerTime, STATEMENT_BYTES_MAX};
 use serde::{Deserialize, Serialize};
 
-use crate::registered::RegisteredKeys;
-use crate::replacement::REPLACEMENT_OPEN_S;
+/// How long the ledger keeps a replacement open after its link has expired, in seconds: the waiting time, and a day for
+/// a registrar that is down.
+const REPLACEMENT_OPEN_S: i64 = 3 * 86_400;
 
 /// The signed claims of an invitation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -90,19 +90,6 @@ impl Invitation {
             weight: 1,
             asked_by: None,
         }
-    }
-
-    /// If the agent is registered already, makes this an invitation to add a key. Somebody who has lost all keys gets
-    /// another one this way.
-    pub async fn for_present_keys(self, client: &Client) -> Result<Self, ClientError> {
-        let registered = RegisteredKeys::read(client, &self.agent_id).await?;
-        Ok(Self {
-            keys: registered.as_ref().map(RegisteredKeys::keys),
-            weight: registered
-                .as_ref()
-                .map_or(self.weight, RegisteredKeys::weight),
-            ..self
-        })
     }
 
     /// The expiry time of an invitation that is valid for this long from now, in Unix seconds.

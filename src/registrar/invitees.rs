@@ -15,9 +15,9 @@ use aegis_ledger::{AgentId, SpaceId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::folder::files_of_kind;
 use crate::invitation::Invitation;
 use crate::lists::RowFingerprint;
-use crate::queue::files_of_kind;
 
 /// The most people who are invited to one space.
 pub(crate) const INVITEES_MAX: usize = 200_000;

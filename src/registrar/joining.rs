@@ -15,9 +15,9 @@ use http::StatusCode;
 
 use crate::invitation::{Invitation, NotEnrolled};
 use crate::messages::{Enrolled, JoinAnswer, JoinWithInvitation};
+use crate::queue::ReplacementLink;
 use crate::refusal::{JoinRefusal, refusal, used};
 use crate::registered::RegisteredKeys;
-use crate::replacement::ReplacementLink;
 use crate::server::RegistrarServer;
 
 /// What the ledger says about an invitation that has not been revoked.

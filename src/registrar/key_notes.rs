@@ -11,7 +11,7 @@ use aegis_files::state::{self, StateError};
 use aegis_ledger::AgentId;
 use serde::{Deserialize, Serialize};
 
-use crate::queue::kids_of_files;
+use crate::folder::kids_of_files;
 
 const NAME_CHARS_MAX: usize = 60;
 const EXTENSION: &str = "json";

@@ -7,8 +7,10 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod admission;
+mod busy_spaces;
 mod client;
 mod devices;
+mod folder;
 mod invitation;
 mod invitee_erasure;
 mod invitees;
@@ -36,6 +38,7 @@ mod routes;
 mod serve;
 mod server;
 mod signed;
+mod used_statements;
 mod waiting_keys;
 
 pub use admission::JoinRules;
@@ -46,8 +49,7 @@ pub use inviter::{InviteError, Inviter};
 pub use login::Logins;
 pub use messages::{ClusterFacts, Enrolled};
 pub use provider::{Provider, ProviderError, ProviderSetupError};
-pub use queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError};
-pub use replacement::ReplacementLink;
+pub use queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError, ReplacementLink};
 pub use roster::Roster;
 pub use serve::{HttpService, ServeHttp};
 pub use server::RegistrarServer;

@@ -2,8 +2,7 @@
 //!
 //! The ledger decides what they may ask for. The checks here protect what only the registrar has: names and links.
 
-use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::agents::Agent;
@@ -11,9 +10,7 @@ use aegis_answers::invitations::{self, InvitationEntry, InvitationState};
 use aegis_answers::spaces::Space;
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{
-    AgentId, InvitationFault, InvitationPurpose, KEYS_MAX, Role, SpaceId, Standing,
-};
+use aegis_ledger::{AgentId, InvitationFault, InvitationPurpose, KEYS_MAX, Role, Standing};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
@@ -100,31 +97,6 @@ impl SpaceManager {
             true => Ok(latest),
             false => Err(forbidden(InvitationFault::NotAnOwner)),
         }
-    }
-}
-
-/// The spaces in which people are being invited. Two requests at once could both find that somebody is new.
-#[derive(Clone, Default)]
-pub(crate) struct BusySpaces(Arc<Mutex<BTreeSet<SpaceId>>>);
-
-/// Keeps a space busy until it is dropped.
-pub(crate) struct SpaceTurn(BusySpaces, SpaceId);
-
-impl BusySpaces {
-    pub(crate) fn enter(&self, space: &SpaceId) -> Result<SpaceTurn, JoinRefusal> {
-        let mut busy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if !busy.insert(space.clone()) {
-            let detail = "other people are being invited to your space; try again in a moment";
-            return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
-        }
-        Ok(SpaceTurn(self.clone(), space.clone()))
-    }
-}
-
-impl Drop for SpaceTurn {
-    fn drop(&mut self) {
-        let mut busy = self.0.0.lock().unwrap_or_else(PoisonError::into_inner);
-        busy.remove(&self.1);
     }
 }
 

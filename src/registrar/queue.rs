@@ -15,10 +15,10 @@ use aegis_ledger::AgentId;
 use aegis_mailing::MailFolder;
 use serde::{Deserialize, Serialize};
 
+use crate::folder::{files_of_kind, kids_of_files};
 use crate::invitation::Invitation;
 use crate::invitees::Invitees;
 use crate::key_notes::KeyNotes;
-use crate::replacement::ReplacementLink;
 
 /// The most pending requests to join, and the most waiting keys of members.
 const WAITING_MAX: usize = 1_000;
@@ -105,26 +105,13 @@ pub enum QueueError {
     State(#[from] StateError),
 }
 
-pub(crate) fn files_of_kind(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, StateError> {
-    let entries = match fs::read_dir(folder) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-        entries => entries.map_err(StateError::at(folder))?,
-    };
-    let mut files = Vec::new();
-    for entry in entries {
-        let path = entry.map_err(StateError::at(folder))?.path();
-        if path.extension().is_some_and(|found| found == extension) {
-            files.push(path);
-        }
-    }
-    Ok(files)
-}
-
-/// The keys whose thumbprints name the files with an extension.
-pub(crate) fn kids_of_files(folder: &Path, extension: &str) -> Result<Vec<Kid>, StateError> {
-    let files = files_of_kind(folder, extension)?.into_iter();
-    let kids = files.filter_map(|file| file.file_stem()?.to_str()?.parse().ok());
-    Ok(kids.collect())
+/// The link with which a waiting key came.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ReplacementLink {
+    pub(crate) digest: Digest,
+    /// The owner who asked for the link.
+    pub asked_by: AgentId,
 }
 
 /// The folder with the requests.

@@ -58,6 +58,10 @@ pub(crate) fn refusal(
     }
 }
 
+pub(crate) fn not_signed(detail: &str) -> JoinRefusal {
+    refusal(StatusCode::FORBIDDEN, "not_signed", detail)
+}
+
 pub(crate) fn used() -> JoinRefusal {
     let detail = "the invitation has already been used; ask for another one, or log in again";
     refusal(StatusCode::CONFLICT, "used", detail)

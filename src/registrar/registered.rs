@@ -66,3 +66,18 @@ impl RegisteredKeys {
         Digest::of(kids.join("\n"))
     }
 }
+
+impl Invitation {
+    /// If the agent is registered already, makes this an invitation to add a key. Somebody who has lost all keys gets
+    /// another one this way.
+    pub async fn for_present_keys(self, client: &Client) -> Result<Self, ClientError> {
+        let registered = RegisteredKeys::read(client, &self.agent_id).await?;
+        Ok(Self {
+            keys: registered.as_ref().map(RegisteredKeys::keys),
+            weight: registered
+                .as_ref()
+                .map_or(self.weight, RegisteredKeys::weight),
+            ..self
+        })
+    }
+}

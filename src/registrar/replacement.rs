@@ -5,32 +5,19 @@
 
 use std::time::Duration;
 
+use aegis_crypto::Kid;
 use aegis_crypto::claims::RegistrationClaims;
-use aegis_crypto::{Digest, Kid};
 use aegis_ledger::AgentId;
-use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::joining::LinkState;
-use crate::queue::{DeviceRequest, JoinRequest};
+use crate::queue::{DeviceRequest, JoinRequest, ReplacementLink};
 use crate::refusal::{JoinRefusal, used};
 use crate::server::RegistrarServer;
 
 /// How long a replacement link can be opened.
 pub(crate) const REPLACEMENT_FOR: Duration = Duration::from_secs(7 * 86_400);
 const WAIT: Duration = Duration::from_secs(2 * 86_400);
-/// How long the ledger keeps a replacement open after its link has expired, in seconds: the waiting time, and a day for
-/// a registrar that is down.
-pub(crate) const REPLACEMENT_OPEN_S: i64 = 3 * 86_400;
-
-/// The link with which a waiting key came.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct ReplacementLink {
-    pub(crate) digest: Digest,
-    /// The owner who asked for the link.
-    pub asked_by: AgentId,
-}
 
 impl RegistrarServer {
     /// Lets the key of a replacement link wait. Returns the time from which it works, in Unix seconds.

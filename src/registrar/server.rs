@@ -15,16 +15,16 @@ use reqwest::Url;
 use tokio::sync::Mutex;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
+use crate::busy_spaces::BusySpaces;
 use crate::invitation::Invitation;
 use crate::inviter::Inviter;
 use crate::login::Logins;
 use crate::mail_desk::MailDesk;
 use crate::messages::ClusterFacts;
-use crate::owners::BusySpaces;
 use crate::queue::JoinQueue;
 use crate::refusal::{JoinRefusal, used};
 use crate::registered::RegisteredKeys;
-use crate::signed::UsedStatements;
+use crate::used_statements::UsedStatements;
 
 /// A registrar that is ready to serve.
 pub struct RegistrarServer {

@@ -4,8 +4,7 @@
 //! statement names the request's whole URL and the digest of its body. So another server that gets it cannot pass it
 //! on to this registrar, and nobody can use it for another request. A registrar accepts each statement once.
 
-use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::agents::Agent;
@@ -19,13 +18,11 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::invitation::Invitation;
-use crate::refusal::{JoinRefusal, refusal};
+use crate::refusal::{JoinRefusal, not_signed, refusal};
 use crate::server::RegistrarServer;
 
 /// The longest validity of a statement, in seconds.
 pub(crate) const STATEMENT_SECONDS_MAX: i64 = 3_600;
-/// The most statements of one member that are used and have not expired.
-const USED_MAX: usize = 500;
 const JSON_BYTES_MAX: usize = 64 * 1024;
 
 #[derive(Debug, Deserialize)]
@@ -45,10 +42,6 @@ struct RequestClaims {
     jti: String,
     /// The time when the statement expires, in Unix seconds.
     exp: i64,
-}
-
-pub(crate) fn not_signed(detail: &str) -> JoinRefusal {
-    refusal(StatusCode::FORBIDDEN, "not_signed", detail)
 }
 
 impl RequestClaims {
@@ -73,34 +66,6 @@ impl RequestClaims {
             )));
         }
         Ok(claims)
-    }
-}
-
-/// The statements that were accepted and have not expired: for each member, the digests of their `jti` with their
-/// expiry times.
-#[derive(Default)]
-pub(crate) struct UsedStatements(Mutex<BTreeMap<AgentId, Vec<(Digest, i64)>>>);
-
-impl UsedStatements {
-    fn use_once(&self, claims: &RequestClaims, now: i64) -> Result<(), JoinRefusal> {
-        let mut members = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        members.retain(|_, used| {
-            used.retain(|(_, exp)| *exp > now);
-            !used.is_empty()
-        });
-        let (used, jti) = (
-            members.entry(claims.sub.clone()).or_default(),
-            Digest::of(&claims.jti),
-        );
-        if used.iter().any(|(earlier, _)| *earlier == jti) {
-            return Err(not_signed("this request was sent before"));
-        }
-        if used.len() >= USED_MAX {
-            let detail = "you have sent too many requests; try again in a few minutes";
-            return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
-        }
-        used.push((jti, claims.exp));
-        Ok(())
     }
 }
 
@@ -149,7 +114,9 @@ impl FromRequestParts<Arc<RegistrarServer>> for SignedHead {
         let now = Invitation::until(Duration::ZERO);
         let claims = RequestClaims::verify(text, registrar.cluster_id, &url, now)?;
         let member = registrar.holder(&claims.sub, &claims.jwk).await?;
-        registrar.used_statements.use_once(&claims, now)?;
+        registrar
+            .used_statements
+            .use_once(&claims.sub, &claims.jti, claims.exp, now)?;
         Ok(Self {
             member,
             signer: claims.jwk.public_key().kid(),
@@ -200,11 +167,11 @@ mod tests {
     const URL: &str = "https://vote.example.org/registrar/invitations?confirm=false";
 
     /// A statement that expires at the time 1,000, names the key 1, and is signed with the key `signer`.
-    fn statement(signer: u8, jti: usize) -> String {
+    fn statement(signer: u8) -> String {
         let jwk = Jwk::from(SecretKey::from_seed(&[1; 32]).public());
         let claims = json!({
             "aud": Digest::of("cluster"), "sub": "ann", "url": URL, "body": Digest::of("{}"), "jwk": jwk,
-            "jti": jti.to_string(), "exp": 1_000,
+            "jti": "1", "exp": 1_000,
         });
         jws::sign(Typ::REQUEST, &SecretKey::from_seed(&[signer; 32]), &claims).unwrap()
     }
@@ -212,7 +179,7 @@ mod tests {
     #[test]
     fn a_statement_is_valid_for_one_cluster_url_and_time() {
         let is_valid = |signer, cluster: &str, url: &str, now| {
-            RequestClaims::verify(&statement(signer, 0), Digest::of(cluster), url, now).is_ok()
+            RequestClaims::verify(&statement(signer), Digest::of(cluster), url, now).is_ok()
         };
         assert!(is_valid(1, "cluster", URL, 999));
         assert!(!is_valid(2, "cluster", URL, 999));
@@ -221,20 +188,5 @@ mod tests {
         assert!(!is_valid(1, "cluster", &URL.replace(".org", ".net"), 999));
         assert!(!is_valid(1, "cluster", URL, 1_000));
         assert!(!is_valid(1, "cluster", URL, 999 - STATEMENT_SECONDS_MAX));
-    }
-
-    #[test]
-    fn a_statement_works_once_and_a_member_has_a_limited_number() {
-        let used = UsedStatements::default();
-        let verified = RequestClaims::verify(&statement(1, 0), Digest::of("cluster"), URL, 1);
-        let mut claims = verified.ok().unwrap();
-        assert!(used.use_once(&claims, 1).is_ok());
-        assert!(used.use_once(&claims, 2).is_err());
-        for jti in 1..=USED_MAX {
-            claims.jti = jti.to_string();
-            assert_eq!(used.use_once(&claims, 2).is_ok(), jti < USED_MAX);
-        }
-        claims.exp = 2_000;
-        assert!(used.use_once(&claims, 1_000).is_ok());
     }
 }

@@ -16,9 +16,8 @@ use tokio::time::sleep;
 use crate::invitation::Invitation;
 use crate::key_notes::KeyNote;
 use crate::queue::{DeviceRequest, JoinRequest};
-use crate::refusal::{JoinRefusal, refusal};
+use crate::refusal::{JoinRefusal, not_signed, refusal};
 use crate::server::RegistrarServer;
-use crate::signed::not_signed;
 
 /// The waiting time of a key that a member adds.
 pub(crate) const WAIT: Duration = Duration::from_secs(86_400);

@@ -3,7 +3,7 @@
 use askama::filters::Safe;
 
 use crate::api::act_route;
-use crate::page::Shell;
+use crate::shell::Shell;
 
 impl Shell {
     /// The beginning of a form for a command. Afterwards the page is loaded again.

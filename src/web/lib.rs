@@ -19,6 +19,7 @@ mod picker;
 mod replacement;
 mod request;
 mod scripts;
+mod shell;
 mod spreadsheet;
 
 pub use api::{Api, ApiError, RecountVerdict};

@@ -1,20 +1,19 @@
 //! The title, logo, colour and footers with which a page is shown.
 
 use aegis_answers::looks::{self, Logo, Look, Looks};
-use aegis_ledger::{Colour, DEFAULT_SPACE, Image, Name, SpaceId};
+use aegis_ledger::{Colour, Image, Name, SpaceId};
 use bytes::Bytes;
 
-use crate::api::{Api, ApiError, read_if_visible};
-use crate::page::Shell;
+use crate::api::{Api, ApiError};
 
 /// The look of one page.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PageLook {
     /// The space whose look this is. `None` stands for the cluster.
-    space: Option<SpaceId>,
-    space_name: Option<Name>,
+    pub(crate) space: Option<SpaceId>,
+    pub(crate) space_name: Option<Name>,
     /// The title of the space, or else its name. `None` if the page belongs to the cluster.
-    space_title: Option<String>,
+    pub(crate) space_title: Option<String>,
     colour: Option<Colour>,
     pub(crate) logo: Option<Logo>,
     pub(crate) space_footer: Option<String>,
@@ -22,7 +21,7 @@ pub(crate) struct PageLook {
 }
 
 impl PageLook {
-    fn new(space: Option<&SpaceId>, looks: Looks) -> Self {
+    pub(crate) fn new(space: Option<&SpaceId>, looks: Looks) -> Self {
         let (own, cluster) = (looks.space.as_ref(), looks.cluster);
         let title = |own: &Look| own.title.clone().unwrap_or_else(|| own.space.to_string());
         let colour = own.and_then(|own| own.colour).or(cluster.colour);
@@ -45,53 +44,6 @@ impl PageLook {
         Some(format!(
             ":root{{--brand:{light}}}@media (prefers-color-scheme:dark){{:root{{--brand:{dark}}}}}"
         ))
-    }
-}
-
-impl Shell {
-    /// Gives the page the look of a space, or of the cluster for `None`. The look stays as it is if the reader may not
-    /// see the other one, or if the node is older than looks.
-    pub(crate) async fn read_look(
-        &mut self,
-        api: &dyn Api,
-        space: Option<&SpaceId>,
-    ) -> Result<(), ApiError> {
-        // The node answers from its own data, so that no page waits for the leader because of its look.
-        let target = looks::READ.of(space.map_or(DEFAULT_SPACE, SpaceId::as_str));
-        if let Some(looks) = read_if_visible(api, target.stale()).await? {
-            self.set_look(space, looks);
-        }
-        Ok(())
-    }
-
-    /// Gives the page the look of the space whose content it shows, which need not be the reader's.
-    pub(crate) async fn visit(
-        &mut self,
-        api: &dyn Api,
-        space: Option<&SpaceId>,
-    ) -> Result<(), ApiError> {
-        match self.look.space.as_ref() == space {
-            true => Ok(()),
-            false => self.read_look(api, space).await,
-        }
-    }
-
-    pub(crate) fn set_look(&mut self, space: Option<&SpaceId>, looks: Looks) {
-        if let Some(title) = &looks.cluster.title {
-            self.cluster.clone_from(title);
-        }
-        self.look = PageLook::new(space, looks);
-    }
-
-    /// The name of the space whose look the page has, unless the reader is its member.
-    pub(crate) fn visited_space(&self) -> Option<&str> {
-        let name = self.look.space_name.as_ref().map(Name::as_str);
-        name.filter(|name| *name != self.space_name())
-    }
-
-    /// The name for people of the space whose look the page has, or else of the cluster.
-    pub(crate) fn title(&self) -> &str {
-        self.look.space_title.as_deref().unwrap_or(&self.cluster)
     }
 }
 

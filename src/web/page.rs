@@ -5,16 +5,9 @@
 
 use std::sync::LazyLock;
 
-use aegis_answers::cluster::NodeNumber;
-use aegis_answers::node::ClusterStatus;
-use aegis_ledger::Level;
 use askama::Template;
 
 use crate::invisible::visible;
-use crate::look::PageLook;
-use crate::people::SignedInMember;
-use crate::replacement::Replacement;
-use crate::request::{BrowserRequest, link};
 use crate::scripts::{Script, hash};
 
 /// The places in a template's HTML for the style and the script. Texts of users cannot contain them, since templates
@@ -49,80 +42,6 @@ pub struct HtmlPage {
     /// The content security policy.
     pub policy: String,
     pub body: String,
-}
-
-/// The parts of a page that are the same everywhere.
-#[derive(Clone, Debug)]
-pub(crate) struct Shell {
-    /// The cluster's title, or else its name.
-    pub(crate) cluster: String,
-    pub(crate) look: PageLook,
-    /// The number of the node that serves the page. `None` if the reader may not see the cluster's status.
-    pub(crate) node: Option<NodeNumber>,
-    /// Whether a committee certifies decisions.
-    pub(crate) has_committee: bool,
-    /// Whether the cluster's level allows to erase texts.
-    pub(crate) erases_texts: bool,
-    /// Whether the cluster's level allows looks.
-    pub(crate) has_looks: bool,
-    /// The agent that reads, if it is known.
-    pub(crate) reader: Option<String>,
-    /// The name, role and space of the reader.
-    pub(crate) member: Option<SignedInMember>,
-    /// A new key for the reader, for which somebody else has asked.
-    pub(crate) replacement: Option<Replacement>,
-    /// Whether the server that renders the page also signs for the reader. Forms are then sent to the server, and
-    /// otherwise a script signs in the browser.
-    pub(crate) signs: bool,
-    pub(crate) place: MenuPlace,
-}
-
-/// The pages that every page links to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MenuPlace {
-    ForYou,
-    Decisions,
-    Members,
-    Cluster,
-    Elsewhere,
-}
-
-impl Shell {
-    /// Builds the shell of a page. `status` is `None` if the reader may not see it.
-    pub(crate) fn new(
-        status: Option<&ClusterStatus>,
-        request: &BrowserRequest<'_>,
-        place: MenuPlace,
-    ) -> Self {
-        let level = status.and_then(|status| status.level.as_ref());
-        let has_level = |least: Level| level.is_some_and(|level| level.number >= least.number());
-        Self {
-            cluster: status
-                .map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
-            node: status.map(|status| status.node_id),
-            has_committee: status.is_some_and(|status| status.committee.is_some()),
-            look: PageLook::default(),
-            erases_texts: has_level(Level::Four),
-            has_looks: has_level(Level::Six),
-            reader: request.reader.map(str::to_owned),
-            member: None,
-            replacement: None,
-            signs: request.signs,
-            place,
-        }
-    }
-
-    /// The links of the header: address, name, and whether the page is this place.
-    pub(crate) fn links(&self) -> [(String, &'static str, bool); 4] {
-        let in_space = |page| link(page, &[("space", self.visited_space())]);
-        [
-            ("/".to_owned(), "For you", MenuPlace::ForYou),
-            (in_space("/decisions"), "Decisions", MenuPlace::Decisions),
-            (in_space("/members"), "Members", MenuPlace::Members),
-            ("/cluster".to_owned(), "Cluster", MenuPlace::Cluster),
-        ]
-        .map(|(address, name, place)| (address, name, place == self.place))
-    }
 }
 
 impl HtmlPage {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use aegis_answers::people::{self, Group, IDS_MAX, NamedAgent, NamedSpace};
-use aegis_ledger::{AgentId, DEFAULT_SPACE, Role, Standing};
+use aegis_ledger::{AgentId, Role, Standing};
 use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use futures::future::BoxFuture;
@@ -13,7 +13,6 @@ use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
 use crate::numbers::listed;
-use crate::page::Shell;
 
 /// Somebody's name. It is displayed as HTML; [`Person::label`] is plain text.
 ///
@@ -153,32 +152,8 @@ impl SignedInMember {
     }
 }
 
-impl Shell {
-    /// The reader's space, unless that is `default`.
-    pub(crate) fn space(&self) -> Option<&NamedSpace> {
-        self.member.as_ref()?.space.as_ref()
-    }
-
-    /// The name of the reader's space, as the API's parameter `space` needs it.
-    pub(crate) fn space_name(&self) -> &str {
-        self.space()
-            .map_or(DEFAULT_SPACE, |space| space.name.as_str())
-    }
-
-    /// Whether the reader's role allows neither to vote nor to propose.
-    pub(crate) fn only_reads(&self) -> bool {
-        self.member.is_some() && !self.has_role(Role::Member)
-    }
-
-    /// Whether the reader has this role or a higher one.
-    pub(crate) fn has_role(&self, role: Role) -> bool {
-        self.member.as_ref().is_some_and(|own| own.role >= role)
-    }
-}
-
-/// The groups of the reader's space.
-pub(crate) async fn groups(api: &dyn Api, shell: &Shell) -> Result<Vec<Group>, ApiError> {
-    let list = people::GROUPS.target().with("space", shell.space_name());
+pub(crate) async fn groups(api: &dyn Api, space: &str) -> Result<Vec<Group>, ApiError> {
+    let list = people::GROUPS.target().with("space", space);
     visible_items(api, list.largest_pages()).await
 }
 

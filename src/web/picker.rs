@@ -11,9 +11,10 @@ use unicode_normalization::char::is_combining_mark;
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
 use crate::numbers::grouped;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::BrowserRequest;
+use crate::shell::Shell;
 
 /// The most members that are listed besides the chosen ones.
 const MATCHES_SHOWN: usize = 30;

@@ -174,6 +174,7 @@ const PURE: &[(&str, &[&str])] = &[
     (
         "aegis-ledger",
         &[
+            "base64",
             "jiff",
             "num-bigint",
             "num-integer",

@@ -13,6 +13,7 @@
 //! survey's answer, are ignored, with a remark. If one of them looks like a part of the question, the table is refused.
 
 mod column;
+mod discovery;
 mod heading;
 mod lists;
 mod places;
@@ -40,7 +41,7 @@ pub(super) fn parse(
     table
         .assign_roles(options)
         .map_err(|fault| fault.at(head))?;
-    let question = questions::choose(&table, options.question.as_deref());
+    let question = discovery::choose(&table, options.question.as_deref());
     let mut question = question.map_err(|fault| fault.at(head))?;
     if question.layout == QuestionLayout::Ranks {
         ranks::complete(&table, &mut question)?;

@@ -3,9 +3,7 @@
 //!
 //! The space `default` has no look of its own. In these operations, its name stands for the cluster.
 
-pub(crate) mod colour;
 pub(crate) mod host_names;
-pub(crate) mod image;
 pub(crate) mod records;
 
 use aegis_crypto::Hasher;
@@ -21,12 +19,12 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::colour::Colour;
 use crate::types::ids::{Name, SpaceId};
+use crate::types::image::Image;
 use crate::types::kinds::Role;
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
-use colour::Colour;
-use image::Image;
 use records::{LogoRecord, LogoSummary, LookRecord, host_key, logo_key, look_key};
 
 /// The longest title, in characters.

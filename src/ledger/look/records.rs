@@ -3,12 +3,12 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use super::colour::Colour;
-use super::image::Image;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::{Record, key};
+use crate::types::colour::Colour;
 use crate::types::ids::SpaceId;
+use crate::types::image::Image;
 
 /// The look of the cluster or of a space. Every page reads it, so the logo's file is a record of its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

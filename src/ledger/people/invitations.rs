@@ -17,6 +17,7 @@ use crate::memory::state::Ledger;
 use crate::people::agents::{Registration, WEIGHT_MAX};
 use crate::people::keys::AddKey;
 use crate::refusals::answer::Receipt;
+use crate::refusals::invitation::{INVITATION_RULE, InvitationFault};
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
@@ -29,37 +30,6 @@ use crate::types::level::Level;
 use crate::types::number::Ppb;
 use crate::types::principal::{AuthorizedGroup, Principal};
 use record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
-
-/// The `rule` of the refusals that have an [`InvitationFault`].
-pub const INVITATION_RULE: &str = "invitation";
-
-/// Why an invitation cannot be recorded, revoked or used. New variants are appended, since refusals are replicated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum InvitationFault {
-    #[error(
-        "the invitation is from somebody who is not an owner or a manager of this space at present; ask for another one"
-    )]
-    NotAManager,
-    #[error("only owners can give weights and ask for replacement keys")]
-    NotAnOwner,
-    #[error("only the operator can make or replace an invitation that gives a role")]
-    RoleByOperator,
-    #[error("an invitation can give a role only to a new member of a space other than `default`")]
-    RoleOutsideSpace,
-    #[error(
-        "only the operator can replace the keys of owners, operators, approvers, reviewers, arbiters and programs, \
-         and of people who had such rights in the last 30 days"
-    )]
-    SpecialRights,
-    #[error(
-        "this member has refused a new key in the last 30 days, so only the operator can give them one"
-    )]
-    RefusedLately,
-    #[error("the invitation was used, revoked or replaced, or it has expired")]
-    NotOpen,
-    #[error("the space of the invitation does not exist any more")]
-    SpaceRemoved,
-}
 
 impl From<InvitationFault> for CommandError {
     fn from(fault: InvitationFault) -> Self {

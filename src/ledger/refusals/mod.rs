@@ -1,6 +1,7 @@
 //! Answers to log entries: receipts, and refusals with their reasons.
 
 pub(crate) mod answer;
+pub(crate) mod invitation;
 pub(crate) mod moment;
 pub(crate) mod reason;
 pub(crate) mod refusal;

@@ -16,13 +16,13 @@ use aegis_crypto::secret::BallotProofError;
 use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
-use crate::look::colour::{Colour, ColourError};
-use crate::look::image::LogoError;
-use crate::people::invitations::InvitationFault;
+use crate::refusals::invitation::InvitationFault;
+use crate::types::colour::{Colour, ColourError};
 use crate::types::condition::{Condition, Field, Scalar};
 use crate::types::ids::{
     AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
 };
+use crate::types::image::LogoError;
 use crate::types::kinds::{Category, Method, PowerSource, Standing};
 use crate::types::number::{Ppb, Ratio};
 use crate::types::principal::{AuthorizedGroup, Principal};

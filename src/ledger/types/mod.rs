@@ -3,9 +3,11 @@
 pub(crate) mod audit;
 pub(crate) mod choice;
 pub mod codec;
+pub(crate) mod colour;
 pub(crate) mod condition;
 pub(crate) mod event;
 pub(crate) mod ids;
+pub(crate) mod image;
 pub(crate) mod joint_key;
 pub(crate) mod kinds;
 pub(crate) mod level;

@@ -6,6 +6,8 @@
 //! audit log has only the digests of commands. So this module builds each command that could have revoked or removed
 //! something in the snapshot, and looks for its digest in the export.
 
+mod invitations;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{BufRead, BufReader};
@@ -22,7 +24,7 @@ use aegis_ledger::{
 use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
 use anyhow::{Context as _, Result, bail, ensure};
 
-use super::invitations::compare_invitations;
+use invitations::compare_invitations;
 
 /// A token, key, agent, role or membership that was revoked or removed after the snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]

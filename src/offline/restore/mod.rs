@@ -9,7 +9,6 @@
 
 mod ended;
 mod erased;
-mod invitations;
 
 use std::error::Error;
 use std::path::{Path, PathBuf};

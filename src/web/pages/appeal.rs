@@ -14,10 +14,11 @@ use super::signed::parse;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The most appeals that the home page looks at.
 const WAITING_MAX: usize = 30;

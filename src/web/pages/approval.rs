@@ -18,9 +18,10 @@ use super::proof::Proof;
 use super::signed::{SignedMembers, SignedTexts, parse};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::{Moment, time_left};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "approval.html")]

@@ -13,8 +13,9 @@ use super::live::{Live, OFTEN};
 use super::outcome::status_text;
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "cluster.html")]

@@ -7,9 +7,10 @@ use askama::Template;
 use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, MenuPlace, Shell};
+use crate::page::HtmlPage;
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::{MenuPlace, Shell};
 
 /// The number of proposals on a page.
 const SHOWN: usize = 30;

@@ -10,7 +10,7 @@ use super::steps::{can_copy, can_take};
 use super::text::shortened;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
-use crate::page::Shell;
+use crate::shell::Shell;
 
 pub(super) struct FollowUp {
     pub(super) notice: AppealNotice,

@@ -15,9 +15,10 @@ use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::{Moment, time_left};
 use crate::numbers::Figures;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The most open votes on the page.
 const OPEN_SHOWN: usize = 30;

@@ -4,10 +4,11 @@ use aegis_answers::agents::{self, Agent};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::replacement::Replacement;
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "join.html")]

@@ -5,9 +5,10 @@ use aegis_ledger::{FOOTER_CHARS_MAX, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, LOOK_TITLE
 use askama::Template;
 
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "look.html")]

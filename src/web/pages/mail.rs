@@ -4,9 +4,10 @@
 use askama::Template;
 
 use super::joining::RegistrarAddress;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "mail.html")]

@@ -1,6 +1,7 @@
 //! The members of a space, and the pages on which they are looked after.
 
 mod delegating;
+mod history;
 mod inviting;
 mod member;
 
@@ -10,11 +11,12 @@ use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
 use crate::numbers::grouped;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::Person;
 use crate::picker::{Picker, search_words};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::Shell;
 use delegating::OwnDelegations;
 
 /// The number of members and of groups on a page. With more, the page would be too large for a slow connection.

@@ -14,10 +14,11 @@ use super::markdown::Description;
 use super::outcome::Headline;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The most decisions on a page.
 const SHOWN: usize = 50;

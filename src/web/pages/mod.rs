@@ -36,11 +36,12 @@ use aegis_ledger::{ProposalType, Step};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, MenuPlace, Shell};
+use crate::page::HtmlPage;
 use crate::people::SignedInMember;
 use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::{MenuPlace, Shell};
 pub use progress::progress;
 pub use signed_form::SignedForm;
 

@@ -13,8 +13,8 @@ use serde_json::Value;
 use super::outcome::is_approved;
 use super::signed::is_document_of;
 use crate::api::{Api, ApiError, RecountVerdict};
-use crate::page::Shell;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "proof.html")]

@@ -19,9 +19,10 @@ use super::signed::{SignedMembers, SignedTexts, parse};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::numbers::Figures;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";

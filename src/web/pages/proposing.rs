@@ -19,11 +19,12 @@ use jiff::tz::TimeZone;
 
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people;
 use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 use drafting::FieldError;
 use fields::ProposalFields;
 
@@ -68,7 +69,9 @@ impl ProposePage {
     async fn read_choices(&mut self, api: &dyn Api) -> Result<(), ApiError> {
         let picker = Picker::read(api, &self.shell, WHO, &self.fields.encoded()).await?;
         self.picker = Some(picker);
-        let groups = people::groups(api, &self.shell).await?.into_iter();
+        let groups = people::groups(api, self.shell.space_name())
+            .await?
+            .into_iter();
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();

@@ -17,8 +17,9 @@ use super::proof::Proof;
 use super::voters::Voters;
 use crate::api::{Api, ApiError, visible_items};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "result.html")]

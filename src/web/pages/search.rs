@@ -7,10 +7,11 @@ use askama::Template;
 use super::outcome::StateMark;
 use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::Shell;
 use crate::spreadsheet;
 
 /// How many results a page shows. The file for spreadsheet programs has up to `ROWS_MAX`.

@@ -6,9 +6,10 @@ use askama::Template;
 
 use super::signed_form::refusal;
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 #[derive(Template)]
 #[template(path = "step.html")]

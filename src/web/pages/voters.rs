@@ -15,10 +15,11 @@ use super::live::{Live, SELDOM};
 use super::text::shortened;
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::numbers::Figures;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The largest electorate whose members the page of a vote lists, and the most votes on that page.
 pub(super) const LISTED_MAX: u64 = 60;

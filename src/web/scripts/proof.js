@@ -1,7 +1,7 @@
 // Verifies the certificate of a decision in the browser.
 
 import { Client } from '../../../clients/js/client.js';
-import { Invalid, Refused, Undecided } from '../../../clients/js/errors.js';
+import { Inconclusive, Invalid, Refused, Undecided } from '../../../clients/js/errors.js';
 import { readIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
 import { pause, showState } from './reading.js';
@@ -40,6 +40,8 @@ async function prove(proof) {
     if (error instanceof Undecided || (error instanceof Refused && error.code === 'not_certified')) {
       showState(proof, 'not-certified');
       pause(WAIT_AGAIN_MS).then(() => prove(proof));
+    } else if (error instanceof Inconclusive) {
+      showState(proof, 'unknown-signers');
     } else {
       console.error(error);
       showState(proof, error instanceof Invalid ? 'wrong' : 'unverified');

@@ -6,10 +6,10 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::claims::AgentType;
 
-use super::InvitationFault;
 use super::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
 use crate::memory::state::Ledger;
 use crate::memory::state::approval_rules::ApprovalRuleRecord;
+use crate::refusals::invitation::InvitationFault;
 use crate::tables::archive::{ArchiveError, ScanOrder, Table};
 use crate::tables::record::{AgentSummary, ProposalRecord, Record as _, key};
 use crate::tables::transaction::{CommandError, Transaction};

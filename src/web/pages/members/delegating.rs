@@ -10,11 +10,12 @@ use askama::filters::HtmlSafe;
 use super::acting_script;
 use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::Moment;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 const OPEN_VOTES_SHOWN: usize = 30;
 const DELEGATE: PickerField = PickerField {

@@ -8,14 +8,15 @@ use aegis_ledger::{Name, PowerSource, Role, Standing};
 use askama::Template;
 
 use super::delegating::GivenDelegation;
-use super::inviting::{InvitationHistory, Inviter};
+use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
 use crate::numbers::Figures;
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::people::{Person, groups};
 use crate::request::{BrowserRequest, link};
+use crate::shell::Shell;
 
 /// The most groups that the field for a group suggests.
 const GROUPS_SUGGESTED: usize = 50;
@@ -100,7 +101,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
     shell.visit(api, space.map(|space| &space.id)).await?;
     let id = member.person.id.as_str();
     let mut other_groups = match member.allows(Role::Manager) {
-        true => groups(api, &shell).await?,
+        true => groups(api, shell.space_name()).await?,
         false => Vec::new(),
     };
     other_groups.retain(|group| !member.agent.groups.contains(&group.name));

@@ -14,11 +14,12 @@ use super::fields::ProposalFields;
 use super::settings::{SettingRow, SettingRows, SettingValue};
 use super::sums::written_sum;
 use crate::api::{Api, ApiError, read};
-use crate::page::{HtmlPage, Shell};
+use crate::page::HtmlPage;
 use crate::pages::markdown::Description;
 use crate::pages::signed::{DEPTH_MAX, SignedMembers, members};
 use crate::people::Names;
 use crate::scripts::Script;
+use crate::shell::Shell;
 
 /// The members of a document that the page shows as texts.
 const TEXTS: [&str; 3] = ["title", "description", "justification"];

@@ -6,7 +6,7 @@ use aegis_ledger::{
     RecordedInvitation, query,
 };
 
-use super::ended::{EndedRight, LaterChanges};
+use super::{EndedRight, LaterChanges};
 
 fn is_revoked(invitation: &RecordedInvitation) -> bool {
     let end = invitation.end.map(|(end, _)| end);

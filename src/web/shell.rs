@@ -1,0 +1,152 @@
+//! The parts that all pages share: who reads, the look, and the menu.
+
+use aegis_answers::cluster::NodeNumber;
+use aegis_answers::looks::{self, Looks};
+use aegis_answers::node::ClusterStatus;
+use aegis_answers::people::NamedSpace;
+use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
+
+use crate::api::{Api, ApiError, read_if_visible};
+use crate::look::PageLook;
+use crate::people::SignedInMember;
+use crate::replacement::Replacement;
+use crate::request::{BrowserRequest, link};
+
+#[derive(Clone, Debug)]
+pub(crate) struct Shell {
+    /// The cluster's title, or else its name.
+    pub(crate) cluster: String,
+    pub(crate) look: PageLook,
+    /// The number of the node that serves the page. `None` if the reader may not see the cluster's status.
+    pub(crate) node: Option<NodeNumber>,
+    /// Whether a committee certifies decisions.
+    pub(crate) has_committee: bool,
+    /// Whether the cluster's level allows to erase texts.
+    pub(crate) erases_texts: bool,
+    /// Whether the cluster's level allows looks.
+    pub(crate) has_looks: bool,
+    /// The agent that reads, if it is known.
+    pub(crate) reader: Option<String>,
+    /// The name, role and space of the reader.
+    pub(crate) member: Option<SignedInMember>,
+    /// A new key for the reader, for which somebody else has asked.
+    pub(crate) replacement: Option<Replacement>,
+    /// Whether the server that renders the page also signs for the reader. Forms are then sent to the server, and
+    /// otherwise a script signs in the browser.
+    pub(crate) signs: bool,
+    pub(crate) place: MenuPlace,
+}
+
+/// The pages that every page links to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MenuPlace {
+    ForYou,
+    Decisions,
+    Members,
+    Cluster,
+    Elsewhere,
+}
+
+impl Shell {
+    /// Builds the shell of a page. `status` is `None` if the reader may not see it.
+    pub(crate) fn new(
+        status: Option<&ClusterStatus>,
+        request: &BrowserRequest<'_>,
+        place: MenuPlace,
+    ) -> Self {
+        let level = status.and_then(|status| status.level.as_ref());
+        let has_level = |least: Level| level.is_some_and(|level| level.number >= least.number());
+        Self {
+            cluster: status
+                .map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
+            node: status.map(|status| status.node_id),
+            has_committee: status.is_some_and(|status| status.committee.is_some()),
+            look: PageLook::default(),
+            erases_texts: has_level(Level::Four),
+            has_looks: has_level(Level::Six),
+            reader: request.reader.map(str::to_owned),
+            member: None,
+            replacement: None,
+            signs: request.signs,
+            place,
+        }
+    }
+
+    /// The links of the header: address, name, and whether the page is this place.
+    pub(crate) fn links(&self) -> [(String, &'static str, bool); 4] {
+        let in_space = |page| link(page, &[("space", self.visited_space())]);
+        [
+            ("/".to_owned(), "For you", MenuPlace::ForYou),
+            (in_space("/decisions"), "Decisions", MenuPlace::Decisions),
+            (in_space("/members"), "Members", MenuPlace::Members),
+            ("/cluster".to_owned(), "Cluster", MenuPlace::Cluster),
+        ]
+        .map(|(address, name, place)| (address, name, place == self.place))
+    }
+
+    /// The reader's space, unless that is `default`.
+    pub(crate) fn space(&self) -> Option<&NamedSpace> {
+        self.member.as_ref()?.space.as_ref()
+    }
+
+    /// The name of the reader's space, as the API's parameter `space` needs it.
+    pub(crate) fn space_name(&self) -> &str {
+        self.space()
+            .map_or(DEFAULT_SPACE, |space| space.name.as_str())
+    }
+
+    /// Whether the reader's role allows neither to vote nor to propose.
+    pub(crate) fn only_reads(&self) -> bool {
+        self.member.is_some() && !self.has_role(Role::Member)
+    }
+
+    /// Whether the reader has this role or a higher one.
+    pub(crate) fn has_role(&self, role: Role) -> bool {
+        self.member.as_ref().is_some_and(|own| own.role >= role)
+    }
+
+    /// Gives the page the look of a space, or of the cluster for `None`. The look stays as it is if the reader may not
+    /// see the other one, or if the node is older than looks.
+    pub(crate) async fn read_look(
+        &mut self,
+        api: &dyn Api,
+        space: Option<&SpaceId>,
+    ) -> Result<(), ApiError> {
+        // The node answers from its own data, so that no page waits for the leader because of its look.
+        let target = looks::READ.of(space.map_or(DEFAULT_SPACE, SpaceId::as_str));
+        if let Some(looks) = read_if_visible(api, target.stale()).await? {
+            self.set_look(space, looks);
+        }
+        Ok(())
+    }
+
+    /// Gives the page the look of the space whose content it shows, which need not be the reader's.
+    pub(crate) async fn visit(
+        &mut self,
+        api: &dyn Api,
+        space: Option<&SpaceId>,
+    ) -> Result<(), ApiError> {
+        match self.look.space.as_ref() == space {
+            true => Ok(()),
+            false => self.read_look(api, space).await,
+        }
+    }
+
+    pub(crate) fn set_look(&mut self, space: Option<&SpaceId>, looks: Looks) {
+        if let Some(title) = &looks.cluster.title {
+            self.cluster.clone_from(title);
+        }
+        self.look = PageLook::new(space, looks);
+    }
+
+    /// The name of the space whose look the page has, unless the reader is its member.
+    pub(crate) fn visited_space(&self) -> Option<&str> {
+        let name = self.look.space_name.as_ref().map(Name::as_str);
+        name.filter(|name| *name != self.space_name())
+    }
+
+    /// The name for people of the space whose look the page has, or else of the cluster.
+    pub(crate) fn title(&self) -> &str {
+        self.look.space_title.as_deref().unwrap_or(&self.cluster)
+    }
+}
