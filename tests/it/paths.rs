@@ -35,7 +35,10 @@ impl ApiPaths {
         let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
         let spells = |line: &str| {
             let mut texts = line.split('"').skip(1).map(without_names);
-            line.contains("ApiPath::") || texts.any(|text| self.is_path(&text, has_pages))
+            // The registrar is a server too, and declares its own routes.
+            let is_served = line.trim_start().starts_with(".route(");
+            line.contains("ApiPath::")
+                || !is_served && texts.any(|text| self.is_path(&text, has_pages))
         };
         let lines = (1..).zip(code.lines());
         let lines = lines.filter(|(_, line)| !line.trim_start().starts_with("//") && spells(line));

@@ -182,7 +182,7 @@ pub(super) async fn page(
     shell.visit(api, proposal.core.space.as_ref()).await?;
     let mut voters = Voters::empty(&proposal);
     let cursor = request.parameter("cursor");
-    let lists_votes = request.path.ends_with("/votes");
+    let lists_votes = !request.path.ends_with("/not-voted");
     let next = match lists_votes {
         _ if proposal.state.electorate_size.is_none() => None,
         true => {
