@@ -224,7 +224,11 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
     site.cluster.ready().await;
     site.cluster.kill(1);
     year.go_on();
+    year.reaches("the summer break");
+    site.restore().await;
+    year.go_on();
     year.reaches("the year is over");
+    site.cluster.kill(1);
     site.cluster.kill(2);
     year.go_on();
     year.ends();

@@ -60,7 +60,6 @@ async fn the_command_line_adds_what_the_policy_of_a_space_needs() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
-    const CHOSEN: &str = "The author chose the only elector.";
     let four = Four::start().await;
     let (http, [node, ..]) = (client(Duration::from_secs(30)), four.endpoints());
     let page = async |id: &str| {
@@ -84,7 +83,11 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
     let shown = four.ok(&["proposals", "show", id]);
     assert!(has_line(&shown, "chosen by the author"), "{shown}");
     // A page may be a moment behind the log, but this node has answered the request above.
-    assert!(page(id).await.contains("The author chose the electors."));
+    assert!(
+        page(id)
+            .await
+            .contains("The author chose who votes on this.")
+    );
     four.ok(&[&["vote", id, "for"], &signer[..]].concat());
 
     let (everybody, _) = four.decide("Tea");
@@ -93,8 +96,12 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
         let certificate = ["proposals", "certificate", id, "--wait", "--with-result"];
         fs::write(&file, four.ok(&certificate)).unwrap();
         fs::write(&bundle, four.ok(&["proposals", "bundle", id])).unwrap();
-        for text in [four.ok(&["results", id]), page(id).await] {
-            assert_eq!(text.contains(CHOSEN), is_chosen, "{text}");
+        for (text, member) in [
+            (four.ok(&["results", id]), "elector"),
+            (page(id).await, "voter"),
+        ] {
+            let chosen = format!("The author chose the only {member}.");
+            assert_eq!(text.contains(&chosen), is_chosen, "{text}");
         }
         for proof in [&[file.as_str()][..], &["--bundle", &bundle]] {
             let text = four.ok(&[&["verify", "--genesis", &genesis], proof].concat());

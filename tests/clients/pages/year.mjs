@@ -1,4 +1,4 @@
-// A year of a housing cooperative. After the operator has invited its secretary, nobody runs a command. Where nodes must
+// A year of a housing cooperative. After the operator has invited its secretary, the group runs no command. Where nodes must
 // fail, the journey prints a line and waits for one on standard input.
 
 import assert from 'node:assert/strict';
@@ -172,6 +172,9 @@ await press(newPhone, 'Let them vote for me');
 await sees(newPhone, 'votes for you on everything');
 await look(newPhone, 'members');
 
+// August. All nodes are lost, and are restored from a backup. Nobody has to do anything.
+await step('the summer break');
+
 // September. The chair is elected with hidden answers.
 await propose(mei, 'Who chairs the board?', async () => {
   await mei.getByLabel('Choose one option').check();
@@ -179,6 +182,7 @@ await propose(mei, 'Who chairs the board?', async () => {
   await mei.getByText('More settings').click();
   await mei.getByLabel('Who sees the answers?').selectOption('Hidden until voting ends');
 });
+await mailTo('layla@example.org', /Vote: Who chairs the board/);
 await vote(mei, 'ليلى حداد', 'She listens.');
 await voteFromHome(asa, 'Who chairs the board?', 'Åsa Müller');
 assert.doesNotMatch(await asa.content(), /She listens/);

@@ -61,6 +61,30 @@ impl Site {
         });
     }
 
+    /// Saves a snapshot, destroys all nodes except for the keys of their seats, and restores them.
+    pub async fn restore(&mut self) {
+        let folder = self.cluster.dir.path().to_owned();
+        let snapshot = folder.join("state.snapshot").display().to_string();
+        self.cluster.cli_ok(&["snapshot", "save", &snapshot]);
+        self.cluster.kill_all();
+        let mut restore = Command::new(BIN);
+        restore.args(["restore", &snapshot, "--operator"]);
+        restore.arg(self.cluster.data().join("operator"));
+        for id in self.cluster.ids() {
+            let (node, key) = (self.cluster.node_dir(id), folder.join(format!("{id}.pem")));
+            fs::rename(node.join("seat-key.pem"), &key).unwrap();
+            fs::remove_dir_all(node).unwrap();
+            restore.args(["--host", &self.cluster.ip(id).to_string()]);
+            restore.arg("--seat-key").arg(key);
+        }
+        let restored = restore.output().unwrap();
+        assert!(restored.status.success(), "{restored:?}");
+        for id in self.cluster.ids() {
+            self.start_node(id);
+        }
+        self.cluster.ready().await;
+    }
+
     /// The command for a program in `tests/clients/pages` that uses this site.
     pub fn journey(&self, name: &str) -> Command {
         let mut command = self.as_operator("node");
