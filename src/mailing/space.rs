@@ -14,7 +14,7 @@ use crate::outbox::MailOutbox;
 const LIMIT: &str = "limit";
 const MEMBERS: &str = "members";
 
-/// Where a member wants to get mail. Times are in Unix seconds.
+/// The mail addresses of a member. Times are in Unix seconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MailSubscription {
     /// The address that gets mail. Both the member and the owner of the mailbox have agreed to that.

@@ -70,7 +70,7 @@ type InviteesById = BTreeMap<AgentId, Invitee>;
 
 impl Invitees {
     fn file(&self, space: Option<&SpaceId>) -> PathBuf {
-        let space = space.map_or("default", SpaceId::as_str);
+        let space = space.map_or(aegis_ledger::DEFAULT_SPACE, SpaceId::as_str);
         self.0.join(format!("{space}.{OF_SPACE}"))
     }
 

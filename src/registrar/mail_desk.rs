@@ -58,7 +58,7 @@ pub(crate) struct FirstMails {
     space: SpaceMail,
     /// `None` if mail is off.
     links: Option<MailLinks>,
-    /// How many more mails may wait.
+    /// The number of mails that can still be added to the outbox.
     room: usize,
 }
 

@@ -23,7 +23,7 @@ use crate::replacement::REPLACEMENT_FOR;
 use crate::server::RegistrarServer;
 use crate::signed::Signed;
 
-/// How long the invitations of owners and managers are valid.
+/// The lifetime of an invitation by an owner or a manager.
 pub(crate) const INVITED_FOR: Duration = Duration::from_secs(14 * 86_400);
 
 /// An owner or a manager of a space other than `default`.

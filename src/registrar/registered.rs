@@ -52,7 +52,7 @@ impl RegisteredKeys {
 
     /// Whether the agent was removed for good.
     pub(crate) fn is_gone(&self) -> bool {
-        self.0.status == Standing::Removed || self.0.status == Standing::Terminated
+        self.0.status.known().is_some_and(Standing::is_final)
     }
 
     pub(crate) fn has(&self, kid: &Kid) -> bool {

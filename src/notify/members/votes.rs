@@ -180,7 +180,7 @@ async fn concerns(
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(false),
         Err(error) => return Err(error),
     };
-    if standing == Standing::Removed || standing == Standing::Terminated {
+    if standing.known().is_some_and(Standing::is_final) {
         return Ok(false);
     }
     match announcement {

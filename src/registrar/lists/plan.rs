@@ -103,7 +103,7 @@ struct RowMatcher<'m> {
 
 impl From<&Agent> for KnownPerson {
     fn from(agent: &Agent) -> Self {
-        let is_gone = agent.status == Standing::Removed || agent.status == Standing::Terminated;
+        let is_gone = agent.status.known().is_some_and(Standing::is_final);
         Self {
             id: agent.agent_id.clone(),
             name: agent.name.clone(),
