@@ -4,6 +4,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use thiserror::Error;
 
+use crate::inbound::InboundConnections;
 use crate::{
     Credentials, LimitsError, Membership, NoTransportObserver, PeerIdentity, TransportLimits,
     TransportObserver,
@@ -17,6 +18,7 @@ pub struct Endpoint {
     pub(crate) membership: Arc<dyn Membership>,
     pub(crate) observer: Arc<dyn TransportObserver>,
     pub(crate) limits: TransportLimits,
+    pub(crate) inbound: InboundConnections,
 }
 
 impl Endpoint {
@@ -34,6 +36,7 @@ impl Endpoint {
             membership,
             observer: Arc::new(NoTransportObserver),
             limits: TransportLimits::default(),
+            inbound: InboundConnections::default(),
         })
     }
 

@@ -39,6 +39,7 @@ mod client;
 mod endpoint;
 mod frames;
 mod identity;
+mod inbound;
 mod limits;
 mod membership;
 mod message;

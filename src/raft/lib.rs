@@ -23,6 +23,7 @@
 //! | `submit` | the queue of submissions, batches, retries, and how fast a leader proposes |
 //! | `reads` | rounds of read barriers |
 //! | `leaderless` | whether there is a leader, and which voters answer if there is none |
+//! | `failover` | the early election after the leader's process has died |
 //! | `log_store`, `disk`, `record` | the log, and its bytes |
 //! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
@@ -43,6 +44,7 @@ mod clock_check;
 mod clock_watch;
 mod commits;
 mod disk;
+mod failover;
 mod guard;
 mod joint;
 mod leader_access;

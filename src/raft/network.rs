@@ -272,7 +272,8 @@ impl NetVote<Types> for RaftClient {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
-        self.ask_for_vote(VOTE, &request, option.hard_ttl()).await
+        let peers = &self.network.peers;
+        request_vote(peers, self.target, VOTE, &request, option.hard_ttl()).await
     }
 
     async fn pre_vote(
@@ -280,35 +281,35 @@ impl NetVote<Types> for RaftClient {
         request: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
-        self.ask_for_vote(PRE_VOTE, &request, option.hard_ttl())
-            .await
+        let peers = &self.network.peers;
+        request_vote(peers, self.target, PRE_VOTE, &request, option.hard_ttl()).await
     }
 }
 
-impl RaftClient {
-    async fn ask_for_vote(
-        &self,
-        method: aegis_peers::PeerMethod,
-        request: &VoteRequest<Types>,
-        within: Duration,
-    ) -> Result<VoteResponse<Types>, RpcError> {
-        let body = wire::encode(&wire::ElectionRequest::V1 {
-            vote: request.vote.into(),
-            last: request.last_log_id.map(Into::into),
-            transfer: request.leadership_transfer,
-        });
-        let answer = self.call(method, body, within).await?;
-        let wire::VoteAnswer::V1 {
-            vote,
-            granted,
-            last,
-        } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
-        Ok(VoteResponse::new(
-            RaftVote::from(vote),
-            last.map(Into::into),
-            granted,
-        ))
-    }
+pub(crate) async fn request_vote(
+    peers: &Peers,
+    voter: RawId,
+    method: aegis_peers::PeerMethod,
+    request: &VoteRequest<Types>,
+    within: Duration,
+) -> Result<VoteResponse<Types>, RpcError> {
+    let body = wire::encode(&wire::ElectionRequest::V1 {
+        vote: request.vote.into(),
+        last: request.last_log_id.map(Into::into),
+        transfer: request.leadership_transfer,
+    });
+    let answer = peers.call(node_id(voter), method, body, within).await;
+    let answer = answer.map_err(|error| rpc_error(&error))?;
+    let wire::VoteAnswer::V1 {
+        vote,
+        granted,
+        last,
+    } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
+    Ok(VoteResponse::new(
+        RaftVote::from(vote),
+        last.map(Into::into),
+        granted,
+    ))
 }
 
 impl NetTransferLeader<Types> for RaftClient {

@@ -22,6 +22,7 @@ use crate::clock::Clock;
 use crate::clock_check::{ClockError, ClockOffsets};
 use crate::clock_watch::{ClockWatch, others};
 use crate::commits::UrgentCommits;
+use crate::failover::Failover;
 use crate::guard::SnapshotGuard;
 use crate::joint::finish_joint;
 use crate::leader_access::{LeaderAccess, RaftLeadership};
@@ -201,6 +202,7 @@ impl RaftNode {
             clock: Arc::clone(&clock),
             leaderless: publish_leaderless,
         };
+        let failover = Failover::new(leader_access.clone(), Arc::clone(&admission), &settings);
         let handlers = Handlers {
             id: id.get(),
             core: core.clone(),
@@ -210,6 +212,7 @@ impl RaftNode {
             applied: applied.clone(),
             submitter: submitter.clone(),
             admission,
+            failover: failover.clone(),
             receiver: Arc::new(TransferReceiver::new(
                 core.clone(),
                 store,
@@ -224,6 +227,7 @@ impl RaftNode {
         tasks.spawn(Proposer::new(queue, leader_access, applied.clone(), clock).run(stop.clone()));
         tasks.spawn(rounds.run(stop.clone()));
         tasks.spawn(leader_check.run(stop.clone()));
+        tasks.spawn(failover.run(stop.clone()));
         let leadership_watcher = LeadershipWatcher {
             id: id.get(),
             core: core.clone(),
@@ -455,7 +459,7 @@ impl RaftNode {
     }
 
     /// Stops at once. The outcome of commands in progress is unknown. If this node leads, its followers elect a new
-    /// leader after the election timeout.
+    /// leader once its connections have closed, or after the election timeout.
     pub async fn shutdown(&self) {
         self.submitter.refuse();
         self.stop.cancel();

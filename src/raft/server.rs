@@ -19,6 +19,7 @@ use tokio::time::timeout;
 
 use crate::admission::{Admission, Decline};
 use crate::clock::Clock;
+use crate::failover::Failover;
 use crate::leader_access::RaftLeadership;
 use crate::observer::Observer;
 use crate::reads::read_index;
@@ -40,6 +41,7 @@ pub(crate) struct Handlers {
     pub(crate) applied: watch::Receiver<Option<u64>>,
     pub(crate) submitter: Submitter,
     pub(crate) admission: Arc<dyn Admission>,
+    pub(crate) failover: Failover,
     pub(crate) receiver: Arc<TransferReceiver>,
     pub(crate) observer: Arc<dyn Observer>,
 }
@@ -243,7 +245,9 @@ impl Handlers {
         let mut request = VoteRequest::new(RaftVote::from(vote), last.map(Into::into));
         request.leadership_transfer = transfer;
         check_sender(from.node_id, &request.vote)?;
-        let answer = if is_pre_vote {
+        let answer = if is_pre_vote && transfer {
+            self.failover.pre_vote(&request).await.map_err(Into::into)
+        } else if is_pre_vote {
             self.core.pre_vote(request).await
         } else {
             self.core.vote(request).await

@@ -13,7 +13,7 @@ pub struct RaftSettings {
     /// The shortest time without a leader after which a follower starts an election. Default: 300 ms.
     pub election_timeout_min: Duration,
     /// The longest time without a leader after which a follower starts an election. For the same time after a
-    /// heartbeat, followers vote for no other node (the leader's lease). So a failed leader is replaced after this time
+    /// heartbeat, followers vote for no other node (the leader's lease). So a silent leader is replaced after this time
     /// plus a random time between the two limits. Default: 600 ms.
     pub election_timeout_max: Duration,
     /// A replication stream without an answer for this time is closed and opened again. It must be longer than the

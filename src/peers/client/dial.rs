@@ -56,6 +56,14 @@ pub(super) async fn dial(
         .map_err(slow("handshake", after))?
 }
 
+/// Returns true if a new TCP connection to `address` is refused, which means that no process listens there.
+pub(super) async fn is_refused(address: &PeerAddress, within: Duration) -> bool {
+    matches!(
+        connect(address, within).await,
+        Err(LinkError::Connect { source, .. }) if source.kind() == std::io::ErrorKind::ConnectionRefused
+    )
+}
+
 /// Connects to the first address of a host name that answers. Each address has its own timeout, so an address that
 /// drops packets does not prevent an attempt at the next one.
 async fn connect(

@@ -186,6 +186,34 @@ impl Peers {
         })
     }
 
+    /// Waits until `node` has a connection to this node's server.
+    pub async fn connected_from(&self, node: NodeId) {
+        self.pool.endpoint.inbound.wait_for(node, true).await;
+    }
+
+    /// Waits until `node` has no connection to this node's server.
+    pub async fn disconnected_from(&self, node: NodeId) {
+        self.pool.endpoint.inbound.wait_for(node, false).await;
+    }
+
+    /// Returns true if the process of `node` seems to have ended: it is connected in neither direction, and its
+    /// addresses refuse a new connection now. A machine that does not answer `within` this time is not down.
+    pub async fn is_down(&self, node: NodeId, within: Duration) -> bool {
+        let Some(status) = self.status(node) else {
+            return false;
+        };
+        if status.control.connected || self.pool.endpoint.inbound.contains(node) {
+            return false;
+        }
+        let second_address = self.pool.second_addresses.get(&node);
+        for address in [&status.address].into_iter().chain(second_address) {
+            if !dial::is_refused(address, within).await {
+                return false;
+            }
+        }
+        true
+    }
+
     fn exchange(
         &self,
         node: NodeId,

@@ -77,6 +77,7 @@ pub(super) async fn serve(
         );
         return shared.reject(Some(node), address, FailureKind::Saturated, &reason);
     };
+    let _inbound = shared.endpoint.inbound.add(node);
     let session = Arc::new(Session::new(shared, node, address));
     drive(http, &session, &limits).await;
     if session.is_greeted() {

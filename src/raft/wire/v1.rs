@@ -65,8 +65,9 @@ pub(crate) enum ElectionRequest {
     V1 {
         vote: WireVote,
         last: Option<WireLogId>,
-        /// True if the current leader asked for this election. The leader's lease then does not prevent other nodes
-        /// from voting for the candidate.
+        /// True if the current leader asked for this election, or if a majority found it down. The leader's lease then
+        /// does not prevent other nodes from voting for the candidate. In a pre-vote, it asks whether the leader is
+        /// down; nodes before 0.4.0 ignore it there.
         transfer: bool,
     },
 }

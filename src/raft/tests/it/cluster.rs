@@ -79,6 +79,7 @@ pub struct RunningNode {
     pub committed: Arc<Mutex<Vec<Position>>>,
     /// An artificial delay for each command that the machine applies.
     pub slowness_ms: Arc<AtomicU64>,
+    peers: Peers,
     stop_server: oneshot::Sender<()>,
     server: JoinHandle<()>,
 }
@@ -88,9 +89,13 @@ pub struct RaftCluster {
     ca: Ca,
     cluster_id: Digest,
     ports: BTreeMap<u64, Port>,
+    /// No server listens on this port.
+    closed_port: Port,
     nodes: BTreeMap<u64, RunningNode>,
     /// Clocks that replace the system's.
     pub clocks: BTreeMap<u64, Arc<dyn Clock>>,
+    /// A node that may not lead.
+    pub distrusted: Option<NodeId>,
     pub faults: Arc<NetworkFaults>,
     pub settings: RaftSettings,
     /// The folder of the test. It is the last field, so it is deleted after the nodes were dropped.
@@ -111,8 +116,10 @@ impl RaftCluster {
             ca: Ca::generate(ClusterId(*cluster_id.as_bytes())).unwrap(),
             cluster_id,
             ports: BTreeMap::new(),
+            closed_port: Port::take(),
             nodes: BTreeMap::new(),
             clocks: BTreeMap::new(),
+            distrusted: None,
             faults: Arc::default(),
             settings,
         }
@@ -216,16 +223,19 @@ impl RaftCluster {
             Arc::new(Endpoint::new(identity, credentials.unwrap(), roster.clone()).unwrap());
         let (committed, slowness_ms) = (Arc::default(), Arc::default());
         let clock = self.clocks.get(&number).cloned();
+        let peers = Peers::new(Arc::clone(&endpoint));
         let parts = RaftParts {
             settings: self.settings.clone(),
             store: store.clone(),
-            peers: Peers::new(Arc::clone(&endpoint)),
+            peers: peers.clone(),
             roster,
             machine: Box::new(Journal::new(
                 Arc::clone(&committed),
                 Arc::clone(&slowness_ms),
             )),
-            admission: Arc::new(NoPoison),
+            admission: Arc::new(NoPoison {
+                distrusted: self.distrusted,
+            }),
             guard: Arc::new(aegis_raft::NoGuard),
             clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             observer: Arc::new(NoObserver),
@@ -253,6 +263,7 @@ impl RaftCluster {
             store,
             committed,
             slowness_ms,
+            peers,
             stop_server,
             server,
         }
@@ -271,6 +282,18 @@ impl RaftCluster {
         let node = self.nodes.remove(&number).unwrap();
         drop(node.stop_server);
         node.server.abort();
+    }
+
+    /// Closes the connections that `from` has opened to `to`, and refuses new ones, at most until `from` starts an
+    /// election.
+    pub fn refuse(&self, from: u64, to: u64) {
+        let address = self.closed_port.address.into();
+        self.nodes[&from].peers.set_address(id(to), address);
+    }
+
+    pub fn reconnect(&self, from: u64, to: u64) {
+        let address = self.ports[&to].address.into();
+        self.nodes[&from].peers.set_address(id(to), address);
     }
 
     /// Deletes the disk of a stopped node.

@@ -1,6 +1,6 @@
 //! A network with faults that a test controls. It is between a node's server and its service.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::task::{Poll, ready};
@@ -21,6 +21,7 @@ pub struct NetworkFaults {
     random: AtomicU64,
     /// The total size of all calls that arrived on connections for bulk data.
     bulk_bytes: AtomicU64,
+    pre_votes: Mutex<BTreeMap<u64, u64>>,
 }
 
 impl NetworkFaults {
@@ -43,6 +44,11 @@ impl NetworkFaults {
     /// The number of snapshot bytes that were received so far.
     pub fn bulk_bytes(&self) -> u64 {
         self.bulk_bytes.load(Ordering::Relaxed)
+    }
+
+    /// The number of requests for a pre-vote that have arrived from a node.
+    pub fn pre_votes(&self, from: u64) -> u64 {
+        *self.pre_votes.lock().unwrap().entry(from).or_default()
     }
 
     /// Restores all connections.
@@ -95,6 +101,9 @@ impl PeerService for Faulty {
         let (node, faults, peer) = (self.node, Arc::clone(&self.faults), from.node_id.get());
         if faults.loses(peer, node) {
             return std::future::pending().boxed();
+        }
+        if method.path() == "/raft/pre-vote" {
+            *faults.pre_votes.lock().unwrap().entry(peer).or_default() += 1;
         }
         if method.lane() == Lane::Bulk {
             faults

@@ -17,14 +17,16 @@ use bytes::Bytes;
 const COUNT: &[u8] = b"count";
 
 /// Admits every command except [`POISON`], which simulates a command of a newer version.
-pub struct NoPoison;
+pub struct NoPoison {
+    pub distrusted: Option<NodeId>,
+}
 
 /// The command that [`NoPoison`] cannot read.
 pub const POISON: &[u8] = b"poison";
 
 impl Admission for NoPoison {
-    fn may_lead(&self, _: NodeId) -> bool {
-        true
+    fn may_lead(&self, node: NodeId) -> bool {
+        self.distrusted != Some(node)
     }
 
     fn stamp_refused(&self) {}

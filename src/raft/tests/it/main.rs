@@ -6,6 +6,7 @@
 mod clocks;
 mod cluster;
 mod elections;
+mod failover;
 mod faults;
 mod journal;
 mod load;
