@@ -4,7 +4,9 @@
 //! `votes`. In scripts without spaces between words, it matches anywhere. In Arabic and Hebrew, it also matches after an
 //! article or a preposition that is written as part of the word.
 
+use std::borrow::Cow;
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
@@ -31,6 +33,7 @@ pub(crate) enum SearchPatternError {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SearchPattern {
     parts: Vec<String>,
+    longest_word: String,
 }
 
 impl SearchPattern {
@@ -49,10 +52,15 @@ impl SearchPattern {
             }
         }
         parts.retain(|part| !part.is_empty());
-        match parts.len() {
-            0 => Err(SearchPatternError::Empty),
-            1..=PARTS_MAX => Ok(Self { parts }),
-            _ => Err(SearchPatternError::TooLong),
+        let words = parts.iter().flat_map(|part| part.split(' '));
+        let longest_word = words.max_by_key(|word| word.len());
+        let longest_word = longest_word.ok_or(SearchPatternError::Empty)?.to_owned();
+        match parts.len() <= PARTS_MAX {
+            true => Ok(Self {
+                parts,
+                longest_word,
+            }),
+            false => Err(SearchPatternError::TooLong),
         }
     }
 
@@ -64,6 +72,9 @@ impl SearchPattern {
 
     /// Returns the place of the first word or phrase in a text that contains all of them.
     pub(crate) fn find(&self, text: &str) -> Option<Range<usize>> {
+        if !fold_letters(text).contains(&self.longest_word) {
+            return None;
+        }
         let folded = fold(text);
         let mut first = None;
         for part in &self.parts {
@@ -112,24 +123,70 @@ pub(crate) fn fold(text: &str) -> String {
     folded
 }
 
-fn fold_character(character: char, into: &mut String) {
-    let mut add = |character: char| match character.is_alphanumeric() || is_mark(character) {
-        true => into.push(character),
-        false if into.ends_with(' ') => {}
-        false => into.push(' '),
-    };
-    if character.is_ascii() {
-        return add(character.to_ascii_lowercase());
+/// Gives the same words as [`fold`], but may leave other characters between them. This is much faster.
+fn fold_letters(text: &str) -> String {
+    let (mut folded, mut rest) = (String::with_capacity(text.len()), text);
+    loop {
+        let (ascii, others) = rest.split_at(ascii_len(rest.as_bytes()));
+        folded.push_str(ascii);
+        let mut others = others.chars();
+        let Some(character) = others.next() else {
+            folded.make_ascii_lowercase();
+            return folded;
+        };
+        folded.push_str(&folded_form(character));
+        rest = others.as_str();
     }
+}
+
+/// The number of ASCII characters at the beginning of a text.
+fn ascii_len(bytes: &[u8]) -> usize {
+    let chunks = bytes.as_chunks::<16>().0.iter();
+    let whole = 16 * chunks.take_while(|chunk| chunk.is_ascii()).count();
+    whole
+        + bytes[whole..]
+            .iter()
+            .take_while(|byte| byte.is_ascii())
+            .count()
+}
+
+fn fold_character(character: char, into: &mut String) {
+    for part in folded_form(character).chars() {
+        if part != ' ' || !into.ends_with(' ') {
+            into.push(part);
+        }
+    }
+}
+
+/// Returns the letters of a character, with a space for each other part. The forms of the first 65,536 characters are
+/// computed once, in blocks.
+fn folded_form(character: char) -> Cow<'static, str> {
+    static BLOCKS: [OnceLock<Vec<Box<str>>>; 256] = [const { OnceLock::new() }; 256];
+    let [0, 0, block, place] = u32::from(character).to_be_bytes() else {
+        return compute_folded_form(character).into();
+    };
+    let forms = BLOCKS[usize::from(block)].get_or_init(|| {
+        let characters =
+            (0..=u8::MAX).map(|place| char::from_u32(u32::from_be_bytes([0, 0, block, place])));
+        let forms = characters.map(|it| it.map(compute_folded_form).unwrap_or_default());
+        forms.map(String::into_boxed_str).collect()
+    });
+    Cow::Borrowed(&forms[usize::from(place)])
+}
+
+fn compute_folded_form(character: char) -> String {
+    let mut form = String::new();
     // Upper case first, since some letters have several lower-case forms.
     let upper = character.nfkd().filter(|part| !is_accent(*part));
     let upper = upper.flat_map(char::to_uppercase);
     for letter in upper.flat_map(char::to_lowercase) {
         match plain_spelling(letter) {
-            Some(plain) => plain.chars().for_each(&mut add),
-            None => add(letter),
+            Some(plain) => form.push_str(plain),
+            None if letter.is_alphanumeric() || is_mark(letter) => form.push(letter),
+            None => form.push(' '),
         }
     }
+    form
 }
 
 fn is_mark(character: char) -> bool {
@@ -238,6 +295,13 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn the_fast_folding_keeps_every_word(text in "([ -~]{0,20}\\PC){0,6}[ -~]{0,20}") {
+            let (folded, letters) = (fold(&text), fold_letters(&text));
+            let words = letters.split(|it: char| it.is_ascii() && !it.is_ascii_alphanumeric());
+            prop_assert!(words.filter(|word| !word.is_empty()).eq(folded.split_whitespace()));
+        }
+
         #[test]
         fn every_word_of_a_text_is_found_in_it(text in "\\PC{0,40}", other in "\\PC{0,10}") {
             for word in text.split_whitespace() {
