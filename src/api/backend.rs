@@ -14,7 +14,9 @@ pub use aegis_answers::cluster::{
 };
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
-use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal};
+use aegis_ledger::{
+    Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal, ReceivedBallot,
+};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -31,6 +33,12 @@ pub trait Backend: Send + Sync + 'static {
     /// entry is idempotent (a ballot by its bytes, others by a request key), so the implementation can repeat an entry
     /// with an unknown result until its deadline.
     fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>>;
+
+    /// Like [`submit`](Self::submit), for an entry with ballots that this node has verified.
+    fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>>;
+
+    /// Whether ballots should be [verified for other nodes](aegis_ledger::SignedBallot::verify_for_others).
+    fn needs_hints(&self) -> bool;
 
     /// Checks whether the ledger would refuse an entry now, without writing it to the log. `None` means that the entry
     /// has to be submitted. Only call this for an entry that nobody has submitted yet: a copy that is still on its way

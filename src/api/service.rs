@@ -29,7 +29,6 @@ use aegis_ledger::{
 };
 use http::StatusCode;
 
-pub(crate) use ballots::UncheckedBallot;
 pub(crate) use caller::{ApiCaller, CallerIdentity};
 pub(crate) use read_pass::ReadPass;
 

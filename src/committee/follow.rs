@@ -1,26 +1,21 @@
 //! Follows the local ledger. The validator verifies and counts ballots as they arrive, so at a closing it only has to
 //! compare the ledger's result with its own count.
 
-use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
+use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
-use aegis_crypto::{Digest, Signatures};
-use aegis_ledger::query::{self, EventsPage, KnownKeys};
 use aegis_ledger::{
-    Archive, ArchiveError, Epoch, EventKind, Genesis, Ordinal, Outcome, ProposalNo, Recount,
-    RecountError, Statement,
+    Archive, ArchiveError, Epoch, Genesis, Ordinal, Outcome, RecountError, Statement, query,
 };
 use aegis_pbft::{Request, Sequence, Value, ValueTooLong};
 use thiserror::Error;
 
+use crate::counts::{AcceptedBallot, Counts};
 use crate::disk::{KeyUse, SafetyDisk};
 use crate::error::ValidatorError;
-
-/// Number of events that are read at once.
-const EVENTS_READ: usize = 1_000;
 
 /// A closing that this validator has checked.
 #[derive(Debug)]
@@ -57,13 +52,8 @@ pub(crate) struct UncertifiedClosing {
 /// Reads the ledger for a validator.
 pub(crate) struct LedgerFollower {
     genesis: Arc<Genesis>,
-    signatures: Signatures,
     disk: SafetyDisk,
-    /// Number of events that were read from the ledger so far.
-    events: u64,
-    /// The recounts of proposals that are still open.
-    counts: BTreeMap<ProposalNo, Result<Recount, RecountError>>,
-    keys: KnownKeys,
+    counts: Counts,
     /// The last closing that was read.
     last_read: Ordinal,
     /// Closings that were read and are not certified yet.
@@ -89,25 +79,29 @@ pub(crate) struct RecordedCertificate {
 }
 
 impl LedgerFollower {
-    /// Starts after the closing `after` and after the first `events` events. Ballots in earlier events are counted when
-    /// their proposals close.
-    pub(crate) fn new(
+    /// Starts after the closing `after`.
+    pub(crate) const fn new(
         genesis: Arc<Genesis>,
-        signatures: Signatures,
+        counts: Counts,
         disk: SafetyDisk,
         after: Ordinal,
-        events: u64,
     ) -> Self {
         Self {
             genesis,
-            keys: KnownKeys::new(signatures.clone()),
-            signatures,
             disk,
-            events,
-            counts: BTreeMap::new(),
+            counts,
             last_read: after,
             uncertified: BTreeMap::new(),
         }
+    }
+
+    pub(crate) fn count(
+        &mut self,
+        archive: &dyn Archive,
+        ballots: &[AcceptedBallot],
+    ) -> Result<(), ArchiveError> {
+        let mut ballots = ballots.iter();
+        ballots.try_for_each(|ballot| self.counts.add(archive, ballot, self.last_read))
     }
 
     pub(crate) const fn last_read(&self) -> Ordinal {
@@ -132,7 +126,6 @@ impl LedgerFollower {
         high: Ordinal,
     ) -> Result<LedgerChanges, ValidatorError> {
         let core = query::core(archive)?;
-        self.count_new_ballots(archive, core.events)?;
         let mut changes = LedgerChanges::default();
         while self.last_read < high && self.last_read.0 < core.closings {
             let ordinal = self.last_read.next();
@@ -188,7 +181,7 @@ impl LedgerFollower {
         let checked = match &waiting {
             Some(_) => self.check(archive, statement)?,
             None => {
-                self.counts.remove(&statement.proposal);
+                self.counts.end(statement);
                 Ok(())
             }
         };
@@ -224,16 +217,12 @@ impl LedgerFollower {
         archive: &dyn Archive,
         statement: &Statement,
     ) -> Result<Result<(), UnconfirmedClosing>, ValidatorError> {
-        let no = statement.proposal;
         if statement.voting.is_none() {
-            self.counts.remove(&no);
+            self.counts.end(statement);
             return Ok(Ok(()));
         }
-        self.count(archive, no)?;
-        let count = self.counts.remove(&no).ok_or_else(|| ArchiveError {
-            reason: format!("{no} was voted on but has no record of its opening"),
-        })?;
-        let evidence = query::round_evidence(archive, no)?;
+        let count = self.counts.complete(archive, statement)?;
+        let evidence = query::round_evidence(archive, statement.proposal)?;
         let recounted = match count {
             Ok(count) => query::decrypted(archive, &self.genesis, count.finish(&evidence))?,
             Err(error) => Err(error),
@@ -262,49 +251,5 @@ impl LedgerFollower {
             .disk
             .use_key(key, KeyUse::Seal, statement.ballots_root)?;
         Ok(is_first.then_some(()).ok_or(UnconfirmedClosing::KeyUsed))
-    }
-
-    /// Counts the ballots in new events. If the ledger has already deleted some of these events, their ballots are
-    /// counted when their proposals close.
-    fn count_new_ballots(
-        &mut self,
-        archive: &dyn Archive,
-        newest: u64,
-    ) -> Result<(), ArchiveError> {
-        let mut voted = BTreeSet::new();
-        while self.events < newest {
-            match query::events(archive, self.events, EVENTS_READ)? {
-                EventsPage::Page { events, next } => {
-                    self.events = next;
-                    voted.extend(events.into_iter().filter_map(|event| match event.kind {
-                        EventKind::VoteCast { vote, .. } => Some(vote.proposal),
-                        _ => None,
-                    }));
-                }
-                EventsPage::Gone { .. } => self.events = newest,
-            }
-        }
-        voted.into_iter().try_for_each(|no| self.count(archive, no))
-    }
-
-    /// Counts the new ballots of one proposal.
-    fn count(&mut self, archive: &dyn Archive, no: ProposalNo) -> Result<(), ArchiveError> {
-        let count_so_far = match self.counts.entry(no) {
-            Entry::Occupied(count_so_far) => count_so_far.into_mut(),
-            Entry::Vacant(entry) => {
-                let Some(count) = query::begin_recount(archive, &self.genesis, no)? else {
-                    return Ok(());
-                };
-                let signatures = self.signatures.clone();
-                entry.insert(count.map(|count| count.with_signatures(signatures)))
-            }
-        };
-        if let Ok(count) = count_so_far
-            && let Err(error) =
-                query::continue_recount(archive, &self.genesis, count, &mut self.keys)?
-        {
-            *count_so_far = Err(error);
-        }
-        Ok(())
     }
 }

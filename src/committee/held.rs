@@ -8,15 +8,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_crypto::Fingerprint;
+use aegis_crypto::Digest;
 use aegis_ledger::{Ballot, LedgerTime};
 use aegis_peers::NodeId;
 
 use crate::distrust::Leader;
-use crate::memory::FingerprintGenerations;
+use crate::memory::Generations;
 
 /// Maximum number of ballots that are held for each sending node.
-const BALLOTS_PER_NODE_MAX: usize = 16_384;
+pub(crate) const BALLOTS_PER_NODE_MAX: usize = 16_384;
 /// If the ledger has settled no ballot for this long, it is not expected to settle the held ballots either.
 const STALLED_AFTER: Duration = Duration::from_secs(1);
 /// The ledger has skipped a ballot if it has settled another one that arrived this much later. Ballots from different
@@ -52,13 +52,13 @@ struct NodeShare {
     bytes: usize,
 }
 
-/// The held ballots, by the fingerprints of their signed statements.
+/// The held ballots, by their leaf hashes.
 #[derive(Debug, Default)]
 pub(crate) struct HeldBallots {
-    ballots: BTreeMap<Fingerprint, HeldBallot>,
-    check_at: BTreeSet<(Instant, Fingerprint)>,
+    ballots: BTreeMap<Digest, HeldBallot>,
+    check_at: BTreeSet<(Instant, Digest)>,
     shares: BTreeMap<NodeId, NodeShare>,
-    settled: FingerprintGenerations,
+    settled: Generations<Digest>,
     progress: Option<SettlingProgress>,
 }
 
@@ -76,7 +76,7 @@ fn size(ballot: &Ballot) -> usize {
 
 impl HeldBallots {
     /// Removes ballots that the ledger has stored or rejected for good.
-    pub(crate) fn settle(&mut self, statements: Vec<Fingerprint>, now: Instant) {
+    pub(crate) fn settle(&mut self, statements: Vec<Digest>, now: Instant) {
         for statement in statements {
             if let Some(arrived_at) = self.ballots.get(&statement).map(|held| held.arrived_at) {
                 let before = self
@@ -106,12 +106,12 @@ impl HeldBallots {
         is_stalled || is_overtaken || held.age(now) >= OVERDUE
     }
 
-    /// Holds a ballot that a node has received, by the fingerprint of its statement, and checks it after `check_after`.
+    /// Holds a ballot that a node has received, by the leaf hash of its statement, and checks it after `check_after`.
     /// Returns false if there is no room for the ballot. Returns true without holding the ballot if the ledger has
     /// already settled it.
     pub(crate) fn hold(
         &mut self,
-        statement: Fingerprint,
+        statement: Digest,
         from: NodeId,
         ballot: Ballot,
         now: Instant,
@@ -141,7 +141,7 @@ impl HeldBallots {
     }
 
     /// Removes a ballot. Returns the node that sent it.
-    pub(crate) fn forget(&mut self, statement: &Fingerprint) -> Option<NodeId> {
+    pub(crate) fn forget(&mut self, statement: &Digest) -> Option<NodeId> {
         let held = self.ballots.remove(statement)?;
         self.check_at.remove(&(held.check_at, *statement));
         if let Some(share) = self.shares.get_mut(&held.from) {
@@ -152,7 +152,7 @@ impl HeldBallots {
     }
 
     /// Postpones the next check of a ballot.
-    pub(crate) fn postpone(&mut self, statement: &Fingerprint, until: Instant) {
+    pub(crate) fn postpone(&mut self, statement: &Digest, until: Instant) {
         if let Some(held) = self.ballots.get_mut(statement) {
             self.check_at.remove(&(held.check_at, *statement));
             held.check_at = until;
@@ -163,7 +163,7 @@ impl HeldBallots {
     /// Records that a ballot is submitted again, and to which leader if one is known.
     pub(crate) fn submit(
         &mut self,
-        statement: &Fingerprint,
+        statement: &Digest,
         leader: Option<Leader>,
         now: Instant,
         clock: LedgerTime,
@@ -190,7 +190,7 @@ impl HeldBallots {
     }
 
     /// Returns true if a ballot must be held: the ledger has not settled it, and it is not held yet.
-    pub(crate) fn needs(&self, statement: &Fingerprint) -> bool {
+    pub(crate) fn needs(&self, statement: &Digest) -> bool {
         !self.settled.contains(statement) && !self.ballots.contains_key(statement)
     }
 
@@ -203,7 +203,7 @@ impl HeldBallots {
     }
 
     /// Returns at most `limit` ballots that have to be checked, the oldest first.
-    pub(crate) fn due(&self, now: Instant, limit: usize) -> Vec<(Fingerprint, HeldBallot)> {
+    pub(crate) fn due(&self, now: Instant, limit: usize) -> Vec<(Digest, HeldBallot)> {
         let due = self
             .check_at
             .iter()
@@ -250,25 +250,25 @@ mod tests {
         }
     }
 
-    fn fingerprint(number: usize) -> Fingerprint {
-        Fingerprint::of(ballot(number).jws)
+    fn leaf(number: usize) -> Digest {
+        Digest::of(ballot(number).jws)
     }
 
     #[test]
     fn a_ballot_is_held_until_it_is_settled() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
-        assert!(held.hold(fingerprint(1), node(1), ballot(1), now, CHECK_AFTER));
+        assert!(held.hold(leaf(1), node(1), ballot(1), now, CHECK_AFTER));
         assert!(
-            held.hold(fingerprint(1), node(2), ballot(1), now, CHECK_AFTER),
+            held.hold(leaf(1), node(2), ballot(1), now, CHECK_AFTER),
             "the same ballot was held twice"
         );
         assert_eq!(held.count(), 1);
         assert!(held.due(now, 9).is_empty());
         assert_eq!(held.wake_at(), Some(now + CHECK_AFTER));
         assert_eq!(held.due(now + CHECK_AFTER, 9).len(), 1);
-        held.settle(vec![fingerprint(1), fingerprint(2)], now);
+        held.settle(vec![leaf(1), leaf(2)], now);
         assert!(
-            held.hold(fingerprint(2), node(1), ballot(2), now, CHECK_AFTER),
+            held.hold(leaf(2), node(1), ballot(2), now, CHECK_AFTER),
             "a settled ballot was refused for lack of room"
         );
         assert_eq!((held.count(), held.wake_at()), (0, None));
@@ -281,7 +281,7 @@ mod tests {
         let after = |ms: u64| began + Duration::from_millis(ms);
         for (number, ms) in [(0, 0), (1, 0), (2, 100), (3, 600)] {
             held.hold(
-                fingerprint(number),
+                leaf(number),
                 node(1),
                 ballot(number),
                 after(ms),
@@ -290,16 +290,14 @@ mod tests {
         }
         let overdue = |held: &HeldBallots, ms| {
             let due = held.due(after(ms), 9);
-            let first = due
-                .iter()
-                .find(|(statement, _)| *statement == fingerprint(0));
+            let first = due.iter().find(|(statement, _)| *statement == leaf(0));
             held.is_overdue(&first.unwrap().1, false, after(ms))
         };
         assert!(
             overdue(&held, 1_000),
             "not overdue although the ledger has settled nothing"
         );
-        held.settle(vec![fingerprint(1), fingerprint(2)], after(1_000));
+        held.settle(vec![leaf(1), leaf(2)], after(1_000));
         assert!(
             !overdue(&held, 1_500),
             "overdue although the ledger still settles ballots of the same age"
@@ -308,12 +306,12 @@ mod tests {
             overdue(&held, 2_000),
             "not overdue although the ledger has stopped settling ballots"
         );
-        held.settle(vec![fingerprint(3)], after(2_000));
+        held.settle(vec![leaf(3)], after(2_000));
         assert!(
             overdue(&held, 2_100),
             "not overdue although later ballots were settled first"
         );
-        let behind = |ms| held.is_overdue(&held.ballots[&fingerprint(0)], true, after(ms));
+        let behind = |ms| held.is_overdue(&held.ballots[&leaf(0)], true, after(ms));
         assert!(
             !behind(59_999),
             "overdue although the ballot may be in an entry that is not applied yet"
@@ -328,13 +326,7 @@ mod tests {
     fn unsettled_ballots_are_checked_again() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         for number in 0..3 {
-            held.hold(
-                fingerprint(number),
-                node(1),
-                ballot(number),
-                now,
-                CHECK_AFTER,
-            );
+            held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER);
         }
         let later = now + CHECK_AFTER;
         assert_eq!(held.due(later, 2).len(), 2);
@@ -342,12 +334,12 @@ mod tests {
             held.postpone(&statement, later + CHECK_AFTER);
         }
         assert!(held.due(later, 9).is_empty());
-        assert_eq!(held.forget(&fingerprint(0)), Some(node(1)));
-        assert_eq!(held.forget(&fingerprint(0)), None);
+        assert_eq!(held.forget(&leaf(0)), Some(node(1)));
+        assert_eq!(held.forget(&leaf(0)), None);
         assert_eq!(held.due(later + CHECK_AFTER, 9).len(), 2);
         assert_eq!(held.resubmitted_by(LedgerTime(9)).count(), 0);
-        held.submit(&fingerprint(1), None, later, LedgerTime(7));
-        held.submit(&fingerprint(1), None, later, LedgerTime(9));
+        held.submit(&leaf(1), None, later, LedgerTime(7));
+        held.submit(&leaf(1), None, later, LedgerTime(9));
         assert_eq!(held.resubmitted_by(LedgerTime(6)).count(), 0);
         assert_eq!(
             held.resubmitted_by(LedgerTime(7)).count(),
@@ -361,34 +353,23 @@ mod tests {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         let leader = |term| Leader { node: 1, term };
         for number in 1..=2 {
-            held.hold(
-                fingerprint(number),
-                node(1),
-                ballot(number),
-                now,
-                CHECK_AFTER,
-            );
+            held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER);
         }
         assert_eq!(held.missing_since(leader(3)), None);
+        held.submit(&leaf(1), Some(leader(3)), now + CHECK_AFTER, LedgerTime(5));
+        held.submit(&leaf(2), Some(leader(3)), now, LedgerTime(5));
         held.submit(
-            &fingerprint(1),
-            Some(leader(3)),
-            now + CHECK_AFTER,
-            LedgerTime(5),
-        );
-        held.submit(&fingerprint(2), Some(leader(3)), now, LedgerTime(5));
-        held.submit(
-            &fingerprint(2),
+            &leaf(2),
             Some(leader(3)),
             now + 2 * CHECK_AFTER,
             LedgerTime(5),
         );
         assert_eq!(held.missing_since(leader(3)), Some(now));
         assert_eq!(held.missing_since(leader(4)), None);
-        held.settle(vec![fingerprint(2)], now);
+        held.settle(vec![leaf(2)], now);
         assert_eq!(held.missing_since(leader(3)), Some(now + CHECK_AFTER));
         held.submit(
-            &fingerprint(1),
+            &leaf(1),
             Some(leader(4)),
             now + 3 * CHECK_AFTER,
             LedgerTime(5),
@@ -400,17 +381,11 @@ mod tests {
     fn each_node_has_its_own_limit() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         for number in 0..BALLOTS_PER_NODE_MAX {
-            assert!(held.hold(
-                fingerprint(number),
-                node(1),
-                ballot(number),
-                now,
-                CHECK_AFTER
-            ));
+            assert!(held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER));
         }
         let more = ballot(BALLOTS_PER_NODE_MAX);
         assert!(!held.hold(
-            Fingerprint::of(&more.jws),
+            Digest::of(&more.jws),
             node(1),
             more.clone(),
             now,
@@ -418,7 +393,7 @@ mod tests {
         ));
         assert!(
             held.hold(
-                Fingerprint::of(&more.jws),
+                Digest::of(&more.jws),
                 node(2),
                 more.clone(),
                 now,
@@ -426,11 +401,11 @@ mod tests {
             ),
             "the limit of one node applied to another node"
         );
-        held.settle(vec![fingerprint(0)], now);
+        held.settle(vec![leaf(0)], now);
         let last = ballot(BALLOTS_PER_NODE_MAX + 1);
         assert!(
             held.hold(
-                Fingerprint::of(&last.jws),
+                Digest::of(&last.jws),
                 node(1),
                 last.clone(),
                 now,
@@ -443,7 +418,7 @@ mod tests {
             justification: None,
         };
         assert!(!held.hold(
-            Fingerprint::of(&large.jws),
+            Digest::of(&large.jws),
             node(3),
             large.clone(),
             now,

@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use aegis_crypto::Fingerprint;
+use aegis_crypto::Digest;
 use aegis_ledger::Ordinal;
 use aegis_peers::NodeId;
 use bytes::Bytes;
 use tokio::sync::Notify;
+
+use crate::counts::AcceptedBallot;
 
 /// Maximum number of protocol messages that wait for each sending node.
 const MESSAGES_PER_NODE_MAX: usize = 4_096;
@@ -18,8 +20,10 @@ const BYTES_PER_NODE_MAX: usize = 2 * aegis_pbft::MESSAGE_BYTES_MAX;
 /// Maximum number of notices that wait for each sending node. Notices are messages outside the PBFT protocol, such as
 /// ballots and objections.
 const NOTICES_PER_NODE_MAX: usize = 1_024;
-/// Maximum number of fingerprints of settled ballots that wait for the validator.
+/// Maximum number of hashes of settled ballots that wait for the validator.
 const SETTLED_MAX: usize = 1 << 18;
+/// Maximum size of the statements of the accepted ballots that wait for the validator.
+const ACCEPTED_BYTES_MAX: usize = 16 << 20;
 /// Maximum number of messages that the validator takes at once. One write to disk is enough for all votes that result
 /// from them.
 const BATCH_MAX: usize = 256;
@@ -84,8 +88,8 @@ struct InboxState {
     queues: BTreeMap<NodeId, NodeQueue>,
     /// Messages outside the PBFT protocol, such as ballots and objections.
     notices: BTreeMap<NodeId, NodeQueue>,
-    /// Fingerprints of the ballots that the ledger has stored or has rejected for good.
-    settled: Vec<Fingerprint>,
+    /// Leaf hashes of the ballots that the ledger has stored or has rejected for good.
+    settled: Vec<Digest>,
     /// Set when ballots were submitted again. True if the leader could have added them, so it is to blame if the ledger
     /// still lacks them.
     submitted: Option<bool>,
@@ -93,8 +97,8 @@ struct InboxState {
     last_served: Option<NodeId>,
     /// True if the ledger has changed since the last `take`.
     ledger_changed: bool,
-    /// Number of new ballots in the ledger.
-    uncounted: usize,
+    accepted: Vec<AcceptedBallot>,
+    accepted_bytes: usize,
     /// Closings whose certificates were not recorded and must be submitted again.
     unrecorded: Vec<Ordinal>,
     stopping: bool,
@@ -107,15 +111,14 @@ pub(crate) struct InboxBatch {
     pub(crate) messages: Vec<(NodeId, Bytes)>,
     /// Notices, each with the node that sent it.
     pub(crate) notices: Vec<(NodeId, Bytes)>,
-    /// Fingerprints of the ballots that the ledger has stored or has rejected for good.
-    pub(crate) settled: Vec<Fingerprint>,
+    /// Leaf hashes of the ballots that the ledger has stored or has rejected for good.
+    pub(crate) settled: Vec<Digest>,
     /// Set when ballots were submitted again. True if the leader could have added them, so it is to blame if the ledger
     /// still lacks them.
     pub(crate) submitted: Option<bool>,
     /// True if there may be new closings or certificates in the ledger.
     pub(crate) ledger_changed: bool,
-    /// Number of new ballots in the ledger.
-    pub(crate) uncounted: usize,
+    pub(crate) accepted: Vec<AcceptedBallot>,
     /// Closings whose certificates were not recorded and must be submitted again.
     pub(crate) unrecorded: Vec<Ordinal>,
     pub(crate) stopping: bool,
@@ -160,13 +163,15 @@ impl Inbox {
         self.filled.notify_one();
     }
 
-    /// Tells the validator that the ledger has `count` new ballots, but no new closing or certificate.
-    pub fn notify_new_ballots(&self, count: usize) {
+    /// Passes on ballots that the ledger has stored. If there is no room, the validator reads them from the disk later.
+    pub fn accepted(&self, ballots: &[AcceptedBallot]) {
+        let bytes: usize = ballots.iter().map(|(_, signed)| signed.jws().len()).sum();
         let mut state = self.lock();
-        state.uncounted = state.uncounted.saturating_add(count);
-        if state.uncounted >= UNCOUNTED_MAX {
-            self.filled.notify_one();
+        if state.accepted_bytes + bytes <= ACCEPTED_BYTES_MAX {
+            state.accepted_bytes += bytes;
+            state.accepted.extend_from_slice(ballots);
         }
+        self.wake_if(state.accepted.len() >= UNCOUNTED_MAX);
     }
 
     /// Tells the seat that it may have new tasks for joint keys and secret votes.
@@ -180,10 +185,10 @@ impl Inbox {
     }
 
     /// Tells the validator that the ledger has these ballots on disk, or has rejected them for
-    /// good. They are given by the fingerprints of their statements.
-    pub fn settled(&self, statements: &[Fingerprint]) {
+    /// good. They are given by their leaf hashes.
+    pub fn settled(&self, statements: &[Digest]) {
         let mut state = self.lock();
-        // Without room, the fingerprints are dropped. The validator then finds the ballots in the ledger when it next
+        // Without room, the hashes are dropped. The validator then finds the ballots in the ledger when it next
         // checks the ballots that it holds.
         if state.settled.len() + statements.len() <= SETTLED_MAX {
             state.settled.extend_from_slice(statements);
@@ -235,12 +240,9 @@ impl Inbox {
     pub(crate) fn take(&self, until: Option<Instant>) -> InboxBatch {
         let mut state = self.lock();
         loop {
-            let batch = state.drain();
-            let due = until.is_some_and(|until| until <= Instant::now());
-            if due || !batch.is_empty() {
-                return batch;
+            if state.has_work() || until.is_some_and(|until| until <= Instant::now()) {
+                return state.drain();
             }
-            (state.settled, state.uncounted) = (batch.settled, batch.uncounted);
             state = match until {
                 None => self
                     .filled
@@ -258,28 +260,27 @@ impl Inbox {
     }
 }
 
-impl InboxBatch {
-    const fn is_empty(&self) -> bool {
-        // Settled ballots alone do not wake the validator.
-        self.messages.is_empty()
-            && self.notices.is_empty()
-            && self.unrecorded.is_empty()
-            && !self.ledger_changed
-            && self.uncounted < UNCOUNTED_MAX
-            && self.submitted.is_none()
-            && !self.stopping
-    }
-}
-
 impl InboxState {
+    fn has_work(&self) -> bool {
+        // Settled ballots alone do not wake the validator.
+        let mut queues = self.queues.values().chain(self.notices.values());
+        queues.any(|queue| !queue.messages.is_empty())
+            || !self.unrecorded.is_empty()
+            || self.ledger_changed
+            || self.accepted.len() >= UNCOUNTED_MAX
+            || self.submitted.is_some()
+            || self.stopping
+    }
+
     fn drain(&mut self) -> InboxBatch {
+        self.accepted_bytes = 0;
         let mut batch = InboxBatch {
             messages: Vec::new(),
             notices: Vec::new(),
             settled: std::mem::take(&mut self.settled),
             submitted: std::mem::take(&mut self.submitted),
             ledger_changed: std::mem::take(&mut self.ledger_changed),
-            uncounted: std::mem::take(&mut self.uncounted),
+            accepted: std::mem::take(&mut self.accepted),
             unrecorded: std::mem::take(&mut self.unrecorded),
             stopping: self.stopping,
         };
@@ -315,6 +316,10 @@ impl InboxState {
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
+
+    use aegis_crypto::claims::VoteClaims;
+    use aegis_crypto::{SecretKey, Typ, jws};
+    use aegis_ledger::SignedBallot;
 
     use super::*;
 
@@ -371,11 +376,11 @@ mod tests {
     #[test]
     fn each_notification_wakes_the_validator() {
         let inbox = Inbox::new();
-        assert!(inbox.take(Some(Instant::now())).is_empty());
+        assert!(!inbox.lock().has_work());
         inbox.notify_ledger_change();
         assert!(inbox.take(None).ledger_changed);
-        inbox.notify_new_ballots(UNCOUNTED_MAX);
-        assert_eq!(inbox.take(None).uncounted, UNCOUNTED_MAX);
+        inbox.accepted(&ballots(UNCOUNTED_MAX));
+        assert_eq!(inbox.take(None).accepted.len(), UNCOUNTED_MAX);
         inbox.unrecorded(Ordinal(7));
         assert_eq!(inbox.take(None).unrecorded, [Ordinal(7)]);
         inbox.stop();
@@ -385,17 +390,44 @@ mod tests {
     #[test]
     fn a_few_ballots_do_not_wake_the_validator() {
         let inbox = Inbox::new();
-        inbox.notify_new_ballots(2);
+        inbox.accepted(&ballots(2));
+        assert!(!inbox.lock().has_work());
         let soon = Instant::now() + Duration::from_millis(1);
-        assert_eq!(
-            inbox.take(Some(soon)).uncounted,
-            2,
-            "`take` did not return the ballots at its time limit"
-        );
-        inbox.notify_new_ballots(2);
-        inbox.notify_new_ballots(1);
+        assert_eq!(inbox.take(Some(soon)).accepted.len(), 2);
+        inbox.accepted(&ballots(2));
+        inbox.accepted(&ballots(1));
         inbox.notify_ledger_change();
         let batch = inbox.take(None);
-        assert_eq!((batch.ledger_changed, batch.uncounted), (true, 3));
+        assert_eq!((batch.ledger_changed, batch.accepted.len()), (true, 3));
+    }
+
+    #[test]
+    fn the_accepted_ballots_that_wait_are_limited() {
+        let (inbox, one) = (Inbox::new(), ballots(1));
+        let fitting = ACCEPTED_BYTES_MAX / one[0].1.jws().len();
+        for _ in 0..2 {
+            (0..fitting + 9).for_each(|_| inbox.accepted(&one));
+            assert_eq!(inbox.take(None).accepted.len(), fitting);
+        }
+    }
+
+    fn ballots(count: usize) -> Vec<AcceptedBallot> {
+        let claims = VoteClaims {
+            aud: Digest::ZERO,
+            sub: "ada".to_owned(),
+            proposal: "prop_1".to_owned(),
+            digest: Digest::ZERO,
+            round: 1,
+            said: "for".into(),
+            confidence: "1".to_owned(),
+            justification_sha256: None,
+            jti: "1".to_owned(),
+            iat: 0,
+            exp: None,
+            seq: None,
+        };
+        let jws = jws::sign(Typ::VOTE, &SecretKey::from_seed(&[1; 32]), &claims).unwrap();
+        let signed = SignedBallot::parse(&jws).unwrap();
+        vec![("vote_1_1".parse().unwrap(), signed.into()); count]
     }
 }

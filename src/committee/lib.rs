@@ -12,7 +12,7 @@
 //! inbox. It limits the messages of each node, and the thread takes them from the nodes in turn. Outgoing messages wait
 //! in a queue for each node. The safety module ([`aegis_pbft::Guard`]) writes every vote to disk before it signs it.
 //!
-//! Nodes also send the ballots that they receive to all validators. If the ledger still lacks a ballot a moment later,
+//! Nodes also tell all validators about the ballots that they receive. If the ledger still lacks a ballot a moment later,
 //! validators submit it again. If a closing at its deadline omits a ballot that came in time, they object to the
 //! closing. If more than f validators object, the closing is contested (f is the number of dishonest seats that the
 //! committee tolerates).
@@ -23,13 +23,17 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod counts;
 mod disk;
 mod distrust;
 mod error;
+mod fetch;
 mod follow;
+mod forwarder;
 mod gate;
 mod held;
 mod inbox;
+mod kept;
 mod leader_monitor;
 mod memory;
 mod network;
@@ -46,14 +50,17 @@ mod status;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
+pub use counts::AcceptedBallot;
 pub use disk::Arrangement;
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
+pub use fetch::{FETCH, Fetcher};
+pub use forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};
 pub use gate::SigningGate;
 pub use inbox::Inbox;
+pub use kept::KeptEntries;
 pub use leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;
 pub use network::{InProcess, MESSAGES, NOTICES, Network};
-pub use notice::{BallotForwarder, BallotForwarderConfig};
 pub use observer::{Dropped, ValidatorObserver};
 pub use record::{RecordError, Recorder};
 pub use seat::{CommitteeSeat, SeatConfig, SeatHandle, ValidatorStartError};

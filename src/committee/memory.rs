@@ -1,6 +1,7 @@
 //! A cache of signatures that this node has verified.
 
 use std::collections::HashSet;
+use std::hash::Hash;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use aegis_crypto::{Fingerprint, VerifiedSignatures};
@@ -8,20 +9,28 @@ use aegis_crypto::{Fingerprint, VerifiedSignatures};
 /// Number of signatures in a generation. The cache keeps two generations and needs 32 bytes for each signature.
 const GENERATION_MAX: usize = 1 << 18;
 
-/// The fingerprints of the newest signatures, in two generations. When the newer generation is full, the older one is
-/// dropped.
-#[derive(Debug, Default)]
-pub(crate) struct FingerprintGenerations {
-    current: HashSet<Fingerprint>,
-    previous: HashSet<Fingerprint>,
+/// The newest hashes, in two generations. When the newer generation is full, the older one is dropped.
+#[derive(Debug)]
+pub(crate) struct Generations<T> {
+    current: HashSet<T>,
+    previous: HashSet<T>,
 }
 
-impl FingerprintGenerations {
-    pub(crate) fn contains(&self, name: &Fingerprint) -> bool {
+impl<T> Default for Generations<T> {
+    fn default() -> Self {
+        Self {
+            current: HashSet::new(),
+            previous: HashSet::new(),
+        }
+    }
+}
+
+impl<T: Eq + Hash> Generations<T> {
+    pub(crate) fn contains(&self, name: &T) -> bool {
         self.current.contains(name) || self.previous.contains(name)
     }
 
-    pub(crate) fn insert(&mut self, name: Fingerprint) {
+    pub(crate) fn insert(&mut self, name: T) {
         if self.current.len() >= GENERATION_MAX {
             self.previous = std::mem::take(&mut self.current);
         }
@@ -29,15 +38,14 @@ impl FingerprintGenerations {
     }
 }
 
-/// Remembers at least the newest 262,144 verified signatures. A ballot's signature is needed again moments later, when
-/// the ballot is applied, counted and forwarded. The signature of a PBFT commit is needed again in the committee's
-/// certificate.
+/// Remembers at least the newest 262,144 verified signatures. The registrar's attestation of a key is needed again
+/// when the voter's ballot is counted, and the signature of a PBFT commit in the committee's certificate.
 #[derive(Debug, Default)]
-pub struct SignatureMemory(Mutex<FingerprintGenerations>);
+pub struct SignatureMemory(Mutex<Generations<Fingerprint>>);
 
 impl SignatureMemory {
     // The sets are consistent after every operation, even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, FingerprintGenerations> {
+    fn lock(&self) -> MutexGuard<'_, Generations<Fingerprint>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

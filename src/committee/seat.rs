@@ -20,13 +20,14 @@ use tokio::sync::{oneshot, watch};
 use crate::disk::{Arrangement, SafetyDisk};
 use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
+use crate::fetch::Fetcher;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::network::{MESSAGES, NOTICES, Network};
 use crate::observer::ValidatorObserver;
 use crate::outbox::Outbox;
 use crate::record::Recorder;
-use crate::secret::{HeldContributions, SeatLedger, SeatSecrets, SecretVoting};
+use crate::secret::{HeldContributions, SealedSums, SeatLedger, SeatSecrets, SecretVoting};
 use crate::service;
 use crate::status::ValidatorStatus;
 use crate::validator::{NodeContext, ValidatorLoop};
@@ -43,6 +44,7 @@ pub struct SeatConfig {
     pub store: Store,
     pub gate: Arc<SigningGate>,
     pub network: Network,
+    pub fetcher: Fetcher,
     /// A cache of verified signatures.
     pub signatures: Signatures,
     /// Submits certificates and ballots to the ledger.
@@ -120,10 +122,12 @@ impl CommitteeSeat {
             });
         }
         let observer = Arc::clone(&config.observer);
+        let sums = Arc::new(SealedSums::default());
         let ledger = SeatLedger {
             genesis: Arc::clone(&config.genesis),
             store: config.store.clone(),
             gate: Arc::clone(&config.gate),
+            sums: Arc::clone(&sums),
         };
         let secrets = SeatSecrets {
             key: config.key.clone(),
@@ -151,6 +155,8 @@ impl CommitteeSeat {
             observer: config.observer,
             inbox: Arc::clone(&inbox),
             contributions,
+            sums,
+            fetcher: config.fetcher,
             outbox: outbox(MESSAGES),
             notices: outbox(NOTICES),
             disk: disk.clone(),

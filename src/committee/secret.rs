@@ -6,6 +6,7 @@
 
 mod contribution;
 mod inclusion;
+mod sums;
 #[cfg(test)]
 mod tests;
 
@@ -23,6 +24,7 @@ use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 pub(crate) use self::inclusion::HeldContributions;
 use self::inclusion::Resubmitter;
+pub(crate) use self::sums::SealedSums;
 use crate::error::ValidatorError;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
@@ -46,6 +48,7 @@ pub(crate) struct SeatLedger {
     pub(crate) genesis: Arc<Genesis>,
     pub(crate) store: Store,
     pub(crate) gate: Arc<SigningGate>,
+    pub(crate) sums: Arc<SealedSums>,
 }
 
 impl SeatLedger {
@@ -62,7 +65,12 @@ impl SeatLedger {
         let deleted = secrets.disk.delete(useless);
         deleted.map_err(ValidatorError::KeySecret)?;
         let seat = secrets.key.public();
-        Ok(query::seat_tasks(&view, &self.genesis, &seat)?)
+        Ok(query::seat_tasks(
+            &view,
+            &self.genesis,
+            &seat,
+            &self.sums.newest(),
+        )?)
     }
 }
 

@@ -27,9 +27,11 @@ use bytes::Bytes;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
+use crate::counts::{AcceptedBallot, Counts};
 use crate::disk::SafetyDisk;
 use crate::distrust::{Complaints, DistrustedNodes};
 use crate::error::ValidatorError;
+use crate::fetch::{Announcements, Fetcher};
 use crate::follow::{CheckedClosing, LedgerFollower};
 use crate::gate::SigningGate;
 use crate::held::HeldBallots;
@@ -40,7 +42,7 @@ use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 use crate::published::PublishedHead;
 use crate::record::{RecordError, Recorder};
-use crate::secret::HeldContributions;
+use crate::secret::{HeldContributions, SealedSums};
 use crate::status::{ValidatorStatus, note};
 use crate::validator::contest::omitted;
 
@@ -95,6 +97,8 @@ pub(crate) struct NodeContext {
     pub(crate) observer: Arc<dyn ValidatorObserver>,
     pub(crate) inbox: Arc<Inbox>,
     pub(crate) contributions: Arc<HeldContributions>,
+    pub(crate) sums: Arc<SealedSums>,
+    pub(crate) fetcher: Fetcher,
     pub(crate) outbox: Outbox,
     pub(crate) notices: Outbox,
     pub(crate) disk: SafetyDisk,
@@ -110,6 +114,7 @@ pub(crate) struct ValidatorLoop {
     /// The first epoch in which the seat may sign; `None` while its node cannot trust its tables.
     epoch_min: Option<u64>,
     held: HeldBallots,
+    announced: Announcements,
     ballots: BallotVerifier,
     /// True while ballots are being submitted again.
     submitting: bool,
@@ -137,6 +142,7 @@ impl ValidatorLoop {
             session: None,
             epoch_min: None,
             held: HeldBallots::default(),
+            announced: Announcements::default(),
             ballots,
             submitting: false,
             to_check: BTreeSet::new(),
@@ -201,7 +207,11 @@ impl ValidatorLoop {
                 .flatten()
                 .min()
         });
-        let others = [self.held.wake_at(), Some(self.check_leader_at)];
+        let others = [
+            self.held.wake_at(),
+            self.announced.wake_at(),
+            Some(self.check_leader_at),
+        ];
         of_session
             .into_iter()
             .chain(others.into_iter().flatten())
@@ -220,6 +230,8 @@ impl ValidatorLoop {
                 self.leader_monitor.count_submission();
             }
         }
+        self.count(&batch.accepted)?;
+        self.fetch_missing_ballots();
         self.resubmit_missing_ballots()?;
         self.watch_leader()?;
         inputs.extend(self.maintain_objections());
@@ -234,7 +246,16 @@ impl ValidatorLoop {
                 }
             }
         }
-        self.advance(inputs, batch.ledger_changed || batch.uncounted > 0)
+        self.advance(inputs, batch.ledger_changed)
+    }
+
+    fn count(&mut self, ballots: &[AcceptedBallot]) -> Result<(), ArchiveError> {
+        match &mut self.session {
+            Some(session) if !ballots.is_empty() => {
+                session.follower.count(&self.context.store.view(), ballots)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Runs the PBFT protocol until there is nothing left to do. Also reads the ledger whenever it may have changed.
@@ -353,13 +374,14 @@ impl ValidatorLoop {
         let low = Ordinal(validator.status().low.0);
         let stable = validator.guard().safety().stable();
         let checkpoint = stable.map(|stable| note(&scope, &record, stable));
-        let follower = LedgerFollower::new(
-            Arc::clone(genesis),
-            self.context.signatures.clone(),
-            self.context.disk.clone(),
-            low,
-            query::core(view)?.events,
-        );
+        let NodeContext {
+            signatures,
+            sums,
+            disk,
+            ..
+        } = &self.context;
+        let counts = Counts::new(Arc::clone(genesis), signatures.clone(), Arc::clone(sums));
+        let follower = LedgerFollower::new(Arc::clone(genesis), counts, disk.clone(), low);
         tracing::info!(
             epoch = record.epoch,
             seat = me.0,

@@ -7,6 +7,7 @@
 
 mod order;
 mod tables;
+mod usual_vote;
 mod vote;
 
 use serde::{Deserialize, Serialize};

@@ -84,17 +84,24 @@ impl FromStr for Digest {
     type Err = ParseDigestError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        if text.len() != 2 * DIGEST_LEN {
+        const NOT_HEX: u8 = u8::MAX;
+        let Ok(digits) = <[u8; 2 * DIGEST_LEN]>::try_from(text.as_bytes()) else {
             return Err(ParseDigestError::Length { found: text.len() });
-        }
-        if let Some(offset) = text
-            .bytes()
-            .position(|byte| !matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
-        {
+        };
+        // Without an early exit, the compiler decodes many digits at once.
+        let value = |digit: u8| match (digit.wrapping_sub(b'0'), digit.wrapping_sub(b'a')) {
+            (number @ 0..10, _) => number,
+            (_, letter @ 0..6) => letter.wrapping_add(10),
+            _ => NOT_HEX,
+        };
+        let values = digits.map(value);
+        if let Some(offset) = values.iter().position(|value| *value == NOT_HEX) {
             return Err(ParseDigestError::Digit { offset });
         }
         let mut bytes = [0; DIGEST_LEN];
-        hex::decode_to_slice(text, &mut bytes).expect("length and digits were checked");
+        for (byte, [high, low]) in bytes.iter_mut().zip(values.as_chunks().0) {
+            *byte = high << 4 | low;
+        }
         Ok(Self(bytes))
     }
 }

@@ -23,7 +23,7 @@ use thiserror::Error;
 use crate::base64url::{self, Base64Error};
 use crate::json::reader::{JsonReader, JsonToken};
 use crate::json::{self, JsonError, Limits};
-use crate::key::{Kid, PublicKey, SIGNATURE_LEN, SecretKey};
+use crate::key::{HintedSignature, Kid, PublicKey, SIGNATURE_LEN, SecretKey, SignatureHint};
 use crate::quoted::{Quoted, shortened};
 use crate::signatures::Signatures;
 
@@ -170,8 +170,7 @@ impl JwsError {
 /// A well-formed statement. Its signature is checked only by [`Jws::verify`].
 #[derive(Debug, Clone)]
 pub struct Jws<'a> {
-    compact: &'a str,
-    signed: &'a str,
+    compact: Cow<'a, str>,
     payload: Vec<u8>,
     signature: [u8; SIGNATURE_LEN],
     kid: Kid,
@@ -194,18 +193,33 @@ impl<'a> Jws<'a> {
         if payload.contains('.') {
             return Err(parts());
         }
+        let header = decode(StatementPart::Header, header)?;
         Ok(Self {
-            compact,
-            signed,
-            kid: parse_header(&decode(StatementPart::Header, header)?, expected)?,
+            compact: compact.into(),
+            kid: usual_header(&header, expected)
+                .map_or_else(|| parse_header(&header, expected), Ok)?,
             payload: decode(StatementPart::Payload, payload)?,
             signature: decode_signature(signature)?,
         })
     }
 
     /// The whole statement as received, including the signature.
-    pub fn compact(&self) -> &'a str {
-        self.compact
+    pub fn compact(&self) -> &str {
+        &self.compact
+    }
+
+    /// The signed part of the statement: the header and the payload.
+    fn signed(&self) -> &[u8] {
+        let len = self.compact.len().saturating_sub(SIGNATURE_CHARS + 1);
+        self.compact.as_bytes().split_at(len).0
+    }
+
+    #[must_use]
+    pub fn into_owned(self) -> Jws<'static> {
+        Jws {
+            compact: self.compact.into_owned().into(),
+            ..self
+        }
     }
 
     /// The id of the key that the statement claims to be signed with.
@@ -251,16 +265,39 @@ impl<'a> Jws<'a> {
 
     /// Like [`Jws::verify`], but skips a signature that is in the cache of verified signatures.
     pub fn verify_with(&self, key: &PublicKey, signatures: &Signatures) -> Result<(), JwsError> {
-        let expected = key.kid();
-        if self.kid != expected {
-            return Err(JwsError::OtherKey {
-                found: self.kid,
-                expected,
-            });
+        self.check_kid(key)?;
+        let verified = signatures.verify(key, self.signed(), &self.signature);
+        verified.map_err(|_| JwsError::BadSignature { kid: self.kid })
+    }
+
+    /// Like [`Jws::verify`], but also returns the hint with which others can verify the statement in a batch.
+    pub fn verify_for_batch(&self, key: &PublicKey) -> Result<SignatureHint, JwsError> {
+        self.check_kid(key)?;
+        let verified = key.verify_for_batch(self.signed(), &self.signature);
+        verified.map_err(|_| JwsError::BadSignature { kid: self.kid })
+    }
+
+    /// Returns the statement's signature for [a batch](crate::key::verify_batch), or `None` if it names another key.
+    #[must_use]
+    pub fn in_batch<'s>(
+        &'s self,
+        key: &'s PublicKey,
+        hint: SignatureHint,
+    ) -> Option<HintedSignature<'s>> {
+        self.check_kid(key).is_ok().then(|| HintedSignature {
+            key,
+            message: self.signed(),
+            signature: &self.signature,
+            hint,
+        })
+    }
+
+    fn check_kid(&self, key: &PublicKey) -> Result<(), JwsError> {
+        let (found, expected) = (self.kid, key.kid());
+        match found == expected {
+            true => Ok(()),
+            false => Err(JwsError::OtherKey { found, expected }),
         }
-        signatures
-            .verify(key, self.signed.as_bytes(), &self.signature)
-            .map_err(|_| JwsError::BadSignature { kid: expected })
     }
 }
 
@@ -387,6 +424,16 @@ fn parse_header(bytes: &[u8], expected: Typ) -> Result<Kid, JwsError> {
     kid.parse().map_err(|_| JwsError::KeyId {
         found: shortened(&kid),
     })
+}
+
+/// Returns the key id of a header in the form that [`sign`] writes.
+fn usual_header(header: &[u8], expected: Typ) -> Option<Kid> {
+    let kid = header
+        .strip_prefix(br#"{"alg":"EdDSA","kid":""#)?
+        .strip_suffix(br#""}"#)?
+        .strip_suffix(expected.as_str().as_bytes())?
+        .strip_suffix(br#"","typ":""#)?;
+    str::from_utf8(kid).ok()?.parse().ok()
 }
 
 fn refused_member(member: &str) -> JwsError {

@@ -8,6 +8,7 @@
 //! A key's id is its [`Kid`], the thumbprint of RFC 7638. Public keys are written as a [`Jwk`] (RFC
 //! 8037), private keys as PKCS#8 files (RFC 8410).
 
+mod batch;
 mod jwk;
 mod secret;
 
@@ -21,6 +22,7 @@ use thiserror::Error;
 
 use crate::json;
 
+pub use batch::{HintedSignature, SignatureHint, verify_batch};
 pub use jwk::{Jwk, JwkError, Kid, ParseKidError, UncheckedJwk};
 pub use secret::{GenerateKeyError, PemError, SecretKey};
 
@@ -106,8 +108,7 @@ impl PublicKey {
     /// R = S * B - k * A is in this group too, and its only point of small order is the identity. The result is
     /// therefore the same as that of `verify_strict` in `ed25519-dalek`.
     ///
-    /// AWS-LC takes a quarter less time than `ed25519-dalek`. Every signature is verified alone: batch verification
-    /// accepts some signatures that a single verification rejects, so nodes would disagree about them.
+    /// AWS-LC takes a quarter less time than `ed25519-dalek`.
     ///
     /// # Errors
     /// [`BadSignature`], without a reason, because the bytes come from an untrusted sender.

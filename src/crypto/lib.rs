@@ -4,8 +4,8 @@
 //! All replicas must agree on whether a signed statement is valid, so this crate leaves no room for
 //! interpretation: [`key`] accepts only Ed25519 keys on which all verifiers agree, [`jws`] accepts
 //! a single encoding of each statement, and [`json`] rejects text that parsers read differently.
-//! The crate does not use files, sockets or the clock. Only [`key::SecretKey::generate`] and the proofs and keys of
-//! [`secret`] take random bytes from the operating system.
+//! The crate does not use files, sockets or the clock. Only [`key::SecretKey::generate`], [`key::verify_batch`] and the
+//! proofs and keys of [`secret`] take random bytes from the operating system.
 
 #![cfg_attr(
     not(test),
@@ -24,6 +24,7 @@ pub mod claims;
 pub mod committee;
 pub mod digest;
 pub mod dsse;
+mod factors;
 mod fingerprint;
 pub mod json;
 pub mod jws;

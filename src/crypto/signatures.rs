@@ -1,15 +1,16 @@
 //! A cache of verified signatures and of verified secret ballots.
 //!
-//! A node handles most signatures several times. It needs the signature of a ballot when the ballot is received,
-//! applied and counted, and the signature of a PBFT commit when the commit arrives and again in the certificate. With
-//! the cache, each signature is verified only once. Signatures that are not in the cache are verified as usual.
+//! A node handles many signatures several times. For example, it needs the signature of a PBFT commit when the commit
+//! arrives, and again in the certificate. With the cache, each signature is verified only once.
 
 use std::fmt;
 use std::sync::Arc;
 
 use crate::fingerprint::Fingerprint;
 use crate::key::{BadSignature, PublicKey, SIGNATURE_LEN};
-use crate::secret::{BallotContext, BallotProofError, ChoiceRule, Ciphertexts, EncryptedBallot};
+use crate::secret::{
+    BallotContext, BallotProofError, ChoiceRule, EncryptedBallot, ProofHint, VerifiedBallot,
+};
 
 /// The first part of the fingerprints of secret ballots. Those of signatures begin with a public key, and nobody knows
 /// the secret key for these bytes.
@@ -58,7 +59,7 @@ impl Signatures {
         Ok(())
     }
 
-    /// Checks the proof of an encrypted ballot, and returns its ciphertexts.
+    /// Checks the proof of an encrypted ballot, and returns its ciphertexts. A ballot from the cache has no hint.
     ///
     /// # Errors
     /// [`BallotProofError`], like [`EncryptedBallot::verify`].
@@ -68,20 +69,22 @@ impl Signatures {
         context: &BallotContext<'_>,
         rule: ChoiceRule,
         options: usize,
-    ) -> Result<Ciphertexts, BallotProofError> {
-        let verify = || EncryptedBallot::verify(ballot.as_bytes(), context, rule, options);
+        hint: &ProofHint,
+    ) -> Result<VerifiedBallot, BallotProofError> {
+        let bytes = ballot.as_bytes();
+        let verify = || EncryptedBallot::verify_with_hint(bytes, context, rule, options, hint);
         let Some(verified) = &self.0 else {
             return verify();
         };
         // The length of a ballot determines the rule and the number of options.
-        let name =
-            Fingerprint::of_parts([SECRET_BALLOT, context.digest().as_ref(), ballot.as_bytes()]);
+        let name = Fingerprint::of_parts([SECRET_BALLOT, context.digest().as_ref(), bytes]);
         if verified.is_verified(&name) {
-            return EncryptedBallot::ciphertexts(ballot.as_bytes(), options);
+            return Ok(VerifiedBallot {
+                ciphertexts: EncryptedBallot::ciphertexts(bytes, options)?,
+                hint: ProofHint::default(),
+            });
         }
-        let ciphertexts = verify()?;
-        verified.remember(name);
-        Ok(ciphertexts)
+        verify().inspect(|_| verified.remember(name))
     }
 }
 

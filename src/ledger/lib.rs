@@ -69,17 +69,19 @@ pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
 pub use decisions::schedule::{ScheduleRecord, Series};
 pub use documents::approvals::Approval;
-pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX, SignedBallot};
+pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
 pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
+pub use documents::signed_ballot::{BallotHint, SignedBallot};
 pub use entry::acts;
 pub use entry::acts::Act;
 pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX, EVENTS_KEPT};
 pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
 pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
+pub use entry::prepared::{PreparedBallot, ReceivedBallot};
 pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
@@ -112,7 +114,7 @@ pub use reading::remains::ErasureRemains;
 pub use reading::visible::{ReadAccess, Visible};
 pub use recount::{
     BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted,
-    Timing,
+    SealedSum, Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};

@@ -3,20 +3,22 @@
 //! Entries are applied on a single thread. The events of a batch are kept until the batch is on disk; only then are
 //! they logged, counted and published.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
-use std::thread;
 use std::time::Instant;
 
 use aegis_api::AgentChanges;
-use aegis_crypto::Fingerprint;
+use aegis_committee::AcceptedBallot;
+use aegis_crypto::Digest;
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
-    Answer, Archive, Ballot, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
-    LedgerTime, Level, LogIndex, Receipt, Record as _, Refusal, query,
+    Answer, Archive, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
+    LedgerTime, Level, LogIndex, PreparedBallot, Receipt, Record as _, Refusal, query,
 };
 use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
 use tokio::sync::watch;
 
+use super::preparer::{PLAIN_BALLOT_BYTES_MAX, PreparedEntry, Preparer};
 use super::validator_links::ValidatorLinks;
 use crate::observe::event_log::log_event;
 use crate::observe::metrics::LedgerMetrics;
@@ -25,11 +27,6 @@ use crate::observe::traces::{BatchSpans, Traces};
 
 /// The largest command that is certain to be applied quickly, in bytes.
 const BRIEF_BYTES_MAX: usize = 4 << 10;
-/// Like [`BRIEF_BYTES_MAX`], while a secret vote is open. Larger ballots may be encrypted, and have a proof that takes
-/// milliseconds.
-const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
-/// The fewest encrypted ballots in an entry for which starting threads is worth it.
-const PARALLEL_BALLOTS_MIN: usize = 4;
 /// The most agents with which a small command is certain to be applied quickly.
 const BRIEF_AGENTS_MAX: u32 = 10_000;
 /// Computing the mean reputation reads every agent. The pause before the next computation is this many times as long as
@@ -58,9 +55,13 @@ pub(super) struct LedgerMachine {
     validators: Option<ValidatorLinks>,
     ledger: Option<Ledger>,
     pending: Vec<Event>,
-    /// Fingerprints of the ballots that the batch has accepted or refused for good. Validators no longer need to keep
+    preparer: Preparer,
+    /// The entries that are applied next, with their positions.
+    prepared: VecDeque<(Position, Result<PreparedEntry, CodecError>)>,
+    /// Leaf hashes of the ballots that the batch has accepted or refused for good. Validators no longer need to keep
     /// these ballots.
-    settled: Vec<Fingerprint>,
+    settled: Vec<Digest>,
+    accepted: Vec<AcceptedBallot>,
     /// Whether the batch changes the seats of the committee.
     has_new_committee: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
@@ -85,6 +86,7 @@ impl LedgerMachine {
         genesis: Arc<Genesis>,
         known: Level,
         validators: Option<ValidatorLinks>,
+        preparer: Preparer,
         metrics: LedgerMetrics,
         traces: Option<Arc<Traces>>,
     ) -> (Self, LedgerProgress) {
@@ -99,7 +101,10 @@ impl LedgerMachine {
             validators,
             ledger: None,
             pending: Vec::new(),
+            preparer,
+            prepared: VecDeque::new(),
             settled: Vec::new(),
+            accepted: Vec::new(),
             has_new_committee: false,
             has_seat_tasks: false,
             has_new_reputations: false,
@@ -149,6 +154,33 @@ impl LedgerMachine {
         }
         Err(MachineError::new(UnknownLevel { found, known }))
     }
+
+    /// Notes for the validators what has become of the ballots of an entry.
+    fn settle(&mut self, ballots: Vec<PreparedBallot>, answer: &Answer) {
+        let (Some(_), Ok(Receipt::Cast(receipts))) = (&self.validators, &answer.outcome) else {
+            return;
+        };
+        for (signed, receipt) in ballots.into_iter().zip(receipts) {
+            let Some(signed) = signed else { continue };
+            if receipt
+                .as_ref()
+                .err()
+                .is_none_or(|refusal| refusal.is_caused_by_ballot())
+            {
+                self.settled.push(signed.leaf());
+            }
+            let new = receipt.as_ref().ok().filter(|receipt| !receipt.repeated);
+            self.accepted
+                .extend(new.map(|receipt| (receipt.vote, signed)));
+        }
+    }
+
+    fn ask_for_hints(&self) {
+        let ledger = self.ledger.as_ref();
+        let needs_hints =
+            ledger.is_some_and(|it| it.committee().is_some() && it.core().level.has_hints());
+        self.preparer.received.set_needs_hints(needs_hints);
+    }
 }
 
 impl Machine for LedgerMachine {
@@ -162,6 +194,7 @@ impl Machine for LedgerMachine {
         self.check_level(core.level)?;
         self.pending.clear();
         self.settled.clear();
+        self.accepted.clear();
         self.metrics.loaded(&core);
         self.metrics.average_reputation(ledger.average_reputation());
         self.due.send_replace(ledger.next_due());
@@ -169,10 +202,20 @@ impl Machine for LedgerMachine {
         self.next_erasure.send_replace(ledger.next_erasure_at());
         self.events.send_replace(core.events);
         self.ledger = Some(ledger);
+        self.ask_for_hints();
         if let Some(validators) = &self.validators {
             validators.wake();
         }
         Ok(())
+    }
+
+    fn prepare(&mut self, entries: &[aegis_raft::CommittedEntry]) {
+        if let Some(ledger) = &self.ledger {
+            let positions = entries.iter().map(|entry| entry.position);
+            self.prepared = positions
+                .zip(self.preparer.prepare(ledger, entries))
+                .collect();
+        }
     }
 
     fn apply(
@@ -180,8 +223,16 @@ impl Machine for LedgerMachine {
         archive: &dyn Archive,
         entry: aegis_raft::CommittedEntry,
     ) -> Result<AppliedCommand, MachineError> {
-        let command =
-            Entry::decode(&entry.payload).map_err(|error| MachineError::new(NewerEntry(error)))?;
+        let prepared = self
+            .prepared
+            .pop_front()
+            .filter(|(at, _)| *at == entry.position);
+        let (_, prepared) =
+            prepared.ok_or_else(|| MachineError::new("applied before it was prepared"))?;
+        let PreparedEntry {
+            entry: command,
+            ballots,
+        } = prepared.map_err(|error| MachineError::new(NewerEntry(error)))?;
         if let Command::RaiseLevel { to } = command.command {
             self.check_level(to)?;
         }
@@ -190,27 +241,14 @@ impl Machine for LedgerMachine {
             .as_mut()
             .ok_or_else(|| MachineError::new("applied before it was loaded"))?;
         let (index, stamp) = (LogIndex(entry.position.index), LedgerTime(entry.stamp_ms));
-        let cast = match &command.command {
-            Command::Cast(ballots) if self.validators.is_some() => ballots
-                .iter()
-                .map(|ballot| Fingerprint::of(&ballot.jws))
-                .collect(),
-            _ => Vec::new(),
-        };
         if let Some(traces) = &mut self.traces {
             traces.begin(index.0, &entry.payload, &command.command);
-        }
-        if let Command::Cast(ballots) = &command.command
-            && self.validators.is_some()
-            && ledger.has_secret_vote()
-        {
-            verify_on_all_cores(ledger, ballots);
         }
         self.has_new_reputations |= ledger.is_unsettled();
         let (closings, level) = (ledger.core().closings, ledger.core().level);
         let asks_to_compare = matches!(command.command, Command::CompareTables);
         let applied = ledger
-            .apply(archive, index, stamp, command)
+            .apply_prepared(archive, index, stamp, command, &ballots)
             .map_err(MachineError::new)?;
         if let Err(refusal @ Refusal::CertificateMismatch { .. }) = &applied.answer.outcome {
             tracing::error!(
@@ -221,14 +259,13 @@ impl Machine for LedgerMachine {
         if let Some(traces) = &mut self.traces {
             traces.end(closings + 1..ledger.core().closings + 1);
         }
-        self.settled.extend(settled(cast, &applied.answer));
         let mut changes = applied.changes.iter();
         self.has_new_committee |= changes.any(|change| change.table == CommitteeRecord::TABLE);
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
         self.agent_changes.record(index, &applied.changes);
         let answer = applied.answer.encode().into();
         self.pending.extend(applied.events);
-        Ok(AppliedCommand {
+        let done = AppliedCommand {
             changes: applied.changes,
             answer,
             // The committee can certify a closing only once the nodes have it on disk.
@@ -236,7 +273,9 @@ impl Machine for LedgerMachine {
             // Tables that an older level has left are compared once when the level rises.
             compares: ledger.core().level.compares_tables()
                 && (asks_to_compare || !level.compares_tables()),
-        })
+        };
+        self.settle(ballots, &applied.answer);
+        Ok(done)
     }
 
     fn refusal(
@@ -268,6 +307,13 @@ impl Machine for LedgerMachine {
     }
 
     fn committed(&mut self, _: Position) {
+        // This comes first, so that a validator hardly ever sees a closing before the round's last ballots.
+        if let Some(validators) = &self.validators {
+            validators.pass_on(&self.settled, &self.accepted);
+            self.settled.clear();
+            self.accepted.clear();
+        }
+        self.ask_for_hints();
         if let Some(traces) = &mut self.traces {
             traces.written();
         }
@@ -295,11 +341,6 @@ impl Machine for LedgerMachine {
                 self.average_due = now + now.elapsed() * AVERAGING_PAUSE;
             }
         }
-        if let Some(validators) = &self.validators
-            && !self.settled.is_empty()
-        {
-            validators.settled(std::mem::take(&mut self.settled));
-        }
         // A new committee has to certify the closings that waited for it, but no event tells the validators about
         // these.
         if std::mem::take(&mut self.has_new_committee)
@@ -319,42 +360,9 @@ impl Machine for LedgerMachine {
             let more = u64::try_from(count).unwrap_or(u64::MAX);
             self.events
                 .send_modify(|events| *events = events.saturating_add(more));
-            if let Some(validators) = &self.validators {
-                validators.applied(count, ballots);
+            if let Some(validators) = self.validators.as_ref().filter(|_| ballots < count) {
+                validators.ring();
             }
         }
     }
-}
-
-/// Verifies the proofs of encrypted ballots in parallel, so that the ledger finds them in the cache.
-fn verify_on_all_cores(ledger: &Ledger, ballots: &[Ballot]) {
-    let large = ballots
-        .iter()
-        .filter(|it| it.jws.len() > PLAIN_BALLOT_BYTES_MAX);
-    let large: Vec<&Ballot> = large.collect();
-    if large.len() < PARALLEL_BALLOTS_MIN {
-        return;
-    }
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    thread::scope(|scope| {
-        for piece in large.chunks(large.len().div_ceil(cores)) {
-            scope.spawn(|| piece.iter().for_each(|ballot| ledger.verify_ahead(ballot)));
-        }
-    });
-}
-
-/// Returns the fingerprints of ballots that the ledger has accepted, or refused for good.
-fn settled(cast: Vec<Fingerprint>, answer: &Answer) -> impl Iterator<Item = Fingerprint> {
-    let receipts = match &answer.outcome {
-        Ok(Receipt::Cast(receipts)) => &receipts[..],
-        _ => &[],
-    };
-    cast.into_iter()
-        .zip(receipts)
-        .filter(|(_, receipt)| {
-            receipt
-                .as_ref()
-                .map_or_else(|refusal| refusal.is_caused_by_ballot(), |_| true)
-        })
-        .map(|(statement, _)| statement)
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_committee::DistrustedNodes;
+use aegis_committee::{DistrustedNodes, Fetcher};
 use aegis_config::RaftConfig;
 use aegis_files::secret;
 use aegis_ledger::query;
@@ -16,6 +16,8 @@ use super::admission::AdmissionControl;
 use super::comparison::{Comparisons, SnapshotCheck};
 use super::connections::Connections;
 use super::machine::{LedgerMachine, LedgerProgress};
+use super::preparer::Preparer;
+use super::received::ReceivedEntries;
 use super::setup::NodeSetup;
 use super::validator_links::ValidatorLinks;
 
@@ -27,6 +29,8 @@ pub(crate) struct LedgerReplica {
     pub(super) admission: Arc<AdmissionControl>,
     pub(super) comparisons: Arc<Comparisons>,
     pub(super) progress: LedgerProgress,
+    pub(super) received: Arc<ReceivedEntries>,
+    pub(super) fetcher: Fetcher,
     /// `None` if the node has no seat.
     pub(super) validators: Option<ValidatorLinks>,
 }
@@ -42,10 +46,14 @@ impl LedgerReplica {
         let config = &setup.config;
         let peers = connections.peers.clone();
         let validators = ValidatorLinks::new(config.committee.keys().len());
+        let received = Arc::new(ReceivedEntries::default());
+        let preparer = Preparer::start(Arc::clone(&received))
+            .context("cannot start the threads that read ballots")?;
         let (machine, progress) = LedgerMachine::new(
             Arc::clone(&setup.genesis),
             config.known_level(),
             validators.clone(),
+            preparer,
             setup.observers.ledger(),
             setup.traces.clone(),
         );
@@ -72,6 +80,11 @@ impl LedgerReplica {
             observer: setup.observers.raft(),
         });
         let raft = Arc::new(raft.await.context("cannot start Raft")?);
+        let fetcher = Fetcher {
+            node: raft.id(),
+            peers: peers.clone(),
+            kept: Arc::default(),
+        };
         Ok(Self {
             raft,
             store,
@@ -80,6 +93,8 @@ impl LedgerReplica {
             admission,
             comparisons,
             progress,
+            received,
+            fetcher,
             validators,
         })
     }

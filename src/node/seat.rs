@@ -134,6 +134,7 @@ impl SeatParts<'_> {
             store: self.replica.store.clone(),
             gate: self.replica.comparisons.gate(),
             network,
+            fetcher: self.replica.fetcher.clone(),
             signatures: self.validators.signatures.clone(),
             recorder: Arc::new(LeaderRecorder::new(self.replica)),
             observer,

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use aegis_committee::{Inbox, SignatureMemory};
-use aegis_crypto::{Fingerprint, Signatures};
+use aegis_committee::{AcceptedBallot, Inbox, SignatureMemory};
+use aegis_crypto::{Digest, Signatures};
 
 /// The state that a node's validators share with its ledger.
 #[derive(Clone)]
@@ -28,19 +28,10 @@ impl ValidatorLinks {
         self.inboxes.iter().cloned()
     }
 
-    pub(super) fn settled(&self, statements: Vec<Fingerprint>) {
-        for inbox in &self.inboxes {
-            inbox.settled(&statements);
-        }
-    }
-
-    /// Tells the validators that the ledger has applied events, and how many of them are ballots.
-    pub(super) fn applied(&self, events: usize, ballots: usize) {
-        if ballots < events {
-            return self.ring();
-        }
-        for inbox in &self.inboxes {
-            inbox.notify_new_ballots(ballots);
+    pub(super) fn pass_on(&self, settled: &[Digest], accepted: &[AcceptedBallot]) {
+        for inbox in self.inboxes.iter().filter(|_| !settled.is_empty()) {
+            inbox.settled(settled);
+            inbox.accepted(accepted);
         }
     }
 

@@ -26,6 +26,8 @@ pub(crate) type ApplierItem = (RaftEntry, Option<ApplyResponder<Types>>);
 
 /// The maximum number of entries in a brief batch.
 const BRIEF_ENTRIES_MAX: usize = 4;
+/// The machine prepares entries together until they have this size.
+const PREPARED_BYTES: usize = 2 << 20;
 
 /// Owns the state machine, and applies entries to it.
 pub(crate) struct Applier {
@@ -129,7 +131,13 @@ impl Applier {
         let mut pending = PendingChanges::default();
         let mut answers = Vec::with_capacity(waiting);
         let (mut membership_changed, mut compares) = (false, false);
-        while !compares && let Some((entry, responder)) = items.next() {
+        let mut prepared = 0;
+        while !compares && items.len() > 0 {
+            if prepared == 0 {
+                prepared = self.prepare(items.as_slice());
+            }
+            prepared -= 1;
+            let (entry, responder) = items.next().expect("an item is left");
             membership_changed |= matches!(entry.payload, EntryPayload::Membership(_));
             let applied = self.apply_entry(&tables, &pending, entry)?;
             pending.extend(applied.changes);
@@ -159,6 +167,24 @@ impl Applier {
         self.observer
             .applied(waiting - items.len(), began.elapsed());
         Ok(())
+    }
+
+    /// Lets the machine prepare the first items, and returns their number. Damaged entries fail when they are applied.
+    fn prepare(&mut self, items: &[ApplierItem]) -> usize {
+        let (mut entries, mut count, mut bytes) = (Vec::new(), 0, 0);
+        while bytes < PREPARED_BYTES
+            && let Some((entry, _)) = items.get(count)
+        {
+            count += 1;
+            if let EntryPayload::Normal(command) = &entry.payload
+                && let Ok(entry) = machine_entry(entry.log_id, command)
+            {
+                bytes += entry.payload.len();
+                entries.push(entry);
+            }
+        }
+        self.machine.prepare(&entries);
+        count
     }
 
     fn apply_entry(

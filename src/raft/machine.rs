@@ -73,6 +73,13 @@ pub trait Machine: Send + 'static {
     /// was installed.
     fn load(&mut self, archive: &dyn Archive) -> Result<(), MachineError>;
 
+    /// Announces the commands that are applied next, so that the machine can do some of their work in parallel. Every
+    /// command is announced before it is applied, some more than once. The results must not depend on which commands
+    /// are announced together.
+    fn prepare(&mut self, entries: &[CommittedEntry]) {
+        let _ = entries;
+    }
+
     /// Applies one committed command. If the machine's rules refuse the command, the refusal is a normal answer, not an
     /// error.
     fn apply(

@@ -1,7 +1,7 @@
 //! Recounts the ballots of a bundle under the terms of their round.
 
-use aegis_answers::bundle::{Bundle, BundleBallot, BundleElector, BundleTerms};
-use aegis_crypto::{Digest, SeatNo, Signatures};
+use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
+use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
     AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult,
     Genesis, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement,
@@ -16,7 +16,7 @@ use crate::epochs::{Decision, Epochs};
 use crate::fault::{CheckFault, same};
 use crate::findings::{Findings, check_ruling};
 use crate::new_keys::NewKeys;
-use crate::presented::{PreparedBallot, verified_ahead};
+use crate::presented::PreparedBallot;
 
 /// The result of a recount, in the form that the record of the closing has.
 pub(crate) struct RecountResult {
@@ -51,9 +51,7 @@ impl Recounting<'_> {
         let Some((voting, terms)) = statement.voting.as_ref().zip(self.head.terms.as_ref()) else {
             return self.count_nothing(checks, bundle, &electorate);
         };
-        let signatures = verified_ahead();
         let recount = self.begin(terms, electorate);
-        let recount = recount.map(|recount| recount.with_signatures(signatures.clone()));
         let mut recount = checks.check("terms", recount, |_| {
             format!(
                 "voting digest {}, {} electors under root {}, as in the document and the policy",
@@ -62,7 +60,7 @@ impl Recounting<'_> {
         })?;
         self.report_unproven_terms(checks, terms, &recount)?;
         let mut findings = Findings::new(self.genesis, terms, &self.head.evidence);
-        let cast = self.ballots(bundle, terms, &mut recount, &mut findings, &signatures);
+        let cast = self.ballots(bundle, terms, &mut recount, &mut findings);
         let cast = checks.check("ballots", cast, |_| {
             let count = recount.ballots();
             format!(
@@ -244,20 +242,16 @@ impl Recounting<'_> {
         terms: &BundleTerms,
         recount: &mut Recount,
         findings: &mut Findings<'_>,
-        signatures: &Signatures,
     ) -> Result<CastBallots, CheckFault> {
         let (mut cast, frozen) = (CastBallots::default(), terms.frozen());
         bundle.each_ballot(
-            |number, form| PreparedBallot::new(number, form, self.genesis, &frozen, signatures),
+            |number, form| PreparedBallot::new(number, form, self.genesis, &frozen),
             |presented| {
                 let number = recount.ballots().saturating_add(1);
                 let attested = presented.attested();
-                let BundleBallot {
-                    jws, justification, ..
-                } = &presented.form;
-                let signed = recount.read(jws)?;
+                let (signed, justification) = (&presented.signed, &presented.form.justification);
                 recount.check_voter(self.document, &signed.ballot().voter, &attested)?;
-                let counts = recount.add(&signed, attested.key)?;
+                let counts = recount.add(signed, attested.key)?;
                 let (ballot, reason) = (signed.ballot(), justification.as_deref());
                 cast.take(number, ballot, reason)?;
                 cast.new_keys.take(ballot, attested.iat, frozen.opened_at);

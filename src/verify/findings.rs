@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use aegis_answers::bundle::{BundleEvidence, BundleRuling, BundleTerms};
 use aegis_crypto::json::{Limits, from_slice_strict};
-use aegis_crypto::{Digest, PublicKey};
+use aegis_crypto::{Digest, PublicKey, Signatures};
 use aegis_ledger::{
     ANALYSER_SCORE_MIN, Act, AgentId, CheckedBallot, CheckedOrder, EXTREME_CONFIDENCE_CHARS_MIN,
     EvidenceKind, Genesis, JUSTIFICATION_CHARS_MIN, Method, OrderAuthor, Ordered, Outcome, Ppb,
@@ -294,8 +294,7 @@ fn check_equivocation(
         .ok_or("the other ballot is missing")?;
     let signed = SignedBallot::parse(jws).map_err(|error| error.to_string())?;
     signed
-        .statement()
-        .verify(key)
+        .verify(key, &Signatures::default())
         .map_err(|error| error.to_string())?;
     match recount.contradict(ballot, signed.ballot()) {
         Ok(true) => Ok(()),

@@ -11,7 +11,7 @@ use aegis_api::metrics::Exporter;
 use aegis_committee::MESSAGES;
 use aegis_config::Config;
 use aegis_crypto::{Digest, Hasher, SecretKey, dsse};
-use aegis_ledger::{CheckedBallot, Command, Entry, Principal, Statement};
+use aegis_ledger::{CheckedBallot, Command, Entry, LEEWAY_S, Principal, SignedBallot, Statement};
 use aegis_pbft::{Frame, Message, PrePrepare, Scope, Sequence, Signature, Value, View};
 use aegis_peers::{
     ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, PeerIdentity,
@@ -255,6 +255,23 @@ async fn a_ballot_that_was_dropped_is_submitted_again() {
     .await;
 }
 
+/// The leader answers at once, so the validators get only the hash of the ballot from its node, which has no seat.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_ballot_that_was_answered_but_not_counted_is_fetched_and_submitted_again() {
+    let scene = LyingLeader::begin(&[], 600_000).await;
+    let ballot = scene.propose("Early", 600).await;
+    let mut claims = ballot.claims(3, "for");
+    claims.iat = jiff::Timestamp::now().as_second() + LEEWAY_S + 5;
+    let early = BallotTerms::signed(3, &claims);
+    let (_, problem) = scene.cluster.post(LIAR, "/votes", &early).await;
+    assert_eq!(problem["code"], "expired_statement", "{problem}");
+    eventually("the ballot counts", async || {
+        let results = scene.cluster.results(2, &ballot.proposal).await;
+        (results["results"]["total_votes"] == 1).then_some(())
+    })
+    .await;
+}
+
 /// A leader that drops ballots loses its leadership if more validators complain than there may be
 /// liars.
 #[tokio::test(flavor = "multi_thread")]
@@ -332,12 +349,10 @@ async fn a_forged_ballot_in_the_log_does_not_replace_the_voters_own_one() {
             justification: None,
         }]),
     };
-    let committed = scene
-        .liar
-        .raft()
-        .submit(entry.encode().into())
-        .await
-        .unwrap();
+    let genuine = SignedBallot::parse(&jws).unwrap();
+    genuine.verify_for_others(&secret(4).public()).unwrap();
+    let encoded = entry.encode_with_hints(vec![genuine.hint().unwrap()]);
+    let committed = scene.liar.raft().submit(encoded.into()).await.unwrap();
     let answer = aegis_ledger::Answer::decode(&committed.answer).unwrap();
     let Ok(aegis_ledger::Receipt::Cast(receipts)) = answer.outcome else {
         panic!("{answer:?}");

@@ -1,13 +1,16 @@
 //! Casting and reading ballots.
 
+use std::borrow::Cow;
+use std::sync::Arc;
+
 use aegis_answers::votes::{
     CountedVote, OpenVote, OpenVoteList, VoteEntry, VoteList, VoteRecorded, VoteResult, VoteResults,
 };
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProposalNo, Refusal,
-    SignedBallot, VoteId, query,
+    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProposalNo, ReceivedBallot,
+    Refusal, SignedBallot, VoteId, query,
 };
 use http::StatusCode;
 
@@ -18,7 +21,7 @@ use crate::server::call::{Call, parse_json, unknown_vote};
 use crate::server::page::ListPage;
 use crate::server::query::{BallotNo, Cursor};
 use crate::server::reply::{HandlerResult, Reply};
-use crate::service::{TEXT_BYTES_MAX, UncheckedBallot, batch};
+use crate::service::{TEXT_BYTES_MAX, batch};
 
 /// The most ballots of a voter on one proposal that are searched for the last one.
 const VOTES_MAX: usize = 1_000;
@@ -71,10 +74,8 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
             TEXT_BYTES_MAX,
         ));
     }
-    let signed = check(&request, call.backend().genesis().cluster_id())?;
-    let justification = request.justification.as_deref().map(str::to_owned);
-    let cast = call.service().cast(&call.identity, &signed, justification);
-    let (index, receipt) = cast.await?;
+    let ballot = check(request, call.backend().genesis().cluster_id())?;
+    let (index, receipt) = call.service().cast(&call.identity, ballot).await?;
     let status = if receipt.repeated {
         StatusCode::OK
     } else {
@@ -86,17 +87,17 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
 }
 
 /// Does all checks of a ballot that need no state of the cluster.
-fn check<'r>(
-    request: &'r VoteRequest<'_>,
-    cluster_id: Digest,
-) -> Result<SignedBallot<'r>, Problem> {
+fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot, Problem> {
     let signed = SignedBallot::parse(&request.signature)?;
     let ballot = signed.ballot();
     if ballot.cluster_id != cluster_id {
         return Err(Refusal::mismatch("aud", ballot.cluster_id, cluster_id).into());
     }
     request.check_agreement(ballot)?;
-    Ok(signed)
+    Ok(ReceivedBallot {
+        signed: Arc::new(signed),
+        justification: request.justification.map(Cow::into_owned),
+    })
 }
 
 /// Cast up to 256 votes
@@ -143,15 +144,11 @@ fn result_of(cast: Result<CastReceipt, Problem>) -> VoteResult {
 fn parse_batch(
     body: &[u8],
     cluster_id: Digest,
-) -> Result<Vec<Result<UncheckedBallot, Problem>>, Problem> {
+) -> Result<Vec<Result<ReceivedBallot, Problem>>, Problem> {
     let batch: VoteBatch<'_> = parse_json(body)?;
     batch::check_len("votes", batch.votes.len())?;
-    let unchecked = |request: VoteRequest<'_>| {
-        let signed = check(&request, cluster_id)?;
-        let justification = request.justification.as_deref().map(str::to_owned);
-        Ok(UncheckedBallot::new(&signed, justification))
-    };
-    Ok(batch.votes.into_iter().map(unchecked).collect())
+    let votes = batch.votes.into_iter();
+    Ok(votes.map(|request| check(request, cluster_id)).collect())
 }
 
 /// Read a vote

@@ -1,26 +1,31 @@
 //! Combines ballots that arrive at the same time, so that they share a log entry.
 //!
-//! An entry has costs of its own on every node: a place in the log, an audit entry, an answer. While two entries with
-//! ballots on a proposal are in progress, further ballots on it wait, and then share the next entry. A ballot that
-//! arrives alone never waits. Ballots on different proposals stay apart, because an audit entry concerns one space.
+//! An entry has costs of its own on every node: a round of Raft, a sync, an audit entry. While an entry is in progress,
+//! further ballots of its space wait until no more arrive, and then share the next entry. A ballot that arrives alone
+//! never waits. Ballots of different spaces stay apart, because an audit entry concerns one space.
 
 use std::collections::BTreeMap;
 use std::mem;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
-use aegis_ledger::{
-    BATCH_MAX, Ballot, CastReceipt, Command, Entry, LogIndex, Principal, ProposalNo, Receipt,
-    Refusal,
-};
+use aegis_ledger::{BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
 use tokio::sync::oneshot;
+use tokio::task::yield_now;
 
 use crate::backend::{Backend, SubmitError};
 use crate::problem::Problem;
 
-/// The number of entries with ballots on one proposal that are in progress at the same time.
+/// The number of entries with ballots of one space that are in progress at the same time.
 const IN_PROGRESS_MAX: usize = 2;
+/// An entry waits for no further ballots once it has this many.
+const GROUP_BALLOTS: usize = 128;
+const GROUP_WAIT_MAX: Duration = Duration::from_millis(20);
 /// An entry that has reached this size gets no further ballots.
 const GROUP_BYTES: usize = 256 << 10;
+
+/// The space that a voter's id names.
+type VoterSpace = Option<SpaceId>;
 
 /// The result of one ballot: the index of its log entry, and whether the ledger has accepted it.
 type Cast = Result<(LogIndex, Result<CastReceipt, Refusal>), CastError>;
@@ -46,30 +51,32 @@ impl From<CastError> for Problem {
 }
 
 struct WaitingBallot {
-    ballot: Ballot,
+    ballot: ReceivedBallot,
     result: oneshot::Sender<Cast>,
 }
 
 #[derive(Default)]
 struct Group {
+    /// The number of turns, including one that still collects ballots.
     in_progress: usize,
+    is_collecting: bool,
     waiting: Vec<WaitingBallot>,
 }
 
 pub(super) struct BallotGroups {
     backend: Arc<dyn Backend>,
-    by_proposal: Mutex<BTreeMap<ProposalNo, Group>>,
+    by_space: Mutex<BTreeMap<VoterSpace, Group>>,
 }
 
 /// The right to have an entry in progress. When it is dropped, the waiting ballots get the right.
 struct GroupTurn {
     groups: Arc<BallotGroups>,
-    proposal: ProposalNo,
+    space: VoterSpace,
 }
 
 enum Joined {
     /// The ballot can be submitted at once.
-    First(Ballot, GroupTurn),
+    First(ReceivedBallot, GroupTurn),
     /// The ballot waits for the next entry.
     Waiting(oneshot::Receiver<Cast>),
 }
@@ -78,20 +85,18 @@ impl BallotGroups {
     pub(super) fn new(backend: Arc<dyn Backend>) -> Arc<Self> {
         Arc::new(Self {
             backend,
-            by_proposal: Mutex::default(),
+            by_space: Mutex::default(),
         })
     }
 
     // The groups are consistent whenever the lock is free, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<ProposalNo, Group>> {
-        self.by_proposal
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<VoterSpace, Group>> {
+        self.by_space.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Submits a ballot, alone or with others, and returns its result.
-    pub(super) async fn cast(self: &Arc<Self>, proposal: ProposalNo, ballot: Ballot) -> Cast {
-        match self.join(proposal, ballot) {
+    pub(super) async fn cast(self: &Arc<Self>, ballot: ReceivedBallot) -> Cast {
+        match self.join(ballot) {
             Joined::First(ballot, _turn) => {
                 let mut cast = self.submit(vec![ballot]).await;
                 cast.pop().unwrap_or(Err(CastError::WrongReceipt))
@@ -103,32 +108,53 @@ impl BallotGroups {
         }
     }
 
-    fn join(self: &Arc<Self>, proposal: ProposalNo, ballot: Ballot) -> Joined {
+    fn join(self: &Arc<Self>, ballot: ReceivedBallot) -> Joined {
+        let space = ballot.signed.ballot().voter.space();
         let mut groups = self.lock();
-        let group = groups.entry(proposal).or_default();
-        if group.in_progress < IN_PROGRESS_MAX {
-            group.in_progress += 1;
-            let turn = GroupTurn {
-                groups: Arc::clone(self),
-                proposal,
-            };
-            return Joined::First(ballot, turn);
+        let group = groups.entry(space.clone()).or_default();
+        if group.in_progress == 0 {
+            return Joined::First(ballot, self.take_turn(group, space));
         }
         let (result, waiting) = oneshot::channel();
         group.waiting.push(WaitingBallot { ballot, result });
+        self.start_next(groups, space);
         Joined::Waiting(waiting)
     }
 
-    /// Submits ballots in one entry, and returns a result for each.
-    async fn submit(&self, ballots: Vec<Ballot>) -> Vec<Cast> {
-        let count = ballots.len();
-        let entry = Entry {
-            principal: Principal::Voters,
-            request: None,
-            command: Command::Cast(ballots),
+    fn take_turn(self: &Arc<Self>, group: &mut Group, space: VoterSpace) -> GroupTurn {
+        group.in_progress += 1;
+        let groups = Arc::clone(self);
+        GroupTurn { groups, space }
+    }
+
+    /// Begins to collect the next entry, if ballots wait and a turn is free.
+    fn start_next(
+        self: &Arc<Self>,
+        mut groups: MutexGuard<'_, BTreeMap<VoterSpace, Group>>,
+        space: VoterSpace,
+    ) {
+        let Some(group) = groups.get_mut(&space) else {
+            return;
         };
+        if group.waiting.is_empty() && group.in_progress == 0 {
+            groups.remove(&space);
+        } else if !group.waiting.is_empty()
+            && !group.is_collecting
+            && group.in_progress < IN_PROGRESS_MAX
+        {
+            group.is_collecting = true;
+            let turn = self.take_turn(group, space);
+            // A runtime that is shutting down drops the turn at once, which takes the lock.
+            drop(groups);
+            tokio::spawn(turn.cast_waiting());
+        }
+    }
+
+    /// Submits ballots in one entry, and returns a result for each.
+    async fn submit(&self, ballots: Vec<ReceivedBallot>) -> Vec<Cast> {
+        let count = ballots.len();
         let failed = |error: CastError| vec![Err(error); count];
-        let answer = match self.backend.submit(entry).await {
+        let answer = match self.backend.cast(ballots).await {
             Ok(answer) => answer,
             Err(error) => return failed(CastError::Submit(error)),
         };
@@ -144,37 +170,45 @@ impl BallotGroups {
     }
 }
 
+impl GroupTurn {
+    async fn cast_waiting(self) {
+        let waiting = self.collect().await.into_iter();
+        let (ballots, results): (Vec<_>, Vec<_>) = waiting.map(|it| (it.ballot, it.result)).unzip();
+        let cast = self.groups.submit(ballots).await;
+        for (result, cast) in results.into_iter().zip(cast) {
+            // Sending fails only if the client has disconnected.
+            drop(result.send(cast));
+        }
+    }
+
+    /// Lets the requests that are ready run first, for as long as they add ballots.
+    async fn collect(&self) -> Vec<WaitingBallot> {
+        let (began, mut before) = (Instant::now(), 0);
+        loop {
+            {
+                let mut groups = self.groups.lock();
+                let group = groups.entry(self.space.clone()).or_default();
+                let count = group.waiting.len();
+                if count == before || count >= GROUP_BALLOTS || began.elapsed() >= GROUP_WAIT_MAX {
+                    let next = take_next(&mut group.waiting);
+                    group.is_collecting = false;
+                    self.groups.start_next(groups, self.space.clone());
+                    return next;
+                }
+                before = count;
+            }
+            yield_now().await;
+        }
+    }
+}
+
 impl Drop for GroupTurn {
     fn drop(&mut self) {
         let mut groups = self.groups.lock();
-        let Some(group) = groups.get_mut(&self.proposal) else {
-            return;
-        };
-        group.in_progress -= 1;
-        let next = take_next(&mut group.waiting);
-        if next.is_empty() {
-            if group.in_progress == 0 {
-                groups.remove(&self.proposal);
-            }
-            return;
+        if let Some(group) = groups.get_mut(&self.space) {
+            group.in_progress -= 1;
         }
-        group.in_progress += 1;
-        drop(groups);
-        let turn = Self {
-            groups: Arc::clone(&self.groups),
-            proposal: self.proposal,
-        };
-        tokio::spawn(async move {
-            let (ballots, results): (Vec<_>, Vec<_>) = next
-                .into_iter()
-                .map(|waiting| (waiting.ballot, waiting.result))
-                .unzip();
-            let cast = turn.groups.submit(ballots).await;
-            for (result, cast) in results.into_iter().zip(cast) {
-                // Sending fails only if the client has disconnected.
-                drop(result.send(cast));
-            }
-        });
+        self.groups.start_next(groups, self.space.take());
     }
 }
 
@@ -183,8 +217,11 @@ fn take_next(waiting: &mut Vec<WaitingBallot>) -> Vec<WaitingBallot> {
     let mut bytes = 0;
     let fitting = waiting.iter().take(BATCH_MAX).take_while(|waiting| {
         let is_open = bytes < GROUP_BYTES;
-        let Ballot { jws, justification } = &waiting.ballot;
-        bytes += jws.len() + justification.as_ref().map_or(0, String::len);
+        let ReceivedBallot {
+            signed,
+            justification,
+        } = &waiting.ballot;
+        bytes += signed.jws().len() + justification.as_ref().map_or(0, String::len);
         is_open
     });
     let count = fitting.count();

@@ -3,49 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use aegis_crypto::{PublicKey, Typ};
+use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
-    Ballot, BallotAnswer, CastReceipt, CheckedBallot, Command, Entry, FrozenTerms, Level, LogIndex,
-    Principal, ProposalNo, Receipt, Refusal, SignedBallot, query,
+    CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot,
+    Refusal, query,
 };
 
-use super::batch;
-use super::keys::{ClaimedSigner, SignerKey, bad_signature, parse};
-use super::{CallerIdentity, Service};
+use super::keys::{ClaimedSigner, SignerKey, bad_signature};
+use super::{CallerIdentity, Service, batch, to_result};
 use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
-
-/// A ballot whose form was checked, but whose signature was not verified yet.
-pub(crate) struct UncheckedBallot {
-    ballot: Ballot,
-    signer: ClaimedSigner,
-    level: Level,
-    /// The proposal, if the ballot is encrypted.
-    secret_vote: Option<ProposalNo>,
-}
 
 /// The terms of secret votes, as far as this node knows them.
 type SecretVotes = BTreeMap<ProposalNo, FrozenTerms>;
 
-impl UncheckedBallot {
-    pub(crate) fn new(signed: &SignedBallot<'_>, justification: Option<String>) -> Self {
-        Self {
-            ballot: Ballot {
-                jws: signed.statement().compact().to_owned(),
-                justification,
-            },
-            signer: signer(signed.ballot()),
-            level: signed.level(),
-            secret_vote: is_encrypted(signed).then_some(signed.ballot().proposal),
-        }
-    }
-}
-
-const fn is_encrypted(signed: &SignedBallot<'_>) -> bool {
-    matches!(signed.ballot().said, BallotAnswer::Encrypted(_))
-}
-
-fn signer(checked: &CheckedBallot) -> ClaimedSigner {
+fn signer(ballot: &ReceivedBallot) -> ClaimedSigner {
+    let checked = ballot.signed.ballot();
     ClaimedSigner {
         agent: checked.voter.clone(),
         kid: checked.kid,
@@ -61,15 +34,22 @@ fn known(key: SignerKey, signer: &ClaimedSigner) -> Result<PublicKey, Refusal> {
 fn verify(
     backend: &dyn Backend,
     secret_votes: &SecretVotes,
-    keyed: Result<(UncheckedBallot, PublicKey), Problem>,
-) -> Result<Ballot, Problem> {
-    let (unchecked, key) = keyed?;
-    let (ballot, signatures) = (unchecked.ballot, backend.signatures());
-    let jws = parse(&ballot.jws, Typ::VOTE)?;
-    jws.verify_with(&key, signatures).map_err(bad_signature)?;
-    if let Some(terms) = unchecked.secret_vote.and_then(|no| secret_votes.get(&no)) {
-        let cluster = backend.genesis().cluster_id();
-        terms.verify_ahead(cluster, &CheckedBallot::parse(&ballot.jws)?, signatures)?;
+    (ballot, key): (ReceivedBallot, PublicKey),
+) -> Result<ReceivedBallot, Problem> {
+    let signed = &ballot.signed;
+    let verified = match backend.needs_hints() {
+        true => signed.verify_for_others(&key),
+        false => signed.verify(&key, &Signatures::default()),
+    };
+    verified.map_err(bad_signature)?;
+    let terms = secret_votes.get(&signed.ballot().proposal);
+    if let Some(terms) = terms.filter(|_| signed.is_encrypted()) {
+        terms.verify_ahead(
+            backend.genesis().cluster_id(),
+            signed,
+            None,
+            backend.signatures(),
+        )?;
     }
     Ok(ballot)
 }
@@ -78,29 +58,21 @@ impl Service {
     pub(crate) async fn cast(
         &self,
         identity: &CallerIdentity,
-        signed: &SignedBallot<'_>,
-        justification: Option<String>,
+        ballot: ReceivedBallot,
     ) -> Result<(LogIndex, CastReceipt), Problem> {
-        let unchecked = UncheckedBallot::new(signed, justification);
-        let voter = Principal::Agent(unchecked.signer.agent.clone());
-        let ballot = if is_encrypted(signed) {
-            let mut checked = self.check_signatures(identity, vec![Ok(unchecked)]).await?;
+        let signer = signer(&ballot);
+        let ballot = if ballot.signed.is_encrypted() {
+            let mut checked = self.check_signatures(identity, vec![Ok(ballot)]).await?;
             checked.pop().ok_or_else(Problem::wrong_receipt)??
         } else {
             // A single signature takes less time than handing it to another thread.
-            let signer = &unchecked.signer;
-            let key = known(self.signer_key(identity, signer).await?, signer)?;
-            let verified = signed
-                .statement()
-                .verify_with(&key, self.backend.signatures());
-            verified.map_err(bad_signature)?;
-            unchecked.ballot
+            let key = known(self.signer_key(identity, &signer).await?, &signer)?;
+            verify(&*self.backend, &SecretVotes::new(), (ballot, key))?
         };
-        self.check_level(signed.level()).await?;
-        identity.identify(&voter);
+        self.check_level(ballot.signed.level()).await?;
+        identity.identify(&Principal::Agent(signer.agent));
         let _share = self.take_write_share(identity)?;
-        let proposal = signed.ballot().proposal;
-        let (index, receipt) = self.ballot_groups.cast(proposal, ballot).await?;
+        let (index, receipt) = self.ballot_groups.cast(ballot).await?;
         let receipt = receipt.map_err(|refusal| Problem::from(refusal).at(index))?;
         Ok((index, receipt))
     }
@@ -110,10 +82,12 @@ impl Service {
     pub(crate) async fn cast_all(
         &self,
         identity: &CallerIdentity,
-        mut ballots: Vec<Result<UncheckedBallot, Problem>>,
+        mut ballots: Vec<Result<ReceivedBallot, Problem>>,
     ) -> Result<(Option<LogIndex>, Vec<Result<CastReceipt, Problem>>), Problem> {
         for ballot in &mut ballots {
-            let needed = ballot.as_ref().map_or(Level::One, |ballot| ballot.level);
+            let needed = ballot
+                .as_ref()
+                .map_or(Level::One, |ballot| ballot.signed.level());
             if let Err(problem) = self.check_level(needed).await {
                 *ballot = Err(problem);
             }
@@ -129,14 +103,11 @@ impl Service {
     async fn record(
         &self,
         identity: &CallerIdentity,
-        ballots: Vec<Ballot>,
+        ballots: Vec<ReceivedBallot>,
     ) -> Result<(LogIndex, Vec<Result<CastReceipt, Refusal>>), Problem> {
-        let entry = Entry {
-            principal: Principal::Voters,
-            request: None,
-            command: Command::Cast(ballots),
-        };
-        match self.submit(identity, entry).await? {
+        identity.identify(&Principal::Voters);
+        let _share = self.take_write_share(identity)?;
+        match to_result(self.backend.cast(ballots).await?)? {
             (index, Receipt::Cast(receipts)) => Ok((index, receipts)),
             _ => Err(Problem::wrong_receipt()),
         }
@@ -144,9 +115,13 @@ impl Service {
 
     async fn secret_votes(
         &self,
-        ballots: &[Result<UncheckedBallot, Problem>],
+        ballots: &[Result<ReceivedBallot, Problem>],
     ) -> Result<SecretVotes, Problem> {
-        let proposals = ballots.iter().flatten().filter_map(|it| it.secret_vote);
+        let encrypted = ballots
+            .iter()
+            .flatten()
+            .filter(|it| it.signed.is_encrypted());
+        let proposals = encrypted.map(|it| it.signed.ballot().proposal);
         let mut secret_votes = SecretVotes::new();
         for no in proposals.collect::<BTreeSet<_>>() {
             let view = self.backend.view(Consistency::Stale).await?;
@@ -160,18 +135,17 @@ impl Service {
     async fn check_signatures(
         &self,
         identity: &CallerIdentity,
-        ballots: Vec<Result<UncheckedBallot, Problem>>,
-    ) -> Result<Vec<Result<Ballot, Problem>>, Problem> {
-        let signers = ballots.iter().flatten();
-        let signers = signers.map(|ballot| ballot.signer.clone()).collect();
+        ballots: Vec<Result<ReceivedBallot, Problem>>,
+    ) -> Result<Vec<Result<ReceivedBallot, Problem>>, Problem> {
+        let signers = ballots.iter().flatten().map(signer).collect();
         let mut keys = self.signer_keys(identity, signers).await?.into_iter();
         let secret_votes = Arc::new(self.secret_votes(&ballots).await?);
-        let keyed: Vec<_> = ballots
+        let keyed: Vec<Result<_, Problem>> = ballots
             .into_iter()
             .map(|ballot| {
                 let ballot = ballot?;
                 let key = keys.next().ok_or_else(Problem::wrong_receipt)?;
-                let key = known(key, &ballot.signer)?;
+                let key = known(key, &signer(&ballot))?;
                 Ok((ballot, key))
             })
             .collect();
@@ -185,7 +159,7 @@ impl Service {
             pieces.push(tokio::task::spawn_blocking(move || {
                 let piece = piece.into_iter();
                 let checked: Vec<_> = piece
-                    .map(|keyed| verify(&*backend, &secret_votes, keyed))
+                    .map(|keyed| verify(&*backend, &secret_votes, keyed?))
                     .collect();
                 drop(turn);
                 checked

@@ -259,6 +259,14 @@ impl Backend for TestNode {
         })
     }
 
+    fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+        self.submit(Entry::casting(ballots).0)
+    }
+
+    fn needs_hints(&self) -> bool {
+        self.genesis.committee().is_some()
+    }
+
     fn refusal(&self, entry: &Entry) -> BoxFuture<'_, Option<Answer>> {
         let state = self.state.lock().unwrap();
         let (index, now) = (LogIndex(state.index + 1), self.now.load(Ordering::SeqCst));

@@ -70,7 +70,7 @@ impl ApiWorld {
             let mut is_idle = true;
             for seat in 0..SEATS {
                 let key = secret(VALIDATOR + seat).public();
-                let tasks = query::seat_tasks(&self.node.tables(), &self.node.genesis, &key);
+                let tasks = query::seat_tasks(&self.node.tables(), &self.node.genesis, &key, &[]);
                 if let Some(task) = tasks.unwrap().first() {
                     self.run(command_of(seat, task, secrets));
                     is_idle = false;

@@ -72,14 +72,15 @@ async fn ballots_that_arrive_together_share_an_entry() {
     const VOTERS: u32 = 21;
     let world = ApiWorld::with_settings(|settings| settings.writes_max = 21).await;
     world.register(VOTERS + 1);
-    let proposal = world.propose().await;
+    let proposals = [world.propose().await, world.propose().await];
     let permits = world.node.gate.available_permits();
     world.node.gate.forget_permits(permits);
     let submitted = || world.node.submitted.load(Ordering::SeqCst);
     let before = submitted();
     let mut requests = FuturesUnordered::new();
     for voter in 1..=VOTERS + 1 {
-        let body = ballot(voter, &world.vote(voter, &proposal, "for").await);
+        let proposal = &proposals[usize::from(voter % 2 == 0)];
+        let body = ballot(voter, &world.vote(voter, proposal, "for").await);
         requests.push(world.post("/votes").json(&body).send());
     }
     // One ballot exceeds the limit of writes in progress. So all others are waiting when it is refused.
@@ -89,7 +90,8 @@ async fn ballots_that_arrive_together_share_an_entry() {
     while let Some(answer) = requests.next().await {
         answer.ok(201);
     }
-    assert_eq!(submitted() - before, 3);
+    // The second entry takes all others if they arrive without a pause.
+    assert!((2..=3).contains(&(submitted() - before)));
 }
 
 #[tokio::test]

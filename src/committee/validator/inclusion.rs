@@ -3,28 +3,35 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use aegis_crypto::SeatNo;
+use aegis_crypto::merkle::leaf_hash;
 use aegis_crypto::note::Note;
-use aegis_crypto::{Fingerprint, SeatNo};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::{BATCH_MAX, Ballot, CheckedBallot, Command, Entry, query};
 use aegis_peers::NodeId;
+use futures::StreamExt as _;
+use tokio::time::timeout;
 
 use super::ValidatorLoop;
 use crate::error::ValidatorError;
+use crate::fetch::FETCH_AFTER;
+use crate::inbox::Inbox;
 use crate::notice::CommitteeNotice;
 use crate::observer::Dropped;
 use crate::record::RecordError;
+use crate::service;
 
 /// How long the ledger may take before a ballot is submitted again: one second, less the time until the validators
 /// receive the ballot. Each seat waits longer than the one before it, so a ballot that is only a little late is
 /// submitted again by only one seat.
-const PATIENCE: Duration = Duration::from_millis(900);
+const RESUBMIT_AFTER: Duration = Duration::from_millis(900);
 /// How much longer each seat waits than the seat before it.
-const PATIENCE_PER_SEAT: Duration = Duration::from_millis(150);
+const RESUBMIT_DELAY_PER_SEAT: Duration = Duration::from_millis(150);
 /// How often a ballot that the ledger still lacks is checked again.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a ballot is held if the local ledger does not know its proposal or round yet.
 const UNKNOWN_HELD_FOR: Duration = Duration::from_secs(60);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum number of ballots that the thread checks at a time. This takes a few milliseconds.
 const CHECKED_MAX: usize = 64;
 
@@ -41,7 +48,22 @@ impl ValidatorLoop {
                 observer.dropped(Dropped::Malformed, 1);
                 tracing::warn!(node = from.get(), "a node's notice was dropped");
             }
-            Some(CommitteeNotice::Ballots(entries)) => self.hold(from, entries),
+            Some(CommitteeNotice::Ballots(entries)) => self.hold(from, entries, RESUBMIT_AFTER),
+            // These ballots have waited since they were announced.
+            Some(CommitteeNotice::Fetched(entries)) => {
+                self.hold(from, entries, RESUBMIT_AFTER - FETCH_AFTER)
+            }
+            Some(CommitteeNotice::Announced(entries)) => {
+                let now = Instant::now();
+                for entry in entries {
+                    if !self
+                        .announced
+                        .add(from, entry, now, |leaf| self.held.needs(leaf))
+                    {
+                        observer.dropped(Dropped::Flood, 1);
+                    }
+                }
+            }
             Some(CommitteeNotice::Objection(objection)) => {
                 if let Some(session) = &mut self.session
                     && let Some(ordinal) = session.receive_objection(*objection, &*observer)
@@ -63,13 +85,13 @@ impl ValidatorLoop {
         Ok(())
     }
 
-    fn hold(&mut self, from: NodeId, entries: Vec<&[u8]>) {
+    fn hold(&mut self, from: NodeId, entries: Vec<&[u8]>, check_after: Duration) {
         let now = Instant::now();
         let seat = self
             .session
             .as_ref()
             .map_or(SeatNo(0), |session| session.me);
-        let patience = PATIENCE + PATIENCE_PER_SEAT * u32::from(seat.0);
+        let check_after = check_after + RESUBMIT_DELAY_PER_SEAT * u32::from(seat.0);
         let mut dropped = 0;
         for entry in entries {
             let Ok(Entry {
@@ -81,7 +103,7 @@ impl ValidatorLoop {
                 continue;
             };
             for ballot in ballots {
-                let statement = Fingerprint::of(&ballot.jws);
+                let statement = leaf_hash(ballot.jws.as_bytes());
                 if !self.held.needs(&statement) {
                     continue;
                 }
@@ -91,12 +113,38 @@ impl ValidatorLoop {
                     self.context.observer.dropped(Dropped::Invalid, 1);
                     continue;
                 }
-                let held = self.held.hold(statement, from, ballot, now, patience);
+                let held = self.held.hold(statement, from, ballot, now, check_after);
                 dropped += u64::from(!held);
             }
         }
         if dropped > 0 {
             self.context.observer.dropped(Dropped::Flood, dropped);
+        }
+    }
+
+    /// Asks for the announced ballots that the ledger should have by now. They arrive as notices.
+    pub(super) fn fetch_missing_ballots(&mut self) {
+        let is_missing = |leaf: &_| self.held.needs(leaf);
+        for (from, numbers) in self.announced.take_due(Instant::now(), is_missing) {
+            let fetcher = self.context.fetcher.clone();
+            let inbox = Arc::clone(&self.context.inbox);
+            let observer = Arc::clone(&self.context.observer);
+            let fetch = async move {
+                match fetcher.fetch(from, &numbers).await {
+                    Ok(notices) => {
+                        let received =
+                            service::receive(from, notices, Inbox::push_notice, inbox, observer);
+                        received.count().await;
+                    }
+                    Err(error) => {
+                        observer.dropped(Dropped::Unsent, 1);
+                        tracing::debug!(node = from.get(), %error, "cannot fetch announced ballots");
+                    }
+                }
+            };
+            self.context
+                .runtime
+                .spawn(async { timeout(FETCH_TIMEOUT, fetch).await });
         }
     }
 

@@ -716,6 +716,17 @@ proptest! {
         prop_assert_eq!(statement.verify(&key.public()), Ok(()));
     }
 
+    #[test]
+    fn the_strict_parser_agrees_with_every_usual_header(at in 0..90_usize, removed in 0..2_usize, byte: Option<u8>) {
+        let header = format!(r#"{{"alg":"EdDSA","kid":"{}","typ":"aegis-vote+jws"}}"#, key().public().kid());
+        let mut header = header.into_bytes();
+        prop_assert!(usual_header(&header, Typ::VOTE).is_some());
+        header.splice(at..at + removed, byte);
+        if let Some(kid) = usual_header(&header, Typ::VOTE) {
+            prop_assert_eq!(parse_header(&header, Typ::VOTE), Ok(kid));
+        }
+    }
+
     /// A statement must be invalid after any byte has changed.
     #[test]
     fn a_changed_byte_is_rejected(position in 0..PYTHON.len(), byte in 0_u8..128) {

@@ -5,6 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use curve25519_dalek::EdwardsPoint;
 use curve25519_dalek::constants::{ED25519_BASEPOINT_POINT, EIGHT_TORSION};
+use curve25519_dalek::edwards::CompressedEdwardsY;
 use curve25519_dalek::scalar::Scalar;
 use ed25519::pkcs8::spki::der::pem::LineEnding;
 use ed25519::pkcs8::{EncodePrivateKey as _, KeypairBytes, PublicKeyBytes};
@@ -214,6 +215,122 @@ mod signatures {
         }
     }
 
+    /// Verifies a signature in all three ways, which must agree. The batch also tries the hint that a forger would choose.
+    fn verdict(
+        key: &PublicKey,
+        message: &[u8],
+        signature: &[u8; SIGNATURE_LEN],
+    ) -> Result<(), BadSignature> {
+        let single = key.verify(message, signature);
+        let made = key.verify_for_batch(message, signature);
+        assert_eq!(made.map(drop), single);
+        let r = CompressedEdwardsY(*signature.first_chunk().unwrap()).decompress();
+        let eighth = r.map(|r| hint_of(r * Scalar::from(8_u8).invert()));
+        for hint in made.into_iter().chain(eighth) {
+            let signed = HintedSignature {
+                key,
+                message,
+                signature,
+                hint,
+            };
+            assert_eq!(verify_batch(&[signed]), single.is_ok());
+        }
+        single
+    }
+
+    fn hint_of(point: EdwardsPoint) -> SignatureHint {
+        SignatureHint(point.compress().0)
+    }
+
+    /// A signature with its key and the right hint. `torsion` is added to R, and `error` to S.
+    fn signed_with(
+        seed: u8,
+        torsion: EdwardsPoint,
+        error: Scalar,
+    ) -> (PublicKey, [u8; SIGNATURE_LEN], SignatureHint) {
+        let (signer, key) = (
+            SigningKey::from_bytes(&[seed; 32]),
+            SecretKey::from_seed(&[seed; 32]).public(),
+        );
+        let nonce = Scalar::from(u64::from(seed) + 1);
+        let hint = ED25519_BASEPOINT_POINT * nonce;
+        let r = hint.mul_by_cofactor() + torsion;
+        let s = nonce * Scalar::from(8_u8) + challenge(&r, &key, b"yes") * signer.to_scalar();
+        (key, signature(r, s + error), hint_of(hint))
+    }
+
+    fn batch_passes(batch: &[(PublicKey, [u8; SIGNATURE_LEN], SignatureHint)]) -> bool {
+        let batch = batch.iter().map(|(key, signature, hint)| HintedSignature {
+            key,
+            message: b"yes",
+            signature,
+            hint: *hint,
+        });
+        verify_batch(&batch.collect::<Vec<_>>())
+    }
+
+    fn valid_batch(len: u8) -> Vec<(PublicKey, [u8; SIGNATURE_LEN], SignatureHint)> {
+        (0..len)
+            .map(|seed| signed_with(seed, EIGHT_TORSION[0], Scalar::ZERO))
+            .collect()
+    }
+
+    /// A plain batch accepts such a signature whenever its factor is a multiple of the torsion's order. The library
+    /// multiplies in another way from 95 signatures on.
+    #[test]
+    fn a_signature_with_torsion_fails_in_every_place_of_a_batch() {
+        for (len, step) in [(1, 1), (9, 1), (100, 33)] {
+            let valid = valid_batch(len);
+            assert!(batch_passes(&valid));
+            for place in (0..len).step_by(step) {
+                for torsion in &EIGHT_TORSION[1..] {
+                    let (key, signature, hint) = signed_with(place, *torsion, Scalar::ZERO);
+                    let hint = CompressedEdwardsY(hint.0).decompress().unwrap();
+                    for added in EIGHT_TORSION {
+                        let mut batch = valid.clone();
+                        batch[usize::from(place)] = (key, signature, hint_of(hint + added));
+                        assert!(!batch_passes(&batch), "{place} of {len}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn errors_that_cancel_each_other_fail_a_batch() {
+        let mut batch = valid_batch(4);
+        batch[1] = signed_with(1, EIGHT_TORSION[0], Scalar::ONE);
+        batch[2] = signed_with(2, EIGHT_TORSION[0], -Scalar::ONE);
+        assert!(!batch_passes(&batch));
+    }
+
+    #[test]
+    fn a_wrong_hint_fails_a_batch() {
+        let valid = valid_batch(3);
+        assert!(batch_passes(&[]));
+        for wrong in [
+            valid[0].2,
+            SignatureHint(IDENTITY),
+            SignatureHint([2; 32]),
+            SignatureHint([0xFF; 32]),
+        ] {
+            let mut batch = valid.clone();
+            batch[1].2 = wrong;
+            assert!(!batch_passes(&batch));
+        }
+    }
+
+    /// The hint solves the equation of the batch, but R is not eight times the hint.
+    #[test]
+    fn a_hint_cannot_make_a_forgery_pass() {
+        let key = SecretKey::from_seed(&seed()).public();
+        let (r, s) = (ED25519_BASEPOINT_POINT, Scalar::from(7_u8));
+        let solved =
+            ED25519_BASEPOINT_POINT * s - dalek(&key).to_edwards() * challenge(&r, &key, b"yes");
+        let hint = hint_of(solved * Scalar::from(8_u8).invert());
+        assert!(!batch_passes(&[(key, signature(r, s), hint)]));
+    }
+
     /// The owner of a valid key can create a signature whose R has small order: S = k * a. Lenient verifiers accept
     /// this signature, but libraries that verify in batches may reject it.
     #[test]
@@ -231,7 +348,7 @@ mod signatures {
                 .verify(message, &Signature::from_bytes(&forged))
                 .is_ok()
         );
-        assert_eq!(key.verify(message, &forged), Err(BadSignature));
+        assert_eq!(verdict(&key, message, &forged), Err(BadSignature));
     }
 
     /// The result must equal that of the library's strict verification for every R: the right point, points of small
@@ -253,7 +370,7 @@ mod signatures {
                         tried[bit / 8] ^= 1 << (bit % 8);
                     }
                     let strict = dalek(&key).verify_strict(message, &Signature::from_bytes(&tried));
-                    assert_eq!(key.verify(message, &tried).is_ok(), strict.is_ok());
+                    assert_eq!(verdict(&key, message, &tried).is_ok(), strict.is_ok());
                     held += usize::from(strict.is_ok());
                 }
             }
@@ -288,7 +405,7 @@ mod signatures {
             let key = secret.public();
             let strict = dalek(&key).verify_strict(&message, &Signature::from_bytes(&signature));
             assert_eq!(
-                key.verify(&message, &signature).is_ok(),
+                verdict(&key, &message, &signature).is_ok(),
                 strict.is_ok(),
                 "{key:?} {signature:02x?}"
             );
@@ -310,7 +427,7 @@ mod signatures {
             for test in &group.tests {
                 let signature = <&[u8; SIGNATURE_LEN]>::try_from(&test.sig[..]);
                 let is_valid =
-                    signature.is_ok_and(|signature| key.verify(&test.msg, signature).is_ok());
+                    signature.is_ok_and(|signature| verdict(&key, &test.msg, signature).is_ok());
                 let expected = test.result == TestResult::Valid;
                 assert_eq!(is_valid, expected, "{}: {}", test.tc_id, test.comment);
                 tried += 1;
@@ -397,7 +514,10 @@ mod signatures {
                 continue;
             };
             let signature = bytes(signature).try_into().unwrap();
-            assert_eq!(key.verify(&bytes(message), &signature), Err(BadSignature));
+            assert_eq!(
+                verdict(&key, &bytes(message), &signature),
+                Err(BadSignature)
+            );
             keys_accepted += 1;
         }
         assert_eq!(keys_accepted, 2, "not only the normal key was accepted");
@@ -436,7 +556,7 @@ mod signatures {
         ];
         let secret = SecretKey::from_seed(&seed());
         let mut respelled = secret.sign(b"message");
-        assert_eq!(secret.public().verify(b"message", &respelled), Ok(()));
+        assert_eq!(verdict(&secret.public(), b"message", &respelled), Ok(()));
         let mut carry = 0;
         for (byte, order) in respelled[32..].iter_mut().zip(ORDER) {
             let sum = u16::from(*byte) + u16::from(order) + carry;
@@ -450,7 +570,7 @@ mod signatures {
             &secret.sign(b"message")[32..]
         );
         assert_eq!(
-            secret.public().verify(b"message", &respelled),
+            verdict(&secret.public(), b"message", &respelled),
             Err(BadSignature)
         );
     }

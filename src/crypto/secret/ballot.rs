@@ -6,18 +6,17 @@
 //! the ciphertexts add up to an encryption of 1. One challenge covers all ciphertexts and commitments, so parts of
 //! ballots cannot be combined.
 
+mod proof;
 mod secrets;
 
 use std::iter;
 use std::slice;
 
-use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
-use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::scalar::Scalar;
-use curve25519_dalek::traits::{Identity as _, VartimeMultiscalarMul as _};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 
+pub use self::proof::{ProofHint, VerifiedBallot};
 use self::secrets::{OptionSecrets, SumSecrets};
 use super::OPTIONS_MAX;
 use super::ciphertexts::{Ciphertext, Ciphertexts};
@@ -127,7 +126,7 @@ impl EncryptedBallot {
         let mut bytes = encode(ciphertexts);
         let commitments = options.iter().flat_map(|option| option.commitments(key));
         let commitments = commitments.chain(sum.into_iter().flat_map(|sum| sum.commitments(key)));
-        let challenge = challenge(context, rule, &bytes, commitments);
+        let challenge = challenge(context, rule, &bytes, &encode(commitments));
 
         let responses = options
             .iter()
@@ -183,51 +182,11 @@ impl EncryptedBallot {
         ciphertexts.collect::<Result<_, _>>().map(Ciphertexts)
     }
 
-    /// Checks the proof of a ballot and returns its ciphertexts. Only one encoding of each ballot is valid.
-    ///
-    /// # Errors
-    /// Fails unless somebody who knows the choices has made this ballot for this context.
-    pub fn verify(
-        bytes: &[u8],
-        context: &BallotContext<'_>,
-        rule: ChoiceRule,
-        options: usize,
-    ) -> Result<Ciphertexts, BallotProofError> {
-        if !(1..=OPTIONS_MAX).contains(&options) {
-            return Err(BallotProofError::Options { found: options });
-        }
-        let (expected, found) = (ballot_len(rule, options), bytes.len());
-        if expected != found {
-            return Err(BallotProofError::Length { expected, found });
-        }
-        let mut fields = Fields::new(bytes);
-        let ciphertexts = iter::repeat_with(|| fields.ciphertext())
-            .take(options)
-            .collect::<Result<Vec<_>, _>>()?;
-        let stated = fields.scalar()?;
-
-        let key = context.key.point();
-        let mut commitments = Vec::new();
-        let (mut pads, mut data_sum) = (RistrettoPoint::identity(), RistrettoPoint::identity());
-        for Ciphertext { pad, data } in &ciphertexts {
-            pads += pad.0;
-            data_sum += data.0;
-            let challenge = fields.scalar()?;
-            for (challenge, data) in [(challenge, data.0), (stated - challenge, data.0 - G)] {
-                let response = fields.scalar()?;
-                commitments.extend(recompute(key, &pad.0, &data, &challenge, &response));
-            }
-        }
-        if rule == ChoiceRule::ExactlyOne {
-            let response = fields.scalar()?;
-            commitments.extend(recompute(key, &pads, &(data_sum - G), &stated, &response));
-        }
-        let (encoded, _) = bytes.split_at(options.saturating_mul(CIPHERTEXT_LEN));
-        if challenge(context, rule, encoded, commitments) == stated {
-            Ok(Ciphertexts(ciphertexts))
-        } else {
-            Err(BallotProofError::Proof)
-        }
+    /// Returns the bytes that [`ciphertexts`](Self::ciphertexts) reads.
+    #[must_use]
+    pub fn encoded_ciphertexts(&self, options: usize) -> &[u8] {
+        let len = options.saturating_mul(CIPHERTEXT_LEN);
+        self.0.get(..len).unwrap_or(&self.0)
     }
 }
 
@@ -244,32 +203,17 @@ impl<'de> Deserialize<'de> for EncryptedBallot {
     }
 }
 
-/// Returns the commitments for which `response` proves that `pad` and `data` are the same multiple of G and the key.
-fn recompute(
-    key: &RistrettoPoint,
-    pad: &RistrettoPoint,
-    data: &RistrettoPoint,
-    challenge: &Scalar,
-    response: &Scalar,
-) -> [RistrettoPoint; 2] {
-    let minus = -challenge;
-    [
-        RistrettoPoint::vartime_double_scalar_mul_basepoint(&minus, pad, response),
-        RistrettoPoint::vartime_multiscalar_mul([response, &minus], [key, data]),
-    ]
-}
-
 fn challenge(
     context: &BallotContext<'_>,
     rule: ChoiceRule,
     ciphertexts: &[u8],
-    commitments: impl IntoIterator<Item = RistrettoPoint>,
+    commitments: &[u8],
 ) -> Scalar {
     ScalarHasher::tagged("aegis/secret-ballot/proof/1")
         .digest(&context.digest())
         .u8(rule.code())
         .bytes(ciphertexts)
-        .points(commitments)
+        .bytes(commitments)
         .finish()
 }
 

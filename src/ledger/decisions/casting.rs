@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use aegis_crypto::Jws;
+use aegis_crypto::{Jws, JwsError, Kid, PublicKey};
 
 use crate::authority::operation::OperationSpec;
 use crate::authority::permission::Subject;
@@ -11,8 +11,11 @@ use crate::authority::signed::check_times;
 use crate::decisions::approvers::RuleGroups;
 use crate::decisions::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::decisions::eligibility::{can_vote_with, check_standing};
+use crate::decisions::encrypted::ChangedSums;
 use crate::decisions::given_keys::is_signed_with_given_key;
-use crate::documents::ballot::{Ballot, CheckedBallot, SignedBallot, Stance};
+use crate::documents::ballot::{Ballot, CheckedBallot, Stance};
+use crate::documents::signed_ballot::SignedBallot;
+use crate::entry::prepared::PreparedBallot;
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::memory::state::voting::{StatementId, Voting};
@@ -72,11 +75,19 @@ enum BallotCheck {
 
 impl Ledger {
     /// Admits or refuses each ballot by itself, in order.
-    pub(crate) fn cast(&mut self, tx: &mut Transaction<'_>, ballots: Vec<Ballot>) -> CommandResult {
+    pub(crate) fn cast(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        ballots: Vec<Ballot>,
+        prepared: &[PreparedBallot],
+    ) -> CommandResult {
         let mut receipts = Vec::with_capacity(ballots.len());
+        let (mut prepared, mut sums) = (prepared.iter(), ChangedSums::default());
         for ballot in ballots {
-            receipts.push(outcome_of(self.cast_one(tx, ballot))?);
+            let prepared = prepared.next().and_then(Option::as_deref);
+            receipts.push(outcome_of(self.cast_one(tx, ballot, prepared, &mut sums))?);
         }
+        sums.store(tx);
         let counted: BTreeSet<ProposalNo> = receipts
             .iter()
             .flatten()
@@ -93,9 +104,15 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         ballot: Ballot,
+        prepared: Option<&SignedBallot>,
+        sums: &mut ChangedSums,
     ) -> Result<CastReceipt, CommandError> {
-        let signed = SignedBallot::at(self.core.level, &ballot.jws)?;
-        let new_ballot = match self.check_ballot(tx, &signed, &ballot)? {
+        let level = self.core.level;
+        let signed = match prepared.filter(|it| it.level() <= level && it.jws() == ballot.jws) {
+            Some(prepared) => prepared,
+            None => &SignedBallot::at(level, &ballot.jws)?,
+        };
+        let new_ballot = match self.check_ballot(tx, signed, &ballot)? {
             BallotCheck::New(new_ballot) => new_ballot,
             BallotCheck::Repeated(receipt) => return Ok(receipt),
         };
@@ -115,11 +132,11 @@ impl Ledger {
             ..
         } = *new_ballot;
         self.check_ballot_in(&checked.voter, &ballot, bytes, last_cast, tx.time)?;
-        self.add_to_sum(tx, checked, replaced.as_ref())?;
+        self.add_to_sum(tx, sums, signed, replaced.as_ref())?;
         if has_given_key {
             self.count_given_key(tx, checked.proposal, last_cast.is_some());
         }
-        Ok(self.accept(tx, elector, marks, signed.into(), ballot, bytes)?)
+        Ok(self.accept(tx, elector, marks, signed, ballot, bytes)?)
     }
 
     /// Checks a ballot and changes nothing. Replicas have to give the same answer, so the order of the checks is fixed:
@@ -127,7 +144,7 @@ impl Ledger {
     fn check_ballot(
         &self,
         tx: &mut Transaction<'_>,
-        signed: &SignedBallot<'_>,
+        signed: &SignedBallot,
         ballot: &Ballot,
     ) -> Result<BallotCheck, CommandError> {
         let checked = signed.ballot();
@@ -158,7 +175,9 @@ impl Ledger {
         let marks = Marks::read(&checked.said, &voting.frozen, credits)?;
         check_times(checked.iat, checked.exp, tx.time)?;
         checked.check_justification(ballot.justification.as_deref())?;
-        self.check_signature(signed.statement(), voter)?;
+        self.check_signer(&checked.kid, voter, |key| {
+            signed.verify(key, &self.signatures)
+        })?;
 
         let contradicts = earlier.is_contradicted(&voting.frozen, checked, &marks);
         let order = earlier.check_order(&voting.frozen, checked, voter, &marks, contradicts);
@@ -259,13 +278,21 @@ impl Ledger {
         statement: &Jws<'_>,
         signer: &AgentSummary,
     ) -> Result<(), Refusal> {
+        let verify = |key: &PublicKey| statement.verify_with(key, &self.signatures);
+        self.check_signer(statement.kid(), signer, verify)
+    }
+
+    fn check_signer(
+        &self,
+        kid: &Kid,
+        signer: &AgentSummary,
+        verify: impl FnOnce(&PublicKey) -> Result<(), JwsError>,
+    ) -> Result<(), Refusal> {
         if self.committee.is_none() {
             return Ok(());
         }
-        let named = signer.key_named(statement.kid());
-        statement
-            .verify_with(named.unwrap_or(signer.key.public_key()), &self.signatures)
-            .map_err(|error| Refusal::bad_signature(&error))
+        let key = signer.key_named(kid).unwrap_or(signer.key.public_key());
+        verify(key).map_err(|error| Refusal::bad_signature(&error))
     }
 
     /// Stores the tally of an open proposal.
@@ -281,10 +308,11 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         elector: ElectorIndex,
         marks: Marks,
-        checked: CheckedBallot,
+        signed: &SignedBallot,
         ballot: Ballot,
         bytes: usize,
     ) -> Result<CastReceipt, ArchiveError> {
+        let checked = signed.ballot();
         let no = checked.proposal;
         let level = self.core.level;
         let words = ballot.justification.as_deref();
@@ -293,7 +321,7 @@ impl Ledger {
         let voting = self.agenda.voting_mut(no);
         let voting = voting.expect("the ballot was checked against this voting");
         let vote = checked.stored_as(number);
-        voting.ballots.push_leaf(ballot.jws.as_bytes());
+        voting.ballots.push(signed.leaf());
         let cast = state::voting::RecordedBallot {
             number: vote.number,
             statement: StatementId::of(&checked.jti),
@@ -326,12 +354,12 @@ impl Ledger {
         let space = |space: &mut SpaceRecord| space.take_ballot(now, bytes);
         self.spaces.account(tx, &checked.voter, space);
         let record = BallotRecord {
-            voter: checked.voter,
+            voter: checked.voter.clone(),
             round: checked.round,
             marks,
             confidence: checked.confidence,
             power,
-            jti: checked.jti,
+            jti: checked.jti.clone(),
             time: tx.time,
             index: tx.index,
             seq: checked.seq,

@@ -1,33 +1,38 @@
 //! Encrypted ballots: the checks before one is accepted, and their sum.
 
+use std::collections::{BTreeMap, btree_map};
+
 use aegis_crypto::claims::BallotAnswer;
-use aegis_crypto::secret::{BallotProofError, Ciphertexts, EncryptedBallot};
+use aegis_crypto::secret::{BallotProofError, Ciphertexts, EncryptedBallot, ProofHint};
 use aegis_crypto::{Digest, Signatures};
 
-use crate::documents::ballot::{Ballot, CheckedBallot};
+use crate::documents::ballot::CheckedBallot;
+use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::ballot_form::BallotForm;
 use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms, key};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Marks;
+use crate::types::ids::ProposalNo;
 use crate::types::level::Level;
 use crate::types::number::Ppb;
 
 impl FrozenTerms {
     /// Verifies the proof of an encrypted ballot, and returns its ciphertexts. Returns `None` if neither the vote nor
-    /// the ballot is secret. Each node verifies the same ballot only once if `signatures` has a cache.
+    /// the ballot is secret.
     ///
     /// # Errors
     /// Fails if the ballot can never count in this vote.
-    pub fn verify_encrypted(
+    pub(crate) fn verify_encrypted(
         &self,
         cluster: Digest,
-        ballot: &CheckedBallot,
+        signed: &SignedBallot,
+        hint: Option<&ProofHint>,
         signatures: &Signatures,
     ) -> Result<Option<Ciphertexts>, Refusal> {
+        let ballot = signed.ballot();
         let form = self.ballot_form();
         let context = self.ballot_context(cluster, ballot.proposal, ballot.round, &ballot.voter);
         let Some((form, context)) = form.zip(context) else {
@@ -45,24 +50,35 @@ impl FrozenTerms {
                 Reason::ConfidenceOfSecretVote,
             ));
         }
-        let BallotForm { rule, options, .. } = form;
-        let verified = signatures.verify_ballot(encrypted, &context, rule, options.len());
-        verified.map(Some).map_err(invalid)
+        let digest = context.digest();
+        if let Some((_, verified)) = signed.proof.get().filter(|(known, _)| *known == digest) {
+            return Ok(Some(verified.ciphertexts.clone()));
+        }
+        let (rule, options, none) = (form.rule, form.options.len(), ProofHint::default());
+        let verified =
+            signatures.verify_ballot(encrypted, &context, rule, options, hint.unwrap_or(&none));
+        let verified = verified.map_err(invalid)?;
+        let ciphertexts = verified.ciphertexts.clone();
+        signed.proof.get_or_init(|| (digest, verified));
+        Ok(Some(ciphertexts))
     }
 
-    /// Verifies the proof of a ballot before the ledger applies it, so that the ledger finds it in the cache. A ballot
-    /// for another round passes, since the ledger refuses it without looking at its proof.
+    /// Verifies the proof of a ballot before it is cast or counted. A ballot for another round passes, since it is
+    /// refused without a look at its proof.
     ///
     /// # Errors
     /// Fails if the ballot can never count in this vote.
     pub fn verify_ahead(
         &self,
         cluster: Digest,
-        ballot: &CheckedBallot,
+        signed: &SignedBallot,
+        hint: Option<&ProofHint>,
         signatures: &Signatures,
     ) -> Result<(), Refusal> {
-        match self.joint_key.is_some() && ballot.digest == self.voting_digest {
-            true => self.verify_encrypted(cluster, ballot, signatures).map(drop),
+        match self.joint_key.is_some() && signed.ballot().digest == self.voting_digest {
+            true => self
+                .verify_encrypted(cluster, signed, hint, signatures)
+                .map(drop),
             false => Ok(()),
         }
     }
@@ -98,36 +114,21 @@ impl Ledger {
         self.key_stock.is_in_use()
     }
 
-    /// Puts the proof of an encrypted ballot into the cache, if it is valid. Several threads can do this at once, and
-    /// the result of applying the ballot does not depend on it.
-    pub fn verify_ahead(&self, ballot: &Ballot) {
-        if let Ok(ballot) = CheckedBallot::parse(&ballot.jws)
-            && let Some((_, voting)) = self.agenda.voting(ballot.proposal)
-        {
-            let cluster = self.trust.cluster_id;
-            // An invalid ballot is refused when it is applied.
-            drop(
-                voting
-                    .frozen
-                    .verify_ahead(cluster, &ballot, &self.signatures),
-            );
-        }
-    }
-
     /// In a secret vote, verifies a ballot's proof and adds the ballot to the sum. `replaced` is the ballot that counted
     /// so far. This is the last check of a ballot, since it takes much longer than all others.
     pub(crate) fn add_to_sum(
         &self,
-        tx: &mut Transaction<'_>,
-        ballot: &CheckedBallot,
+        tx: &Transaction<'_>,
+        sums: &mut ChangedSums,
+        signed: &SignedBallot,
         replaced: Option<&BallotRecord>,
     ) -> Result<(), CommandError> {
-        let no = ballot.proposal;
+        let no = signed.ballot().proposal;
         let Some((_, voting)) = self.agenda.voting(no) else {
             return Ok(());
         };
         let (frozen, cluster) = (&voting.frozen, self.trust.cluster_id);
-        let Some(added) = frozen.verify_encrypted(cluster, ballot, &self.signatures)? else {
+        let Some(added) = frozen.verify_encrypted(cluster, signed, None, &self.signatures)? else {
             return Ok(());
         };
         check_hidden(&added, self.core.level)?;
@@ -137,14 +138,32 @@ impl Ledger {
                 reason.to_string()
             ),
         };
-        let sum = tx.read::<EncryptedSum>(&key::proposal(no))?;
-        let mut sum = sum.ok_or_else(|| corrupt(&"it is missing"))?;
-        sum.0.add(&added).map_err(|error| corrupt(&error))?;
-        if let Some(replaced) = replaced {
-            let removed = frozen.ciphertexts(&CheckedBallot::parse(&replaced.jws)?.said)?;
-            sum.0.remove(&removed).map_err(|error| corrupt(&error))?;
+        let parse =
+            |record: &BallotRecord| frozen.ciphertexts(&CheckedBallot::parse(&record.jws)?.said);
+        let removed = replaced.map(parse).transpose()?;
+        let EncryptedSum(sum) = match sums.0.entry(no) {
+            btree_map::Entry::Occupied(changed) => changed.into_mut(),
+            btree_map::Entry::Vacant(unchanged) => {
+                let stored = tx.read(&key::proposal(no))?;
+                unchanged.insert(stored.ok_or_else(|| corrupt(&"it is missing"))?)
+            }
+        };
+        sum.add(&added).map_err(|error| corrupt(&error))?;
+        if let Some(removed) = removed {
+            sum.remove(&removed).map_err(|error| corrupt(&error))?;
         }
-        tx.put(key::proposal(no), &sum);
         Ok(())
+    }
+}
+
+/// The sums that the ballots of an entry change. Decoding and encoding one takes much longer than adding to it.
+#[derive(Default)]
+pub(crate) struct ChangedSums(BTreeMap<ProposalNo, EncryptedSum>);
+
+impl ChangedSums {
+    pub(crate) fn store(self, tx: &mut Transaction<'_>) {
+        for (no, sum) in self.0 {
+            tx.put(key::proposal(no), &sum);
+        }
     }
 }

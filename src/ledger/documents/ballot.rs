@@ -1,10 +1,9 @@
 //! A ballot: the statement that a voter signed, and its rank among the ballots of the same voter.
 
 use aegis_crypto::claims::{BallotAnswer, VoteClaims};
-use aegis_crypto::{Digest, Jws, Kid, Typ};
+use aegis_crypto::{Digest, Kid};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::refusals::reason::{Reason, Unit};
 use crate::refusals::refusal::Refusal;
 use crate::tables::record::FrozenTerms;
@@ -46,72 +45,9 @@ pub struct CheckedBallot {
     pub cluster_id: Digest,
 }
 
-/// A signed statement and the ballot that was read from it.
-#[derive(Clone, Debug)]
-pub struct SignedBallot<'a> {
-    statement: Jws<'a>,
-    ballot: CheckedBallot,
-    level: Level,
-}
-
-impl<'a> SignedBallot<'a> {
-    /// Reads a statement and checks its form. The signature is not verified.
-    ///
-    /// # Errors
-    /// The form is invalid.
-    pub fn parse(jws: &'a str) -> Result<Self, Refusal> {
-        Self::at(Level::One, jws)
-            .or_else(|_| Self::at(Level::Two, jws))
-            .or_else(|refusal| Self::at(Level::Five, jws).map_err(|_| refusal))
-    }
-
-    /// Reads a statement by the rules of one level.
-    pub(crate) fn at(level: Level, jws: &'a str) -> Result<Self, Refusal> {
-        let bad = |error| Refusal::bad_signature(&error);
-        let statement = Jws::parse(jws, Typ::VOTE, STATEMENT_BYTES_MAX).map_err(bad)?;
-        let claims = level.vote_claims(&statement).map_err(bad)?;
-        Ok(Self {
-            ballot: CheckedBallot::check(level, claims, *statement.kid())?,
-            statement,
-            level,
-        })
-    }
-
-    /// The lowest level whose rules accept the statement.
-    #[must_use]
-    pub const fn level(&self) -> Level {
-        self.level
-    }
-
-    /// The statement. Its signature may be invalid.
-    #[must_use]
-    pub const fn statement(&self) -> &Jws<'a> {
-        &self.statement
-    }
-
-    #[must_use]
-    pub const fn ballot(&self) -> &CheckedBallot {
-        &self.ballot
-    }
-}
-
-impl From<SignedBallot<'_>> for CheckedBallot {
-    fn from(signed: SignedBallot<'_>) -> Self {
-        signed.ballot
-    }
-}
-
 impl CheckedBallot {
-    /// Reads the ballot of a statement without verifying the signature.
-    ///
-    /// # Errors
-    /// The form is invalid.
-    pub fn parse(jws: &str) -> Result<Self, Refusal> {
-        SignedBallot::parse(jws).map(Self::from)
-    }
-
     /// Checks the claims, as far as that needs no state.
-    fn check(level: Level, claims: VoteClaims, kid: Kid) -> Result<Self, Refusal> {
+    pub(super) fn check(level: Level, claims: VoteClaims, kid: Kid) -> Result<Self, Refusal> {
         let voter = claims.sub.parse().map_err(|_| Refusal::UnknownVoter {
             agent: claims.sub.chars().take(80).collect(),
         })?;

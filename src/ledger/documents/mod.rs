@@ -7,3 +7,4 @@ pub(crate) mod effects;
 pub(crate) mod policies;
 pub(crate) mod repeats;
 pub(crate) mod settings;
+pub(crate) mod signed_ballot;

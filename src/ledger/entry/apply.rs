@@ -25,6 +25,7 @@ use crate::authority::permission::forbidden;
 use crate::authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey, store_answer};
 use crate::entry::command::{BATCH_MAX, Command, Entry};
 use crate::entry::orders::Ordered;
+use crate::entry::prepared::PreparedBallot;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::CleanedNodeRecord;
 use crate::memory::state::spaces::EntrySpace;
@@ -78,6 +79,21 @@ impl Ledger {
         stamp: LedgerTime,
         entry: Entry,
     ) -> Result<AppliedEntry, ArchiveError> {
+        self.apply_prepared(archive, index, stamp, entry, &[])
+    }
+
+    /// Like [`apply`](Self::apply), but takes the entry's ballots as they were [prepared](Self::prepare_ballots).
+    ///
+    /// # Errors
+    /// Like [`apply`](Self::apply).
+    pub fn apply_prepared(
+        &mut self,
+        archive: &dyn Archive,
+        index: LogIndex,
+        stamp: LedgerTime,
+        entry: Entry,
+        prepared: &[PreparedBallot],
+    ) -> Result<AppliedEntry, ArchiveError> {
         let before = self.core.time;
         self.core.time = before.max(stamp);
         let mut tx = Transaction::new(archive, index, stamp);
@@ -94,7 +110,7 @@ impl Ledger {
         self.tend_texts(&mut tx)?;
         let answer = match self.stored_answer(&tx, &entry.principal, entry.request.as_ref())? {
             Some(answer) => answer,
-            None => self.carry_out(&mut tx, entry)?,
+            None => self.carry_out(&mut tx, entry, prepared)?,
         };
         self.conduct.write(&mut tx);
         tx.put(Vec::new(), &self.core);
@@ -110,6 +126,7 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         entry: Entry,
+        prepared: &[PreparedBallot],
     ) -> Result<Answer, ArchiveError> {
         let Entry {
             principal,
@@ -118,7 +135,7 @@ impl Ledger {
         } = entry;
         let (kind, payload) = (command.kind(), command.digest());
         let outcome = match check_bounds(request.as_ref(), &command) {
-            Ok(()) => outcome_of(self.dispatch(tx, &principal, command))?,
+            Ok(()) => outcome_of(self.dispatch(tx, &principal, command, prepared))?,
             Err(refusal) => Err(refusal),
         };
         let code = audit_code(&outcome);
@@ -148,6 +165,7 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         principal: &Principal,
         command: Command,
+        prepared: &[PreparedBallot],
     ) -> CommandResult {
         self.check_is_signed(&command)?;
         let caller = Caller {
@@ -183,7 +201,7 @@ impl Ledger {
             Command::Step { proposal, step } => {
                 self.carry_out_order(tx, caller, Ordered::Step { proposal, step })
             }
-            Command::Cast(ballots) => self.cast(tx, ballots),
+            Command::Cast(ballots) => self.cast(tx, ballots, prepared),
             Command::Restored { incarnation, .. } => self.restored(tx, principal, incarnation),
             Command::RecordCertificate {
                 ordinal,

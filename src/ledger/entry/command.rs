@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::authority::operation::OperationSpec;
 use crate::authority::requests::RequestKey;
 use crate::documents::ballot::Ballot;
+use crate::documents::signed_ballot::BallotHint;
 use crate::entry::acts::Act;
 use crate::entry::orders::Ordered;
 use crate::people::agents::Registration;
@@ -38,22 +39,45 @@ pub struct Entry {
 #[derive(Serialize, Deserialize)]
 enum VersionedEntry {
     V1(Entry),
+    /// An entry with a hint for each of its ballots. Known from level 6 on.
+    Hinted(Entry, Vec<BallotHint>),
+}
+
+impl VersionedEntry {
+    fn encode(&self) -> Vec<u8> {
+        postcard::to_allocvec(self).expect("an entry has only encodable fields")
+    }
 }
 
 impl Entry {
     #[must_use]
     pub fn encode(self) -> Vec<u8> {
-        postcard::to_allocvec(&VersionedEntry::V1(self))
-            .expect("an entry has only encodable fields")
+        VersionedEntry::V1(self).encode()
     }
 
-    /// Decodes the output of [`Entry::encode`].
+    /// Encodes an entry with a hint for each of its ballots. The rules never see the hints.
+    #[must_use]
+    pub fn encode_with_hints(self, hints: Vec<BallotHint>) -> Vec<u8> {
+        VersionedEntry::Hinted(self, hints).encode()
+    }
+
+    /// Decodes an entry, and drops its hints.
     ///
     /// # Errors
     /// Fails if the bytes are not a valid encoding, or continue after the entry.
     pub fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
-        let VersionedEntry::V1(entry) = crate::types::codec::decode(bytes, "entry")?;
-        Ok(entry)
+        Self::decode_with_hints(bytes).map(|(entry, _)| entry)
+    }
+
+    /// Decodes an entry and its hints.
+    ///
+    /// # Errors
+    /// Like [`Entry::decode`].
+    pub fn decode_with_hints(bytes: &[u8]) -> Result<(Self, Vec<BallotHint>), CodecError> {
+        Ok(match crate::types::codec::decode(bytes, "entry")? {
+            VersionedEntry::V1(entry) => (entry, Vec::new()),
+            VersionedEntry::Hinted(entry, hints) => (entry, hints),
+        })
     }
 }
 

@@ -8,3 +8,4 @@ pub(crate) mod founding;
 pub(crate) mod order;
 pub(crate) mod orders;
 pub(crate) mod precheck;
+pub(crate) mod prepared;

@@ -89,7 +89,7 @@ pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{
     KnownKeys, agent_key, begin_recount, continue_recount, decrypted, decryption, key_certificate,
-    named_key, recount, retired_key,
+    named_key, recount, recount_next, retired_key,
 };
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};

@@ -20,13 +20,15 @@ mod terms;
 
 use std::collections::BTreeMap;
 
+use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::merkle::Frontier;
 use aegis_crypto::secret::Ciphertexts;
 use aegis_crypto::{Digest, PublicKey, Signatures};
 
 use crate::authority::signed::LEEWAY_S;
 use crate::decisions::result::count_poll;
-use crate::documents::ballot::{BallotRank, CheckedBallot, SignedBallot};
+use crate::documents::ballot::{BallotRank, CheckedBallot};
+use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::poll::Poll;
 use crate::tables::record::{
     Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS,
@@ -40,7 +42,7 @@ use secret::EncryptedCount;
 
 pub use fault::{BallotFault, DecryptionFault, RecountError};
 pub use recounted::{Recounted, Timing};
-pub use secret::Decryption;
+pub use secret::{Decryption, SealedSum};
 
 /// The terms that were fixed when voting opened, and the proposal and round to which they apply.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -128,6 +130,12 @@ impl Recount {
         self.ballots.size()
     }
 
+    /// The sum of the ballots counted so far, if the vote is secret.
+    #[must_use]
+    pub fn sealed_sum(&self) -> Option<SealedSum> {
+        Some(self.encrypted.as_ref()?.seal(self.ballots.root()))
+    }
+
     /// The number of electors who have not voted themselves.
     #[must_use]
     pub fn not_voted(&self) -> u64 {
@@ -138,7 +146,7 @@ impl Recount {
     ///
     /// # Errors
     /// Returns [`RecountError::Ballot`] if it is not a well-formed ballot.
-    pub fn read<'a>(&self, jws: &'a str) -> Result<SignedBallot<'a>, RecountError> {
+    pub fn read(&self, jws: &str) -> Result<SignedBallot, RecountError> {
         SignedBallot::parse(jws).map_err(|refusal| self.fault(BallotFault::Form(refusal)))
     }
 
@@ -147,23 +155,20 @@ impl Recount {
     ///
     /// # Errors
     /// Returns [`RecountError::Ballot`] if the ballot is invalid. It is not counted then.
-    pub fn add(
-        &mut self,
-        signed: &SignedBallot<'_>,
-        key: &PublicKey,
-    ) -> Result<bool, RecountError> {
+    pub fn add(&mut self, signed: &SignedBallot, key: &PublicKey) -> Result<bool, RecountError> {
         let checked = self.check_ballot(signed, key);
         let (index, marks, ciphertexts) = checked.map_err(|fault| self.fault(fault))?;
         let ballot = signed.ballot();
-        self.ballots
-            .push_leaf(signed.statement().compact().as_bytes());
+        self.ballots.push(signed.leaf());
         let (before, rank) = (self.ranks.get(&index), ballot.rank());
         let frozen = &self.terms.frozen;
         let counts = frozen.counts_after(before.map(|rank| rank.seq), rank.seq);
         if counts {
             self.ranks.insert(index, rank);
-            if let Some((encrypted, ciphertexts)) = self.encrypted.as_mut().zip(ciphertexts) {
-                encrypted.add(index, &ciphertexts);
+            if let Some((count, ciphertexts)) = self.encrypted.as_mut().zip(ciphertexts)
+                && let BallotAnswer::Encrypted(encrypted) = &ballot.said
+            {
+                count.add(index, encrypted, &ciphertexts);
             }
             self.poll.cast(index, marks, ballot.confidence);
         }
@@ -177,7 +182,7 @@ impl Recount {
     /// Returns the reason if the ballot would not count.
     pub fn omits(
         &self,
-        signed: &SignedBallot<'_>,
+        signed: &SignedBallot,
         key: &PublicKey,
         closed_at: LedgerTime,
     ) -> Result<(), BallotFault> {
@@ -220,7 +225,7 @@ impl Recount {
     /// Checks a ballot. In a secret vote, also returns its ciphertexts.
     fn check_ballot(
         &self,
-        signed: &SignedBallot<'_>,
+        signed: &SignedBallot,
         key: &PublicKey,
     ) -> Result<(ElectorIndex, Marks, Option<Ciphertexts>), BallotFault> {
         let ballot = signed.ballot();
@@ -253,11 +258,10 @@ impl Recount {
             });
         }
         signed
-            .statement()
-            .verify_with(key, &self.signatures)
+            .verify(key, &self.signatures)
             .map_err(BallotFault::Signature)?;
         let ciphertexts = frozen
-            .verify_encrypted(self.terms.cluster, ballot, &self.signatures)
+            .verify_encrypted(self.terms.cluster, signed, None, &self.signatures)
             .map_err(BallotFault::Form)?;
         Ok((index, marks, ciphertexts))
     }

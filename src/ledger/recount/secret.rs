@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::secret::{Ciphertexts, KeyRecord, PartialDecryption};
+use aegis_crypto::secret::{Ciphertexts, EncryptedBallot, KeyRecord, PartialDecryption};
 use aegis_crypto::{Committee, Digest, Signatures};
 
 use super::fault::DecryptionFault;
@@ -12,7 +12,6 @@ use crate::secret::certificate::KeyCertificate;
 use crate::secret::counting::count_decrypted;
 use crate::tables::record::{ElectorIndex, FrozenTerms};
 use crate::tables::statement::Statement;
-use crate::types::codec;
 use crate::types::kinds::Outcome;
 
 /// The sum of the encrypted ballots that were counted so far.
@@ -40,19 +39,39 @@ impl EncryptedCount {
     }
 
     /// Adds a ballot that was verified, and removes the one that it replaces.
-    pub(super) fn add(&mut self, voter: ElectorIndex, ballot: &Ciphertexts) {
+    pub(super) fn add(
+        &mut self,
+        voter: ElectorIndex,
+        ballot: &EncryptedBallot,
+        ciphertexts: &Ciphertexts,
+    ) {
         const SAME_FORM: &str = "all verified ballots have the same number of options";
-        let bytes = codec::encode(ballot, codec::USUAL_BYTES);
-        self.sums.add(ballot).expect(SAME_FORM);
+        let options = ciphertexts.options();
+        self.sums.add(ciphertexts).expect(SAME_FORM);
         let (known, replaced) = self.ballots.entry(voter).or_default();
         if !known.is_empty() {
-            let before = codec::decode::<Ciphertexts>(known, "ballot");
-            let before = before.expect("the ciphertexts were encoded here");
+            let before = EncryptedBallot::ciphertexts(known, options).expect(SAME_FORM);
             self.sums.remove(&before).expect(SAME_FORM);
             *replaced = replaced.saturating_add(1);
         }
-        *known = bytes;
+        *known = ballot.encoded_ciphertexts(options).to_vec();
     }
+
+    pub(super) fn seal(&self, ballots_root: Digest) -> SealedSum {
+        SealedSum {
+            ballots_root,
+            voters: self.ballots.len(),
+            sum: self.sums.clone(),
+        }
+    }
+}
+
+/// The sum of the last ballot of each voter, among the ballots with a certain root.
+#[derive(Clone, Debug)]
+pub struct SealedSum {
+    pub(crate) ballots_root: Digest,
+    pub(crate) voters: usize,
+    pub(crate) sum: Ciphertexts,
 }
 
 /// The decryption of a secret vote. Together with the ballots, it proves the result.

@@ -8,6 +8,7 @@ use aegis_crypto::{Digest, PublicKey};
 
 use super::verified::KeyVerifier;
 use crate::memory::state::Ledger;
+use crate::recount::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Change, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
@@ -100,11 +101,12 @@ pub fn joint_keys(archive: &dyn Archive) -> Result<Vec<JointKeyRecord>, ArchiveE
 }
 
 /// Returns what the seat with this key should do next, at most one task for each joint key. Decryptions come first,
-/// since voters wait for them.
+/// since voters wait for them. `sums` are from the seat's own recounts; without one, it reads all ballots of the round.
 pub fn seat_tasks(
     archive: &dyn Archive,
     genesis: &Genesis,
     seat_key: &PublicKey,
+    sums: &[SealedSum],
 ) -> Result<Vec<SeatTask>, ArchiveError> {
     let mut keys = joint_keys(archive)?;
     keys.sort_by_key(|key| !key.is_used());
@@ -124,6 +126,7 @@ pub fn seat_tasks(
             archive,
             trust,
             joint_key,
+            sums,
         };
         if let Some(action) = action(&verifier, seat)? {
             let key = joint_key.id;

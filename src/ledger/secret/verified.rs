@@ -12,6 +12,7 @@ use aegis_crypto::secret::{Ciphertexts, Deal, KeyRecord, KeySetup};
 use aegis_crypto::{Certificate, Committee, Digest, Signatures};
 
 use crate::documents::ballot::CheckedBallot;
+use crate::recount::SealedSum;
 use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::epochs;
@@ -29,6 +30,8 @@ pub(super) struct KeyVerifier<'a> {
     pub(super) archive: &'a dyn Archive,
     pub(super) trust: &'a TrustRoot,
     pub(super) joint_key: &'a JointKeyRecord,
+    /// The sums that the seat has computed in its own recounts.
+    pub(super) sums: &'a [SealedSum],
 }
 
 impl KeyVerifier<'_> {
@@ -109,6 +112,7 @@ impl KeyVerifier<'_> {
     }
 
     /// Returns the sum of the ballots that the committee has sealed for this key, and the context of its decryption.
+    /// Fails if there are too few voters to hide a choice, whatever quorum the tables name.
     pub(super) fn sealed_sum(
         &self,
         proposal: &ProposalRecord,
@@ -123,19 +127,27 @@ impl KeyVerifier<'_> {
                 && certified == Some(frozen.binding(statement.proposal_digest))
         });
         let frozen = self.require(frozen, "sealed round")?;
-        let sum = self.add_up(proposal, frozen, &statement)?;
+        let is_certified = |sealed: &SealedSum| sealed.ballots_root == statement.ballots_root;
+        let sealed = match self.sums.iter().find(|sealed| is_certified(sealed)) {
+            Some(counted) => counted.clone(),
+            None => self.add_up(proposal, frozen)?,
+        };
+        let sealed = self.require(Some(sealed).filter(is_certified), "ballots")?;
+        let voters = u64::try_from(sealed.voters).unwrap_or(u64::MAX);
+        let sum = self.require(
+            (voters >= SECRET_BALLOTS_MIN).then_some(sealed.sum),
+            "quorum",
+        )?;
         Ok((sum, Digest::of(statement.to_canonical())))
     }
 
     /// Adds up the last ballot of each voter. The validators have verified these ballots before they certified their
-    /// root, so their signatures and proofs are not verified again. Fails if there are too few voters to hide a choice,
-    /// whatever quorum the tables name.
+    /// root, so their signatures and proofs are not verified again.
     fn add_up(
         &self,
         proposal: &ProposalRecord,
         frozen: &FrozenTerms,
-        statement: &Statement,
-    ) -> Result<Ciphertexts, ArchiveError> {
+    ) -> Result<SealedSum, ArchiveError> {
         let parse = |record: &BallotRecord| {
             let ballot = self.require(CheckedBallot::parse(&record.jws).ok(), "ballot")?;
             let ciphertexts = self.require(frozen.ciphertexts(&ballot.said).ok(), "ballot")?;
@@ -160,9 +172,10 @@ impl KeyVerifier<'_> {
             }
             Ok(())
         })?;
-        let is_certified = tree.root() == statement.ballots_root;
-        let sum = self.require(is_certified.then_some(sum), "ballots")?;
-        let voters = u64::try_from(counted.len()).unwrap_or(u64::MAX);
-        self.require((voters >= SECRET_BALLOTS_MIN).then_some(sum), "quorum")
+        Ok(SealedSum {
+            ballots_root: tree.root(),
+            voters: counted.len(),
+            sum,
+        })
     }
 }

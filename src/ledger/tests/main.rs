@@ -50,6 +50,7 @@ mod orders;
 mod overrides;
 mod policies;
 mod power;
+mod prepared;
 mod random_acts;
 mod recounts;
 mod refusals;

@@ -57,7 +57,25 @@ fn traced(trace: Digest, applied: &AppliedEntry) -> Digest {
     applied.changes.iter().fold(start, change).finish()
 }
 
-/// Replays an encoded log in a new cluster. All entries of a batch are applied before their changes are written.
+/// Prepares the ballots of an entry, each with the hint that its receiver would send.
+fn prepare(ledger: &Ledger, tables: &Tables, entry: &Entry) -> Vec<PreparedBallot> {
+    let Command::Cast(ballots) = &entry.command else {
+        return Vec::new();
+    };
+    let hint = |ballot: &Ballot| {
+        let signed = SignedBallot::parse(&ballot.jws).ok()?;
+        let CheckedBallot { voter, kid, .. } = signed.ballot();
+        let key = query::named_key(tables, voter, kid).unwrap()?.key;
+        signed.verify_for_others(&key.into()).ok()?;
+        signed.hint()
+    };
+    let hints: Vec<_> = ballots.iter().map(hint).collect();
+    let hinted: Vec<_> = ballots.iter().zip(hints.iter().map(Option::as_ref)).collect();
+    ledger.prepare_ballots(&hinted)
+}
+
+/// Replays an encoded log in a new cluster. As on a node, the ballots of a batch are prepared before its first entry is
+/// applied, and its changes are written after the last one.
 pub fn replay(
     genesis: &Genesis,
     log: &Log,
@@ -70,7 +88,9 @@ pub fn replay(
     let (mut index, mut trace) = (0, Digest::ZERO);
     for entries in log.chunks(batch) {
         let mut pending = BatchTables::over(&tables);
-        for (now, entry) in entries {
+        let prepared = entries.iter().map(|(_, entry)| prepare(&ledger, &tables, entry));
+        let prepared: Vec<_> = prepared.collect();
+        for ((now, entry), prepared) in entries.iter().zip(prepared) {
             index += 1;
             let entry = Entry::decode(&entry.clone().encode()).unwrap();
             if is_restore(index, &entry) {
@@ -81,7 +101,7 @@ pub fn replay(
                 pending = BatchTables::over(&tables);
             }
             let applied = ledger
-                .apply(&pending, LogIndex(index), LedgerTime(*now), entry)
+                .apply_prepared(&pending, LogIndex(index), LedgerTime(*now), entry, &prepared)
                 .unwrap();
             trace = traced(trace, &applied);
             pending.add(applied.changes);

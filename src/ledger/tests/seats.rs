@@ -125,7 +125,7 @@ impl Seats {
 
 impl World {
     pub fn seat_tasks(&self, seat: u8) -> Vec<SeatTask> {
-        query::seat_tasks(&self.tables, &self.genesis, &seat_key(seat).public()).unwrap()
+        query::seat_tasks(&self.tables, &self.genesis, &seat_key(seat).public(), &[]).unwrap()
     }
 
     pub fn seat_task(&self, seat: u8) -> Option<SeatTask> {

@@ -96,6 +96,8 @@
 //! | an approver who has left the groups of the request's rule | can answer, and its approval counts | cannot answer, and its approval does not count |
 //! | a space that accepts only approvals under a rule | not available | available |
 //! | looks of the cluster and of spaces, and host names | not available | available |
+//! | a log entry with ballots | has only the ballots | can have hints, with which nodes verify the ballots in batches |
+//! | ballots that the leader has answered | are sent to the validators | are announced to the validators by their hashes |
 //! | an order to erase an agent's texts | leaves the reasons for its overrides | erases them, with their statements and documents |
 
 use std::fmt;
@@ -463,6 +465,12 @@ impl Level {
     /// nodes prove the committee to each other.
     #[must_use]
     pub fn compares_tables(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if all nodes can read entries with [hints](crate::BallotHint), and announcements of ballots.
+    #[must_use]
+    pub fn has_hints(self) -> bool {
         self >= Self::Six
     }
 

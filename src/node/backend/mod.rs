@@ -22,7 +22,7 @@ use aegis_api::{
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
-use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex};
+use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
 use aegis_peers::NodeId;
 use aegis_raft::{MemberAddresses, RaftNode};
 use aegis_storage::Store;
@@ -142,6 +142,14 @@ impl Backend for NodeBackend {
 
     fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>> {
         self.writes.submit(entry).boxed()
+    }
+
+    fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+        self.writes.cast(ballots).boxed()
+    }
+
+    fn needs_hints(&self) -> bool {
+        self.writes.needs_hints()
     }
 
     fn refusal(&self, entry: &Entry) -> BoxFuture<'_, Option<Answer>> {

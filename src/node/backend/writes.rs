@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use aegis_api::SubmitError;
 use aegis_committee::{BallotForwarder, BallotForwarderConfig};
-use aegis_ledger::{Answer, Command, Entry};
+use aegis_ledger::{Answer, Entry, ReceivedBallot};
 use aegis_raft::{Decline, RaftNode, RaftSubmitError};
 use bytes::Bytes;
 use jiff::Timestamp;
@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
 use crate::node::admission::AdmissionControl;
 use crate::node::leaderless;
+use crate::node::received::ReceivedEntries;
 use crate::node::replica::LedgerReplica;
 use crate::node::setup::NodeSetup;
 use crate::node::validator_links::ValidatorLinks;
@@ -23,6 +24,7 @@ pub(crate) struct Writes {
     admission: Arc<AdmissionControl>,
     /// Sends ballots to the validators, if there may be a committee.
     forwarder: Option<BallotForwarder>,
+    received: Arc<ReceivedEntries>,
     traces: Option<Arc<Traces>>,
 }
 
@@ -36,6 +38,7 @@ impl Writes {
                 node: replica.raft.id(),
                 peers: replica.peers.clone(),
                 inboxes: validators.flat_map(ValidatorLinks::inboxes).collect(),
+                kept: Arc::clone(&replica.fetcher.kept),
                 observer: setup.observers.committee(seat_number),
             })
         });
@@ -43,32 +46,58 @@ impl Writes {
             raft: Arc::clone(&replica.raft),
             admission: Arc::clone(&replica.admission),
             forwarder,
+            received: Arc::clone(&replica.received),
             traces: setup.traces.clone(),
         }
     }
 
     pub(super) async fn submit(&self, entry: Entry) -> Result<Answer, SubmitError> {
-        // Only the leader checks its free space: a follower has to store everything that the leader accepts.
-        if self.raft.is_leader() {
-            self.admission.check_space().map_err(to_submit_error)?;
+        self.check_space()?;
+        self.replicate(entry.encode().into()).await
+    }
+
+    pub(super) fn needs_hints(&self) -> bool {
+        self.received.needs_hints()
+    }
+
+    pub(super) async fn cast(&self, ballots: Vec<ReceivedBallot>) -> Result<Answer, SubmitError> {
+        self.check_space()?;
+        let (entry, signed) = Entry::casting(ballots);
+        let encoded = Bytes::from(match signed.iter().map(|signed| signed.hint()).collect() {
+            Some(hints) => entry.encode_with_hints(hints),
+            None => entry.encode(),
+        });
+        // The validators get the ballots whatever the leader does, so the leader cannot suppress any.
+        let forwarded = self.forwarder.as_ref().map(|forwarder| {
+            let leaves = signed.iter().map(|signed| signed.leaf()).collect();
+            forwarder.forward(encoded.clone(), leaves)
+        });
+        self.received.add(encoded.clone(), signed);
+        match (self.replicate(encoded).await, forwarded) {
+            // The validators have the ballots, and submit them to the next leader.
+            (Err(error), Some(_)) => Err(SubmitError::Held(Box::new(error))),
+            (Ok(answer), Some(Some(forwarded))) if self.needs_hints() => {
+                forwarded.answered();
+                Ok(answer)
+            }
+            (result, _) => result,
         }
-        let is_cast = matches!(entry.command, Command::Cast(_));
-        let encoded = Bytes::from(entry.encode());
+    }
+
+    /// Only the leader checks its free space: a follower has to store everything that the leader accepts.
+    fn check_space(&self) -> Result<(), SubmitError> {
+        match self.raft.is_leader() {
+            true => self.admission.check_space().map_err(to_submit_error),
+            false => Ok(()),
+        }
+    }
+
+    async fn replicate(&self, encoded: Bytes) -> Result<Answer, SubmitError> {
         if let Some(traces) = &self.traces {
             traces.submitted(&encoded);
         }
-        // The validators get ballots before the leader does, so the leader cannot suppress any.
-        let forwarder = self.forwarder.as_ref().filter(|_| is_cast);
-        if let Some(forwarder) = forwarder {
-            forwarder.forward(encoded.clone());
-        }
         let committed = self.raft.submit(encoded).await;
-        let committed = committed.map_err(|error| self.failure(error));
-        let committed = committed.map_err(|error| match forwarder {
-            // The validators have the ballot, and submit it to the next leader.
-            Some(_) => SubmitError::Held(Box::new(error)),
-            None => error,
-        })?;
+        let committed = committed.map_err(|error| self.failure(error))?;
         Answer::decode(&committed.answer).map_err(|error| {
             tracing::error!(
                 target: targets::BACKEND, %error,

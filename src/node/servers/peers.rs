@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use aegis_committee::{MESSAGES, NOTICES, SeatHandle};
+use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES, SeatHandle};
 use aegis_config::Config;
 use aegis_peers::{
     DrainResult, Endpoint, FrameStream, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService,
@@ -39,6 +39,7 @@ impl PeerListener {
             .and(ADMIN_COMMAND)
             .and_then(|methods| methods.and(MESSAGES))
             .and_then(|methods| methods.and(NOTICES))
+            .and_then(|methods| methods.and(FETCH))
             .and_then(|methods| methods.and(LEVEL))
             .and_then(|methods| methods.and(READING))
             .and_then(|methods| methods.and(TABLES))
@@ -72,6 +73,7 @@ pub(crate) struct NodeService {
     admin: Arc<Admin>,
     reports: Arc<PeerReports>,
     seat: Option<SeatHandle>,
+    fetcher: Fetcher,
     reading: OwnReading,
     comparisons: Arc<Comparisons>,
 }
@@ -88,6 +90,7 @@ impl NodeService {
             admin: Arc::clone(&cluster.admin),
             reports: Arc::clone(&cluster.reports),
             seat: seats.handle_for_nodes(),
+            fetcher: replica.fetcher.clone(),
             reading,
             comparisons: Arc::clone(&replica.comparisons),
         }
@@ -122,6 +125,9 @@ impl PeerService for NodeService {
         method: PeerMethod,
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
+        if method == FETCH {
+            return future::ready(Ok(self.fetcher.answer(input))).boxed();
+        }
         if method != MESSAGES && method != NOTICES {
             return self.raft.stream(from, method, input);
         }

@@ -7,7 +7,8 @@ use crate::authority::signed::{LEEWAY_S, check_times};
 use crate::decisions::eligibility::can_vote_with;
 use crate::decisions::encrypted::check_hidden;
 use crate::decisions::given_keys::is_signed_with_given_key;
-use crate::documents::ballot::{CheckedBallot, SignedBallot};
+use crate::documents::ballot::CheckedBallot;
+use crate::documents::signed_ballot::SignedBallot;
 use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
 use crate::tables::genesis::Genesis;
@@ -94,7 +95,7 @@ pub fn inclusion(
     }
     // Only secret votes have encrypted ballots, and their proofs must be valid.
     let cluster = genesis.cluster_id();
-    let is_valid = match frozen.verify_encrypted(cluster, ballot, &verifier.signatures) {
+    let is_valid = match frozen.verify_encrypted(cluster, &signed, None, &verifier.signatures) {
         Ok(Some(ciphertexts)) => check_hidden(&ciphertexts, super::core(archive)?.level).is_ok(),
         verified => verified.is_ok(),
     };
@@ -139,18 +140,12 @@ impl BallotVerifier {
         &mut self,
         archive: &dyn Archive,
         genesis: &Genesis,
-        signed: &SignedBallot<'_>,
+        signed: &SignedBallot,
     ) -> Result<bool, ArchiveError> {
         let ballot = signed.ballot();
         let (voter, kid) = (&ballot.voter, &ballot.kid);
         let key = self.keys.get(archive, genesis, voter, kid)?;
-        let verifies = |key| {
-            signed
-                .statement()
-                .verify_with(&key, &self.signatures)
-                .is_ok()
-        };
-        Ok(key.is_some_and(verifies))
+        Ok(key.is_some_and(|key| signed.verify(&key, &self.signatures).is_ok()))
     }
 }
 

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::authority::attested::BoundKey;
 use crate::documents::document::read_document;
+use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::state::erasures::ERASED;
 use crate::people::guests::GuestKeyRecord;
 use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerms, Recounted};
@@ -18,7 +19,7 @@ use crate::tables::genesis::Genesis;
 use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
 use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
 use crate::tables::{epochs, statement};
-use crate::types::ids::{AgentId, Ordinal, ProposalNo};
+use crate::types::ids::{AgentId, Ordinal, ProposalNo, VoteId};
 use crate::types::kinds::Outcome;
 
 /// Returns a present or former key of an agent, by its thumbprint. In a cluster with a committee, the registrar's
@@ -273,14 +274,34 @@ pub fn continue_recount(
         let after = recount.stored_through;
         let page = ballots(archive, recount.proposal(), Some(after), ROWS_SCANNED_MAX)?;
         for (vote, ballot) in page.items {
-            if let Err(error) = add_stored(archive, genesis, recount, keys, &ballot.jws)? {
-                return Ok(Err(error));
+            let added = match recount.read(&ballot.jws) {
+                Ok(signed) => add_stored(archive, genesis, recount, keys, vote, &signed)?,
+                Err(error) => Err(error),
+            };
+            if added.is_err() {
+                return Ok(added);
             }
-            recount.stored_through = vote.number;
         }
         if page.next.is_none() {
             return Ok(Ok(()));
         }
+    }
+}
+
+/// Counts a ballot that the ledger has just stored as `vote`, unless it is counted already. Reads the stored ballots
+/// only if the recount lacks earlier ones.
+pub fn recount_next(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    recount: &mut Recount,
+    keys: &mut KnownKeys,
+    vote: VoteId,
+    signed: &SignedBallot,
+) -> Result<Result<(), RecountError>, ArchiveError> {
+    match vote.number.saturating_sub(recount.stored_through) {
+        0 => Ok(Ok(())),
+        1 => add_stored(archive, genesis, recount, keys, vote, signed),
+        _ => continue_recount(archive, genesis, recount, keys),
     }
 }
 
@@ -290,20 +311,16 @@ fn add_stored(
     genesis: &Genesis,
     recount: &mut Recount,
     keys: &mut KnownKeys,
-    jws: &str,
+    vote: VoteId,
+    signed: &SignedBallot,
 ) -> Result<Result<(), RecountError>, ArchiveError> {
-    let signed = match recount.read(jws) {
-        Ok(signed) => signed,
-        Err(error) => return Ok(Err(error)),
-    };
     let ballot = signed.ballot();
-    Ok(
-        match keys.get(archive, genesis, &ballot.voter, &ballot.kid)? {
-            Some(key) => recount.add(&signed, &key).map(drop),
-            None => Err(recount.fault(BallotFault::UnknownKey {
-                voter: ballot.voter.clone(),
-                kid: ballot.kid,
-            })),
-        },
-    )
+    let added = match keys.get(archive, genesis, &ballot.voter, &ballot.kid)? {
+        Some(key) => recount.add(signed, &key),
+        None => Err(recount.fault(BallotFault::UnknownKey {
+            voter: ballot.voter.clone(),
+            kid: ballot.kid,
+        })),
+    };
+    Ok(added.map(|_| recount.stored_through = vote.number))
 }

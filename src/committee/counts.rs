@@ -1,0 +1,146 @@
+//! The validator's own counts of the open votes.
+
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::sync::Arc;
+
+use aegis_crypto::Signatures;
+use aegis_ledger::query::{self, KnownKeys};
+use aegis_ledger::{
+    Archive, ArchiveError, Genesis, Ordinal, Outcome, ProposalNo, Recount, RecountError,
+    SignedBallot, Statement, VoteId,
+};
+
+use crate::secret::SealedSums;
+
+/// A ballot that the local ledger has just stored.
+pub type AcceptedBallot = (VoteId, Arc<SignedBallot>);
+
+struct RoundCount {
+    round: u32,
+    recount: Result<Recount, RecountError>,
+}
+
+/// Counts ballots as the ledger passes them on. Ballots that it has missed, for example before a restart, are read from
+/// the disk and verified again.
+pub(crate) struct Counts {
+    genesis: Arc<Genesis>,
+    signatures: Signatures,
+    keys: KnownKeys,
+    by_proposal: BTreeMap<ProposalNo, RoundCount>,
+    sums: Arc<SealedSums>,
+}
+
+impl Counts {
+    pub(crate) fn new(
+        genesis: Arc<Genesis>,
+        signatures: Signatures,
+        sums: Arc<SealedSums>,
+    ) -> Self {
+        Self {
+            genesis,
+            keys: KnownKeys::new(signatures.clone()),
+            signatures,
+            by_proposal: BTreeMap::new(),
+            sums,
+        }
+    }
+
+    /// Counts a ballot, unless its round has ended with a closing up to `last_read`.
+    pub(crate) fn add(
+        &mut self,
+        archive: &dyn Archive,
+        (vote, signed): &AcceptedBallot,
+        last_read: Ordinal,
+    ) -> Result<(), ArchiveError> {
+        let round = signed.ballot().round;
+        self.begin(archive, vote.proposal, round, last_read)?;
+        if let Some(count) = self.by_proposal.get_mut(&vote.proposal)
+            && let Ok(recount) = &mut count.recount
+            && let Err(error) = query::recount_next(
+                archive,
+                &self.genesis,
+                recount,
+                &mut self.keys,
+                *vote,
+                signed,
+            )?
+        {
+            count.recount = Err(error);
+        }
+        Ok(())
+    }
+
+    /// Returns the count of all ballots in the round that a statement closes.
+    pub(crate) fn complete(
+        &mut self,
+        archive: &dyn Archive,
+        statement: &Statement,
+    ) -> Result<Result<Recount, RecountError>, ArchiveError> {
+        let no = statement.proposal;
+        self.begin(archive, no, statement.round, Ordinal(0))?;
+        let mut count = self.by_proposal.remove(&no).ok_or_else(|| ArchiveError {
+            reason: format!("{no} was voted on but has no record of its opening"),
+        })?;
+        if let Ok(recount) = &mut count.recount
+            && let Err(error) =
+                query::continue_recount(archive, &self.genesis, recount, &mut self.keys)?
+        {
+            count.recount = Err(error);
+        }
+        if statement.outcome == Outcome::Sealed {
+            let recount = count.recount.clone();
+            self.by_proposal.insert(no, RoundCount { recount, ..count });
+            self.end(statement);
+        }
+        Ok(count.recount)
+    }
+
+    /// Drops the count of a round that a statement closes. A sealed round keeps it for its second closing.
+    pub(crate) fn end(&mut self, statement: &Statement) {
+        let Entry::Occupied(count) = self.by_proposal.entry(statement.proposal) else {
+            return;
+        };
+        if count.get().round > statement.round {
+            return;
+        }
+        let recount = count.get().recount.as_ref().ok();
+        let sealed = recount.filter(|_| statement.outcome == Outcome::Sealed);
+        match sealed.and_then(Recount::sealed_sum) {
+            Some(sum) => self.sums.add(sum),
+            None => drop(count.remove()),
+        }
+    }
+
+    /// Begins to count the present round of a proposal, unless `round` or a later one is being counted, or the present
+    /// round has ended with a closing up to `last_read`.
+    fn begin(
+        &mut self,
+        archive: &dyn Archive,
+        no: ProposalNo,
+        round: u32,
+        last_read: Ordinal,
+    ) -> Result<(), ArchiveError> {
+        if self
+            .by_proposal
+            .get(&no)
+            .is_some_and(|count| count.round >= round)
+        {
+            return Ok(());
+        }
+        self.by_proposal.remove(&no);
+        let record = query::proposal(archive, no)?.map(|view| view.record);
+        let unread = record.filter(|it| {
+            it.closed
+                .as_ref()
+                .is_none_or(|closed| closed.ordinal > last_read)
+        });
+        if let Some(round) = unread.map(|record| record.round)
+            && let Some(recount) = query::begin_recount(archive, &self.genesis, no)?
+        {
+            let recount = recount.map(|it| it.with_signatures(self.signatures.clone()));
+            self.by_proposal.insert(no, RoundCount { round, recount });
+        }
+        Ok(())
+    }
+}

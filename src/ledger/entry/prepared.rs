@@ -1,0 +1,86 @@
+//! Reads and verifies ballots before their entry is applied. Several threads can do this at once.
+//!
+//! A prepared ballot only saves work. The ledger gives the same answers and changes without it, and with a wrong one.
+
+use std::sync::Arc;
+
+use aegis_crypto::Signatures;
+
+use super::command::{Command, Entry};
+use crate::documents::ballot::Ballot;
+use crate::documents::signed_ballot::{BallotHint, SignedBallot};
+use crate::memory::state::Ledger;
+use crate::types::principal::Principal;
+
+/// A ballot of an entry after it was read, or `None` if it is malformed.
+pub type PreparedBallot = Option<Arc<SignedBallot>>;
+
+/// A ballot that this node has received from a voter, and verified.
+#[derive(Clone, Debug)]
+pub struct ReceivedBallot {
+    pub signed: Arc<SignedBallot>,
+    pub justification: Option<String>,
+}
+
+impl Entry {
+    /// Returns the entry that casts these ballots, and the ballots as they are prepared for it.
+    #[must_use]
+    pub fn casting(received: Vec<ReceivedBallot>) -> (Self, Vec<Arc<SignedBallot>>) {
+        let split = |ReceivedBallot {
+                         signed,
+                         justification,
+                     }| {
+            let jws = signed.jws().to_owned();
+            (Ballot { jws, justification }, signed)
+        };
+        let (ballots, signed) = received.into_iter().map(split).unzip();
+        let entry = Self {
+            principal: Principal::Voters,
+            request: None,
+            command: Command::Cast(ballots),
+        };
+        (entry, signed)
+    }
+}
+
+impl Ledger {
+    /// Reads ballots. In a cluster with a committee, also verifies their signatures and proofs, as far as the ledger
+    /// knows their keys and votes. Nothing is refused here: what fails is checked again when the ballot is cast.
+    #[must_use]
+    pub fn prepare_ballots(
+        &self,
+        ballots: &[(&Ballot, Option<&BallotHint>)],
+    ) -> Vec<PreparedBallot> {
+        let parse =
+            |(ballot, _): &(&Ballot, _)| SignedBallot::parse(&ballot.jws).ok().map(Arc::new);
+        let prepared: Vec<PreparedBallot> = ballots.iter().map(parse).collect();
+        if self.committee.is_none() {
+            return prepared;
+        }
+        let keyed = prepared
+            .iter()
+            .zip(ballots)
+            .filter_map(|(signed, (_, hint))| {
+                let signed = signed.as_deref()?;
+                let voter = self.agents.get(&signed.ballot().voter)?;
+                Some((signed, voter.key_named(&signed.ballot().kid)?, *hint))
+            });
+        let keyed: Vec<_> = keyed.collect();
+        let hinted = keyed.iter();
+        let hinted = hinted.filter_map(|&(signed, key, hint)| Some((signed, key, hint?.signature)));
+        SignedBallot::verify_together(&hinted.collect::<Vec<_>>());
+        for (signed, key, hint) in keyed {
+            if signed.verify(key, &Signatures::default()).is_ok()
+                && let Some((_, voting)) = self.agenda.voting(signed.ballot().proposal)
+            {
+                let (cluster, hint) = (self.trust.cluster_id, hint.map(|hint| &hint.proof));
+                drop(
+                    voting
+                        .frozen
+                        .verify_ahead(cluster, signed, hint, &self.signatures),
+                );
+            }
+        }
+        prepared
+    }
+}

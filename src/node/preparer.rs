@@ -1,0 +1,114 @@
+//! Decodes committed entries, and reads and verifies their ballots on all cores.
+
+use std::sync::Arc;
+
+use aegis_ledger::codec::CodecError;
+use aegis_ledger::{Ballot, BallotHint, Command, Entry, Ledger, PreparedBallot};
+use aegis_raft::CommittedEntry;
+use rayon_core::{ThreadPool, ThreadPoolBuildError, ThreadPoolBuilder};
+
+use super::received::ReceivedEntries;
+
+/// Ballots that are larger than this may be encrypted.
+pub(super) const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
+
+// The work for a ballot, in units of the time that it takes to read one.
+const SIGNATURE_WORK: usize = 10;
+const PROOF_WORK: usize = 150;
+/// Less work is done before another thread has woken up.
+const POOL_WORK_MIN: usize = 16 * SIGNATURE_WORK;
+/// The work is not divided into smaller pieces, since a larger batch needs less time for each signature.
+const PIECE_WORK_MIN: usize = 100 * SIGNATURE_WORK;
+
+pub(super) struct PreparedEntry {
+    pub(super) entry: Entry,
+    pub(super) ballots: Vec<PreparedBallot>,
+}
+
+pub(super) struct Preparer {
+    pool: ThreadPool,
+    pub(super) received: Arc<ReceivedEntries>,
+}
+
+type HintedBallot<'a> = (&'a Ballot, Option<&'a BallotHint>);
+
+impl Preparer {
+    pub(super) fn start(received: Arc<ReceivedEntries>) -> Result<Self, ThreadPoolBuildError> {
+        let pool = ThreadPoolBuilder::new().thread_name(|_| "ballots".to_owned());
+        Ok(Self {
+            pool: pool.build()?,
+            received,
+        })
+    }
+
+    pub(super) fn prepare(
+        &self,
+        ledger: &Ledger,
+        entries: &[CommittedEntry],
+    ) -> Vec<Result<PreparedEntry, CodecError>> {
+        let decode = |committed: &CommittedEntry| {
+            let (entry, hints) = Entry::decode_with_hints(&committed.payload)?;
+            Ok((entry, hints, self.received.take(&committed.payload)))
+        };
+        let decoded: Vec<Result<_, CodecError>> = entries.iter().map(decode).collect();
+        let mut unread = Vec::new();
+        for (entry, hints, _) in decoded
+            .iter()
+            .flatten()
+            .filter(|(.., received)| received.is_none())
+        {
+            let ballots = ballots_of(entry).iter().enumerate();
+            unread.extend(ballots.map(|(place, ballot)| (ballot, hints.get(place))));
+        }
+        let mut read = self.read(ledger, &unread).into_iter();
+        let mut combine = |(entry, _, received): (Entry, _, Option<Vec<_>>)| PreparedEntry {
+            ballots: match received {
+                Some(received) => received.into_iter().map(Some).collect(),
+                None => read.by_ref().take(ballots_of(&entry).len()).collect(),
+            },
+            entry,
+        };
+        decoded
+            .into_iter()
+            .map(|decoded| decoded.map(&mut combine))
+            .collect()
+    }
+
+    fn read(&self, ledger: &Ledger, ballots: &[HintedBallot<'_>]) -> Vec<PreparedBallot> {
+        let work: usize = ballots
+            .iter()
+            .map(|(ballot, _)| work_for(ledger, ballot))
+            .sum();
+        if work < POOL_WORK_MIN {
+            return ledger.prepare_ballots(ballots);
+        }
+        let pieces = (work / PIECE_WORK_MIN).clamp(1, self.pool.current_num_threads());
+        let mut read = vec![Vec::new(); pieces];
+        self.pool.in_place_scope(|scope| {
+            for (piece, read) in ballots
+                .chunks(ballots.len().div_ceil(pieces))
+                .zip(&mut read)
+            {
+                scope.spawn(move |_| *read = ledger.prepare_ballots(piece));
+            }
+        });
+        read.into_iter().flatten().collect()
+    }
+}
+
+fn ballots_of(entry: &Entry) -> &[Ballot] {
+    match &entry.command {
+        Command::Cast(ballots) => ballots,
+        _ => &[],
+    }
+}
+
+fn work_for(ledger: &Ledger, ballot: &Ballot) -> usize {
+    match ledger.committee() {
+        None => 1,
+        Some(_) if ledger.has_secret_vote() && ballot.jws.len() > PLAIN_BALLOT_BYTES_MAX => {
+            PROOF_WORK
+        }
+        Some(_) => SIGNATURE_WORK,
+    }
+}
