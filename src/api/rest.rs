@@ -25,6 +25,7 @@ use crate::server::dns_rebinding::may_be_dns_rebinding;
 use crate::server::listener::ShutdownStages;
 use crate::server::receive::{problem_response, receive};
 use crate::server::router;
+use crate::server::shortcut::VoteShortcut;
 
 /// The path of the tools for language models.
 const TOOLS_PATH: &str = "/mcp";
@@ -49,6 +50,7 @@ impl Edge {
         let http = HttpServer {
             name: "api",
             app: allow_origins(&settings.origins, app),
+            shortcut: VoteShortcut::new(&self, routes::table()),
             limits: settings.http,
             protocols: Protocols::new(&settings.http),
             security: settings.security.clone(),

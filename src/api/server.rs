@@ -17,4 +17,5 @@ pub(crate) mod reply;
 pub(crate) mod route;
 pub(crate) mod router;
 pub(crate) mod secure;
+pub(crate) mod shortcut;
 mod traced;

@@ -27,6 +27,7 @@ pub async fn serve_standalone(
     let memory = LimitedResource::per_holder(limits.connections_max.saturating_mul(BODY_BYTES_MAX));
     let receive = from_fn(move |request, next| receive(limits, memory.clone(), request, next));
     let http = HttpServer {
+        shortcut: None,
         name,
         app: app.layer(receive).merge(uploads),
         limits,

@@ -161,54 +161,58 @@ where
         mut writer: Writer<'_>,
         event: &tracing::Event<'_>,
     ) -> fmt::Result {
-        let mut fields = LogFields::default();
+        let mut fields = LogFields::new();
         event.record(&mut fields);
+        let LogFields { subject, rest, .. } = fields;
         let metadata = event.metadata();
-        let now = jiff::Timestamp::now();
-        if metadata.target() == targets::EVENTS {
-            writeln!(
-                writer,
-                "{now:.3} {} {}{}",
-                fields.event, fields.principal, fields.rest
-            )
-        } else {
-            let LogFields { message, rest, .. } = fields;
-            writeln!(
-                writer,
-                "{now:.3} {} {}: {message}{rest}",
-                metadata.level(),
-                metadata.target()
-            )
+        write!(writer, "{:.3} ", jiff::Timestamp::now())?;
+        if metadata.target() != targets::EVENTS {
+            write!(writer, "{} {}: ", metadata.level(), metadata.target())?;
         }
+        [&subject, &rest, "\n"]
+            .into_iter()
+            .try_for_each(|part| writer.write_str(part))
     }
 }
 
-/// An event's fields. Some have a fixed position in the line; the others follow as `key=value`.
-#[derive(Default)]
+/// An event's fields.
 struct LogFields {
-    event: String,
-    principal: String,
-    message: String,
+    /// The message, or the name and the principal of a ledger's event.
+    subject: String,
+    /// The other fields, as `key=value`.
     rest: String,
+    is_ledger_event: bool,
+    /// The value that is being formatted.
+    value: String,
 }
 
 impl LogFields {
+    /// Every vote has a line on every node, so the buffers are large enough from the start.
+    fn new() -> Self {
+        Self {
+            subject: String::with_capacity(128),
+            rest: String::with_capacity(256),
+            is_ledger_event: false,
+            value: String::with_capacity(64),
+        }
+    }
+
     fn add(&mut self, name: &str, value: &str) {
-        let slot = match name {
-            "event" => &mut self.event,
-            "principal" if !self.event.is_empty() => &mut self.principal,
-            "message" => {
-                self.message = on_one_line(value);
-                return;
+        match name {
+            "message" => push_on_one_line(&mut self.subject, value),
+            "event" => {
+                self.is_ledger_event = true;
+                push_value(&mut self.subject, value);
+            }
+            "principal" if self.is_ledger_event => {
+                self.subject.push(' ');
+                push_value(&mut self.subject, value);
             }
             _ => {
-                self.rest.push(' ');
-                self.rest.push_str(name);
-                self.rest.push('=');
-                &mut self.rest
+                self.rest.extend([" ", name, "="]);
+                push_value(&mut self.rest, value);
             }
-        };
-        push_value(slot, value);
+        }
     }
 }
 
@@ -224,9 +228,8 @@ fn push_value(out: &mut String, value: &str) {
     }
 }
 
-/// The text with control characters escaped, so it stays on its line.
-fn on_one_line(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
+/// Writes a text with control characters escaped, so it stays on its line.
+fn push_on_one_line(out: &mut String, text: &str) {
     for c in text.chars() {
         if c.is_control() {
             out.extend(c.escape_default())
@@ -234,7 +237,6 @@ fn on_one_line(text: &str) -> String {
             out.push(c)
         }
     }
-    out
 }
 
 impl Visit for LogFields {
@@ -243,7 +245,12 @@ impl Visit for LogFields {
     }
 
     fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
-        self.add(field.name(), &format!("{value:?}"));
+        let mut text = std::mem::take(&mut self.value);
+        text.clear();
+        // Writing to a string cannot fail.
+        let _ = write!(text, "{value:?}");
+        self.add(field.name(), &text);
+        self.value = text;
     }
 }
 

@@ -19,6 +19,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
+use futures::FutureExt as _;
 use http::Request;
 use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
@@ -35,6 +36,7 @@ use super::dispatch::RequestSource;
 use super::io::{ClientIo, Protocol};
 use super::listener::{self, ListenerLimits, RefusalAnswer, ShutdownStages, refuse};
 use super::secure::{self, ArrivedConnection};
+use super::shortcut::VoteShortcut;
 use crate::problem::Problem;
 use crate::settings::{HttpLimits, Security};
 
@@ -76,6 +78,7 @@ pub(crate) struct HttpServer {
     /// The listener's name in metrics and logs.
     pub(crate) name: &'static str,
     pub(crate) app: axum::Router,
+    pub(crate) shortcut: Option<VoteShortcut>,
     pub(crate) limits: HttpLimits,
     pub(crate) protocols: Protocols,
     pub(crate) security: Option<Security>,
@@ -163,11 +166,18 @@ async fn serve_requests(
             client: client::address(peer, request.headers(), &shared_http.trusted_proxies),
             closes_connection: request_stages.stop.is_cancelled(),
         };
-        request.extensions_mut().insert(source);
-        if request.uri().path() == EVENTS_PATH {
-            request.extensions_mut().insert(request_stages.clone());
-        }
-        let answered = shared_http.app.clone().oneshot(request);
+        let answered = match &shared_http.shortcut {
+            Some(shortcut) if shortcut.matches(&request) => {
+                shortcut.answer(request, source).map(Ok).left_future()
+            }
+            _ => {
+                request.extensions_mut().insert(source);
+                if request.uri().path() == EVENTS_PATH {
+                    request.extensions_mut().insert(request_stages.clone());
+                }
+                shared_http.app.clone().oneshot(request).right_future()
+            }
+        };
         async move {
             let response = answered.await?;
             Ok::<_, Infallible>(response.map(|body| active_request.answer(body)))

@@ -20,6 +20,8 @@ use crate::problem::Problem;
 const IN_PROGRESS_MAX: usize = 2;
 /// An entry waits for no further ballots once it has this many.
 const GROUP_BALLOTS: usize = 128;
+/// An entry waits for no further ballots once the runtime has looked this often for requests, and none has added one.
+const IDLE_POLLS: u32 = 4;
 const GROUP_WAIT_MAX: Duration = Duration::from_millis(20);
 /// An entry that has reached this size gets no further ballots.
 const GROUP_BYTES: usize = 256 << 10;
@@ -183,13 +185,15 @@ impl GroupTurn {
 
     /// Lets the requests that are ready run first, for as long as they add ballots.
     async fn collect(&self) -> Vec<WaitingBallot> {
-        let (began, mut before) = (Instant::now(), 0);
+        let (began, mut before, mut idle) = (Instant::now(), 0, 0);
         loop {
             {
                 let mut groups = self.groups.lock();
                 let group = groups.entry(self.space.clone()).or_default();
                 let count = group.waiting.len();
-                if count == before || count >= GROUP_BALLOTS || began.elapsed() >= GROUP_WAIT_MAX {
+                idle = if count == before { idle + 1 } else { 0 };
+                if idle == IDLE_POLLS || count >= GROUP_BALLOTS || began.elapsed() >= GROUP_WAIT_MAX
+                {
                     let next = take_next(&mut group.waiting);
                     group.is_collecting = false;
                     self.groups.start_next(groups, self.space.clone());
