@@ -77,8 +77,9 @@ pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, SignedBallot};
 pub use entry::acts;
 pub use entry::acts::Act;
-pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX, EVENTS_KEPT};
+pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX};
 pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
+pub use entry::events::EVENTS_KEPT;
 pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
 pub use entry::prepared::{PreparedBallot, ReceivedBallot};
@@ -138,13 +139,13 @@ pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord,
     Appellant, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord,
-    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EvidenceRecord, FoundingRecord,
-    FrozenTerms, GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification,
-    KeyQueueRecord, KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord,
-    PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report, RequestRecord,
-    RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally,
-    TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound,
-    key,
+    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord,
+    FoundingRecord, FrozenTerms, GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord,
+    Justification, KeyQueueRecord, KeyStage, NoPower, OmissionsRecord, OmittedBallot,
+    OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report,
+    RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake,
+    SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole,
+    UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,

@@ -4,7 +4,7 @@
 use std::process::Command;
 use std::time::Duration;
 
-use aegis_ledger::{Change, Event, Record as _, key, query};
+use aegis_ledger::{Change, EventRecord, Record as _, key, query};
 use aegis_storage::{Store, StoreOptions};
 use futures::StreamExt as _;
 use reqwest::StatusCode;
@@ -165,7 +165,7 @@ fn age(cluster: &Cluster, node: u64, kept: u64) {
     let events = query::core(&view).unwrap().events;
     drop(view);
     let gone = (0..events - kept).map(|number| Change {
-        table: Event::TABLE,
+        table: EventRecord::TABLE,
         key: key::number(number),
         value: None,
     });

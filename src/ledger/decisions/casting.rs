@@ -15,7 +15,7 @@ use crate::decisions::encrypted::ChangedSums;
 use crate::decisions::given_keys::is_signed_with_given_key;
 use crate::documents::ballot::{Ballot, CheckedBallot, Stance};
 use crate::documents::signed_ballot::SignedBallot;
-use crate::entry::prepared::PreparedBallot;
+use crate::entry::prepared::{PreparedBallot, prepared_at};
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::memory::state::voting::{StatementId, Voting};
@@ -82,9 +82,9 @@ impl Ledger {
         prepared: &[PreparedBallot],
     ) -> CommandResult {
         let mut receipts = Vec::with_capacity(ballots.len());
-        let (mut prepared, mut sums) = (prepared.iter(), ChangedSums::default());
-        for ballot in ballots {
-            let prepared = prepared.next().and_then(Option::as_deref);
+        let mut sums = ChangedSums::default();
+        for (place, ballot) in ballots.into_iter().enumerate() {
+            let prepared = prepared_at(prepared, place, &ballot);
             receipts.push(outcome_of(self.cast_one(tx, ballot, prepared, &mut sums))?);
         }
         sums.store(tx);
@@ -108,7 +108,7 @@ impl Ledger {
         sums: &mut ChangedSums,
     ) -> Result<CastReceipt, CommandError> {
         let level = self.core.level;
-        let signed = match prepared.filter(|it| it.level() <= level && it.jws() == ballot.jws) {
+        let signed = match prepared.filter(|it| it.level() <= level) {
             Some(prepared) => prepared,
             None => &SignedBallot::at(level, &ballot.jws)?,
         };

@@ -25,19 +25,19 @@ use crate::authority::permission::forbidden;
 use crate::authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey, store_answer};
 use crate::entry::command::{BATCH_MAX, Command, Entry};
 use crate::entry::orders::Ordered;
-use crate::entry::prepared::PreparedBallot;
+use crate::entry::prepared::{PreparedBallot, leaves_digest};
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::CleanedNodeRecord;
 use crate::memory::state::spaces::EntrySpace;
 use crate::refusals::answer::{Answer, Receipt};
 use crate::refusals::reason::{Reason, Unit};
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::record::{CommitteeRecord, CoreRecord, TokenGrant, key};
 use crate::tables::transaction::{CommandResult, Transaction, outcome_of};
 use crate::tables::tree;
 use crate::types::audit::{AuditContent, AuditEntry};
-use crate::types::event::{Event, EventKind, EventPosition};
+use crate::types::event::Event;
 use crate::types::ids::{LedgerTime, LogIndex, SpaceId};
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
@@ -45,8 +45,6 @@ use crate::types::principal::Principal;
 
 /// The maximum number of automatic steps before one command. The leader adds ticks to the log until all are done.
 pub const CLOSINGS_PER_ENTRY_MAX: usize = 64;
-/// The number of events that are kept at level 1.
-pub const EVENTS_KEPT: u64 = 100_000;
 
 /// The result of applying a log entry.
 #[derive(Debug)]
@@ -112,6 +110,7 @@ impl Ledger {
             Some(answer) => answer,
             None => self.carry_out(&mut tx, entry, prepared)?,
         };
+        self.store_votes(&mut tx);
         self.conduct.write(&mut tx);
         tx.put(Vec::new(), &self.core);
         let (events, changes) = tx.finish();
@@ -133,7 +132,13 @@ impl Ledger {
             request,
             command,
         } = entry;
-        let (kind, payload) = (command.kind(), command.digest());
+        let kind = command.kind();
+        let payload = match &command {
+            Command::Cast(ballots) if self.core.level.combines_votes() => {
+                leaves_digest(ballots, prepared)
+            }
+            _ => command.digest(),
+        };
         let outcome = match check_bounds(request.as_ref(), &command) {
             Ok(()) => outcome_of(self.dispatch(tx, &principal, command, prepared))?,
             Err(refusal) => Err(refusal),
@@ -331,27 +336,6 @@ impl Ledger {
         self.core.audit_head = entry.hash;
         tree::grow(&mut self.tree, tx, &entry.hash);
         tx.put(key::number(entry.seq), &entry);
-    }
-
-    /// Adds an event.
-    pub(crate) fn add_event(&mut self, tx: &mut Transaction<'_>, kind: EventKind) {
-        let ordinal = u32::try_from(tx.events.len()).unwrap_or(u32::MAX);
-        let event = Event {
-            position: EventPosition {
-                index: tx.index,
-                ordinal,
-            },
-            time: tx.time,
-            kind,
-        };
-        tx.keep(key::number(self.core.events), &event);
-        if !self.core.level.keeps_events()
-            && let Some(gone) = self.core.events.checked_sub(EVENTS_KEPT)
-        {
-            tx.delete(Table::Events, key::number(gone));
-        }
-        self.core.events = self.core.events.saturating_add(1);
-        tx.events.push(event);
     }
 
     /// Updates the number of proposals with each status. `from` is `None` for a new proposal.

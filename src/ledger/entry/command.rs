@@ -262,7 +262,8 @@ impl Command {
 
 impl Command {
     /// Returns the digest for the audit log. It covers the whole command, except texts that can be erased. The signed
-    /// statements in the command contain the digests of these texts.
+    /// statements in the command contain the digests of these texts. From level 6 on, the audit log has the digest
+    /// of the leaf hashes for ballots instead.
     #[must_use]
     pub fn digest(&self) -> Digest {
         if let Self::RefuseProposal { digest, .. } = self {

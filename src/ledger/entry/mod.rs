@@ -4,6 +4,7 @@ pub mod acts;
 pub(crate) mod apply;
 pub(crate) mod closing;
 pub(crate) mod command;
+pub(crate) mod events;
 pub(crate) mod founding;
 pub(crate) mod order;
 pub(crate) mod orders;

@@ -4,7 +4,8 @@
 
 use std::sync::Arc;
 
-use aegis_crypto::Signatures;
+use aegis_crypto::merkle::leaf_hash;
+use aegis_crypto::{Digest, Hasher, Signatures};
 
 use super::command::{Command, Entry};
 use crate::documents::ballot::Ballot;
@@ -83,4 +84,26 @@ impl Ledger {
         }
         prepared
     }
+}
+
+/// Returns the prepared form of the ballot at a place in its entry.
+pub(crate) fn prepared_at<'a>(
+    prepared: &'a [PreparedBallot],
+    place: usize,
+    ballot: &Ballot,
+) -> Option<&'a SignedBallot> {
+    let signed = prepared.get(place)?.as_deref();
+    signed.filter(|signed| signed.jws() == ballot.jws)
+}
+
+/// Returns the digest of an entry's ballots for the audit log.
+pub(super) fn leaves_digest(ballots: &[Ballot], prepared: &[PreparedBallot]) -> Digest {
+    let leaves = ballots.iter().enumerate().map(|(place, ballot)| {
+        let signed = prepared_at(prepared, place, ballot);
+        signed.map_or_else(|| leaf_hash(ballot.jws.as_bytes()), SignedBallot::leaf)
+    });
+    let hasher = Hasher::tagged("aegis/ballots/1");
+    leaves
+        .fold(hasher, |hasher, leaf| hasher.digest(&leaf))
+        .finish()
 }

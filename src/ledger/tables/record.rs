@@ -9,6 +9,7 @@ mod closing;
 mod committee;
 mod core;
 mod effect;
+mod event;
 mod joint_key;
 pub mod key;
 mod proposal;
@@ -38,6 +39,7 @@ pub use closing::{
 pub use committee::{CommitteeChange, CommitteeRecord, FoundingRecord, SeatRecord};
 pub use core::CoreRecord;
 pub use effect::Effect;
+pub use event::EventRecord;
 pub use joint_key::{
     EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
     PreviousShares, WaitingRound,
@@ -154,11 +156,6 @@ impl Record for RequestRecord {
         let (body, answer) = Answer::decode_behind(bytes, Self::NAME)?;
         Ok(Self { body, answer })
     }
-}
-
-impl Record for crate::types::event::Event {
-    const TABLE: Table = Table::Events;
-    const NAME: &'static str = "event";
 }
 
 impl Record for crate::types::audit::AuditEntry {

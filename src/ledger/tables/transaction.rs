@@ -19,6 +19,8 @@ pub(crate) struct Transaction<'a> {
     /// search.
     unread: Vec<Change>,
     pub(crate) events: Vec<Event>,
+    /// The latest events, if they are votes that will share a row.
+    pub(crate) unstored_votes: Vec<Event>,
     /// The space that the command concerns, if any.
     pub(crate) concerned_space: Option<SpaceId>,
 }
@@ -33,6 +35,7 @@ impl<'a> Transaction<'a> {
             changes: Vec::new(),
             unread: Vec::new(),
             events: Vec::new(),
+            unstored_votes: Vec::new(),
             concerned_space: None,
         }
     }

@@ -88,7 +88,10 @@ fn a_seat_decrypts_the_sum_of_the_certified_ballots_whatever_the_tables_say() {
 /// Returns the sum of the ballots that are stored now, as a validator counts it.
 fn counted_sum(world: &World, no: ProposalNo) -> SealedSum {
     let (tables, genesis) = (&world.tables, &world.genesis);
-    let mut recount = query::begin_recount(tables, genesis, no).unwrap().unwrap().unwrap();
+    let mut recount = query::begin_recount(tables, genesis, no)
+        .unwrap()
+        .unwrap()
+        .unwrap();
     let counted = query::continue_recount(tables, genesis, &mut recount, &mut Default::default());
     counted.unwrap().unwrap();
     recount.sealed_sum().unwrap()
@@ -99,12 +102,21 @@ fn a_seat_takes_its_own_sum_only_if_that_has_the_certified_root() {
     let (mut world, no) = sealed();
     let (honest, whole) = (world.seat_tasks(0), counted_sum(&world, no));
     let (table, value) = (Table::Ballots, None);
-    let key = key::vote(VoteId { proposal: no, number: 5 });
+    let key = key::vote(VoteId {
+        proposal: no,
+        number: 5,
+    });
     world.tables.write(vec![Change { table, key, value }]);
     let partial = counted_sum(&world, no);
-    let tasks = |sums: &[_]| query::seat_tasks(&world.tables, &world.genesis, &seat_key(0).public(), sums);
+    let tasks =
+        |sums: &[_]| query::seat_tasks(&world.tables, &world.genesis, &seat_key(0).public(), sums);
     assert_eq!(tasks(&[partial.clone(), whole]).unwrap(), honest);
-    assert!(tasks(&[partial]).unwrap_err().reason.contains("no valid ballots"));
+    assert!(
+        tasks(&[partial])
+            .unwrap_err()
+            .reason
+            .contains("no valid ballots")
+    );
 }
 
 #[test]

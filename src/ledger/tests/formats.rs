@@ -295,7 +295,7 @@ fn world_with_many_events() -> Tables {
                 status: Status::Voting,
             },
         };
-        changes.push(event.put(key::number(number)));
+        changes.push(EventRecord::One(event).put(key::number(number)));
     }
     tables.write(changes);
     tables

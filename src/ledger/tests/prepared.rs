@@ -17,7 +17,9 @@ fn received(world: &World, voter: u32, ballot: &Ballot) -> SignedBallot {
     signed.verify_for_others(&secret(voter).public()).unwrap();
     let frozen = world.view(signed.ballot().proposal).record.frozen.unwrap();
     let cluster = world.genesis.cluster_id();
-    frozen.verify_ahead(cluster, &signed, None, &Signatures::default()).unwrap();
+    frozen
+        .verify_ahead(cluster, &signed, None, &Signatures::default())
+        .unwrap();
     signed
 }
 
@@ -74,7 +76,11 @@ fn open_vote() -> (World, ProposalNo, Vec<Ballot>, Vec<BallotHint>) {
 fn right_hints_verify_the_batch_and_wrong_ones_change_no_result() {
     let (world, _, ballots, mut hints) = open_vote();
     let kept_hints = |prepared: &[PreparedBallot]| -> Vec<_> {
-        prepared.iter().flatten().filter_map(|it| it.hint()).collect()
+        prepared
+            .iter()
+            .flatten()
+            .filter_map(|it| it.hint())
+            .collect()
     };
     let prepared = prepare(&world, &ballots, &hints);
     assert_eq!(kept_hints(&prepared), hints);
@@ -95,9 +101,15 @@ fn a_forged_ballot_is_refused_in_every_place_of_a_batch() {
         hints[place] = valid_hints[other].clone();
         let mut expected = ["ok"; 4];
         expected[place] = "bad_signature";
-        assert_eq!(cast(&world, &ballots, &prepare(&world, &ballots, &hints)), expected);
+        assert_eq!(
+            cast(&world, &ballots, &prepare(&world, &ballots, &hints)),
+            expected
+        );
         // The prepared ballots belong to another entry.
-        assert_eq!(cast(&world, &ballots, &prepare(&world, &valid, &valid_hints)), expected);
+        assert_eq!(
+            cast(&world, &ballots, &prepare(&world, &valid, &valid_hints)),
+            expected
+        );
     }
 }
 
@@ -125,12 +137,17 @@ fn encrypted_ballots_of_one_entry_give_the_same_sum_as_single_ones() {
     let copied = SignedBallot::parse(&ballots[3].jws).unwrap();
     copied.verify_for_others(&secret(3).public()).unwrap();
     let proof = hints[1].proof.clone();
-    hints.push(BallotHint { proof, ..copied.hint().unwrap() });
+    hints.push(BallotHint {
+        proof,
+        ..copied.hint().unwrap()
+    });
     let codes = cast(&world, &ballots, &prepare(&world, &ballots, &hints));
     assert_eq!(codes, ["ok", "ok", "ok", "invalid"]);
 
     let mut together = world.again();
-    together.run(Principal::Voters, Command::Cast(ballots.to_vec())).unwrap();
+    together
+        .run(Principal::Voters, Command::Cast(ballots.to_vec()))
+        .unwrap();
     for ballot in &ballots[..3] {
         world.cast_ballot(ballot.clone()).unwrap();
     }
@@ -141,19 +158,62 @@ fn encrypted_ballots_of_one_entry_give_the_same_sum_as_single_ones() {
 #[test]
 fn a_recount_reads_the_ballots_that_were_not_passed_on() {
     let (mut world, no, ballots, _) = open_vote();
-    let passed_on: Vec<_> = (1..).zip(&ballots).map(|(voter, ballot)| {
-        let signed = Arc::new(received(&world, voter, ballot));
-        (world.cast_ballot(ballot.clone()).unwrap().vote, signed)
-    }).collect();
+    let passed_on: Vec<_> = (1..)
+        .zip(&ballots)
+        .map(|(voter, ballot)| {
+            let signed = Arc::new(received(&world, voter, ballot));
+            (world.cast_ballot(ballot.clone()).unwrap().vote, signed)
+        })
+        .collect();
     let (tables, genesis) = (&world.tables, &world.genesis);
-    let expected = query::recount(tables, genesis, no).unwrap().unwrap().unwrap();
+    let expected = query::recount(tables, genesis, no)
+        .unwrap()
+        .unwrap()
+        .unwrap();
     for places in [&[0, 1, 2, 3][..], &[0, 0, 2, 3], &[3, 0]] {
-        let mut recount = query::begin_recount(tables, genesis, no).unwrap().unwrap().unwrap();
+        let mut recount = query::begin_recount(tables, genesis, no)
+            .unwrap()
+            .unwrap()
+            .unwrap();
         let keys = &mut KnownKeys::default();
         for (vote, signed) in places.iter().map(|place| &passed_on[*place]) {
             let counted = query::recount_next(tables, genesis, &mut recount, keys, *vote, signed);
             counted.unwrap().unwrap();
         }
         assert_eq!(recount.finish(&[]), expected);
+    }
+}
+
+#[test]
+fn events_are_read_from_any_number_although_votes_share_a_row() {
+    let (mut world, _, ballots, _) = open_vote();
+    for entry in [&ballots[..3], &ballots[3..]] {
+        world
+            .run(Principal::Voters, Command::Cast(entry.to_vec()))
+            .unwrap();
+    }
+    world.propose();
+    let count = query::core(&world.tables).unwrap().events;
+    for (from, limit) in (0..=count).flat_map(|from| [1, 2, 9].map(|limit| (from, limit))) {
+        let query::EventsPage::Page { events, next } =
+            query::events(&world.tables, from, limit).unwrap()
+        else {
+            panic!("the events from {from} on are gone");
+        };
+        let expected = world
+            .events
+            .iter()
+            .skip(from.try_into().unwrap())
+            .take(limit);
+        assert!(
+            events.iter().map(|event| &event.kind).eq(expected),
+            "{from}, {limit}"
+        );
+        for (number, event) in (from..next).zip(&events) {
+            assert_eq!(
+                query::event_number(&world.tables, event.position).unwrap(),
+                Ok(number)
+            );
+        }
     }
 }

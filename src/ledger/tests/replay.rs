@@ -70,7 +70,10 @@ fn prepare(ledger: &Ledger, tables: &Tables, entry: &Entry) -> Vec<PreparedBallo
         signed.hint()
     };
     let hints: Vec<_> = ballots.iter().map(hint).collect();
-    let hinted: Vec<_> = ballots.iter().zip(hints.iter().map(Option::as_ref)).collect();
+    let hinted: Vec<_> = ballots
+        .iter()
+        .zip(hints.iter().map(Option::as_ref))
+        .collect();
     ledger.prepare_ballots(&hinted)
 }
 
@@ -88,7 +91,9 @@ pub fn replay(
     let (mut index, mut trace) = (0, Digest::ZERO);
     for entries in log.chunks(batch) {
         let mut pending = BatchTables::over(&tables);
-        let prepared = entries.iter().map(|(_, entry)| prepare(&ledger, &tables, entry));
+        let prepared = entries
+            .iter()
+            .map(|(_, entry)| prepare(&ledger, &tables, entry));
         let prepared: Vec<_> = prepared.collect();
         for ((now, entry), prepared) in entries.iter().zip(prepared) {
             index += 1;
@@ -101,7 +106,13 @@ pub fn replay(
                 pending = BatchTables::over(&tables);
             }
             let applied = ledger
-                .apply_prepared(&pending, LogIndex(index), LedgerTime(*now), entry, &prepared)
+                .apply_prepared(
+                    &pending,
+                    LogIndex(index),
+                    LedgerTime(*now),
+                    entry,
+                    &prepared,
+                )
                 .unwrap();
             trace = traced(trace, &applied);
             pending.add(applied.changes);

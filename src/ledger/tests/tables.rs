@@ -100,7 +100,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Tokens => of::<TokenRecord>(key, value),
         Table::Requests => of::<RequestRecord>(key, value),
         Table::Evidence => of::<EvidenceRecord>(key, value),
-        Table::Events => of::<Event>(key, value),
+        Table::Events => of::<EventRecord>(key, value),
         Table::Committees => of::<CommitteeRecord>(key, value),
         Table::Foundings => of::<FoundingRecord>(key, value),
         Table::Invitations => of::<InvitationsRecord>(key, value),

@@ -6,8 +6,9 @@
 use crate::decisions::overrides::OverrideRecord;
 use crate::memory::state::erasures::{ERASED, ErasureRecord, ErasureSubject};
 use crate::tables::archive::ArchiveError;
+use crate::tables::record::EventRecord;
 use crate::tables::transaction::Transaction;
-use crate::types::event::{Event, EventKind};
+use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime};
 
 impl ErasureRecord {
@@ -47,7 +48,7 @@ pub(super) fn erase_override_event(
     order: &ErasureRecord,
     row_key: &[u8],
 ) -> Result<bool, ArchiveError> {
-    let Some(mut event) = tx.read::<Event>(row_key)? else {
+    let Some(EventRecord::One(mut event)) = tx.read(row_key)? else {
         return Ok(false);
     };
     match &mut event.kind {
@@ -58,7 +59,7 @@ pub(super) fn erase_override_event(
         }
         _ => return Ok(false),
     }
-    tx.put(row_key.to_vec(), &event);
+    tx.put(row_key.to_vec(), &EventRecord::One(event));
     Ok(true)
 }
 

@@ -98,6 +98,8 @@
 //! | looks of the cluster and of spaces, and host names | not available | available |
 //! | a log entry with ballots | has only the ballots | can have hints, with which nodes verify the ballots in batches |
 //! | ballots that the leader has answered | are sent to the validators | are announced to the validators by their hashes |
+//! | the audit entry for ballots | covers their statements | covers their leaf hashes |
+//! | the events of consecutive votes in one entry | have a row each | share a row |
 //! | an order to erase an agent's texts | leaves the reasons for its overrides | erases them, with their statements and documents |
 
 use std::fmt;
@@ -471,6 +473,11 @@ impl Level {
     /// Returns true if all nodes can read entries with [hints](crate::BallotHint), and announcements of ballots.
     #[must_use]
     pub fn has_hints(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the votes of an entry share a row of events, and if its audit entry covers their leaf hashes.
+    pub(crate) fn combines_votes(self) -> bool {
         self >= Self::Six
     }
 

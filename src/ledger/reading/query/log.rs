@@ -4,10 +4,10 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::Digest;
 
-use super::core;
 use super::rows::{Page, Rows};
+use super::{ROWS_SCANNED_MAX, core};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
-use crate::tables::record::{Record, key};
+use crate::tables::record::{EventRecord, Record, key};
 use crate::types::audit::{AuditEntry, ChainError, ChainVerifier};
 use crate::types::event::{Event, EventPosition};
 
@@ -111,7 +111,7 @@ fn first_event(
     let (mut low, mut high) = (0, end);
     while low < high {
         let middle = low.midpoint(high);
-        if Event::read(archive, &key::number(middle))?.is_some_and(|event| holds(&event)) {
+        if events_from(archive, middle, 1)?.first().is_some_and(&holds) {
             high = middle;
         } else {
             low = middle.saturating_add(1);
@@ -121,27 +121,54 @@ fn first_event(
 }
 
 fn kept_event(archive: &dyn Archive, number: u64) -> Result<Event, ArchiveError> {
-    Event::read(archive, &key::number(number))?.ok_or_else(|| ArchiveError {
-        reason: format!("event {number} is missing"),
-    })
+    events_from(archive, number, 1)?
+        .pop()
+        .ok_or_else(|| ArchiveError {
+            reason: format!("event {number} is missing"),
+        })
 }
 
 /// Lists events from number `from` on.
 pub fn events(archive: &dyn Archive, from: u64, limit: usize) -> Result<EventsPage, ArchiveError> {
     let end = core(archive)?.events;
-    if from < end && Event::read(archive, &key::number(from))?.is_none() {
+    let events = events_from(archive, from, limit.clamp(1, ROWS_SCANNED_MAX))?;
+    if from < end && events.is_empty() {
         let kept_from = first_event(archive, end, |_| true)?;
         return Ok(EventsPage::Gone {
             oldest: kept_event(archive, kept_from)?.position,
         });
     }
-    let rows = Rows::since(Table::Events, key::number(from));
-    let found = rows.page(archive, limit, |_, value| {
-        Ok(((), Some(Event::decode(value)?)))
-    })?;
-    let count = u64::try_from(found.items.len()).unwrap_or(u64::MAX);
+    let count = u64::try_from(events.len()).unwrap_or(u64::MAX);
     Ok(EventsPage::Page {
-        events: found.items,
+        events,
         next: from.saturating_add(count),
     })
+}
+
+/// Returns up to `limit` events from number `from` on, or none if that event is not stored.
+fn events_from(archive: &dyn Archive, from: u64, limit: usize) -> Result<Vec<Event>, ArchiveError> {
+    let (mut events, mut fault) = (Vec::new(), Ok(()));
+    let mut read = |row_key: &[u8], value: &[u8]| {
+        let mut row = EventRecord::decode(value)?.into_events();
+        if events.is_empty() {
+            let later = super::last_number(row_key, "event")?.saturating_sub(from);
+            let later = usize::try_from(later).unwrap_or(usize::MAX);
+            let Some(earlier) = row.len().checked_sub(later.saturating_add(1)) else {
+                return Ok(false);
+            };
+            row.drain(..earlier);
+        }
+        events.append(&mut row);
+        Ok(events.len() < limit)
+    };
+    let (first, order) = (key::number(from), ScanOrder::Ascending);
+    archive.scan(Table::Events, &first, None, order, &mut |row_key, value| {
+        match read(row_key, value) {
+            Ok(true) => return ControlFlow::Continue(()),
+            ended => fault = ended.map(drop),
+        }
+        ControlFlow::Break(())
+    })?;
+    events.truncate(limit);
+    fault.map(|()| events)
 }

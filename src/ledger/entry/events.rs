@@ -1,0 +1,49 @@
+//! Numbers and stores the events of a log entry.
+
+use crate::memory::state::Ledger;
+use crate::tables::archive::Table;
+use crate::tables::record::{EventRecord, key};
+use crate::tables::transaction::Transaction;
+use crate::types::event::{Event, EventKind, EventPosition};
+
+/// The number of events that are kept at level 1.
+pub const EVENTS_KEPT: u64 = 100_000;
+
+impl Ledger {
+    pub(crate) fn add_event(&mut self, tx: &mut Transaction<'_>, kind: EventKind) {
+        let ordinal = u32::try_from(tx.events.len()).unwrap_or(u32::MAX);
+        let event = Event {
+            position: EventPosition {
+                index: tx.index,
+                ordinal,
+            },
+            time: tx.time,
+            kind,
+        };
+        if self.core.level.combines_votes() && matches!(event.kind, EventKind::VoteCast { .. }) {
+            tx.unstored_votes.push(event.clone());
+        } else {
+            self.store_votes(tx);
+            tx.keep(
+                key::number(self.core.events),
+                &EventRecord::One(event.clone()),
+            );
+        }
+        if !self.core.level.keeps_events()
+            && let Some(gone) = self.core.events.checked_sub(EVENTS_KEPT)
+        {
+            tx.delete(Table::Events, key::number(gone));
+        }
+        self.core.events = self.core.events.saturating_add(1);
+        tx.events.push(event);
+    }
+
+    /// Stores the latest events, which are votes, in one row.
+    pub(super) fn store_votes(&self, tx: &mut Transaction<'_>) {
+        let votes = std::mem::take(&mut tx.unstored_votes);
+        if !votes.is_empty() {
+            let last = self.core.events.saturating_sub(1);
+            tx.keep(key::number(last), &EventRecord::Votes(votes));
+        }
+    }
+}

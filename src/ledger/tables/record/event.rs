@@ -1,0 +1,38 @@
+//! The rows of the table of events.
+
+use serde::{Deserialize, Serialize};
+
+use super::Record;
+use crate::tables::archive::{ArchiveError, Table};
+use crate::types::codec;
+use crate::types::event::Event;
+
+/// One or more consecutive events. The key is the number of the last one. New variants are appended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EventRecord {
+    One(Event),
+    /// Votes of one log entry. Known from level 6 on.
+    Votes(Vec<Event>),
+}
+
+impl EventRecord {
+    pub(crate) fn into_events(self) -> Vec<Event> {
+        match self {
+            Self::One(event) => vec![event],
+            Self::Votes(events) => events,
+        }
+    }
+}
+
+impl Record for EventRecord {
+    const TABLE: Table = Table::Events;
+    const NAME: &'static str = "event";
+
+    fn encode(&self) -> Vec<u8> {
+        codec::encode(self, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        Ok(codec::decode(bytes, Self::NAME)?)
+    }
+}
