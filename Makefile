@@ -15,6 +15,7 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 DEV := --workspace --no-default-features
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
+SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
 PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make
@@ -54,7 +55,7 @@ build: deps ## Build the binary, mostly without optimisation
 	cargo build $(DEV) --exclude aegis-sim
 
 .PHONY: release
-release: deps ## Build the optimised binary that `make dist` ships and the benchmarks measure
+release: deps ## Build the optimised binary that the benchmarks measure
 	cargo build --release --workspace --exclude aegis-sim
 
 .PHONY: test-release
@@ -111,9 +112,19 @@ model-check: deps ## Search the states of the committee's protocol for errors; t
 
 ##@ Ship
 .PHONY: dist
-dist: release test-deps ## Create the release tarball and the client packages in ./dist
-	scripts/dist "$(RELEASE)"
+dist: dist-binary ## Create the release tarball and the client packages in ./dist
+	scripts/dist "$(SHIPPED)"
 	scripts/dist-clients
+
+.PHONY: dist-binary
+dist-binary: deps test-deps ## Build the binary that `make dist` ships; takes twice as long as `make release`
+	scripts/dist-binary
+
+.PHONY: test-dist
+test-dist: ## Test the binary that `make dist` has built, and its cryptography
+	@[ -x "$(SHIPPED)" ] || { echo 'There is no binary to test. Run `make dist` first.' >&2; exit 1; }
+	cargo test --config .cargo/dist.toml --target-dir "$(CARGO_TARGET_DIR)/dist" -p aegis-crypto
+	AEGIS_TEST_BINARY="$(SHIPPED)" cargo test $(DEV) --test cluster
 
 ##@ Prepare
 .PHONY: deps
