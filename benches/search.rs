@@ -1,4 +1,5 @@
-//! Measures a search in a million reasons on a real node. Run with `cargo bench --bench search`.
+//! Measures a search in a million reasons on a real node. Run with `cargo bench --bench search`, and add
+//! `-- BINARY...` to measure other binaries instead of this one.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
@@ -10,7 +11,6 @@ use std::time::{Duration, Instant};
 use aegis_ledger::{Change, ProposalNo, Table, VoteId, key, salted};
 use aegis_storage::{Store, StoreOptions};
 
-const AEGIS: &str = env!("CARGO_BIN_EXE_aegis");
 const ENDPOINT: &str = "http://127.0.0.1:8003";
 const PROPOSALS: u64 = 100;
 const REASONS_EACH: u64 = 10_000;
@@ -30,32 +30,40 @@ impl Drop for Node {
     }
 }
 
-fn run(dir: &Path, words: &[&str]) -> Output {
-    let mut command = Command::new(AEGIS);
-    command
-        .args(words)
-        .env("AEGIS_ENDPOINT", ENDPOINT)
-        .env("AEGIS_TOKEN_FILE", dir.join("operator/admin.token"));
-    command.output().unwrap()
+/// A binary, and the folder of its cluster.
+struct Setup<'a> {
+    binary: &'a str,
+    dir: &'a Path,
 }
 
-fn aegis(dir: &Path, words: &[&str]) -> String {
-    let output = run(dir, words);
-    assert!(output.status.success(), "{words:?}: {output:?}");
-    String::from_utf8(output.stdout).unwrap()
-}
-
-fn start(dir: &Path) -> Node {
-    let node = Command::new(AEGIS)
-        .args(["serve", "--config"])
-        .arg(dir.join("node-1/node.toml"))
-        .stderr(Stdio::null())
-        .spawn();
-    let node = Node(node.unwrap());
-    while !run(dir, &["status"]).status.success() {
-        sleep(Duration::from_millis(50));
+impl Setup<'_> {
+    fn run(&self, words: &[&str]) -> Output {
+        let mut command = Command::new(self.binary);
+        command
+            .args(words)
+            .env("AEGIS_ENDPOINT", ENDPOINT)
+            .env("AEGIS_TOKEN_FILE", self.dir.join("operator/admin.token"));
+        command.output().unwrap()
     }
-    node
+
+    fn aegis(&self, words: &[&str]) -> String {
+        let output = self.run(words);
+        assert!(output.status.success(), "{words:?}: {output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    }
+
+    fn start(&self) -> Node {
+        let node = Command::new(self.binary)
+            .args(["serve", "--config"])
+            .arg(self.dir.join("node-1/node.toml"))
+            .stderr(Stdio::null())
+            .spawn();
+        let node = Node(node.unwrap());
+        while !self.run(&["status"]).status.success() {
+            sleep(Duration::from_millis(50));
+        }
+        node
+    }
 }
 
 /// A reason of about 30 words, with a salt.
@@ -98,26 +106,37 @@ fn add_reasons(dir: &Path) -> usize {
 }
 
 fn main() {
+    let others = std::env::args()
+        .skip(1)
+        .filter(|word| !word.starts_with("--"));
+    let mut binaries: Vec<String> = others.collect();
+    if binaries.is_empty() {
+        binaries.push(env!("CARGO_BIN_EXE_aegis").to_owned());
+    }
+    binaries.iter().for_each(|binary| measure(binary));
+}
+
+fn measure(binary: &str) {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("c");
-    let path = dir.to_str().unwrap();
-    aegis(&dir, &["init", "--nodes", "1", "--dir", path]);
-    let node = start(&dir);
+    let (setup, path) = (Setup { binary, dir: &dir }, dir.to_str().unwrap());
+    setup.aegis(&["init", "--nodes", "1", "--dir", path]);
+    let node = setup.start();
     for _ in 0..PROPOSALS {
-        aegis(&dir, &["propose", "--quiet", "--title", "Benches"]);
+        setup.aegis(&["propose", "--quiet", "--title", "Benches"]);
     }
     drop(node);
     let bytes = add_reasons(&dir);
     println!(
-        "{} reasons, {} MB",
+        "{binary}: {} reasons, {} MB",
         PROPOSALS * REASONS_EACH,
         bytes / 1_000_000
     );
-    let _node = start(&dir);
+    let _node = setup.start();
     for words in ["nowhere", "\"quiet water\" nowhere"] {
         for _ in 0..3 {
             let began = Instant::now();
-            let found = aegis(&dir, &["search", words]);
+            let found = setup.aegis(&["search", words]);
             assert_eq!(found, "nothing was found\n");
             println!("{words}: {:.2} s", began.elapsed().as_secs_f64());
         }

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Measures secret votes on four local nodes.
 
-    benches/secret_votes.py [--ballots 10000] [--seconds 20]
+    benches/secret_votes.py [--ballots 10000] [--seconds 20] [--beside OLDER_AEGIS]
 
 Run `make release` first. It prints two Markdown tables. The first compares an open and a secret vote of the same
 size. The second shows how long ordinary votes take while 1,000 secret ballots arrive evenly within --seconds.
+With --beside, it prints the first table for another version and for this one instead.
 """
 
 import argparse
@@ -62,24 +63,32 @@ def delays(cluster: Cluster, seconds: int) -> list[list[str]]:
     return rows
 
 
+def measure(cluster: Cluster, args: argparse.Namespace) -> None:
+    aegis(cluster, "act", "allow-secret-votes")
+    print(cluster.binary + "\n")
+    table(["vote", "ballots", "casting, s", "last ballot to certificate, s", "CPU of all nodes, ms each",
+           "bytes of a request", "bundle, MB", "verifying it, s", "its CPU, s"],
+          (whole_vote(cluster, args.ballots, is_secret) for is_secret in (False, True)))
+    if not args.beside:
+        table(["secret ballots arrive", "ordinary vote, p50 ms", "mean ms", "p99 ms"],
+              delays(cluster, args.seconds))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--binary", default=default_binary())
     parser.add_argument("--ballots", type=int, default=10_000)
     parser.add_argument("--seconds", type=int, default=20)
+    parser.add_argument("--beside", metavar="BINARY")
     args = parser.parse_args()
     print(state_of_things() + "\n")
-    with tempfile.TemporaryDirectory(prefix="aegis-secret-") as folder:
-        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--committee"])
-        try:
-            aegis(cluster, "act", "allow-secret-votes")
-            table(["vote", "ballots", "casting, s", "last ballot to certificate, s", "CPU of all nodes, ms each",
-                   "bytes of a request", "bundle, MB", "verifying it, s", "its CPU, s"],
-                  (whole_vote(cluster, args.ballots, is_secret) for is_secret in (False, True)))
-            table(["secret ballots arrive", "ordinary vote, p50 ms", "mean ms", "p99 ms"],
-                  delays(cluster, args.seconds))
-        finally:
-            cluster.stop()
+    for binary in [args.beside, args.binary] if args.beside else [args.binary]:
+        with tempfile.TemporaryDirectory(prefix="aegis-secret-") as folder:
+            cluster = Cluster(pathlib.Path(folder), binary, PORT, ["--committee"])
+            try:
+                measure(cluster, args)
+            finally:
+                cluster.stop()
 
 
 if __name__ == "__main__":
