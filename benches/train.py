@@ -30,11 +30,11 @@ def train(cluster: Cluster, has_committee: bool) -> None:
 
 
 def main() -> None:
-    for words in ([], ["--committee"]):
+    for has_committee in (False, True):
         with tempfile.TemporaryDirectory(prefix="aegis-train-") as folder:
-            cluster = Cluster(pathlib.Path(folder), sys.argv[1], PORT, words)
+            cluster = Cluster(pathlib.Path(folder), sys.argv[1], PORT, ["--committee"] if has_committee else [])
             try:
-                train(cluster, has_committee=bool(words))
+                train(cluster, has_committee)
             finally:
                 cluster.stop()
 

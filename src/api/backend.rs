@@ -1,8 +1,8 @@
 //! The interface between the HTTP API and the node behind it.
 //!
 //! This crate knows HTTP, signatures and tokens, but neither Raft nor a disk. The program that assembles a node
-//! implements [`Backend`] with both. Every change is an [`Entry`] for [`Backend::submit`]; every read uses a consistent
-//! [`LedgerView`] from [`Backend::view`].
+//! implements [`Backend`] with both. Ballots go to [`Backend::cast`], and every other change is an [`Entry`] for
+//! [`Backend::submit`]. Every read uses a consistent [`LedgerView`] from [`Backend::view`].
 
 use std::io;
 use std::sync::Arc;

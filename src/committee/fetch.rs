@@ -1,32 +1,48 @@
 //! Fetches the ballots that a node has announced, and that the local ledger lacks.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::future::ready;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
-use aegis_peers::{FrameStream, Lane, NodeId, PeerError, PeerMethod, Peers};
+use aegis_peers::{Lane, NodeId, PeerError, PeerMethod, PeerRefusal, Peers, RefusalCode};
 use bytes::Bytes;
-use futures::{StreamExt as _, stream};
 
 use crate::held::BALLOTS_PER_NODE_MAX;
-use crate::kept::KeptEntries;
-use crate::network::{NOTICE_BYTES_MAX, OPEN_TIMEOUT};
-use crate::notice::{AnnouncedEntry, CommitteeNotice, combine};
+use crate::kept::{KEPT_FOR, KeptEntries};
+use crate::network::NOTICE_BYTES_MAX;
+use crate::notice::{AnnouncedEntry, CommitteeNotice};
 
-/// The RPC method with which a validator fetches entries: one message with their numbers, and notices as responses.
+/// The RPC method with which a validator asks for entries by their numbers. The response is a notice.
 pub const FETCH: PeerMethod =
-    PeerMethod::stream("/committee/fetch", Lane::Bulk, 256 << 10, NOTICE_BYTES_MAX);
+    PeerMethod::call("/committee/fetch", Lane::Bulk, 256 << 10, NOTICE_BYTES_MAX);
 
-/// How long the ledger may take to settle an announced ballot before it is fetched.
-pub(crate) const FETCH_AFTER: Duration = Duration::from_millis(200);
+/// How long the ledger may take to settle an announced ballot before it is fetched, or fetched again.
+const FETCH_AFTER: Duration = Duration::from_millis(200);
+/// The shortest time between two requests to a node.
+const FETCH_INTERVAL: Duration = Duration::from_millis(50);
+/// The longest time from an announcement to the first request.
+pub(crate) const FETCH_DELAY_MAX: Duration = FETCH_AFTER.saturating_add(FETCH_INTERVAL);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The entries that nodes have announced, in the order of their arrival.
+/// The announced entries with ballots that are still missing.
 #[derive(Debug, Default)]
-pub(crate) struct Announcements {
-    entries: VecDeque<(Instant, NodeId, AnnouncedEntry)>,
-    ballots: BTreeMap<NodeId, usize>,
+pub(crate) struct Announcements(BTreeMap<NodeId, NodeAnnouncements>);
+
+#[derive(Debug, Default)]
+struct NodeAnnouncements {
+    /// In the order in which they are due.
+    entries: VecDeque<Announcement>,
+    ballots: usize,
+    paused_until: Option<Instant>,
+}
+
+#[derive(Debug)]
+struct Announcement {
+    entry: AnnouncedEntry,
+    due: Instant,
+    /// When the node no longer has the entry.
+    expires: Instant,
 }
 
 impl Announcements {
@@ -39,34 +55,54 @@ impl Announcements {
         is_missing: impl Fn(&Digest) -> bool,
     ) -> bool {
         entry.leaves.retain(is_missing);
-        let ballots = self.ballots.entry(from).or_default();
-        let has_room = *ballots + entry.leaves.len() <= BALLOTS_PER_NODE_MAX;
+        let node = self.0.entry(from).or_default();
+        let has_room = node.ballots + entry.leaves.len() <= BALLOTS_PER_NODE_MAX;
         if has_room && !entry.leaves.is_empty() {
-            *ballots += entry.leaves.len();
+            node.ballots += entry.leaves.len();
             entry.leaves.shrink_to_fit();
-            self.entries.push_back((now + FETCH_AFTER, from, entry));
+            let (due, expires) = (now + FETCH_AFTER, now + KEPT_FOR);
+            node.entries.push_back(Announcement {
+                entry,
+                due,
+                expires,
+            });
         }
         has_room
     }
 
-    /// Returns the numbers of the entries to fetch now, for each node.
+    /// Returns the numbers of the entries to fetch now, for each node. They are due again if their ballots stay missing.
     pub(crate) fn take_due(
         &mut self,
         now: Instant,
         is_missing: impl Fn(&Digest) -> bool,
     ) -> BTreeMap<NodeId, BTreeSet<u64>> {
         let mut due = BTreeMap::<_, BTreeSet<_>>::new();
-        while let Some((_, from, entry)) = self.entries.pop_front_if(|(at, ..)| *at <= now) {
-            *self.ballots.entry(from).or_default() -= entry.leaves.len();
-            if entry.leaves.iter().any(&is_missing) {
-                due.entry(from).or_default().insert(entry.number);
+        for (from, node) in &mut self.0 {
+            if node.wake_at().is_none_or(|at| now < at) {
+                continue;
+            }
+            while let Some(mut next) = node.entries.pop_front_if(|next| next.due <= now) {
+                if now < next.expires && next.entry.leaves.iter().any(&is_missing) {
+                    due.entry(*from).or_default().insert(next.entry.number);
+                    next.due = now + FETCH_AFTER;
+                    node.entries.push_back(next);
+                    node.paused_until = Some(now + FETCH_INTERVAL);
+                } else {
+                    node.ballots -= next.entry.leaves.len();
+                }
             }
         }
         due
     }
 
     pub(crate) fn wake_at(&self) -> Option<Instant> {
-        self.entries.front().map(|(at, ..)| *at)
+        self.0.values().filter_map(NodeAnnouncements::wake_at).min()
+    }
+}
+
+impl NodeAnnouncements {
+    fn wake_at(&self) -> Option<Instant> {
+        Some(self.entries.front()?.due).max(self.paused_until)
     }
 }
 
@@ -79,31 +115,34 @@ pub struct Fetcher {
 }
 
 impl Fetcher {
-    /// Returns notices with the entries that the node still has.
+    /// Returns a notice with the first of these entries that the node still has.
     pub(crate) async fn fetch(
         &self,
         from: NodeId,
         numbers: &BTreeSet<u64>,
-    ) -> Result<FrameStream, PeerError> {
-        let request = postcard::to_allocvec(numbers).expect("numbers can be encoded");
-        let request = stream::once(ready(Bytes::from(request)));
-        match from == self.node {
-            true => Ok(self.answer(request.map(Ok).boxed())),
-            false => self.peers.stream(from, FETCH, request, OPEN_TIMEOUT).await,
+    ) -> Result<Bytes, PeerError> {
+        if from == self.node {
+            return Ok(self.notice(numbers));
         }
+        let request = postcard::to_allocvec(numbers).expect("numbers can be encoded");
+        self.peers
+            .call(from, FETCH, request.into(), FETCH_TIMEOUT)
+            .await
     }
 
-    #[must_use]
-    pub fn answer(&self, input: FrameStream) -> FrameStream {
-        let kept = Arc::clone(&self.kept);
-        let answer = move |request: Result<Bytes, _>| {
-            let numbers = request
-                .ok()
-                .and_then(|bytes| postcard::from_bytes(&bytes).ok());
-            let entries = kept.get(&numbers.unwrap_or_default());
-            stream::iter(combine(&entries, CommitteeNotice::Fetched)).map(Ok)
-        };
-        input.take(1).flat_map(answer).boxed()
+    /// Answers a request to [`FETCH`].
+    ///
+    /// # Errors
+    /// The request is malformed.
+    pub fn answer(&self, request: &[u8]) -> Result<Bytes, PeerRefusal> {
+        let numbers = postcard::from_bytes(request);
+        let numbers = numbers.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
+        Ok(self.notice(&numbers))
+    }
+
+    fn notice(&self, numbers: &BTreeSet<u64>) -> Bytes {
+        let entries = self.kept.get(numbers, NOTICE_BYTES_MAX / 2);
+        CommitteeNotice::Fetched(entries.iter().map(|entry| &entry[..]).collect()).encode()
     }
 }
 
@@ -133,7 +172,32 @@ mod tests {
         assert!(announced.take_due(now, is_hidden).is_empty());
         let due = announced.take_due(now + FETCH_AFTER, is_hidden);
         assert_eq!(due, [(node(2), [7].into())].into());
+        assert!(
+            announced
+                .take_due(now + 2 * FETCH_AFTER, |_| false)
+                .is_empty()
+        );
         assert_eq!(announced.wake_at(), None);
+    }
+
+    #[test]
+    fn a_node_is_asked_again_with_pauses_for_as_long_as_it_keeps_the_entries() {
+        let (mut announced, began) = (Announcements::default(), Instant::now());
+        for number in 0..100 {
+            let now = began + Duration::from_millis(number);
+            announced.add(node(1), entry(number, &["hidden"]), now, |_| true);
+        }
+        let mut asked = Vec::new();
+        while let Some(now) = announced.wake_at() {
+            asked.extend(announced.take_due(now, |_| true).values().map(|_| now));
+        }
+        assert!(
+            asked
+                .windows(2)
+                .all(|pair| pair[1] - pair[0] >= FETCH_INTERVAL)
+        );
+        let last = *asked.last().unwrap() - began;
+        assert!(KEPT_FOR - FETCH_DELAY_MAX <= last && last < KEPT_FOR + FETCH_AFTER);
     }
 
     #[test]
@@ -143,7 +207,7 @@ mod tests {
         assert!(announced.add(node(1), full, now, |_| true));
         assert!(!announced.add(node(1), entry(1, &["b"]), now, |_| true));
         assert!(announced.add(node(2), entry(1, &["b"]), now, |_| true));
-        announced.take_due(now + FETCH_AFTER, |_| true);
+        announced.take_due(now + FETCH_AFTER, |_| false);
         assert!(announced.add(node(1), entry(2, &["c"]), now, |_| true));
     }
 }

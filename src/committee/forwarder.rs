@@ -178,7 +178,7 @@ fn next_notices(
             None => whole.push(entry.encoded.clone()),
         }
     }
-    let mut notices = combine(&whole, CommitteeNotice::Ballots);
+    let mut notices = combine(&whole);
     if !announced.is_empty() {
         notices.push(CommitteeNotice::Announced(announced).encode());
     }
@@ -214,7 +214,7 @@ mod tests {
         let ignored = CommitteeNotice::Ballots(vec![b"ignored"]).encode();
         assert_eq!(second, [ignored, announced(1, "slow")]);
         assert!(waiting.is_empty());
-        assert_eq!(kept.get(&[0, 1].into()), ["quick", "slow"]);
+        assert_eq!(kept.get(&[0, 1].into(), 9), ["quick", "slow"]);
     }
 
     #[test]

@@ -76,9 +76,9 @@ fn size(ballot: &Ballot) -> usize {
 
 impl HeldBallots {
     /// Removes ballots that the ledger has stored or rejected for good.
-    pub(crate) fn settle(&mut self, statements: Vec<Digest>, now: Instant) {
-        for statement in statements {
-            if let Some(arrived_at) = self.ballots.get(&statement).map(|held| held.arrived_at) {
+    pub(crate) fn settle(&mut self, leaves: Vec<Digest>, now: Instant) {
+        for leaf in leaves {
+            if let Some(arrived_at) = self.ballots.get(&leaf).map(|held| held.arrived_at) {
                 let before = self
                     .progress
                     .map_or(arrived_at, |progress| progress.newest_arrival);
@@ -87,8 +87,8 @@ impl HeldBallots {
                     newest_arrival: before.max(arrived_at),
                 });
             }
-            self.forget(&statement);
-            self.settled.insert(statement);
+            self.forget(&leaf);
+            self.settled.insert(leaf);
         }
     }
 
@@ -111,13 +111,13 @@ impl HeldBallots {
     /// already settled it.
     pub(crate) fn hold(
         &mut self,
-        statement: Digest,
+        leaf: Digest,
         from: NodeId,
         ballot: Ballot,
         now: Instant,
         check_after: Duration,
     ) -> bool {
-        if !self.needs(&statement) {
+        if !self.needs(&leaf) {
             return true;
         }
         let share = self.shares.entry(from).or_default();
@@ -127,7 +127,7 @@ impl HeldBallots {
         }
         (share.ballots, share.bytes) = (share.ballots + 1, bytes);
         let check_at = now + check_after;
-        self.check_at.insert((check_at, statement));
+        self.check_at.insert((check_at, leaf));
         let held = HeldBallot {
             ballot: Arc::new(ballot),
             from,
@@ -136,14 +136,14 @@ impl HeldBallots {
             submitted: None,
             resubmitted_at: None,
         };
-        self.ballots.insert(statement, held);
+        self.ballots.insert(leaf, held);
         true
     }
 
     /// Removes a ballot. Returns the node that sent it.
-    pub(crate) fn forget(&mut self, statement: &Digest) -> Option<NodeId> {
-        let held = self.ballots.remove(statement)?;
-        self.check_at.remove(&(held.check_at, *statement));
+    pub(crate) fn forget(&mut self, leaf: &Digest) -> Option<NodeId> {
+        let held = self.ballots.remove(leaf)?;
+        self.check_at.remove(&(held.check_at, *leaf));
         if let Some(share) = self.shares.get_mut(&held.from) {
             share.ballots -= 1;
             share.bytes -= size(&held.ballot);
@@ -152,23 +152,23 @@ impl HeldBallots {
     }
 
     /// Postpones the next check of a ballot.
-    pub(crate) fn postpone(&mut self, statement: &Digest, until: Instant) {
-        if let Some(held) = self.ballots.get_mut(statement) {
-            self.check_at.remove(&(held.check_at, *statement));
+    pub(crate) fn postpone(&mut self, leaf: &Digest, until: Instant) {
+        if let Some(held) = self.ballots.get_mut(leaf) {
+            self.check_at.remove(&(held.check_at, *leaf));
             held.check_at = until;
-            self.check_at.insert((until, *statement));
+            self.check_at.insert((until, *leaf));
         }
     }
 
     /// Records that a ballot is submitted again, and to which leader if one is known.
     pub(crate) fn submit(
         &mut self,
-        statement: &Digest,
+        leaf: &Digest,
         leader: Option<Leader>,
         now: Instant,
         clock: LedgerTime,
     ) {
-        if let Some(held) = self.ballots.get_mut(statement) {
+        if let Some(held) = self.ballots.get_mut(leaf) {
             held.resubmitted_at = held.resubmitted_at.or(Some(clock));
             if let Some(leader) = leader {
                 held.submitted = held
@@ -190,8 +190,8 @@ impl HeldBallots {
     }
 
     /// Returns true if a ballot must be held: the ledger has not settled it, and it is not held yet.
-    pub(crate) fn needs(&self, statement: &Digest) -> bool {
-        !self.settled.contains(statement) && !self.ballots.contains_key(statement)
+    pub(crate) fn needs(&self, leaf: &Digest) -> bool {
+        !self.settled.contains(leaf) && !self.ballots.contains_key(leaf)
     }
 
     /// Returns the earliest time at which a ballot was submitted to this leader that the ledger still lacks.
@@ -209,9 +209,9 @@ impl HeldBallots {
             .iter()
             .take_while(|(check_at, _)| *check_at <= now);
         due.take(limit)
-            .filter_map(|(_, statement)| {
-                let held = self.ballots.get(statement)?;
-                Some((*statement, held.clone()))
+            .filter_map(|(_, leaf)| {
+                let held = self.ballots.get(leaf)?;
+                Some((*leaf, held.clone()))
             })
             .collect()
     }
@@ -250,25 +250,25 @@ mod tests {
         }
     }
 
-    fn leaf(number: usize) -> Digest {
+    fn leaf_of(number: usize) -> Digest {
         Digest::of(ballot(number).jws)
     }
 
     #[test]
     fn a_ballot_is_held_until_it_is_settled() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
-        assert!(held.hold(leaf(1), node(1), ballot(1), now, CHECK_AFTER));
+        assert!(held.hold(leaf_of(1), node(1), ballot(1), now, CHECK_AFTER));
         assert!(
-            held.hold(leaf(1), node(2), ballot(1), now, CHECK_AFTER),
+            held.hold(leaf_of(1), node(2), ballot(1), now, CHECK_AFTER),
             "the same ballot was held twice"
         );
         assert_eq!(held.count(), 1);
         assert!(held.due(now, 9).is_empty());
         assert_eq!(held.wake_at(), Some(now + CHECK_AFTER));
         assert_eq!(held.due(now + CHECK_AFTER, 9).len(), 1);
-        held.settle(vec![leaf(1), leaf(2)], now);
+        held.settle(vec![leaf_of(1), leaf_of(2)], now);
         assert!(
-            held.hold(leaf(2), node(1), ballot(2), now, CHECK_AFTER),
+            held.hold(leaf_of(2), node(1), ballot(2), now, CHECK_AFTER),
             "a settled ballot was refused for lack of room"
         );
         assert_eq!((held.count(), held.wake_at()), (0, None));
@@ -281,7 +281,7 @@ mod tests {
         let after = |ms: u64| began + Duration::from_millis(ms);
         for (number, ms) in [(0, 0), (1, 0), (2, 100), (3, 600)] {
             held.hold(
-                leaf(number),
+                leaf_of(number),
                 node(1),
                 ballot(number),
                 after(ms),
@@ -290,14 +290,14 @@ mod tests {
         }
         let overdue = |held: &HeldBallots, ms| {
             let due = held.due(after(ms), 9);
-            let first = due.iter().find(|(statement, _)| *statement == leaf(0));
+            let first = due.iter().find(|(leaf, _)| *leaf == leaf_of(0));
             held.is_overdue(&first.unwrap().1, false, after(ms))
         };
         assert!(
             overdue(&held, 1_000),
             "not overdue although the ledger has settled nothing"
         );
-        held.settle(vec![leaf(1), leaf(2)], after(1_000));
+        held.settle(vec![leaf_of(1), leaf_of(2)], after(1_000));
         assert!(
             !overdue(&held, 1_500),
             "overdue although the ledger still settles ballots of the same age"
@@ -306,12 +306,12 @@ mod tests {
             overdue(&held, 2_000),
             "not overdue although the ledger has stopped settling ballots"
         );
-        held.settle(vec![leaf(3)], after(2_000));
+        held.settle(vec![leaf_of(3)], after(2_000));
         assert!(
             overdue(&held, 2_100),
             "not overdue although later ballots were settled first"
         );
-        let behind = |ms| held.is_overdue(&held.ballots[&leaf(0)], true, after(ms));
+        let behind = |ms| held.is_overdue(&held.ballots[&leaf_of(0)], true, after(ms));
         assert!(
             !behind(59_999),
             "overdue although the ballot may be in an entry that is not applied yet"
@@ -326,20 +326,20 @@ mod tests {
     fn unsettled_ballots_are_checked_again() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         for number in 0..3 {
-            held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER);
+            held.hold(leaf_of(number), node(1), ballot(number), now, CHECK_AFTER);
         }
         let later = now + CHECK_AFTER;
         assert_eq!(held.due(later, 2).len(), 2);
-        for (statement, _) in held.due(later, 9) {
-            held.postpone(&statement, later + CHECK_AFTER);
+        for (leaf, _) in held.due(later, 9) {
+            held.postpone(&leaf, later + CHECK_AFTER);
         }
         assert!(held.due(later, 9).is_empty());
-        assert_eq!(held.forget(&leaf(0)), Some(node(1)));
-        assert_eq!(held.forget(&leaf(0)), None);
+        assert_eq!(held.forget(&leaf_of(0)), Some(node(1)));
+        assert_eq!(held.forget(&leaf_of(0)), None);
         assert_eq!(held.due(later + CHECK_AFTER, 9).len(), 2);
         assert_eq!(held.resubmitted_by(LedgerTime(9)).count(), 0);
-        held.submit(&leaf(1), None, later, LedgerTime(7));
-        held.submit(&leaf(1), None, later, LedgerTime(9));
+        held.submit(&leaf_of(1), None, later, LedgerTime(7));
+        held.submit(&leaf_of(1), None, later, LedgerTime(9));
         assert_eq!(held.resubmitted_by(LedgerTime(6)).count(), 0);
         assert_eq!(
             held.resubmitted_by(LedgerTime(7)).count(),
@@ -353,23 +353,28 @@ mod tests {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         let leader = |term| Leader { node: 1, term };
         for number in 1..=2 {
-            held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER);
+            held.hold(leaf_of(number), node(1), ballot(number), now, CHECK_AFTER);
         }
         assert_eq!(held.missing_since(leader(3)), None);
-        held.submit(&leaf(1), Some(leader(3)), now + CHECK_AFTER, LedgerTime(5));
-        held.submit(&leaf(2), Some(leader(3)), now, LedgerTime(5));
         held.submit(
-            &leaf(2),
+            &leaf_of(1),
+            Some(leader(3)),
+            now + CHECK_AFTER,
+            LedgerTime(5),
+        );
+        held.submit(&leaf_of(2), Some(leader(3)), now, LedgerTime(5));
+        held.submit(
+            &leaf_of(2),
             Some(leader(3)),
             now + 2 * CHECK_AFTER,
             LedgerTime(5),
         );
         assert_eq!(held.missing_since(leader(3)), Some(now));
         assert_eq!(held.missing_since(leader(4)), None);
-        held.settle(vec![leaf(2)], now);
+        held.settle(vec![leaf_of(2)], now);
         assert_eq!(held.missing_since(leader(3)), Some(now + CHECK_AFTER));
         held.submit(
-            &leaf(1),
+            &leaf_of(1),
             Some(leader(4)),
             now + 3 * CHECK_AFTER,
             LedgerTime(5),
@@ -381,7 +386,7 @@ mod tests {
     fn each_node_has_its_own_limit() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         for number in 0..BALLOTS_PER_NODE_MAX {
-            assert!(held.hold(leaf(number), node(1), ballot(number), now, CHECK_AFTER));
+            assert!(held.hold(leaf_of(number), node(1), ballot(number), now, CHECK_AFTER));
         }
         let more = ballot(BALLOTS_PER_NODE_MAX);
         assert!(!held.hold(
@@ -401,7 +406,7 @@ mod tests {
             ),
             "the limit of one node applied to another node"
         );
-        held.settle(vec![leaf(0)], now);
+        held.settle(vec![leaf_of(0)], now);
         let last = ballot(BALLOTS_PER_NODE_MAX + 1);
         assert!(
             held.hold(

@@ -186,12 +186,12 @@ impl Inbox {
 
     /// Tells the validator that the ledger has these ballots on disk, or has rejected them for
     /// good. They are given by their leaf hashes.
-    pub fn settled(&self, statements: &[Digest]) {
+    pub fn settled(&self, leaves: &[Digest]) {
         let mut state = self.lock();
         // Without room, the hashes are dropped. The validator then finds the ballots in the ledger when it next
         // checks the ballots that it holds.
-        if state.settled.len() + statements.len() <= SETTLED_MAX {
-            state.settled.extend_from_slice(statements);
+        if state.settled.len() + leaves.len() <= SETTLED_MAX {
+            state.settled.extend_from_slice(leaves);
         }
     }
 

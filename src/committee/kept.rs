@@ -45,12 +45,20 @@ impl KeptEntries {
         self.lock().make_room(0, now);
     }
 
-    pub(crate) fn get(&self, numbers: &BTreeSet<u64>) -> Vec<Bytes> {
-        let entries = self.lock();
-        let found = numbers
+    /// Returns the entries with these numbers until they have `bytes_max` bytes, but at least one.
+    pub(crate) fn get(&self, numbers: &BTreeSet<u64>, bytes_max: usize) -> Vec<Bytes> {
+        let (entries, mut found, mut bytes) = (self.lock(), Vec::new(), 0);
+        for (_, entry) in numbers
             .iter()
-            .filter_map(|number| entries.by_number.get(number));
-        found.map(|(_, entry)| entry.clone()).collect()
+            .filter_map(|number| entries.by_number.get(number))
+        {
+            bytes += entry.len();
+            if bytes > bytes_max && !found.is_empty() {
+                break;
+            }
+            found.push(entry.clone());
+        }
+        found
     }
 }
 
@@ -81,8 +89,9 @@ mod tests {
         );
         assert_eq!(kept.keep(&half, began + KEPT_AT_LEAST / 2), None);
         assert_eq!(kept.keep(&half, began + KEPT_AT_LEAST), Some(2));
-        let has = || [0, 1, 2].map(|number| !kept.get(&[number].into()).is_empty());
+        let has = || [0, 1, 2].map(|number| !kept.get(&[number].into(), 0).is_empty());
         assert_eq!(has(), [false, true, true]);
+        assert_eq!(kept.get(&[1, 2].into(), half.len()).len(), 1);
         kept.expire(began + KEPT_FOR);
         assert_eq!(has(), [false, false, true]);
     }

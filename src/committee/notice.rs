@@ -63,22 +63,19 @@ impl<'a> CommitteeNotice<'a> {
 }
 
 /// Combines entries into as few notices as possible.
-pub(crate) fn combine<'a>(
-    entries: &'a [Bytes],
-    notice: fn(Vec<&'a [u8]>) -> CommitteeNotice<'a>,
-) -> Vec<Bytes> {
+pub(crate) fn combine(entries: &[Bytes]) -> Vec<Bytes> {
     let mut notices = Vec::new();
     let (mut group, mut bytes) = (Vec::new(), 0);
     for entry in entries {
         if bytes + entry.len() > COMBINED_BYTES && !group.is_empty() {
-            notices.push(notice(std::mem::take(&mut group)).encode());
+            notices.push(CommitteeNotice::Ballots(std::mem::take(&mut group)).encode());
             bytes = 0;
         }
         bytes += entry.len();
         group.push(&entry[..]);
     }
     if !group.is_empty() {
-        notices.push(notice(group).encode());
+        notices.push(CommitteeNotice::Ballots(group).encode());
     }
     notices
 }
@@ -108,7 +105,6 @@ mod tests {
 
     #[test]
     fn entries_are_combined_up_to_a_size_limit() {
-        let combine = |entries: &[Bytes]| combine(entries, CommitteeNotice::Ballots);
         assert!(combine(&[]).is_empty());
         let small = Bytes::from(vec![1; 1_000]);
         assert_eq!(combine(&vec![small.clone(); 100]).len(), 1);

@@ -14,11 +14,9 @@ pub(super) const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
 
 // The work for a ballot, in units of the time that it takes to read one.
 const SIGNATURE_WORK: usize = 10;
-const PROOF_WORK: usize = 150;
-/// Less work is done before another thread has woken up.
-const POOL_WORK_MIN: usize = 16 * SIGNATURE_WORK;
-/// The work is not divided into smaller pieces, since a larger batch needs less time for each signature.
-const PIECE_WORK_MIN: usize = 100 * SIGNATURE_WORK;
+const PROOF_WORK: usize = 160;
+/// Less work is not worth waking a thread, and smaller batches need more time for each signature.
+const PIECE_WORK_MIN: usize = 16 * SIGNATURE_WORK;
 
 pub(super) struct PreparedEntry {
     pub(super) entry: Entry,
@@ -79,10 +77,10 @@ impl Preparer {
             .iter()
             .map(|(ballot, _)| work_for(ledger, ballot))
             .sum();
-        if work < POOL_WORK_MIN {
+        let pieces = (work / PIECE_WORK_MIN).min(self.pool.current_num_threads());
+        if pieces < 2 {
             return ledger.prepare_ballots(ballots);
         }
-        let pieces = (work / PIECE_WORK_MIN).clamp(1, self.pool.current_num_threads());
         let mut read = vec![Vec::new(); pieces];
         self.pool.in_place_scope(|scope| {
             for (piece, read) in ballots

@@ -6,12 +6,14 @@
 
 use std::collections::BTreeMap;
 use std::mem;
+use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_ledger::{BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
+use tokio::time::timeout;
 
 use crate::backend::{Backend, SubmitError};
 use crate::problem::Problem;
@@ -23,6 +25,9 @@ const GROUP_BALLOTS: usize = 128;
 /// An entry waits for no further ballots once the runtime has looked this often for requests, and none has added one.
 const IDLE_POLLS: u32 = 4;
 const GROUP_WAIT_MAX: Duration = Duration::from_millis(20);
+/// After this time, an entry no longer holds back others. Validators learn of ballots only when they are submitted, so
+/// a leader must not be able to delay them by withholding its answers.
+const TURN_MAX: Duration = Duration::from_millis(100);
 /// An entry that has reached this size gets no further ballots.
 const GROUP_BYTES: usize = 256 << 10;
 
@@ -99,8 +104,8 @@ impl BallotGroups {
     /// Submits a ballot, alone or with others, and returns its result.
     pub(super) async fn cast(self: &Arc<Self>, ballot: ReceivedBallot) -> Cast {
         match self.join(ballot) {
-            Joined::First(ballot, _turn) => {
-                let mut cast = self.submit(vec![ballot]).await;
+            Joined::First(ballot, turn) => {
+                let mut cast = turn.submit(vec![ballot]).await;
                 cast.pop().unwrap_or(Err(CastError::WrongReceipt))
             }
             // The sender is dropped without a result only if the task that submits the ballots was aborted.
@@ -176,10 +181,21 @@ impl GroupTurn {
     async fn cast_waiting(self) {
         let waiting = self.collect().await.into_iter();
         let (ballots, results): (Vec<_>, Vec<_>) = waiting.map(|it| (it.ballot, it.result)).unzip();
-        let cast = self.groups.submit(ballots).await;
+        let cast = self.submit(ballots).await;
         for (result, cast) in results.into_iter().zip(cast) {
             // Sending fails only if the client has disconnected.
             drop(result.send(cast));
+        }
+    }
+
+    async fn submit(self, ballots: Vec<ReceivedBallot>) -> Vec<Cast> {
+        let groups = Arc::clone(&self.groups);
+        let mut submitted = pin!(groups.submit(ballots));
+        let in_time = timeout(TURN_MAX, &mut submitted).await;
+        drop(self);
+        match in_time {
+            Ok(cast) => cast,
+            Err(_) => submitted.await,
         }
     }
 

@@ -1,6 +1,7 @@
 //! Accepted and refused ballots.
 
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Jwk, Jws, Typ};
@@ -90,8 +91,32 @@ async fn ballots_that_arrive_together_share_an_entry() {
     while let Some(answer) = requests.next().await {
         answer.ok(201);
     }
-    // The second entry takes all others if they arrive without a pause.
-    assert!((2..=3).contains(&(submitted() - before)));
+    assert!(submitted() - before < VOTERS.into());
+}
+
+#[tokio::test]
+async fn unanswered_entries_do_not_hold_back_later_ballots() {
+    let world = ApiWorld::with_agents(9).await;
+    let proposal = world.propose().await;
+    let permits = world.node.gate.available_permits();
+    world.node.gate.forget_permits(permits);
+    let submitted = || world.node.submitted.load(Ordering::SeqCst);
+    let mut requests = FuturesUnordered::new();
+    for voter in 1..=3 {
+        let (before, body) = (
+            submitted(),
+            ballot(voter, &world.vote(voter, &proposal, "for").await),
+        );
+        requests.push(world.post("/votes").json(&body).send());
+        while submitted() == before {
+            let answer = tokio::time::timeout(Duration::from_millis(10), requests.next()).await;
+            assert!(answer.is_err(), "{answer:?}");
+        }
+    }
+    world.node.gate.add_permits(permits);
+    while let Some(answer) = requests.next().await {
+        answer.ok(201);
+    }
 }
 
 #[tokio::test]

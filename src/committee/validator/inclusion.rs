@@ -9,17 +9,13 @@ use aegis_crypto::note::Note;
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::{BATCH_MAX, Ballot, CheckedBallot, Command, Entry, query};
 use aegis_peers::NodeId;
-use futures::StreamExt as _;
-use tokio::time::timeout;
 
 use super::ValidatorLoop;
 use crate::error::ValidatorError;
-use crate::fetch::FETCH_AFTER;
-use crate::inbox::Inbox;
+use crate::fetch::FETCH_DELAY_MAX;
 use crate::notice::CommitteeNotice;
 use crate::observer::Dropped;
 use crate::record::RecordError;
-use crate::service;
 
 /// How long the ledger may take before a ballot is submitted again: one second, less the time until the validators
 /// receive the ballot. Each seat waits longer than the one before it, so a ballot that is only a little late is
@@ -31,7 +27,6 @@ const RESUBMIT_DELAY_PER_SEAT: Duration = Duration::from_millis(150);
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a ballot is held if the local ledger does not know its proposal or round yet.
 const UNKNOWN_HELD_FOR: Duration = Duration::from_secs(60);
-const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum number of ballots that the thread checks at a time. This takes a few milliseconds.
 const CHECKED_MAX: usize = 64;
 
@@ -51,7 +46,7 @@ impl ValidatorLoop {
             Some(CommitteeNotice::Ballots(entries)) => self.hold(from, entries, RESUBMIT_AFTER),
             // These ballots have waited since they were announced.
             Some(CommitteeNotice::Fetched(entries)) => {
-                self.hold(from, entries, RESUBMIT_AFTER - FETCH_AFTER)
+                self.hold(from, entries, RESUBMIT_AFTER - FETCH_DELAY_MAX)
             }
             Some(CommitteeNotice::Announced(entries)) => {
                 let now = Instant::now();
@@ -103,8 +98,8 @@ impl ValidatorLoop {
                 continue;
             };
             for ballot in ballots {
-                let statement = leaf_hash(ballot.jws.as_bytes());
-                if !self.held.needs(&statement) {
+                let leaf = leaf_hash(ballot.jws.as_bytes());
+                if !self.held.needs(&leaf) {
                     continue;
                 }
                 // The ledger would reject a ballot whose justification does not match its signature, so there is no
@@ -113,7 +108,7 @@ impl ValidatorLoop {
                     self.context.observer.dropped(Dropped::Invalid, 1);
                     continue;
                 }
-                let held = self.held.hold(statement, from, ballot, now, check_after);
+                let held = self.held.hold(leaf, from, ballot, now, check_after);
                 dropped += u64::from(!held);
             }
         }
@@ -129,22 +124,18 @@ impl ValidatorLoop {
             let fetcher = self.context.fetcher.clone();
             let inbox = Arc::clone(&self.context.inbox);
             let observer = Arc::clone(&self.context.observer);
-            let fetch = async move {
+            self.context.runtime.spawn(async move {
                 match fetcher.fetch(from, &numbers).await {
-                    Ok(notices) => {
-                        let received =
-                            service::receive(from, notices, Inbox::push_notice, inbox, observer);
-                        received.count().await;
+                    Ok(notice) => {
+                        if !inbox.push_notice(from, notice) {
+                            observer.dropped(Dropped::Flood, 1);
+                        }
                     }
                     Err(error) => {
-                        observer.dropped(Dropped::Unsent, 1);
-                        tracing::debug!(node = from.get(), %error, "cannot fetch announced ballots");
+                        tracing::debug!(node = from.get(), %error, "cannot fetch announced ballots")
                     }
                 }
-            };
-            self.context
-                .runtime
-                .spawn(async { timeout(FETCH_TIMEOUT, fetch).await });
+            });
         }
     }
 
@@ -158,8 +149,8 @@ impl ValidatorLoop {
         let report = self.context.recorder.leader();
         let (overdue, early): (Vec<_>, Vec<_>) =
             due.partition(|(_, held)| self.held.is_overdue(held, report.is_behind, now));
-        for (statement, _) in early {
-            self.held.postpone(&statement, now + CHECK_INTERVAL);
+        for (leaf, _) in early {
+            self.held.postpone(&leaf, now + CHECK_INTERVAL);
         }
         if overdue.is_empty() {
             return Ok(());
@@ -168,7 +159,7 @@ impl ValidatorLoop {
         // The approximate timestamp that the ledger would give to an entry that is submitted now.
         let clock = report.now.max(query::core(&view)?.time);
         let mut missing: Vec<Ballot> = Vec::new();
-        for (statement, held) in overdue {
+        for (leaf, held) in overdue {
             let inclusion = query::inclusion(
                 &view,
                 &self.context.genesis,
@@ -180,7 +171,7 @@ impl ValidatorLoop {
                 Inclusion::Castable => {
                     if !self.submitting && missing.len() < BATCH_MAX {
                         missing.push(Ballot::clone(&held.ballot));
-                        self.held.submit(&statement, report.leader, now, clock);
+                        self.held.submit(&leaf, report.leader, now, clock);
                     }
                     true
                 }
@@ -195,9 +186,9 @@ impl ValidatorLoop {
                 }
             };
             if keep {
-                self.held.postpone(&statement, now + CHECK_INTERVAL);
+                self.held.postpone(&leaf, now + CHECK_INTERVAL);
             } else {
-                self.held.forget(&statement);
+                self.held.forget(&leaf);
             }
         }
         if !missing.is_empty() {

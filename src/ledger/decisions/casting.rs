@@ -133,6 +133,9 @@ impl Ledger {
         } = *new_ballot;
         self.check_ballot_in(&checked.voter, &ballot, bytes, last_cast, tx.time)?;
         self.add_to_sum(tx, sums, signed, replaced.as_ref())?;
+        if !level.combines_votes() {
+            sums.store(tx);
+        }
         if has_given_key {
             self.count_given_key(tx, checked.proposal, last_cast.is_some());
         }

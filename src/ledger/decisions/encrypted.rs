@@ -161,8 +161,8 @@ impl Ledger {
 pub(crate) struct ChangedSums(BTreeMap<ProposalNo, EncryptedSum>);
 
 impl ChangedSums {
-    pub(crate) fn store(self, tx: &mut Transaction<'_>) {
-        for (no, sum) in self.0 {
+    pub(crate) fn store(&mut self, tx: &mut Transaction<'_>) {
+        for (no, sum) in std::mem::take(&mut self.0) {
             tx.put(key::proposal(no), &sum);
         }
     }

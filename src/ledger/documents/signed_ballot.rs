@@ -64,7 +64,7 @@ impl SignedBallot {
         }
     }
 
-    /// The lowest level whose rules accept the statement.
+    /// The level by whose rules the statement was read. For [`parse`](Self::parse), it is the lowest that accepts it.
     #[must_use]
     pub const fn level(&self) -> Level {
         self.level

@@ -5,12 +5,13 @@
 use std::sync::Arc;
 
 use aegis_crypto::merkle::leaf_hash;
-use aegis_crypto::{Digest, Hasher, Signatures};
+use aegis_crypto::{Digest, Hasher, PublicKey, Signatures};
 
 use super::command::{Command, Entry};
-use crate::documents::ballot::Ballot;
+use crate::documents::ballot::{Ballot, CheckedBallot};
 use crate::documents::signed_ballot::{BallotHint, SignedBallot};
 use crate::memory::state::Ledger;
+use crate::memory::state::voting::StatementId;
 use crate::types::principal::Principal;
 
 /// A ballot of an entry after it was read, or `None` if it is malformed.
@@ -63,8 +64,7 @@ impl Ledger {
             .zip(ballots)
             .filter_map(|(signed, (_, hint))| {
                 let signed = signed.as_deref()?;
-                let voter = self.agents.get(&signed.ballot().voter)?;
-                Some((signed, voter.key_named(&signed.ballot().kid)?, *hint))
+                Some((signed, self.key_of_new(signed.ballot())?, *hint))
             });
         let keyed: Vec<_> = keyed.collect();
         let hinted = keyed.iter();
@@ -83,6 +83,17 @@ impl Ledger {
             }
         }
         prepared
+    }
+
+    /// Returns the voter's key, unless the ballot will be answered without a look at its signature. Otherwise anybody
+    /// could keep the nodes busy with copies of old ballots.
+    fn key_of_new(&self, ballot: &CheckedBallot) -> Option<&PublicKey> {
+        let (_, voting) = self.agenda.voting(ballot.proposal)?;
+        let voter = self.agents.get(&ballot.voter)?;
+        let earlier =
+            voting.ballot_with_id(voting.index_of(voter.no)?, StatementId::of(&ballot.jti));
+        let is_new = earlier.is_none() && ballot.digest == voting.frozen.voting_digest;
+        voter.key_named(&ballot.kid).filter(|_| is_new)
     }
 }
 

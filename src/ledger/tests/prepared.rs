@@ -114,6 +114,16 @@ fn a_forged_ballot_is_refused_in_every_place_of_a_batch() {
 }
 
 #[test]
+fn a_repeated_ballot_is_not_verified_again() {
+    let (mut world, _, ballots, hints) = open_vote();
+    world.cast_ballot(ballots[1].clone()).unwrap();
+    let prepared = prepare(&world, &ballots, &hints);
+    let are_verified = prepared.iter().flatten().map(|it| it.hint().is_some());
+    assert!(are_verified.eq([true, false, true, true]));
+    assert_eq!(cast(&world, &ballots, &prepared), ["ok"; 4]);
+}
+
+#[test]
 fn a_verified_ballot_passes_with_no_other_key() {
     let (world, _, ballots, _) = open_vote();
     let signed = received(&world, 1, &ballots[0]);
@@ -142,7 +152,7 @@ fn encrypted_ballots_of_one_entry_give_the_same_sum_as_single_ones() {
         ..copied.hint().unwrap()
     });
     let codes = cast(&world, &ballots, &prepare(&world, &ballots, &hints));
-    assert_eq!(codes, ["ok", "ok", "ok", "invalid"]);
+    assert_eq!(codes, ["ok", "ok", "ok", "invalid_field"]);
 
     let mut together = world.again();
     together

@@ -476,7 +476,8 @@ impl Level {
         self >= Self::Six
     }
 
-    /// Returns true if the votes of an entry share a row of events, and if its audit entry covers their leaf hashes.
+    /// Returns true if the votes of an entry share a row of events and one change of an encrypted sum, and if its audit
+    /// entry covers their leaf hashes.
     pub(crate) fn combines_votes(self) -> bool {
         self >= Self::Six
     }

@@ -64,8 +64,8 @@ impl Writes {
         self.check_space()?;
         let (entry, signed) = Entry::casting(ballots);
         let encoded = Bytes::from(match signed.iter().map(|signed| signed.hint()).collect() {
-            Some(hints) => entry.encode_with_hints(hints),
-            None => entry.encode(),
+            Some(hints) if self.needs_hints() => entry.encode_with_hints(hints),
+            _ => entry.encode(),
         });
         // The validators get the ballots whatever the leader does, so the leader cannot suppress any.
         let forwarded = self.forwarder.as_ref().map(|forwarder| {

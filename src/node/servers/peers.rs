@@ -107,6 +107,9 @@ impl PeerService for NodeService {
         if method == LEVEL {
             return future::ready(self.reports.answer(&body)).boxed();
         }
+        if method == FETCH {
+            return future::ready(self.fetcher.answer(&body)).boxed();
+        }
         if method == READING {
             return self.reading.clone().answer().boxed();
         }
@@ -125,9 +128,6 @@ impl PeerService for NodeService {
         method: PeerMethod,
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
-        if method == FETCH {
-            return future::ready(Ok(self.fetcher.answer(input))).boxed();
-        }
         if method != MESSAGES && method != NOTICES {
             return self.raft.stream(from, method, input);
         }
