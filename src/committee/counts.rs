@@ -7,14 +7,11 @@ use std::sync::Arc;
 use aegis_crypto::Signatures;
 use aegis_ledger::query::{self, KnownKeys};
 use aegis_ledger::{
-    Archive, ArchiveError, Genesis, Ordinal, Outcome, ProposalNo, Recount, RecountError,
-    SignedBallot, Statement, VoteId,
+    Archive, ArchiveError, Genesis, Ordinal, Outcome, ProposalNo, Recount, RecountError, Statement,
 };
 
-use crate::secret::SealedSums;
-
-/// A ballot that the local ledger has just stored.
-pub type AcceptedBallot = (VoteId, Arc<SignedBallot>);
+use crate::inbox::AcceptedBallot;
+use crate::sums::SealedSums;
 
 struct RoundCount {
     round: u32,

@@ -13,9 +13,10 @@ use aegis_ledger::{
 use aegis_pbft::{Request, Sequence, Value, ValueTooLong};
 use thiserror::Error;
 
-use crate::counts::{AcceptedBallot, Counts};
+use crate::counts::Counts;
 use crate::disk::{KeyUse, SafetyDisk};
 use crate::error::ValidatorError;
+use crate::inbox::AcceptedBallot;
 
 /// A closing that this validator has checked.
 #[derive(Debug)]

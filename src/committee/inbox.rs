@@ -2,16 +2,14 @@
 //! nodes in turn, and notifications from the ledger.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use aegis_crypto::Digest;
-use aegis_ledger::Ordinal;
+use aegis_ledger::{Ordinal, SignedBallot, VoteId};
 use aegis_peers::NodeId;
 use bytes::Bytes;
 use tokio::sync::Notify;
-
-use crate::counts::AcceptedBallot;
 
 /// Maximum number of protocol messages that wait for each sending node.
 const MESSAGES_PER_NODE_MAX: usize = 4_096;
@@ -35,6 +33,9 @@ const NOTICES_BATCH_MAX: usize = 8;
 /// Maximum number of bytes that are accepted from a node in a second. This is more than the busiest
 /// honest validator sends.
 const BYTES_PER_SECOND_MAX: u64 = 32 << 20;
+
+/// A ballot that the local ledger has just stored.
+pub type AcceptedBallot = (VoteId, Arc<SignedBallot>);
 
 /// The messages of one node, in order.
 #[derive(Debug, Default)]
@@ -319,7 +320,6 @@ mod tests {
 
     use aegis_crypto::claims::VoteClaims;
     use aegis_crypto::{SecretKey, Typ, jws};
-    use aegis_ledger::SignedBallot;
 
     use super::*;
 

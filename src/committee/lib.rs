@@ -47,16 +47,16 @@ mod seat;
 mod secret;
 mod service;
 mod status;
+mod sums;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
-pub use counts::AcceptedBallot;
 pub use disk::Arrangement;
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
 pub use fetch::{FETCH, Fetcher};
 pub use forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};
 pub use gate::SigningGate;
-pub use inbox::Inbox;
+pub use inbox::{AcceptedBallot, Inbox};
 pub use kept::KeptEntries;
 pub use leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;

@@ -27,9 +27,10 @@ use crate::network::{MESSAGES, NOTICES, Network};
 use crate::observer::ValidatorObserver;
 use crate::outbox::Outbox;
 use crate::record::Recorder;
-use crate::secret::{HeldContributions, SealedSums, SeatLedger, SeatSecrets, SecretVoting};
+use crate::secret::{HeldContributions, SeatLedger, SeatSecrets, SecretVoting};
 use crate::service;
 use crate::status::ValidatorStatus;
+use crate::sums::SealedSums;
 use crate::validator::{NodeContext, ValidatorLoop};
 
 /// The configuration of a seat.

@@ -6,7 +6,6 @@
 
 mod contribution;
 mod inclusion;
-mod sums;
 #[cfg(test)]
 mod tests;
 
@@ -24,12 +23,12 @@ use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 pub(crate) use self::inclusion::HeldContributions;
 use self::inclusion::Resubmitter;
-pub(crate) use self::sums::SealedSums;
 use crate::error::ValidatorError;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::outbox::Outbox;
 use crate::record::{RecordError, Recorder};
+use crate::sums::SealedSums;
 
 /// The part of a seat that takes part in secret votes.
 pub(crate) struct SecretVoting {

@@ -27,7 +27,7 @@ use bytes::Bytes;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
-use crate::counts::{AcceptedBallot, Counts};
+use crate::counts::Counts;
 use crate::disk::SafetyDisk;
 use crate::distrust::{Complaints, DistrustedNodes};
 use crate::error::ValidatorError;
@@ -35,15 +35,16 @@ use crate::fetch::{Announcements, Fetcher};
 use crate::follow::{CheckedClosing, LedgerFollower};
 use crate::gate::SigningGate;
 use crate::held::HeldBallots;
-use crate::inbox::{Inbox, InboxBatch};
+use crate::inbox::{AcceptedBallot, Inbox, InboxBatch};
 use crate::leader_monitor::LeaderMonitor;
 use crate::objections::ClosingObjections;
 use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 use crate::published::PublishedHead;
 use crate::record::{RecordError, Recorder};
-use crate::secret::{HeldContributions, SealedSums};
+use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
+use crate::sums::SealedSums;
 use crate::validator::contest::omitted;
 
 /// Delay of each seat before it submits a certificate, for each seat between the primary of the certificate's view and

@@ -74,7 +74,7 @@ pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
 pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
-pub use documents::signed_ballot::{BallotHint, SignedBallot};
+pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
 pub use entry::acts;
 pub use entry::acts::Act;
 pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX};
@@ -82,7 +82,7 @@ pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
 pub use entry::events::EVENTS_KEPT;
 pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
-pub use entry::prepared::{PreparedBallot, ReceivedBallot};
+pub use entry::prepared::ReceivedBallot;
 pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
@@ -115,7 +115,7 @@ pub use reading::remains::ErasureRemains;
 pub use reading::visible::{ReadAccess, Visible};
 pub use recount::{
     BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted,
-    SealedSum, Timing,
+    Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
@@ -127,6 +127,7 @@ pub use rules::policy::{
 };
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
+pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;
 pub use secret::making::KEY_STEP_MS;
 pub use secret::progress::{RepeatCause, SealedRound, SecretProgress, SecretStage};

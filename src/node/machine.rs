@@ -12,8 +12,8 @@ use aegis_committee::AcceptedBallot;
 use aegis_crypto::Digest;
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
-    Answer, Archive, Command, CommitteeRecord, Entry, Event, EventKind, Genesis, Ledger,
-    LedgerTime, Level, LogIndex, PreparedBallot, Receipt, Record as _, Refusal, query,
+    Answer, Archive, Command, Entry, Event, EventKind, Genesis, Ledger, LedgerTime, Level,
+    LogIndex, PreparedBallot, Receipt, Refusal, Table, query,
 };
 use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
 use tokio::sync::watch;
@@ -62,8 +62,8 @@ pub(super) struct LedgerMachine {
     /// these ballots.
     settled: Vec<Digest>,
     accepted: Vec<AcceptedBallot>,
-    /// Whether the batch changes the seats of the committee.
-    has_new_committee: bool,
+    /// Whether the batch has a closing, a certificate or a new committee. Some of these have no event.
+    wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
     has_seat_tasks: bool,
     /// Whether reputations have changed since metrics last showed their mean.
@@ -105,7 +105,7 @@ impl LedgerMachine {
             prepared: VecDeque::new(),
             settled: Vec::new(),
             accepted: Vec::new(),
-            has_new_committee: false,
+            wakes_validators: false,
             has_seat_tasks: false,
             has_new_reputations: false,
             average_due: Instant::now(),
@@ -259,8 +259,10 @@ impl Machine for LedgerMachine {
         if let Some(traces) = &mut self.traces {
             traces.end(closings + 1..ledger.core().closings + 1);
         }
-        let mut changes = applied.changes.iter();
-        self.has_new_committee |= changes.any(|change| change.table == CommitteeRecord::TABLE);
+        self.wakes_validators |= ledger.core().closings != closings;
+        let mut tables = applied.changes.iter().map(|change| change.table);
+        self.wakes_validators |=
+            tables.any(|it| matches!(it, Table::Committees | Table::Certificates));
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
         self.agent_changes.record(index, &applied.changes);
         let answer = applied.answer.encode().into();
@@ -341,9 +343,7 @@ impl Machine for LedgerMachine {
                 self.average_due = now + now.elapsed() * AVERAGING_PAUSE;
             }
         }
-        // A new committee has to certify the closings that waited for it, but no event tells the validators about
-        // these.
-        if std::mem::take(&mut self.has_new_committee)
+        if (std::mem::take(&mut self.wakes_validators) || ballots < count)
             && let Some(validators) = &self.validators
         {
             validators.ring();
@@ -360,9 +360,6 @@ impl Machine for LedgerMachine {
             let more = u64::try_from(count).unwrap_or(u64::MAX);
             self.events
                 .send_modify(|events| *events = events.saturating_add(more));
-            if let Some(validators) = self.validators.as_ref().filter(|_| ballots < count) {
-                validators.ring();
-            }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A ballot that a node has read, together with what it has verified about it.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use aegis_crypto::claims::{BallotAnswer, VoteClaims};
 use aegis_crypto::key::{SignatureHint, verify_batch};
@@ -9,7 +9,7 @@ use aegis_crypto::secret::{ProofHint, VerifiedBallot};
 use aegis_crypto::{Digest, Jws, JwsError, PublicKey, Signatures, Typ};
 use serde::{Deserialize, Serialize};
 
-use super::ballot::CheckedBallot;
+use super::ballot::{Ballot, CheckedBallot};
 use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::refusals::refusal::Refusal;
 use crate::types::level::Level;
@@ -33,6 +33,19 @@ pub struct SignedBallot {
 pub struct BallotHint {
     pub signature: SignatureHint,
     pub proof: ProofHint,
+}
+
+/// A ballot of an entry after it was read, or `None` if it is malformed.
+pub type PreparedBallot = Option<Arc<SignedBallot>>;
+
+/// Returns the prepared form of the ballot at a place in its entry.
+pub(crate) fn prepared_at<'a>(
+    prepared: &'a [PreparedBallot],
+    place: usize,
+    ballot: &Ballot,
+) -> Option<&'a SignedBallot> {
+    let signed = prepared.get(place)?.as_deref();
+    signed.filter(|signed| signed.jws() == ballot.jws)
 }
 
 impl SignedBallot {

@@ -9,13 +9,10 @@ use aegis_crypto::{Digest, Hasher, PublicKey, Signatures};
 
 use super::command::{Command, Entry};
 use crate::documents::ballot::{Ballot, CheckedBallot};
-use crate::documents::signed_ballot::{BallotHint, SignedBallot};
+use crate::documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot, prepared_at};
 use crate::memory::state::Ledger;
 use crate::memory::state::voting::StatementId;
 use crate::types::principal::Principal;
-
-/// A ballot of an entry after it was read, or `None` if it is malformed.
-pub type PreparedBallot = Option<Arc<SignedBallot>>;
 
 /// A ballot that this node has received from a voter, and verified.
 #[derive(Clone, Debug)]
@@ -95,16 +92,6 @@ impl Ledger {
         let is_new = earlier.is_none() && ballot.digest == voting.frozen.voting_digest;
         voter.key_named(&ballot.kid).filter(|_| is_new)
     }
-}
-
-/// Returns the prepared form of the ballot at a place in its entry.
-pub(crate) fn prepared_at<'a>(
-    prepared: &'a [PreparedBallot],
-    place: usize,
-    ballot: &Ballot,
-) -> Option<&'a SignedBallot> {
-    let signed = prepared.get(place)?.as_deref();
-    signed.filter(|signed| signed.jws() == ballot.jws)
 }
 
 /// Returns the digest of an entry's ballots for the audit log.

@@ -30,6 +30,7 @@ use crate::decisions::result::count_poll;
 use crate::documents::ballot::{BallotRank, CheckedBallot};
 use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::poll::Poll;
+use crate::secret::counting::SealedSum;
 use crate::tables::record::{
     Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS,
 };
@@ -42,7 +43,7 @@ use secret::EncryptedCount;
 
 pub use fault::{BallotFault, DecryptionFault, RecountError};
 pub use recounted::{Recounted, Timing};
-pub use secret::{Decryption, SealedSum};
+pub use secret::Decryption;
 
 /// The terms that were fixed when voting opened, and the proposal and round to which they apply.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use super::fault::DecryptionFault;
 use super::{RecountError, Recounted};
 use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
 use crate::secret::certificate::KeyCertificate;
-use crate::secret::counting::count_decrypted;
+use crate::secret::counting::{SealedSum, count_decrypted};
 use crate::tables::record::{ElectorIndex, FrozenTerms};
 use crate::tables::statement::Statement;
 use crate::types::kinds::Outcome;
@@ -64,14 +64,6 @@ impl EncryptedCount {
             sum: self.sums.clone(),
         }
     }
-}
-
-/// The sum of the last ballot of each voter, among the ballots with a certain root.
-#[derive(Clone, Debug)]
-pub struct SealedSum {
-    pub(crate) ballots_root: Digest,
-    pub(crate) voters: usize,
-    pub(crate) sum: Ciphertexts,
 }
 
 /// The decryption of a secret vote. Together with the ballots, it proves the result.

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use aegis_crypto::Digest;
+use aegis_crypto::secret::Ciphertexts;
+
 use crate::count::{OptionNo, Weight};
 use crate::decisions::result::{RoundResult, count_tally};
 use crate::memory::tally::TallyRules;
@@ -9,6 +12,14 @@ use crate::tables::record::{FrozenTerms, Tally};
 use crate::types::choice::{Choice, Marks};
 use crate::types::kinds::Method;
 use crate::types::number::Ppb;
+
+/// The sum of the last ballot of each voter, among the ballots with a certain root.
+#[derive(Clone, Debug)]
+pub struct SealedSum {
+    pub(crate) ballots_root: Digest,
+    pub(crate) voters: usize,
+    pub(crate) sum: Ciphertexts,
+}
 
 /// Returns the result of a sealed round with these numbers of votes, which are in the order of the
 /// [options](crate::BallotForm::options).

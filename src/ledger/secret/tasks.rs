@@ -8,7 +8,7 @@ use aegis_crypto::{Digest, PublicKey};
 
 use super::verified::KeyVerifier;
 use crate::memory::state::Ledger;
-use crate::recount::SealedSum;
+use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Change, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;

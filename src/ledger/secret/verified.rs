@@ -12,8 +12,8 @@ use aegis_crypto::secret::{Ciphertexts, Deal, KeyRecord, KeySetup};
 use aegis_crypto::{Certificate, Committee, Digest, Signatures};
 
 use crate::documents::ballot::CheckedBallot;
-use crate::recount::SealedSum;
 use crate::rules::secret::SECRET_BALLOTS_MIN;
+use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;

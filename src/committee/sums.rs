@@ -23,7 +23,7 @@ impl SealedSums {
         sums.push_front(sum);
     }
 
-    pub(super) fn newest(&self) -> Vec<SealedSum> {
+    pub(crate) fn newest(&self) -> Vec<SealedSum> {
         self.lock().iter().cloned().collect()
     }
 }
