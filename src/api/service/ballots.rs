@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use aegis_crypto::key::SignatureHint;
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
     CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot,
@@ -37,7 +38,7 @@ fn verify(
     (ballot, key): (ReceivedBallot, PublicKey),
 ) -> Result<ReceivedBallot, Problem> {
     let signed = &ballot.signed;
-    let verified = match backend.needs_hints() {
+    let verified = match backend.needs_hints() || SignatureHint::is_free() {
         true => signed.verify_for_others(&key),
         false => signed.verify(&key, &Signatures::default()),
     };

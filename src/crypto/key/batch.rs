@@ -23,6 +23,18 @@ static ONE_EIGHTH: LazyLock<Scalar> = LazyLock::new(|| Scalar::from(8_u8).invert
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignatureHint(pub(super) [u8; 32]);
 
+impl SignatureHint {
+    /// Returns true if [`PublicKey::verify_for_batch`] is faster than [`PublicKey::verify`], as it is with AVX-512.
+    #[must_use]
+    pub fn is_free() -> bool {
+        #[cfg(curve25519_dalek_backend = "avx512")]
+        if is_x86_feature_detected!("avx512ifma") && is_x86_feature_detected!("avx512vl") {
+            return true;
+        }
+        false
+    }
+}
+
 /// One signature of a batch.
 #[derive(Clone, Copy, Debug)]
 pub struct HintedSignature<'a> {
