@@ -141,13 +141,18 @@ fn fold_letters(text: &str) -> String {
 
 /// The number of ASCII characters at the beginning of a text.
 fn ascii_len(bytes: &[u8]) -> usize {
-    let chunks = bytes.as_chunks::<16>().0.iter();
-    let whole = 16 * chunks.take_while(|chunk| chunk.is_ascii()).count();
-    whole
-        + bytes[whole..]
-            .iter()
-            .take_while(|byte| byte.is_ascii())
-            .count()
+    const HIGH_BITS: u128 = u128::from_le_bytes([0x80; 16]);
+    let (chunks, tail) = bytes.as_chunks();
+    for (number, chunk) in chunks.iter().enumerate() {
+        let high = u128::from_le_bytes(*chunk) & HIGH_BITS;
+        if high != 0 {
+            return 16 * number + high.trailing_zeros() as usize / 8;
+        }
+    }
+    match tail.is_ascii() {
+        true => bytes.len(),
+        false => 16 * chunks.len() + tail.iter().take_while(|byte| byte.is_ascii()).count(),
+    }
 }
 
 fn fold_character(character: char, into: &mut String) {
