@@ -17,7 +17,7 @@ use crate::notice::{AnnouncedEntry, CommitteeNotice};
 pub const FETCH: PeerMethod =
     PeerMethod::call("/committee/fetch", Lane::Bulk, 256 << 10, NOTICE_BYTES_MAX);
 
-/// How long the ledger may take to settle an announced ballot before it is fetched, or fetched again.
+/// A validator fetches an announced ballot if its ledger still lacks it after this time, and retries at this interval.
 const FETCH_AFTER: Duration = Duration::from_millis(200);
 /// The shortest time between two requests to a node.
 const FETCH_INTERVAL: Duration = Duration::from_millis(50);
@@ -41,7 +41,7 @@ struct NodeAnnouncements {
 struct Announcement {
     entry: AnnouncedEntry,
     due: Instant,
-    /// When the node no longer has the entry.
+    /// The announcing node deletes the entry at about this time.
     expires: Instant,
 }
 

@@ -22,8 +22,8 @@ use crate::notice::{AnnouncedEntry, CommitteeNotice, combine};
 use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 
-/// How often notices are sent. An entry waits for its answer during at most two intervals. The delay does no harm,
-/// because validators look for missing ballots only much later.
+/// The forwarder sends notices at this interval. It sends an entry in full if the leader has not answered it after two
+/// intervals. The delay does no harm, because validators look for missing ballots only much later.
 const SEND_INTERVAL: Duration = Duration::from_millis(50);
 /// Maximum size of the entries that arrive within an interval, in bytes.
 const WAITING_BYTES_MAX: usize = 8 << 20;

@@ -35,7 +35,7 @@ pub(crate) struct Failover {
     admission: Arc<dyn Admission>,
     /// The timeout of a probe or a pre-vote, and the head start of each better candidate.
     step: Duration,
-    /// How long rounds are repeated. After this time the usual elections begin.
+    /// A follower repeats its pre-votes for this long. After that, the usual elections begin.
     window: Duration,
 }
 
