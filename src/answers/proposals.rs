@@ -463,7 +463,7 @@ pub struct SecretVoting {
     /// The joint key to which the ballot is encrypted, in 64 hexadecimal digits. It is the `joint_key` of the terms.
     #[schema(value_type = String)]
     pub joint_key: JointKey,
-    /// How many options a voter can choose: `exactly_one` or `any`.
+    /// How many options a voter can choose: `exactly_one`, `any`, or `at_most` as many as the terms allow.
     #[schema(value_type = ChoiceRule)]
     pub rule: Extensible<ChoiceRule>,
     /// The options, in the order of their ciphertexts. Voters must not rely on this list: it follows from the terms.
@@ -482,6 +482,8 @@ pub enum ChoiceRule {
     ExactlyOne,
     /// Any number, also none.
     Any,
+    /// Any number up to the limit in the terms, also none.
+    AtMost,
 }
 
 impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
@@ -489,6 +491,7 @@ impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
         match rule {
             aegis_crypto::secret::ChoiceRule::ExactlyOne => Self::ExactlyOne,
             aegis_crypto::secret::ChoiceRule::Any => Self::Any,
+            aegis_crypto::secret::ChoiceRule::AtMost(_) => Self::AtMost,
         }
     }
 }

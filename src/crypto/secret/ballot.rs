@@ -3,8 +3,9 @@
 //! For each option, the proof shows that the ciphertext encrypts 0 or 1: either `(pad, data)` or `(pad, data - G)` is
 //! r * (G, K) for some r, where K is the joint key. It is a proof of equal logarithms for one of two statements, where
 //! the prover simulates the other one. With [`ChoiceRule::ExactlyOne`], a further proof of equal logarithms shows that
-//! the ciphertexts add up to an encryption of 1. One challenge covers all ciphertexts and commitments, so parts of
-//! ballots cannot be combined.
+//! the ciphertexts add up to an encryption of 1. With [`ChoiceRule::AtMost`], it shows that they add up to one of the
+//! numbers from 0 to the limit, and the prover simulates the statements for all other numbers (Cramer, Damgård and
+//! Schoenmakers). One challenge covers all ciphertexts and commitments, so parts of ballots cannot be combined.
 
 mod proof;
 mod secrets;
@@ -41,6 +42,10 @@ pub enum EncryptBallotError {
     Options { found: usize },
     #[error("exactly one option must be chosen, not {found}")]
     NotOneChoice { found: usize },
+    #[error("choose at most {limit} of the options, not {found}")]
+    TooManyChoices { found: usize, limit: u8 },
+    #[error("the limit of choices is {limit}, but the number of options is {options}")]
+    Limit { limit: u8, options: usize },
     #[error(transparent)]
     Random(#[from] RandomError),
 }
@@ -88,30 +93,20 @@ impl EncryptedBallot {
         Self::encrypt_with(context, rule, choices, &mut seed.scalars(&context.digest()))
     }
 
-    /// Takes four scalars for each option from `random` and, with [`ChoiceRule::ExactlyOne`], one more at the end.
+    /// Takes four scalars for each option from `random`, and then those for the proof of the sum.
     pub(super) fn encrypt_with(
         context: &BallotContext<'_>,
         rule: ChoiceRule,
         choices: &[bool],
         random: &mut impl ScalarSource,
     ) -> Result<Self, EncryptBallotError> {
-        let options = choices.len();
-        if !(1..=OPTIONS_MAX).contains(&options) {
-            return Err(EncryptBallotError::Options { found: options });
-        }
-        let found = choices.iter().filter(|chosen| **chosen).count();
-        if rule == ChoiceRule::ExactlyOne && found != 1 {
-            return Err(EncryptBallotError::NotOneChoice { found });
-        }
+        check_choices(rule, choices)?;
         // The vector has its full size from the start, since a growing one would leave copies of the secrets in memory.
-        let mut secrets = Vec::with_capacity(options);
+        let mut secrets = Vec::with_capacity(choices.len());
         for chosen in choices {
             secrets.push(OptionSecrets::draw(*chosen, random)?);
         }
-        let sum = match rule {
-            ChoiceRule::ExactlyOne => Some(SumSecrets::draw(&secrets, random)?),
-            ChoiceRule::Any => None,
-        };
+        let sum = SumSecrets::draw(rule, &secrets, random)?;
         Ok(Self::prove(context, rule, &secrets, sum.as_ref()))
     }
 
@@ -131,8 +126,8 @@ impl EncryptedBallot {
         let responses = options
             .iter()
             .flat_map(|option| option.responses(&challenge));
-        let response = sum.map(|sum| sum.response(&challenge));
-        let scalars = iter::once(challenge).chain(responses).chain(response);
+        let of_sum = sum.into_iter().flat_map(|sum| sum.responses(&challenge));
+        let scalars = iter::once(challenge).chain(responses).chain(of_sum);
         bytes.extend(scalars.flat_map(|scalar| scalar.to_bytes()));
         Self(bytes)
     }
@@ -203,18 +198,37 @@ impl<'de> Deserialize<'de> for EncryptedBallot {
     }
 }
 
+fn check_choices(rule: ChoiceRule, choices: &[bool]) -> Result<(), EncryptBallotError> {
+    let options = choices.len();
+    if !(1..=OPTIONS_MAX).contains(&options) {
+        return Err(EncryptBallotError::Options { found: options });
+    }
+    let found = choices.iter().filter(|chosen| **chosen).count();
+    match rule {
+        ChoiceRule::ExactlyOne if found != 1 => Err(EncryptBallotError::NotOneChoice { found }),
+        ChoiceRule::AtMost(limit) if usize::from(limit) > options => {
+            Err(EncryptBallotError::Limit { limit, options })
+        }
+        ChoiceRule::AtMost(limit) if found > usize::from(limit) => {
+            Err(EncryptBallotError::TooManyChoices { found, limit })
+        }
+        _ => Ok(()),
+    }
+}
+
 fn challenge(
     context: &BallotContext<'_>,
     rule: ChoiceRule,
     ciphertexts: &[u8],
     commitments: &[u8],
 ) -> Scalar {
-    ScalarHasher::tagged("aegis/secret-ballot/proof/1")
-        .digest(&context.digest())
-        .u8(rule.code())
-        .bytes(ciphertexts)
-        .bytes(commitments)
-        .finish()
+    let hasher = ScalarHasher::tagged("aegis/secret-ballot/proof/1").digest(&context.digest());
+    let hasher = match rule {
+        ChoiceRule::Any => hasher.u8(0),
+        ChoiceRule::ExactlyOne => hasher.u8(1),
+        ChoiceRule::AtMost(limit) => hasher.u8(2).u8(limit),
+    };
+    hasher.bytes(ciphertexts).bytes(commitments).finish()
 }
 
 const CODE_LEN: usize = 20;
@@ -222,13 +236,10 @@ const SHORT_CODE_LEN: usize = 10;
 const NUMBER_LEN: usize = 32;
 const CIPHERTEXT_LEN: usize = 2 * NUMBER_LEN;
 
-/// The length of an encrypted ballot. It has two points for each option, a challenge, three scalars for each option,
-/// and one for the sum.
-const fn ballot_len(rule: ChoiceRule, options: usize) -> usize {
-    let others = match rule {
-        ChoiceRule::ExactlyOne => 2,
-        ChoiceRule::Any => 1,
-    };
+/// The length of an encrypted ballot. It has two points for each option, a challenge, and three scalars for each option.
+/// Each allowed sum adds a challenge and a response, but the last of these challenges follows from the others.
+fn ballot_len(rule: ChoiceRule, options: usize) -> usize {
+    let others = rule.sums().map_or(1, |sums| sums.len().saturating_mul(2));
     let numbers = options.saturating_mul(5).saturating_add(others);
     numbers.saturating_mul(NUMBER_LEN)
 }

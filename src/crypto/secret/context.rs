@@ -1,5 +1,7 @@
 //! What the proof of a ballot is bound to.
 
+use std::ops::RangeInclusive;
+
 use super::joint_key::JointKey;
 use crate::digest::{Digest, Hasher};
 
@@ -38,14 +40,17 @@ pub enum ChoiceRule {
     ExactlyOne,
     /// Any number, also none, as in approval voting.
     Any,
+    /// Any number up to this limit, also none. The ballot does not reveal how many.
+    AtMost(u8),
 }
 
 impl ChoiceRule {
-    /// The byte that the ballot's challenge covers.
-    pub(super) const fn code(self) -> u8 {
+    /// The numbers of chosen options that the proof of the sum allows, or `None` if a ballot has no such proof.
+    pub(super) const fn sums(self) -> Option<RangeInclusive<u8>> {
         match self {
-            Self::Any => 0,
-            Self::ExactlyOne => 1,
+            Self::ExactlyOne => Some(1..=1),
+            Self::Any => None,
+            Self::AtMost(limit) => Some(0..=limit),
         }
     }
 }

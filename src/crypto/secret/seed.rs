@@ -90,7 +90,7 @@ impl ScalarSource for SeededScalars<'_> {
             .bytes(&self.seed.0)
             .u8(self.drawn);
         let drawn = self.drawn.checked_add(1);
-        self.drawn = drawn.expect("a ballot needs at most 85 random numbers");
+        self.drawn = drawn.expect("a ballot needs at most 128 random numbers");
         Ok(hasher.finish())
     }
 }

@@ -4,7 +4,7 @@
 //! commitments as a [`ProofHint`], the next verifier checks all statements in one multiplication instead.
 
 use std::iter;
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::ristretto::RistrettoPoint;
@@ -30,10 +30,10 @@ pub struct VerifiedBallot {
     pub hint: ProofHint,
 }
 
-/// The statement that the ciphertexts of some options add up to an encryption of 0, or of 1.
+/// The statement that the ciphertexts of some options add up to an encryption of `sum`.
 struct Statement {
     options: Range<usize>,
-    is_one: bool,
+    sum: u8,
     challenge: Scalar,
     response: Scalar,
 }
@@ -98,32 +98,40 @@ impl Proof {
         let ciphertexts = iter::repeat_with(|| fields.ciphertext())
             .take(options)
             .collect::<Result<_, _>>()?;
-        let whole = fields.scalar()?;
-        let mut statements = Vec::new();
+        let mut proof = Self {
+            ciphertexts,
+            challenge: fields.scalar()?,
+            statements: Vec::new(),
+        };
         for option in 0..options {
-            let of_zero = fields.scalar()?;
-            for (is_one, challenge) in [(false, of_zero), (true, whole - of_zero)] {
-                statements.push(Statement {
-                    options: option..option.saturating_add(1),
-                    is_one,
-                    challenge,
-                    response: fields.scalar()?,
-                });
-            }
+            proof.read_alternatives(&mut fields, option..option.saturating_add(1), 0..=1)?;
         }
-        if rule == ChoiceRule::ExactlyOne {
-            statements.push(Statement {
-                options: 0..options,
-                is_one: true,
-                challenge: whole,
+        if let Some(sums) = rule.sums() {
+            proof.read_alternatives(&mut fields, 0..options, sums)?;
+        }
+        Ok(proof)
+    }
+
+    /// Reads the proof that these options add up to one of `sums`. The challenges of its statements add up to that of
+    /// the ballot, so the prover cannot have chosen all of them.
+    fn read_alternatives(
+        &mut self,
+        fields: &mut Fields<'_>,
+        options: Range<usize>,
+        sums: RangeInclusive<u8>,
+    ) -> Result<(), BallotProofError> {
+        let written = sums.clone().skip(1).map(|_| fields.scalar());
+        let mut challenges = written.collect::<Result<Vec<_>, _>>()?;
+        challenges.push(self.challenge - challenges.iter().sum::<Scalar>());
+        for (sum, challenge) in sums.zip(challenges) {
+            self.statements.push(Statement {
+                options: options.clone(),
+                sum,
+                challenge,
                 response: fields.scalar()?,
             });
         }
-        Ok(Self {
-            ciphertexts,
-            challenge: whole,
-            statements,
-        })
+        Ok(())
     }
 
     /// Returns the encoded commitments for which the responses prove the statements.
@@ -132,7 +140,7 @@ impl Proof {
             let options = statement.of(self.ciphertexts.iter());
             let pad: RistrettoPoint = options.clone().map(|it| it.pad.0).sum();
             let data: RistrettoPoint = options.map(|it| it.data.0).sum();
-            let data = if statement.is_one { data - G } else { data };
+            let data = (0..statement.sum).fold(data, |data, _| data - G);
             let (minus, response) = (-statement.challenge, statement.response);
             [
                 RistrettoPoint::vartime_double_scalar_mul_basepoint(&minus, &pad, &response),
@@ -157,9 +165,7 @@ impl Proof {
             let of_these = [first, second].map(|factor| factor * statement.challenge);
             of_base -= first * statement.response;
             of_key -= second * statement.response;
-            if statement.is_one {
-                of_base -= of_these[1];
-            }
+            of_base -= of_these[1] * Scalar::from(statement.sum);
             for [of_pad, of_data] in statement.of(of_ciphertexts.iter_mut()) {
                 *of_pad += of_these[0];
                 *of_data += of_these[1];
@@ -199,10 +205,11 @@ mod tests {
     }
 
     fn ballots() -> impl Iterator<Item = (ChoiceRule, usize, Vec<u8>)> {
-        let choices: [(_, &[bool]); 3] = [
+        let choices: [(_, &[bool]); 4] = [
             (ChoiceRule::ExactlyOne, &[false, true, false]),
             (ChoiceRule::Any, &[true, false, true, true]),
             (ChoiceRule::Any, &[false]),
+            (ChoiceRule::AtMost(2), &[true, false, true]),
         ];
         choices.into_iter().map(|(rule, choices)| {
             let ballot = EncryptedBallot::encrypt(&context("ada"), rule, choices).unwrap();

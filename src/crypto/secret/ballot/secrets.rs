@@ -4,9 +4,10 @@ use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::scalar::Scalar;
 use curve25519_dalek::traits::Identity as _;
-use subtle::{Choice, ConditionallySelectable as _};
+use subtle::{Choice, ConditionallySelectable as _, ConstantTimeEq as _};
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
+use crate::secret::context::ChoiceRule;
 use crate::secret::random::{RandomError, ScalarSource};
 
 /// The secret numbers behind a ciphertext and its proof. Their use takes the same time whether the option is chosen or
@@ -57,13 +58,7 @@ impl OptionSecrets {
         let when_not = (self.nonce, Scalar::ZERO);
         let not_chosen = self.select(when_not, when_chosen);
         let chosen = self.select((simulated, self.simulated_challenge), when_not);
-        let commit = |(nonce, extra): (Scalar, Scalar)| {
-            [
-                RistrettoPoint::mul_base(&nonce),
-                key * nonce + RistrettoPoint::mul_base(&extra),
-            ]
-        };
-        let ([a, b], [c, d]) = (commit(not_chosen), commit(chosen));
+        let ([a, b], [c, d]) = (commit(key, not_chosen), commit(key, chosen));
         [a, b, c, d]
     }
 
@@ -86,30 +81,85 @@ impl OptionSecrets {
     }
 }
 
-/// The secret numbers behind the proof that exactly one option is chosen.
+/// The secret numbers behind the proof that the rule allows the number of chosen options. Their use takes the same time
+/// for every number.
 #[derive(Zeroize, ZeroizeOnDrop)]
 pub(super) struct SumSecrets {
+    chosen: u8,
     /// The sum of the random numbers of all ciphertexts.
     blinding: Scalar,
-    nonce: Scalar,
+    statements: Vec<SumStatement>,
+}
+
+/// The statement that `sum` options are chosen. All statements are simulated at first. The true one has the challenge 0
+/// then, so its response serves as the nonce.
+#[derive(Zeroize)]
+struct SumStatement {
+    sum: u8,
+    challenge: Scalar,
+    response: Scalar,
 }
 
 impl SumSecrets {
+    /// Returns `None` if the rule allows every number.
     pub(super) fn draw(
+        rule: ChoiceRule,
         options: &[OptionSecrets],
         random: &mut impl ScalarSource,
-    ) -> Result<Self, RandomError> {
-        Ok(Self {
+    ) -> Result<Option<Self>, RandomError> {
+        let Some(sums) = rule.sums() else {
+            return Ok(None);
+        };
+        let mut secrets = Self {
+            chosen: options.iter().map(|option| u8::from(option.chosen)).sum(),
             blinding: options.iter().map(|option| option.blinding).sum(),
-            nonce: random.scalar()?,
+            statements: Vec::with_capacity(sums.len()),
+        };
+        for sum in sums {
+            let mut challenge = match rule {
+                ChoiceRule::ExactlyOne => Scalar::ZERO,
+                _ => random.scalar()?,
+            };
+            challenge.conditional_assign(&Scalar::ZERO, sum.ct_eq(&secrets.chosen));
+            secrets.statements.push(SumStatement {
+                sum,
+                challenge,
+                response: random.scalar()?,
+            });
+        }
+        Ok(Some(secrets))
+    }
+
+    pub(super) fn commitments(&self, key: &RistrettoPoint) -> impl Iterator<Item = RistrettoPoint> {
+        self.statements.iter().flat_map(move |statement| {
+            let nonce = statement.response - statement.challenge * self.blinding;
+            let error = Scalar::from(statement.sum) - Scalar::from(self.chosen);
+            commit(key, (nonce, statement.challenge * error))
         })
     }
 
-    pub(super) fn commitments(&self, key: &RistrettoPoint) -> [RistrettoPoint; 2] {
-        [RistrettoPoint::mul_base(&self.nonce), key * self.nonce]
+    /// Returns the challenges of all statements but the last, and then the responses of all.
+    pub(super) fn responses(&self, challenge: &Scalar) -> Vec<Scalar> {
+        let simulated: Scalar = self.statements.iter().map(|it| it.challenge).sum();
+        let true_challenge = challenge - simulated;
+        let proved = self.statements.iter().map(|statement| {
+            let is_true = statement.sum.ct_eq(&self.chosen);
+            let added = Scalar::conditional_select(&Scalar::ZERO, &true_challenge, is_true);
+            (
+                statement.challenge + added,
+                statement.response + added * self.blinding,
+            )
+        });
+        let (mut challenges, responses): (Vec<_>, Vec<_>) = proved.unzip();
+        challenges.pop();
+        [challenges, responses].concat()
     }
+}
 
-    pub(super) fn response(&self, challenge: &Scalar) -> Scalar {
-        self.nonce + challenge * self.blinding
-    }
+/// Returns the two commitments of a statement. `extra` is 0 if the statement is true.
+fn commit(key: &RistrettoPoint, (nonce, extra): (Scalar, Scalar)) -> [RistrettoPoint; 2] {
+    [
+        RistrettoPoint::mul_base(&nonce),
+        key * nonce + RistrettoPoint::mul_base(&extra),
+    ]
 }

@@ -1,4 +1,5 @@
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
+use curve25519_dalek::ristretto::RistrettoPoint;
 use proptest::prelude::*;
 
 use super::*;
@@ -18,7 +19,7 @@ fn verify(
 }
 
 /// Encrypts any numbers, as the formulas of the scheme define it. The proofs are valid only for 0 and 1, and the last
-/// one only if the numbers add up to 1.
+/// one only if the rule allows their sum.
 pub(super) fn encrypt_numbers(
     context: &BallotContext<'_>,
     rule: ChoiceRule,
@@ -58,13 +59,33 @@ pub(super) fn encrypt_altered(
     }
     let mut commitments = commitments.concat();
     let sum: Scalar = secrets.iter().map(|secret| secret.1).sum();
-    let nonce = random();
-    if rule == ChoiceRule::ExactlyOne {
-        commitments.extend([nonce * G, nonce * key]);
+    let (rule_bytes, mut of_sums) = match rule {
+        ChoiceRule::Any => (vec![0], vec![]),
+        ChoiceRule::ExactlyOne => (vec![1], vec![(1, Scalar::ZERO, random())]),
+        ChoiceRule::AtMost(limit) => {
+            let of_sums = (0..=limit).map(|number| (number, random(), random()));
+            (vec![2, limit], of_sums.collect())
+        }
+    };
+    // A voter whose sum is not allowed claims the nearest one.
+    let claimed = match rule {
+        ChoiceRule::AtMost(limit) => numbers.iter().sum::<i8>().max(0).unsigned_abs().min(limit),
+        _ => 1,
+    };
+    let pads: RistrettoPoint = ciphertexts.iter().step_by(2).sum();
+    let data: RistrettoPoint = ciphertexts.iter().skip(1).step_by(2).sum();
+    for (number, c, z) in &of_sums {
+        commitments.extend(match *number == claimed {
+            true => [z * G, z * key],
+            false => [
+                z * G - c * pads,
+                z * key - c * (data - Scalar::from(*number) * G),
+            ],
+        });
     }
 
     let encode = |points: Vec<_>| -> Vec<u8> {
-        let encode = |point: curve25519_dalek::RistrettoPoint| point.compress().to_bytes();
+        let encode = |point: RistrettoPoint| point.compress().to_bytes();
         points.into_iter().flat_map(encode).collect()
     };
     let (mut ballot, commitments) = (encode(ciphertexts), encode(commitments));
@@ -76,7 +97,7 @@ pub(super) fn encrypt_altered(
         &len(tag)[..],
         tag,
         context.as_ref(),
-        &[u8::from(rule == ChoiceRule::ExactlyOne)],
+        &rule_bytes,
         &len(&ballot),
         &ballot,
         &len(&commitments),
@@ -94,9 +115,14 @@ pub(super) fn encrypt_altered(
         };
         ballot.extend(scalars.map(|scalar| scalar.to_bytes()).concat());
     }
-    if rule == ChoiceRule::ExactlyOne {
-        ballot.extend((nonce + challenge * sum).to_bytes());
+    let simulated = of_sums.iter().filter(|it| it.0 != claimed);
+    let rest = challenge - simulated.map(|it| it.1).sum::<Scalar>();
+    if let Some((_, c, z)) = of_sums.iter_mut().find(|it| it.0 == claimed) {
+        (*c, *z) = (rest, *z + rest * sum);
     }
+    let challenges = of_sums.iter().rev().skip(1).rev().map(|it| it.1);
+    let scalars = challenges.chain(of_sums.iter().map(|it| it.2));
+    ballot.extend(scalars.flat_map(|scalar| scalar.to_bytes()));
     ballot
 }
 
@@ -107,13 +133,15 @@ proptest! {
     fn ballots_are_as_the_formulas_define_them(
         choices in prop::collection::vec(any::<bool>(), 1..=OPTIONS_MAX),
         seed in any::<u32>(),
+        spare in 0..4_usize,
     ) {
         let context = context(key(), "ada");
         let random = Pseudorandom(seed.into());
         let numbers: Vec<i8> = choices.iter().copied().map(i8::from).collect();
-        for rule in [ChoiceRule::Any, ChoiceRule::ExactlyOne] {
+        let found = choices.iter().filter(|chosen| **chosen).count();
+        let limit = u8::try_from(choices.len().min(found + spare)).unwrap();
+        for rule in [ChoiceRule::Any, ChoiceRule::ExactlyOne, ChoiceRule::AtMost(limit)] {
             let ballot = EncryptedBallot::encrypt_with(&context, rule, &choices, &mut random.clone());
-            let found = choices.iter().filter(|chosen| **chosen).count();
             if rule == ChoiceRule::ExactlyOne && found != 1 {
                 prop_assert_eq!(ballot, Err(EncryptBallotError::NotOneChoice { found }));
                 continue;
@@ -161,6 +189,49 @@ fn ballots_of_other_numbers_are_refused() {
 }
 
 #[test]
+fn a_ballot_proves_its_limit_of_choices() {
+    let context = context(key(), "mallory");
+    let mut random = Pseudorandom(0);
+    for limit in 1..=3 {
+        let rule = ChoiceRule::AtMost(limit);
+        for found in 0..=4 {
+            let choices = [0, 1, 2, 3].map(|option| option < found);
+            let forced = encrypt_numbers(&context, rule, &choices.map(i8::from), &mut random);
+            assert_eq!(forced.len(), 32 * (22 + 2 * usize::from(limit)));
+            let verified = verify(&forced, &context, rule, 4).map(drop);
+            let honest = EncryptedBallot::encrypt(&context, rule, &choices).map(drop);
+            let expected = match found <= usize::from(limit) {
+                true => (Ok(()), Ok(())),
+                false => (
+                    Err(BallotProofError::Proof),
+                    Err(EncryptBallotError::TooManyChoices { found, limit }),
+                ),
+            };
+            assert_eq!((verified, honest), expected, "{found} of {limit}");
+        }
+    }
+    // The sums of these numbers are within the limit.
+    for numbers in [[2, 0, 0, 0], [1, 1, 1, -1]] {
+        let rule = ChoiceRule::AtMost(2);
+        let ballot = encrypt_numbers(&context, rule, &numbers, &mut random);
+        let refused = Err(BallotProofError::Proof);
+        assert_eq!(verify(&ballot, &context, rule, 4), refused, "{numbers:?}");
+    }
+}
+
+#[test]
+fn the_highest_limit_is_the_number_of_options() {
+    let context = context(key(), "ada");
+    let encrypt = |rule| EncryptedBallot::encrypt(&context, rule, &[true; OPTIONS_MAX]);
+    let highest = ChoiceRule::AtMost(21);
+    let ballot = encrypt(highest).unwrap();
+    assert!(verify(ballot.as_bytes(), &context, highest, OPTIONS_MAX).is_ok());
+    let (limit, options) = (22, OPTIONS_MAX);
+    let refused = Err(EncryptBallotError::Limit { limit, options });
+    assert_eq!(encrypt(ChoiceRule::AtMost(limit)), refused);
+}
+
+#[test]
 fn a_copied_ballot_is_refused() {
     let own = context(key(), "ada");
     let rule = ChoiceRule::ExactlyOne;
@@ -198,7 +269,11 @@ fn a_copied_ballot_is_refused() {
 #[test]
 fn an_altered_ballot_is_refused() {
     let context = context(key(), "ada");
-    for (rule, len) in [(ChoiceRule::ExactlyOne, 384), (ChoiceRule::Any, 352)] {
+    for (rule, len) in [
+        (ChoiceRule::ExactlyOne, 384),
+        (ChoiceRule::Any, 352),
+        (ChoiceRule::AtMost(1), 448),
+    ] {
         let ballot = EncryptedBallot::encrypt(&context, rule, &[true, false]).unwrap();
         let ballot = ballot.as_bytes();
         assert_eq!(ballot.len(), len);

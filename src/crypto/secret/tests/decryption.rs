@@ -40,6 +40,9 @@ fn ballots(rule: ChoiceRule) -> impl Strategy<Value = Vec<Vec<bool>>> {
         ChoiceRule::ExactlyOne => (0..3_usize)
             .prop_map(|chosen| (0..3).map(|option| option == chosen).collect())
             .boxed(),
+        ChoiceRule::AtMost(limit) => prop::sample::subsequence(vec![0, 1, 2], 0..=limit.into())
+            .prop_map(|chosen| (0..3).map(|option| chosen.contains(&option)).collect())
+            .boxed(),
     };
     prop::collection::vec(ballot, 0..12)
 }
@@ -71,6 +74,11 @@ proptest! {
     #[test]
     fn decrypted_sums_are_the_counts(ballots in ballots(ChoiceRule::Any), absent in 0..4_usize) {
         check_count(ChoiceRule::Any, &ballots, absent)?;
+    }
+
+    #[test]
+    fn votes_with_a_limit_are_counted(ballots in ballots(ChoiceRule::AtMost(2)), absent in 0..4_usize) {
+        check_count(ChoiceRule::AtMost(2), &ballots, absent)?;
     }
 
     #[test]

@@ -37,7 +37,12 @@ fn vectors() -> Value {
         "invalid_ballots": invalid_ballots(record.key()),
         "decryption": decryption(&record, &seats.shares(&deals), &ballots),
         "ballots": ballots,
-        "seeded": seeded(record.key()),
+        "seeded": seeded(record.key(), ChoiceRule::ExactlyOne, &[false, true, false]),
+        "with_limit": {
+            "ballots": limited_ballots(record.key()),
+            "invalid_ballots": invalid_limited_ballots(record.key()),
+            "seeded": seeded(record.key(), ChoiceRule::AtMost(2), &[true, false, true]),
+        },
     })
 }
 
@@ -73,14 +78,14 @@ fn described(context: &BallotContext<'_>, rule: ChoiceRule, ballot: &[u8]) -> Va
             "key": context.key,
         },
         "rule": match rule {
-            ChoiceRule::ExactlyOne => "exactly_one",
-            ChoiceRule::Any => "any",
+            ChoiceRule::ExactlyOne => json!("exactly_one"),
+            ChoiceRule::Any => json!("any"),
+            ChoiceRule::AtMost(limit) => json!({ "at_most": limit }),
         },
         "ballot": hex::encode(ballot),
     })
 }
 
-/// Valid ballots, with the random scalars that were used.
 fn ballots(key: JointKey) -> Vec<Value> {
     let ada = context(key, "ada");
     let extreme = BallotContext {
@@ -109,7 +114,24 @@ fn ballots(key: JointKey) -> Vec<Value> {
         (ada, ChoiceRule::Any, &[true]),
         (extreme, ChoiceRule::ExactlyOne, &[false, true]),
     ];
-    let mut seed = 0;
+    valid(&ballots, 0)
+}
+
+fn limited_ballots(key: JointKey) -> Vec<Value> {
+    let ada = context(key, "ada");
+    let three_of_seven = [true, false, false, true, false, true, false];
+    let ballots: [(_, _, &[bool]); 5] = [
+        (ada, ChoiceRule::AtMost(3), &three_of_seven),
+        (ada, ChoiceRule::AtMost(2), &[false, true, false]),
+        (ada, ChoiceRule::AtMost(2), &[false, false, false]),
+        (ada, ChoiceRule::AtMost(1), &[false, true]),
+        (ada, ChoiceRule::AtMost(2), &[true, true]),
+    ];
+    valid(&ballots, 100_000)
+}
+
+/// Describes valid ballots, with the random scalars that were used.
+fn valid(ballots: &[(BallotContext<'_>, ChoiceRule, &[bool])], mut seed: u64) -> Vec<Value> {
     ballots
         .iter()
         .map(|(context, rule, choices)| {
@@ -130,13 +152,10 @@ fn ballots(key: JointKey) -> Vec<Value> {
 }
 
 /// A ballot whose random scalars follow from a seed.
-fn seeded(key: JointKey) -> Value {
-    let (context, rule) = (context(key, "ada"), ChoiceRule::ExactlyOne);
-    let (choices, seed) = (
-        [false, true, false],
-        "0001-0203-0405-0607-0809-0a0b-0c0d-0e0f",
-    );
-    let ballot = EncryptedBallot::from_seed(&context, rule, &choices, &seed.parse().unwrap());
+fn seeded(key: JointKey, rule: ChoiceRule, choices: &[bool]) -> Value {
+    let context = context(key, "ada");
+    let seed = "0001-0203-0405-0607-0809-0a0b-0c0d-0e0f";
+    let ballot = EncryptedBallot::from_seed(&context, rule, choices, &seed.parse().unwrap());
     let ballot = ballot.unwrap();
     let mut vector = described(&context, rule, ballot.as_bytes());
     vector["choices"] = json!(choices);
@@ -279,14 +298,62 @@ fn invalid_ballots(key: JointKey) -> Vec<Value> {
         .chain(encodings)
         .chain(others)
         .map(|(reason, context, rule, options, ballot)| {
-            let verified = EncryptedBallot::verify(&ballot, &context, rule, options);
-            assert!(verified.is_err(), "{reason}");
-            let mut vector = described(&context, rule, &ballot);
-            vector["options"] = json!(options);
-            vector["reason"] = json!(reason);
-            vector
+            invalid(&reason, &context, rule, options, &ballot)
         })
         .collect()
+}
+
+fn invalid_limited_ballots(key: JointKey) -> Vec<Value> {
+    let ada = context(key, "ada");
+    let two = ChoiceRule::AtMost(2);
+    let mut random = Pseudorandom(200_000);
+    let mut encrypt = |rule, numbers: [i8; 4]| encrypt_numbers(&ada, rule, &numbers, &mut random);
+    let mut mixed = encrypt(two, [1, 1, 0, 0]);
+    mixed[672..].copy_from_slice(&encrypt(two, [1, 1, 0, 0])[672..]);
+    let mut above_order = encrypt(two, [1, 0, 0, 0]);
+    let (numbers, _) = above_order.as_chunks_mut::<32>();
+    numbers[21] = plus(&numbers[21], &group_order());
+    [
+        (
+            "it encrypts one choice too many",
+            encrypt(two, [1, 1, 1, 0]),
+        ),
+        (
+            "it encrypts two votes for one option",
+            encrypt(two, [2, 0, 0, 0]),
+        ),
+        (
+            "it encrypts three choices and a negative vote",
+            encrypt(two, [1, 1, 1, -1]),
+        ),
+        (
+            "a proof for a higher limit",
+            encrypt(ChoiceRule::AtMost(3), [1, 0, 0, 0]),
+        ),
+        (
+            "no proof of the limit",
+            encrypt(ChoiceRule::Any, [1, 0, 0, 0]),
+        ),
+        ("the proof of the limit from another ballot", mixed),
+        ("a challenge of the sum above the group order", above_order),
+    ]
+    .map(|(reason, ballot)| invalid(reason, &ada, two, 4, &ballot))
+    .into()
+}
+
+fn invalid(
+    reason: &str,
+    context: &BallotContext<'_>,
+    rule: ChoiceRule,
+    options: usize,
+    ballot: &[u8],
+) -> Value {
+    let verified = EncryptedBallot::verify(ballot, context, rule, options);
+    assert!(verified.is_err(), "{reason}");
+    let mut vector = described(context, rule, ballot);
+    vector["options"] = json!(options);
+    vector["reason"] = json!(reason);
+    vector
 }
 
 /// The decryption of the first three valid ballots by a committee of four.
