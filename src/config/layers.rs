@@ -17,6 +17,8 @@ use serde::forward_to_deserialize_any;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use crate::syntax::{explain_toml_error, line_number};
+
 /// The prefix of the variables' names, and the separator between section and key.
 const PREFIX: &str = "AEGIS__";
 const SEPARATOR: &str = "__";
@@ -131,26 +133,15 @@ pub(crate) struct Layers(ConfigNode);
 impl Layers {
     /// Parses a TOML file.
     pub(crate) fn parse(text: &str) -> Result<Self, ConfigFault> {
-        let line_of = |offset: usize| {
-            let before = text.get(..offset).unwrap_or(text);
-            Origin::Line(before.matches('\n').count().saturating_add(1))
-        };
         let table = DeTable::parse(text).map_err(|error| {
-            let message = match (
-                error.message(),
-                error.span().and_then(|span| text.get(span)),
-            ) {
-                ("duplicate key", Some(key)) => {
-                    format!("duplicate key `{key}`; write each section and key only once")
-                }
-                (message, _) => message.to_owned(),
-            };
+            let (line, reason) = explain_toml_error(text, &error);
             ConfigFault {
-                origin: error.span().map(|span| line_of(span.start)),
-                ..ConfigFault::new(message)
+                origin: line.map(Origin::Line),
+                ..ConfigFault::new(reason)
             }
         })?;
-        let root = read_table(table.into_inner(), &|span| line_of(span.start))?;
+        let locate = |span| Origin::Line(line_number(text, &span));
+        let root = read_table(table.into_inner(), &locate)?;
         Ok(Self(ConfigNode {
             value: root,
             origin: Origin::Line(1),

@@ -9,6 +9,7 @@
 
 mod checks;
 mod layers;
+mod syntax;
 #[cfg(test)]
 mod tests;
 mod web;
@@ -28,6 +29,7 @@ use toml::{Table, Value};
 use layers::Layers;
 
 pub use layers::{ConfigFault, Origin};
+pub use syntax::explain_toml_error;
 pub use web::{IpNetwork, PageOrigin, PublicUrl};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -150,11 +150,9 @@ impl NotifyConfig {
     }
 
     fn parse(text: &str) -> Result<Self, String> {
-        // The error does not quote the line, which may have a secret in it.
         let config: Self = toml::from_str(text).map_err(|error| {
-            let before = error.span().and_then(|span| text.get(..span.start));
-            let line = before.map_or(1, |before| before.matches('\n').count() + 1);
-            format!("line {line}: {}", error.message())
+            let (line, reason) = aegis_config::explain_toml_error(text, &error);
+            format!("line {}: {reason}", line.unwrap_or(1))
         })?;
         if let Some(mail) = &config.mail {
             Mailer::new(&mail.server, &mail.from)?;
@@ -265,6 +263,10 @@ mod tests {
             ),
             ("[members]\nregistrar = \"r\"".to_owned(), "needs a [mail]"),
             ("[mail]\nserver = \"s3cret".to_owned(), "line 2: "),
+            (
+                "[mail]\nserver\u{a0}= \"s3cret\"".to_owned(),
+                "line 2: column 7 has a no-break space",
+            ),
             (
                 "[reminders]\nbefore = \"soon\"".to_owned(),
                 "90m, 12h or 7d",
