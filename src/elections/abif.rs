@@ -14,9 +14,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
+use hashbrown::HashMap;
 
 use super::Election;
-use super::ballots::{Ballots, unweighted};
+use super::ballots::{Ballots, MarkedRank, unweighted};
 use super::fault::{FileFault, UncountableFile, number, quoted};
 use super::names::{self, key, name};
 
@@ -45,7 +46,7 @@ pub(super) fn is_line(line: &str) -> bool {
 struct KnownCandidates {
     candidates: Vec<KnownCandidate>,
     /// The candidates by their short and full names.
-    places: BTreeMap<String, OptionNo>,
+    places: HashMap<String, OptionNo>,
     /// The candidates by what the spellings of these names have in common.
     keys: BTreeMap<String, OptionNo>,
 }
@@ -135,9 +136,8 @@ impl KnownCandidates {
     }
 }
 
-pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
-    let (mut known, mut ballots, mut title) =
-        (KnownCandidates::default(), Ballots::default(), None);
+pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, UncountableFile> {
+    let (mut known, mut title) = (KnownCandidates::default(), None);
     let (mut last, mut claimed) = (1, None);
     for (line, text) in (1..).zip(text.lines().map(str::trim)) {
         let read = match text.as_bytes().first() {
@@ -210,8 +210,8 @@ fn cast(ballots: &mut Ballots, known: &mut KnownCandidates, line: &str) -> Resul
     let (count, order) = line.split_once(':').ok_or_else(|| not_a_ballot(line))?;
     let count = number("the number of voters", count, 1, u64::from(u32::MAX))?;
     // The candidates before the next `>`. Candidates that `=` ties together share an entry and a rating.
-    let mut place: Vec<(Option<u64>, Vec<OptionNo>)> = Vec::new();
-    let mut ranks: Vec<Vec<OptionNo>> = Vec::new();
+    let mut place: Vec<(Option<u64>, MarkedRank)> = Vec::new();
+    let mut ranks = Vec::with_capacity(known.candidates.len());
     let (mut rest, mut is_tied) = (order.trim(), false);
     while !rest.is_empty() && !rest.starts_with('#') {
         let (candidate, after) = split_name(rest)?;
@@ -220,22 +220,22 @@ fn cast(ballots: &mut Ballots, known: &mut KnownCandidates, line: &str) -> Resul
         match place.last_mut().filter(|_| is_tied) {
             Some((highest, tied)) => {
                 *highest = rating.max(*highest);
-                tied.push(option);
+                tied.mark(option);
             }
-            None => place.push((rating, vec![option])),
+            None => place.push((rating, option.into())),
         }
         let mut signs = after.chars();
         let sign = signs.next().filter(|sign| *sign != '#');
         is_tied = sign == Some('=');
         match sign {
-            None | Some('>') => ranks.extend(by_rating(std::mem::take(&mut place))),
+            None | Some('>') => rank_by_rating(&mut place, &mut ranks),
             Some('=' | ',') => {}
             Some(_) => return Err(not_a_ballot(line)),
         }
         rest = sign.map_or("", |_| signs.as_str().trim_start());
     }
-    ranks.extend(by_rating(place));
-    ballots.cast(unweighted(count), ranks);
+    rank_by_rating(&mut place, &mut ranks);
+    ballots.cast(unweighted(count), &ranks);
     Ok(())
 }
 
@@ -254,11 +254,11 @@ fn rating(text: &str) -> Result<(Option<u64>, &str), FileFault> {
     Ok((Some(rating), after.trim_start()))
 }
 
-/// Ranks the candidates between two `>`: the highest rating first, then those without one.
-fn by_rating(place: Vec<(Option<u64>, Vec<OptionNo>)>) -> impl Iterator<Item = Vec<OptionNo>> {
-    let mut ranks = BTreeMap::<_, Vec<_>>::new();
-    for (rating, tied) in place {
-        ranks.entry(Reverse(rating)).or_default().extend(tied);
+/// Moves the candidates between two `>` to `ranks`: the highest rating first, then those without one.
+fn rank_by_rating(place: &mut Vec<(Option<u64>, MarkedRank)>, ranks: &mut Vec<MarkedRank>) {
+    place.sort_unstable_by_key(|(rating, _)| Reverse(*rating));
+    for equal in place.chunk_by(|(a, _), (b, _)| a == b) {
+        ranks.push(equal.iter().map(|(_, tied)| *tied).collect());
     }
-    ranks.into_values()
+    place.clear();
 }

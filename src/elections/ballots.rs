@@ -1,127 +1,189 @@
 //! Collects the ballots of a file, with the same rules for all formats.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo, Weight};
 
 use super::amount::ONE_PPB;
 use super::fault::FileFault;
 use super::names::ids;
-use super::{Candidate, Election, FileRemarks, RankedBallots};
+use super::ranked::{BallotMerger, FileRanking};
+use super::{Candidate, Election, FileRemarks, ReadOptions};
 
 /// The ballots while a file is read. Candidates have their positions in the file.
 #[derive(Debug, Default)]
 pub(super) struct Ballots {
-    pub(super) counts: HashMap<Vec<Vec<OptionNo>>, Weight>,
+    merger: BallotMerger,
+    skipped_ranks_max: Option<usize>,
     pub(super) remarks: FileRemarks,
-    /// Whether an empty first rank means that the voter approves nobody, as in a `.cat` file.
+    /// Whether the ranks are categories, as in a `.cat` file. An empty one is then no mistake.
     pub(super) has_categories: bool,
+    /// The candidates that the election leaves out. No ballot may name them.
+    pub(super) withdrawn: BTreeSet<OptionNo>,
+}
+
+/// The candidates that a voter has marked for one rank.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct MarkedRank {
+    /// A bit for each candidate.
+    marks: u64,
+    is_repeated: bool,
+}
+
+impl MarkedRank {
+    pub(super) const fn mark(&mut self, option: OptionNo) {
+        self.join(Self {
+            marks: 1 << option.0,
+            is_repeated: false,
+        });
+    }
+
+    const fn join(&mut self, other: Self) {
+        self.is_repeated |= other.is_repeated || self.marks & other.marks != 0;
+        self.marks |= other.marks;
+    }
+
+    pub(super) const fn len(self) -> usize {
+        self.marks.count_ones() as usize
+    }
+
+    pub(super) const fn is_empty(self) -> bool {
+        self.marks == 0
+    }
+}
+
+impl From<OptionNo> for MarkedRank {
+    fn from(option: OptionNo) -> Self {
+        let mut rank = Self::default();
+        rank.mark(option);
+        rank
+    }
+}
+
+impl<M: Into<Self>> FromIterator<M> for MarkedRank {
+    fn from_iter<I: IntoIterator<Item = M>>(marks: I) -> Self {
+        let mut rank = Self::default();
+        marks.into_iter().for_each(|mark| rank.join(mark.into()));
+        rank
+    }
 }
 
 impl Ballots {
-    /// Begins the ballots of a table that has this many empty rows between the others.
-    pub(super) fn with_empty_rows(rows: u64) -> Self {
-        let mut ballots = Self::default();
-        ballots.remarks.blank = rows;
-        if rows > 0 {
-            ballots
-                .remarks
-                .file
-                .push(format!("Empty rows that count as blank ballots: {rows}."));
+    pub(super) fn new(options: &ReadOptions) -> Self {
+        Self {
+            skipped_ranks_max: options.skipped_ranks_max,
+            ..Self::default()
         }
-        ballots
+    }
+
+    /// Counts the empty rows between the others of a table.
+    pub(super) fn add_empty_rows(&mut self, rows: u64) {
+        self.remarks.blank += rows;
+        if rows > 0 {
+            let remark = format!("Empty rows that count as blank ballots: {rows}.");
+            self.remarks.file.push(remark);
+        }
     }
 
     /// Adds a ballot that these voters gave.
     ///
     /// If a rank is left out, the next one takes its place. If a candidate is named more than once, the best rank counts.
     /// There is a remark for both.
-    pub(super) fn cast(&mut self, voters: Weight, ranks: Vec<Vec<OptionNo>>) {
+    pub(super) fn cast(&mut self, voters: Weight, ranks: &[MarkedRank]) {
         if voters.heads == 0 {
             return;
         }
-        let mut seen = 0_u64;
-        let (mut kept, mut is_repeated) = (Vec::with_capacity(ranks.len()), false);
-        for mut rank in ranks {
-            rank.retain(|OptionNo(place)| {
-                let bit = 1_u64.checked_shl(u32::from(*place)).unwrap_or(0);
-                let is_new = seen & bit == 0;
-                seen |= bit;
-                is_repeated |= !is_new;
-                is_new
-            });
-            rank.sort_unstable();
-            kept.push(rank);
+        let ranks = match self.has_categories {
+            true => ranks,
+            false => self.until_long_gap(voters, ranks),
+        };
+        let mut named = [OptionNo(0); OPTIONS_MAX];
+        let (mut seen, mut length, mut ties) = (MarkedRank::default(), 0, 0);
+        for rank in ranks {
+            let mut new = rank.marks & !seen.marks;
+            seen.join(*rank);
+            while new != 0 {
+                let place = u8::try_from(new.trailing_zeros()).expect("a set has 64 bits");
+                named[length] = OptionNo(place);
+                new &= new - 1;
+                ties |= u64::from(new != 0) << length;
+                length += 1;
+            }
         }
-        let remarks = &mut self.remarks;
-        if seen == 0 {
-            remarks.blank = remarks.blank.saturating_add(voters.heads);
+        if seen.is_empty() {
+            self.remarks.blank += voters.heads;
             return;
         }
-        while kept.last().is_some_and(Vec::is_empty) {
-            kept.pop();
+        self.remarks.repeated += u64::from(seen.is_repeated) * voters.heads;
+        let ranking = FileRanking {
+            named: &named[..length],
+            ties,
+            is_first_empty: self.has_categories && ranks[0].is_empty(),
+        };
+        self.merger.add(ranking, voters);
+    }
+
+    /// Returns the ranks before the first gap that is too long, and notes the other gaps.
+    fn until_long_gap<'r>(&mut self, voters: Weight, ranks: &'r [MarkedRank]) -> &'r [MarkedRank] {
+        let (mut gap, mut longest) = (0, 0);
+        for (at, rank) in ranks.iter().enumerate() {
+            if rank.is_empty() {
+                gap += 1;
+            } else if self.skipped_ranks_max.is_some_and(|most| gap > most) {
+                self.remarks.ended_at_gap += voters.heads;
+                return &ranks[..at];
+            } else {
+                (gap, longest) = (0, longest.max(gap));
+            }
         }
-        let first = usize::from(self.has_categories);
-        if !self.has_categories && !is_repeated && kept.iter().any(Vec::is_empty) {
-            remarks.skipped = remarks.skipped.saturating_add(voters.heads);
+        self.remarks.skipped += u64::from(longest > 0) * voters.heads;
+        if longest > 1 && self.skipped_ranks_max.is_none() {
+            self.remarks.skipped_twice += voters.heads;
         }
-        if is_repeated {
-            remarks.repeated = remarks.repeated.saturating_add(voters.heads);
-        }
-        let mut place = 0;
-        kept.retain(|rank| {
-            place += 1;
-            place <= first || !rank.is_empty()
-        });
-        add(self.counts.entry(kept).or_default(), voters);
+        ranks
     }
 
     /// Builds the election. There must be 2 to [`OPTIONS_MAX`] names, all different.
     pub(super) fn into_election(
-        self,
+        mut self,
         title: Option<String>,
         names: Vec<String>,
     ) -> Result<Election, FileFault> {
+        check_candidates(names.len())?;
+        let mut numbers = vec![OptionNo(0); names.len()];
+        let (withdrawn, standing): (Vec<_>, Vec<_>) = (0..)
+            .map(OptionNo)
+            .zip(names)
+            .partition(|(in_file, _)| self.withdrawn.contains(in_file));
+        let withdrawn = withdrawn.iter();
+        let withdrawn =
+            withdrawn.map(|(_, name)| format!("{name} has withdrawn and is not counted."));
+        self.remarks.file.extend(withdrawn);
+        let (in_file, names): (Vec<_>, Vec<_>) = standing.into_iter().unzip();
         check_candidates(names.len())?;
         let mut known = BTreeSet::new();
         if let Some(name) = names.iter().find(|name| !known.insert(name.as_str())) {
             return Err(FileFault::SameName { name: name.clone() });
         }
-        let mut order: Vec<_> = (0_u8..)
-            .zip(ids(&names))
-            .map(|(place, id)| (id, place))
-            .collect();
+        let mut order: Vec<_> = ids(&names).into_iter().zip(names).zip(in_file).collect();
         order.sort_unstable();
-        let places: BTreeMap<OptionNo, OptionNo> = (0..)
-            .zip(&order)
-            .map(|(place, (_, in_file))| (OptionNo(*in_file), OptionNo(place)))
-            .collect();
-        let candidates = order.into_iter().filter_map(|(id, in_file)| {
-            let name = names.get(usize::from(in_file))?.clone();
-            Some(Candidate { id, name })
-        });
-        let ballots = self.counts.into_iter().map(|(mut ranks, voters)| {
-            for rank in &mut ranks {
-                for option in rank.iter_mut() {
-                    *option = places.get(option).copied().unwrap_or(*option);
-                }
-                rank.sort_unstable();
-            }
-            RankedBallots {
-                count: voters.heads,
-                power_ppb: voters.power,
-                ranks,
-            }
-        });
-        let mut ballots: Vec<_> = ballots.collect();
-        ballots.sort_unstable_by(|a, b| b.count.cmp(&a.count).then_with(|| a.ranks.cmp(&b.ranks)));
-        if ballots.is_empty() && self.remarks.blank == 0 {
+        for (number, (_, in_file)) in (0..).zip(&order) {
+            numbers[usize::from(in_file.0)] = OptionNo(number);
+        }
+        let mut ballots = self.merger.finish();
+        if ballots.iter().next().is_none() && self.remarks.blank == 0 {
             return Err(FileFault::NoBallots);
         }
+        ballots.renumber(&numbers);
+        let candidates = order
+            .into_iter()
+            .map(|((id, name), _)| Candidate { id, name });
         Ok(Election {
             title,
             candidates: candidates.collect(),
             ballots,
+            has_categories: self.has_categories,
+            seats: None,
             budget: None,
             remarks: self.remarks,
         })
@@ -141,9 +203,4 @@ pub(super) fn unweighted(count: u64) -> Weight {
         heads: count,
         power: u128::from(count) * ONE_PPB,
     }
-}
-
-pub(super) const fn add(sum: &mut Weight, weight: Weight) {
-    sum.heads = sum.heads.saturating_add(weight.heads);
-    sum.power = sum.power.saturating_add(weight.power);
 }

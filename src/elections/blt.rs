@@ -17,10 +17,8 @@
 
 use std::collections::BTreeSet;
 
-use aegis_ledger::count::OptionNo;
-
 use super::Election;
-use super::ballots::{Ballots, check_candidates, unweighted};
+use super::ballots::{Ballots, MarkedRank, check_candidates, unweighted};
 use super::fault::{FileFault, UncountableFile, number, quoted};
 use super::names::{name, title};
 use super::preflib::option;
@@ -47,7 +45,7 @@ pub(super) fn is_blt(first: &str, mut rest: impl Iterator<Item = impl AsRef<str>
     !head.contains(CELL_ENDS) || rest.any(|line| is_end(without_remark(line.as_ref())))
 }
 
-pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
+pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, UncountableFile> {
     let mut lines = (1..).zip(text.lines().map(str::trim));
     let (at, head) = next_numbers(&mut lines).ok_or_else(|| FileFault::Empty.at(1))?;
     let mut sizes = words(head);
@@ -59,7 +57,6 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
     let seats = read("the number of seats")?;
     check_candidates(candidates).map_err(|fault| fault.at(at))?;
 
-    let mut withdrawn = BTreeSet::new();
     let mut cast: Vec<(u64, &str)> = Vec::new();
     let mut last = at;
     loop {
@@ -72,7 +69,8 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
             let numbers = words(text).map(|word| word.trim_start_matches('-'));
             let places = numbers.map(|word| option(word, candidates));
             let places = places.collect::<Result<Vec<_>, _>>();
-            withdrawn.extend(places.map_err(|fault| fault.at(line))?);
+            let places = places.map_err(|fault| fault.at(line))?;
+            ballots.withdrawn.extend(places);
             continue;
         }
         let goes_on = || {
@@ -89,13 +87,15 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
             break;
         }
     }
-    let mut ballots = Ballots::default();
-    let zero = ZeroMeaning::inside(records(&cast), candidates)?;
+    let zero = match cast.iter().any(|(_, text)| has_inner_zero(text)) {
+        true => ZeroMeaning::inside(records(&cast), candidates)?,
+        false => ZeroMeaning::EndOfBallot,
+    };
     let mut joined = None;
     for record in records(&cast) {
         joined = joined.or(record.is_joined.then_some(record.line));
         record
-            .cast(&mut ballots, zero, candidates, &withdrawn)
+            .cast(&mut ballots, zero, candidates)
             .map_err(|fault| fault.at(record.line))?;
     }
     if let Some(line) = joined {
@@ -108,14 +108,11 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
         return Err(FileFault::EndedEarly { end: last }.at(line));
     }
     let (names, title) = names(lines, candidates).map_err(|fault| fault.at(last + 1))?;
-    ballots.remarks.file.extend(remark_on_seats(seats));
-    let election = without_withdrawn(ballots, names, &withdrawn, title);
-    election.map_err(|fault| fault.at(last + 1))
-}
-
-pub(super) fn remark_on_seats(seats: u64) -> Option<String> {
-    (seats > 1)
-        .then(|| format!("The file is for {seats} seats, but only one winner is determined here."))
+    let election = ballots.into_election(title, names);
+    Ok(Election {
+        seats: (seats > 0).then_some(seats),
+        ..election.map_err(|fault| fault.at(last + 1))?
+    })
 }
 
 /// The next line that has more than a comment.
@@ -147,6 +144,14 @@ fn is_end(text: &str) -> bool {
 
 fn ends_ballot(text: &str) -> bool {
     words(text).next_back() == Some("0")
+}
+
+/// Whether a line has a 0 that stands alone before its end. This is quicker than splitting it into words.
+fn has_inner_zero(text: &str) -> bool {
+    let is_zero = |around: &[u8]| {
+        around[1] == b'0' && !around[0].is_ascii_digit() && !around[2].is_ascii_digit()
+    };
+    (text.starts_with('0') && !is_end(text)) || text.as_bytes().windows(3).any(is_zero)
 }
 
 fn is_ballot(text: &str) -> bool {
@@ -267,7 +272,6 @@ impl<'t> BltRecord<'t> {
         ballots: &mut Ballots,
         zero: ZeroMeaning,
         candidates: usize,
-        withdrawn: &BTreeSet<OptionNo>,
     ) -> Result<(), FileFault> {
         let parts = match zero {
             ZeroMeaning::SkippedChoice => 1,
@@ -281,26 +285,28 @@ impl<'t> BltRecord<'t> {
             let voters = number("the number of voters", voters, 0, u64::from(u32::MAX))?;
             let mut ranks = Vec::with_capacity(choices.len());
             for choice in choices {
-                if ["-", "0"].contains(choice) {
-                    ranks.push(Vec::new());
+                if matches!(*choice, "-" | "0") {
+                    ranks.push(MarkedRank::default());
                     continue;
                 }
-                if choice.split('=').any(|found| found == "-") {
+                if choice.contains('-') && choice.split('=').any(|found| found == "-") {
                     // The voter's choice is unknown, so the ballot ends here.
                     ballots.remarks.unnamed += voters;
                     break;
                 }
-                let rank = choice.split('=').map(|found| option(found, candidates));
-                let mut rank = rank
-                    .collect::<Result<Vec<_>, _>>()
-                    .map_err(|fault| self.explain(fault))?;
-                rank.retain(|option| !withdrawn.contains(option));
+                let mut rank = MarkedRank::default();
+                for found in choice.split('=') {
+                    let option = option(found, candidates).map_err(|fault| self.explain(fault))?;
+                    if !ballots.withdrawn.contains(&option) {
+                        rank.mark(option);
+                    }
+                }
                 // A rank with only withdrawn candidates is left out. It is not a skipped choice.
                 if !rank.is_empty() {
                     ranks.push(rank);
                 }
             }
-            ballots.cast(unweighted(voters), ranks);
+            ballots.cast(unweighted(voters), &ranks);
         }
         Ok(())
     }
@@ -378,44 +384,4 @@ fn texts(line: &str) -> Result<Vec<String>, FileFault> {
         texts.push(without_remark(line).trim().to_owned());
     }
     Ok(texts)
-}
-
-/// Builds the election without the withdrawn candidates, whom the ballots no longer name.
-fn without_withdrawn(
-    mut ballots: Ballots,
-    names: Vec<String>,
-    withdrawn: &BTreeSet<OptionNo>,
-    title: Option<String>,
-) -> Result<Election, FileFault> {
-    let is_left = |place: usize| {
-        !withdrawn
-            .iter()
-            .any(|option| usize::from(option.0) == place)
-    };
-    let left: Vec<usize> = (0..names.len()).filter(|place| is_left(*place)).collect();
-    let place = |option: &OptionNo| {
-        let place = left
-            .iter()
-            .position(|place| *place == usize::from(option.0));
-        place
-            .and_then(|place| u8::try_from(place).ok())
-            .map(OptionNo)
-    };
-    let moved = ballots.counts.drain().map(|(ranks, count)| {
-        let ranks = ranks
-            .iter()
-            .map(|rank| rank.iter().filter_map(place).collect());
-        (ranks.collect(), count)
-    });
-    ballots.counts = moved.collect();
-    for option in withdrawn {
-        if let Some(name) = names.get(usize::from(option.0)) {
-            ballots
-                .remarks
-                .file
-                .push(format!("{name} has withdrawn and is not counted."));
-        }
-    }
-    let names = left.iter().filter_map(|place| names.get(*place).cloned());
-    ballots.into_election(title, names.collect())
 }

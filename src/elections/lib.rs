@@ -1,4 +1,4 @@
-//! Reads files of elections that were held outside of Aegis.
+//! Reads and counts files of elections that were held outside of Aegis.
 //!
 //! A file is decoded as text. Its format is detected from its content, not from its name. Every format
 //! becomes an [`Election`]:
@@ -12,7 +12,7 @@
 //! | Scottish councils: `.csv` | the collection scot-elex |
 //! | tables: `.csv`, `.tsv`, `.txt`, `.xlsx` | spreadsheets, surveys, tabulators |
 //!
-//! `Ballots::cast` and [`RankedBallots::until_overvote`] have the rules for ballots that were not filled in
+//! `Ballots::cast` and [`FileRanking::until_overvote`] have the rules for ballots that were not filled in
 //! correctly. They are the same for all formats.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
@@ -21,10 +21,12 @@ mod abif;
 mod amount;
 mod ballots;
 mod blt;
+mod count;
 mod fault;
 mod names;
 mod pabulib;
 mod preflib;
+mod ranked;
 mod scottish;
 mod table;
 #[cfg(test)]
@@ -34,11 +36,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use aegis_ledger::OptionId;
-use aegis_ledger::count::{OptionNo, Weight};
 use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 
+use ballots::Ballots;
 use fault::FileFault;
 pub use fault::UncountableFile;
+pub use ranked::{BallotList, FileRanking};
 
 /// The longest file that is read, in bytes.
 const FILE_BYTES_MAX: usize = 256 << 20;
@@ -47,11 +50,13 @@ const JSON: ForeignFile = ForeignFile {
     way_out: "export it as CSV, .blt or ABIF",
 };
 
-/// What the user says about a file. All but `encoding` are for tables, and name columns by their headings.
+/// What the user says about a file. Columns of tables are named by their headings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
     /// The text encoding. By default it is detected.
     pub encoding: Option<String>,
+    /// A ballot ends where it leaves out more ranks in a row than this. By default, no gap ends a ballot.
+    pub skipped_ranks_max: Option<usize>,
     /// The question to count, by its number or a part of its text.
     pub question: Option<String>,
     /// The column with the weight of each ballot.
@@ -68,8 +73,12 @@ pub struct Election {
     pub title: Option<String>,
     /// The candidates in the order of their ids. The ledger uses the same order, so ties are broken in the same way.
     pub candidates: Vec<Candidate>,
-    /// The ballots. Equal ones are merged.
-    pub ballots: Vec<RankedBallots>,
+    /// The ballots that are not blank.
+    pub ballots: BallotList,
+    /// Whether the ranks are categories, of which only the first means approval.
+    pub has_categories: bool,
+    /// The number of seats, if the file states it.
+    pub seats: Option<u64>,
     /// The money to spend, if the candidates are projects.
     pub budget: Option<ElectionBudget>,
     pub remarks: FileRemarks,
@@ -83,6 +92,8 @@ pub struct ElectionBudget {
     pub costs: Vec<u64>,
     /// The figures above are the file's figures times this power of ten, which makes all of them whole.
     pub scale: u64,
+    /// Whether the file names a rule that spends what equal shares leave over.
+    pub is_completed: bool,
 }
 
 /// A candidate, whom voters can rank.
@@ -92,17 +103,6 @@ pub struct Candidate {
     pub name: String,
 }
 
-/// A ranking, and the number of voters who gave it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RankedBallots {
-    pub count: u64,
-    /// The total weight of these voters, in parts per billion of a vote.
-    pub power_ppb: u128,
-    /// The candidates of each rank, the best rank first. No candidate has two ranks. Only the first rank can be empty, and
-    /// only in a `.cat` file.
-    pub ranks: Vec<Vec<OptionNo>>,
-}
-
 /// Remarks for the user about the file and its ballots.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileRemarks {
@@ -110,6 +110,10 @@ pub struct FileRemarks {
     pub blank: u64,
     /// Ballots that leave out a rank before a later one.
     pub skipped: u64,
+    /// Those of them that leave out several ranks in a row, if the user has not said how many are allowed.
+    pub skipped_twice: u64,
+    /// Ballots that end where they leave out more ranks in a row than the user allows.
+    pub ended_at_gap: u64,
     /// Ballots that name a candidate twice.
     pub repeated: u64,
     /// Ballots that say that several candidates share a rank, but not which ones.
@@ -215,14 +219,14 @@ impl ElectionFormat {
         if names_columns && self != Self::Table {
             return Err(FileFault::NoTable.at(1));
         }
-        let text = file.text();
+        let (text, ballots) = (file.text(), Ballots::new(options));
         match self {
-            Self::Preflib => preflib::parse(text),
-            Self::Blt => blt::parse(text),
-            Self::Abif => abif::parse(text),
-            Self::Pabulib => pabulib::parse(file.sheet()),
-            Self::Scottish => scottish::parse(file.sheet()),
-            Self::Table => table::parse(file, options),
+            Self::Preflib => preflib::parse(text, ballots),
+            Self::Blt => blt::parse(text, ballots),
+            Self::Abif => abif::parse(text, ballots),
+            Self::Pabulib => pabulib::parse(file.sheet(), ballots),
+            Self::Scottish => scottish::parse(file.sheet(), ballots),
+            Self::Table => table::parse(file, options, ballots),
         }
     }
 }
@@ -230,14 +234,19 @@ impl ElectionFormat {
 impl Election {
     /// The number of ballots in the file, including blank ones.
     pub fn voters(&self) -> u64 {
-        let ranked: u64 = self.ballots.iter().map(|ballot| ballot.count).sum();
-        ranked + self.remarks.blank
+        self.voters_with(|_| true) + self.remarks.blank
+    }
+
+    /// The number of ballots whose ranking meets a condition.
+    pub fn voters_with(&self, holds: impl Fn(FileRanking<'_>) -> bool) -> u64 {
+        let ballots = self.ballots.iter().filter(|(ranking, _)| holds(*ranking));
+        ballots.map(|(_, voters)| voters.heads).sum()
     }
 
     /// Whether some ballots count more or less than one vote.
     pub fn is_weighted(&self) -> bool {
         let mut ballots = self.ballots.iter();
-        ballots.any(|ballot| ballot.weight() != ballots::unweighted(ballot.count))
+        ballots.any(|(_, voters)| voters != ballots::unweighted(voters.heads))
     }
 
     /// The candidates' names, in the order of `candidates`.
@@ -247,35 +256,5 @@ impl Election {
             .iter()
             .map(|candidate| candidate.name.clone());
         names.collect()
-    }
-}
-
-impl RankedBallots {
-    pub const fn weight(&self) -> Weight {
-        Weight {
-            heads: self.count,
-            power: self.power_ppb,
-        }
-    }
-
-    /// Returns the candidates in the order in which a run-off counts them. If several candidates share a rank, the voter's
-    /// choice there is unknown, so the ballot ends before that rank.
-    pub fn until_overvote(&self) -> Vec<OptionNo> {
-        let ranks = self.ranks.iter().filter(|rank| !rank.is_empty());
-        let single = ranks.map_while(|rank| match rank.as_slice() {
-            [one] => Some(*one),
-            _ => None,
-        });
-        single.collect()
-    }
-
-    /// Whether several candidates share a rank.
-    pub fn is_overvoted(&self) -> bool {
-        self.ranks.iter().any(|rank| rank.len() > 1)
-    }
-
-    /// The candidates of the first rank.
-    pub fn first(&self) -> &[OptionNo] {
-        self.ranks.first().map_or(&[], Vec::as_slice)
     }
 }

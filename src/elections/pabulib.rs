@@ -22,7 +22,7 @@ use aegis_ledger::count::{OPTIONS_MAX, OptionNo, Weight};
 use aegis_spreadsheets::{Sheet, SheetRow};
 
 use super::amount::{ONE_PPB, amount};
-use super::ballots::{Ballots, check_candidates};
+use super::ballots::{Ballots, MarkedRank, check_candidates};
 use super::fault::{FileFault, UncountableFile, check_claim, quoted};
 use super::names::{NAME_CHARS_MAX, key, name, title};
 use super::{Election, ElectionBudget};
@@ -37,6 +37,9 @@ const KEYS: [&str; 6] = [
     "rule",
     "vote_type",
 ];
+/// The names of the rules that Aegis has: equal shares, and its completion by raising the shares.
+const EQUAL_SHARES: &str = "equalshares";
+const COMPLETED: &str = "equalshares/add1";
 /// The columns of PROJECTS and VOTES that are read.
 const COLUMNS: [&str; 6] = ["project_id", "cost", "name", "vote", "points", "weight"];
 
@@ -79,8 +82,12 @@ enum VoteType {
     Points,
 }
 
-pub(super) fn parse(sheet: Sheet<'_>) -> Result<Election, UncountableFile> {
-    let (mut file, mut rows, mut last) = (PabulibFile::default(), sheet.rows(), 1);
+pub(super) fn parse(sheet: Sheet<'_>, ballots: Ballots) -> Result<Election, UncountableFile> {
+    let mut file = PabulibFile {
+        ballots,
+        ..PabulibFile::default()
+    };
+    let (mut rows, mut last) = (sheet.rows(), 1);
     while let Some(row) = rows.next_row()? {
         let is_comment = row.cell(0).starts_with('#') && row.filled() == 1;
         if !row.is_blank() && !is_comment {
@@ -197,14 +204,14 @@ impl PabulibFile {
         });
         let named = named.collect::<Result<Vec<_>, _>>()?;
         let ranks = match kind {
-            VoteType::Approval => vec![named],
-            VoteType::Ordinal => named.into_iter().map(|project| vec![project]).collect(),
+            VoteType::Approval => vec![named.into_iter().collect()],
+            VoteType::Ordinal => named.into_iter().map(MarkedRank::from).collect(),
             VoteType::Points => by_points(&named, headings.required(row, "points")?)?,
         };
         let weight = headings.cell(row, "weight");
         let power = weight.map_or(Ok(ONE_PPB), |weight| amount("the weight", weight, None))?;
         self.votes += 1;
-        self.ballots.cast(Weight { heads: 1, power }, ranks);
+        self.ballots.cast(Weight { heads: 1, power }, &ranks);
         Ok(())
     }
 
@@ -248,6 +255,7 @@ impl PabulibFile {
         let (line, budget) = self.stated("budget", last)?;
         let budget_ppb = amount("the budget", budget, None).map_err(|fault| fault.at(line))?;
         let (names, remarks) = (self.names(), self.remarks(self.vote_type(last)?));
+        let is_completed = self.rule().is_some_and(|rule| rule == COMPLETED);
         let title = self
             .meta
             .get("description")
@@ -263,7 +271,7 @@ impl PabulibFile {
             .iter()
             .map(|candidate| costs[&candidate.name])
             .collect();
-        let whole = in_whole_numbers(budget_ppb, &costs);
+        let whole = in_whole_numbers(budget_ppb, &costs, is_completed);
         election.budget = Some(whole.ok_or_else(|| FileFault::Decimals.at(line))?);
         election.remarks.file = remarks;
         if election.is_weighted() {
@@ -291,16 +299,18 @@ impl PabulibFile {
         names.collect()
     }
 
+    fn rule(&self) -> Option<String> {
+        self.meta.get("rule").map(|(_, rule)| key(rule))
+    }
+
     fn remarks(&self, kind: VoteType) -> Vec<String> {
         let rule = self
-            .meta
-            .get("rule")
-            .filter(|(_, rule)| rule != "equalshares");
-        let rule = rule.map(|(_, rule)| {
+            .rule()
+            .filter(|rule| ![EQUAL_SHARES, COMPLETED].contains(&rule.as_str()));
+        let rule = rule.map(|rule| {
             format!(
-                "The file names the rule {:?}. Aegis funds projects by equal shares and does not spend the rest, so the \
-                 official result can differ.",
-                quoted(rule)
+                "The file names the rule {:?}. Aegis funds projects by equal shares, so the official result can differ.",
+                quoted(&rule)
             )
         });
         let kind = (kind != VoteType::Approval).then(|| {
@@ -362,7 +372,7 @@ fn items(list: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Ranks projects by their points. A project without points is not ranked.
-fn by_points(projects: &[OptionNo], points: &str) -> Result<Vec<Vec<OptionNo>>, FileFault> {
+fn by_points(projects: &[OptionNo], points: &str) -> Result<Vec<MarkedRank>, FileFault> {
     let points = items(points).map(|points| amount("a number of points", points, Some('.')));
     let points = points.collect::<Result<Vec<_>, _>>()?;
     if points.len() != projects.len() {
@@ -371,19 +381,23 @@ fn by_points(projects: &[OptionNo], points: &str) -> Result<Vec<Vec<OptionNo>>, 
             points: points.len(),
         });
     }
-    let mut ranks = BTreeMap::<_, Vec<_>>::new();
+    let mut ranks = BTreeMap::<_, MarkedRank>::new();
     for (project, points) in projects
         .iter()
         .zip(points)
         .filter(|(_, points)| *points > 0)
     {
-        ranks.entry(Reverse(points)).or_default().push(*project);
+        ranks.entry(Reverse(points)).or_default().mark(*project);
     }
     Ok(ranks.into_values().collect())
 }
 
 /// Multiplies all amounts by the least power of ten that makes them whole, since the ledger counts whole numbers.
-fn in_whole_numbers(budget_ppb: u128, costs_ppb: &[u128]) -> Option<ElectionBudget> {
+fn in_whole_numbers(
+    budget_ppb: u128,
+    costs_ppb: &[u128],
+    is_completed: bool,
+) -> Option<ElectionBudget> {
     let mut unit_ppb = ONE_PPB;
     while costs_ppb
         .iter()
@@ -397,5 +411,6 @@ fn in_whole_numbers(budget_ppb: u128, costs_ppb: &[u128]) -> Option<ElectionBudg
         amount: whole(&budget_ppb)?,
         costs: costs_ppb.iter().map(whole).collect::<Option<_>>()?,
         scale: whole(&ONE_PPB)?,
+        is_completed,
     })
 }

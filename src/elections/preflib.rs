@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use aegis_ledger::count::OptionNo;
 
 use super::Election;
-use super::ballots::{Ballots, check_candidates, unweighted};
+use super::ballots::{Ballots, MarkedRank, check_candidates, unweighted};
 use super::fault::{FileFault, UncountableFile, check_claim, number, quoted};
 use super::names::{name, title};
 
@@ -50,22 +50,19 @@ pub(super) fn is_order(line: &str) -> bool {
         .is_some_and(|(count, order)| is_count(count.trim()) && is_numbers(order))
 }
 
-pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
+pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, UncountableFile> {
     let lines = (1..)
         .zip(text.lines().map(str::trim))
         .filter(|(_, line)| !line.is_empty());
     let (head, orders): (Vec<_>, Vec<_>) = lines.partition(|(_, line)| line.starts_with('#'));
     let head = PreflibHeader::parse(&head)?;
     let names = head.alternatives()?;
-    let mut ballots = Ballots {
-        has_categories: head.fields.contains_key("NUMBER CATEGORIES"),
-        ..Ballots::default()
-    };
+    ballots.has_categories = head.fields.contains_key("NUMBER CATEGORIES");
     let mut voters = 0_u64;
     for (line, text) in orders {
         let (count, ranks) = order(text, names.len()).map_err(|fault| fault.at(line))?;
         voters = voters.saturating_add(count);
-        ballots.cast(unweighted(count), ranks);
+        ballots.cast(unweighted(count), &ranks);
     }
     head.check(VOTERS, voters)?;
     let title = head
@@ -82,14 +79,14 @@ pub(super) fn parse(text: &str) -> Result<Election, UncountableFile> {
 }
 
 /// Parses a line with a number of voters and their ranking.
-fn order(text: &str, alternatives: usize) -> Result<(u64, Vec<Vec<OptionNo>>), FileFault> {
+fn order(text: &str, alternatives: usize) -> Result<(u64, Vec<MarkedRank>), FileFault> {
     let not_an_order = || FileFault::Ballot {
         example: EXAMPLE,
         found: quoted(text),
     };
     let (count, order) = text.split_once(':').ok_or_else(not_an_order)?;
     let count = number("the number of voters", count, 1, u64::from(u32::MAX))?;
-    let mut ranks = Vec::new();
+    let mut ranks = Vec::with_capacity(alternatives);
     let mut rest = Some(order);
     while let Some(text) = rest {
         let (numbers, after) = split_rank(text).ok_or_else(not_an_order)?;

@@ -10,8 +10,7 @@
 use aegis_spreadsheets::{Sheet, SheetRow};
 
 use super::Election;
-use super::ballots::{Ballots, check_candidates, unweighted};
-use super::blt::remark_on_seats;
+use super::ballots::{Ballots, MarkedRank, check_candidates, unweighted};
 use super::fault::{FileFault, UncountableFile, number};
 use super::names::{key, name, title};
 use super::preflib::option;
@@ -43,8 +42,12 @@ struct ScottishFile {
     title: Option<String>,
 }
 
-pub(super) fn parse(sheet: Sheet<'_>) -> Result<Election, UncountableFile> {
-    let (mut file, mut rows, mut last) = (ScottishFile::default(), sheet.rows(), 1);
+pub(super) fn parse(sheet: Sheet<'_>, ballots: Ballots) -> Result<Election, UncountableFile> {
+    let mut file = ScottishFile {
+        ballots,
+        ..ScottishFile::default()
+    };
+    let (mut rows, mut last) = (sheet.rows(), 1);
     while let Some(row) = rows.next_row()? {
         if !row.is_blank() && !row.cell(0).starts_with('#') {
             last = row.line();
@@ -56,9 +59,11 @@ pub(super) fn parse(sheet: Sheet<'_>) -> Result<Election, UncountableFile> {
         let found = file.names.len();
         return Err(FileFault::Names { found, candidates }.at(last));
     }
-    file.ballots.remarks.file.extend(remark_on_seats(seats));
     let election = file.ballots.into_election(file.title, file.names);
-    election.map_err(|fault| fault.at(last))
+    Ok(Election {
+        seats: (seats > 0).then_some(seats),
+        ..election.map_err(|fault| fault.at(last))?
+    })
 }
 
 impl ScottishFile {
@@ -72,16 +77,18 @@ impl ScottishFile {
             self.sizes = Some((candidates, count("the number of seats", 1)?));
             return check_candidates(candidates);
         };
-        let next = format!("Candidate {}", self.names.len() + 1);
         if cell(0).parse::<u64>().is_ok() {
             let ranks = cells
                 .iter()
                 .skip(1)
-                .map(|cell| Ok(vec![option(cell, candidates)?]));
-            let ranks = ranks.collect::<Result<_, FileFault>>()?;
+                .map(|cell| option(cell, candidates).map(MarkedRank::from));
+            let ranks = ranks.collect::<Result<Vec<_>, _>>()?;
             self.ballots
-                .cast(unweighted(count("the number of voters", 0)?), ranks);
-        } else if key(cell(0)) == key(&next) {
+                .cast(unweighted(count("the number of voters", 0)?), &ranks);
+            return Ok(());
+        }
+        let next = format!("Candidate {}", self.names.len() + 1);
+        if key(cell(0)) == key(&next) {
             self.names.push(match cell(2) {
                 "" => name(cell(1))?,
                 party => name(&format!("{} ({party})", cell(1)))?,

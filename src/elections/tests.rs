@@ -7,7 +7,7 @@ mod tables;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use aegis_ledger::count::OPTIONS_MAX;
+use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use unicode_normalization::UnicodeNormalization as _;
@@ -79,13 +79,13 @@ Zoë Þórsdóttir,山田 花子,Οδυσσέας,#
 /// Returns the ballots with names, which do not depend on the order of the candidates.
 fn named(election: &Election) -> BTreeMap<String, u64> {
     let name = |option: &OptionNo| election.candidates[usize::from(option.0)].name.as_str();
-    let ballots = election.ballots.iter().map(|ballot| {
-        let ranks = ballot.ranks.iter().map(|rank| {
+    let ballots = election.ballots.iter().map(|(ranking, voters)| {
+        let ranks = ranking.ranks().map(|rank| {
             let mut names: Vec<_> = rank.iter().map(name).collect();
             names.sort_unstable();
             names.join("=")
         });
-        (ranks.collect::<Vec<_>>().join(">"), ballot.count)
+        (ranks.collect::<Vec<_>>().join(">"), voters.heads)
     });
     ballots.collect()
 }
@@ -362,6 +362,59 @@ fn unclear_marks_are_skipped_with_a_remark() {
 }
 
 #[test]
+fn a_ballot_can_end_where_it_leaves_out_too_many_ranks() {
+    let places =
+        "Rank 1,Rank 2,Rank 3,Rank 4\nAnn,,Bob,\nAnn,undervote,,Bob\n,,Bob,Ann\nBob,Bob,Bob,Ann\n";
+    let ranks = "Ann,Bob\n1,3\n1,4\n4,3\n2,1\n";
+    let blt = "2 1\n1 1 - 2 0\n1 1 - - 2 0\n1 - - 2 1 0\n1 2 2 2 1 0\n0\nAnn\nBob\n";
+    for text in [places, ranks, blt] {
+        for (skipped_ranks_max, expected, remarks) in [
+            (None, "2 Ann>Bob, 2 Bob>Ann", (3, 2, 0)),
+            (Some(1), "1 Ann, 1 Ann>Bob, 1 Bob>Ann", (1, 0, 2)),
+            (Some(0), "2 Ann, 1 Bob>Ann", (0, 0, 3)),
+        ] {
+            let options = ReadOptions {
+                skipped_ranks_max,
+                ..ReadOptions::default()
+            };
+            let election = parse(text.into(), &options).unwrap();
+            assert_eq!(
+                (shown(&election).as_str(), election.voters()),
+                (expected, 4),
+                "{text}"
+            );
+            let FileRemarks {
+                skipped,
+                skipped_twice,
+                ended_at_gap,
+                ..
+            } = election.remarks;
+            assert_eq!((skipped, skipped_twice, ended_at_gap), remarks, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_ballot_can_name_all_64_candidates() {
+    let numbers: Vec<_> = (1..=OPTIONS_MAX)
+        .rev()
+        .map(|number| number.to_string())
+        .collect();
+    let (strict, equal, names) = (numbers.join(" "), numbers.join("="), numbers.join("\nc"));
+    let text = format!("64 1\n1 {strict} 0\n1 {equal} 0\n2 {strict} 0\n0\nc{names}\n");
+    let election = read_text(&text).unwrap();
+    let found = election.ballots.iter().map(|(ranking, voters)| {
+        assert!(ranking.ranks().all(<[_]>::is_sorted));
+        let lengths = [ranking.first(), ranking.until_overvote(), ranking.best(63)].map(<[_]>::len);
+        (voters.heads, ranking.ranks().count(), lengths)
+    });
+    assert_eq!(
+        found.collect::<Vec<_>>(),
+        [(3, 64, [1, 64, 63]), (1, 1, [64, 0, 0])]
+    );
+}
+
+#[test]
 fn the_headings_of_real_tables_are_recognised() {
     let expected = read_text("Ann,Bob\n1,2\n2,1\n1,2\n").unwrap();
     for text in [
@@ -408,10 +461,10 @@ fn comments_ids_parties_and_withdrawals_in_a_blt_file_are_read() {
     ];
     assert_eq!(named(&election), expected.into());
     assert_eq!((election.remarks.blank, election.remarks.skipped), (1, 1));
-    let said = election.remarks.file.join(" ");
-    assert!(
-        said.contains("2 seats") && said.contains("Bob (Red Party) has withdrawn"),
-        "{said}"
+    assert_eq!(election.seats, Some(2));
+    assert_eq!(
+        election.remarks.file,
+        ["Bob (Red Party) has withdrawn and is not counted."]
     );
 }
 
@@ -558,7 +611,7 @@ fn the_first_category_contains_the_approved_candidates() {
     let first: Vec<_> = election
         .ballots
         .iter()
-        .map(|ballot| (ballot.first().len(), ballot.count))
+        .map(|(ranking, voters)| (ranking.first().len(), voters.heads))
         .collect();
     assert_eq!(first, [(1, 3), (0, 2)]);
 }
@@ -590,7 +643,8 @@ fn ids_resemble_the_names_and_keep_their_order() {
     assert_eq!(ids, expected);
     let election = read_text("Cyd,Ann\n1,2\n1,2\n").unwrap();
     assert_eq!(election.names(), ["Ann", "Cyd"]);
-    assert_eq!(election.ballots[0].ranks, [[OptionNo(1)], [OptionNo(0)]]);
+    let (ranking, _) = election.ballots.iter().next().unwrap();
+    assert_eq!(ranking.named(), [OptionNo(1), OptionNo(0)]);
 }
 
 /// Random ballots: a rank for each candidate, or 0.
@@ -732,11 +786,11 @@ proptest! {
             let known = election.candidates.len();
             prop_assert!((2..=OPTIONS_MAX).contains(&known));
             prop_assert!(election.budget.iter().all(|budget| budget.costs.len() == known));
-            for ballot in &election.ballots {
+            for (ranking, voters) in election.ballots.iter() {
                 let mut seen = BTreeSet::new();
-                let mut all = ballot.ranks.iter().flatten();
+                let mut all = ranking.ranks().flatten();
                 prop_assert!(all.all(|option| usize::from(option.0) < known && seen.insert(*option)));
-                prop_assert!(ballot.count > 0 && !seen.is_empty());
+                prop_assert!(voters.heads > 0 && !seen.is_empty());
             }
         }
     }

@@ -39,11 +39,7 @@ pub(crate) fn encoding_of(
 
 /// Decodes a text, and converts all line ends to `\n`.
 pub(crate) fn text(bytes: Vec<u8>, encoding: &'static Encoding) -> Result<String, SheetError> {
-    let mut decoder = encoding.new_decoder_with_bom_removal();
-    let bytes_max = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
-    let mut text = String::with_capacity(bytes_max.expect("the file's size is limited"));
-    let (result, _) = decoder.decode_to_string_without_replacement(&bytes, &mut text, true);
-    drop(bytes);
+    let (mut text, is_complete) = until_error(bytes, encoding);
     if text.contains('\0') {
         return Err(SheetFault::Foreign(ForeignFile::BINARY).into());
     }
@@ -52,7 +48,7 @@ pub(crate) fn text(bytes: Vec<u8>, encoding: &'static Encoding) -> Result<String
         text = text.replace("\r\r\n", "\n").replace("\r\n", "\n");
         text = text.replace('\r', "\n");
     }
-    if result != DecoderResult::InputEmpty {
+    if !is_complete {
         let line = text.split('\n').fold(0, |lines, _| lines + 1);
         let encoding = encoding.name();
         return Err(SheetFault::Undecodable { encoding }.at(line));
@@ -60,6 +56,26 @@ pub(crate) fn text(bytes: Vec<u8>, encoding: &'static Encoding) -> Result<String
     // Programs from the time of DOS end a file with this character.
     text.truncate(text.trim_end_matches('\u{1a}').len());
     Ok(without_fences(text))
+}
+
+/// Decodes bytes up to the first that is not valid. Also returns whether that is all of them.
+fn until_error(bytes: Vec<u8>, encoding: &'static Encoding) -> (String, bool) {
+    // Most large files are UTF-8, which needs no copy.
+    let bytes = match String::from_utf8(bytes) {
+        Ok(mut text) if encoding == UTF_8 => {
+            if text.starts_with('\u{feff}') {
+                text.remove(0);
+            }
+            return (text, true);
+        }
+        Ok(text) => text.into_bytes(),
+        Err(error) => error.into_bytes(),
+    };
+    let mut decoder = encoding.new_decoder_with_bom_removal();
+    let bytes_max = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+    let mut text = String::with_capacity(bytes_max.expect("the file's size is limited"));
+    let (result, _) = decoder.decode_to_string_without_replacement(&bytes, &mut text, true);
+    (text, result == DecoderResult::InputEmpty)
 }
 
 /// Empties lines with three backticks, which stay when people copy a file from a chat or a README. The other lines keep

@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_elections::{Election, ElectionBudget, RankedBallots, ReadOptions};
+use aegis_elections::{Election, ElectionBudget, ReadOptions};
 use aegis_explain::{FundedOption, Funding, OptionCount, votes};
-use aegis_ledger::count::{self, OptionNo, RunoffRound, Weight};
+use aegis_ledger::count::{OptionNo, RunoffRound};
 use clap::{Args, ValueEnum};
 use serde_json::{Map, Value, json};
 
@@ -31,6 +31,9 @@ pub(crate) struct ElectionFileArgs {
     /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
+    /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1
+    #[arg(long, value_name = "N")]
+    max_skipped_ranks: Option<usize>,
     /// The question to count if a table has several: its number, or a part of its text
     #[arg(long)]
     question: Option<String>,
@@ -50,6 +53,7 @@ impl ElectionFileArgs {
     pub(crate) fn read(&self, context: &mut Context<'_>, file: &Path) -> Result<Election, Failure> {
         let options = ReadOptions {
             encoding: self.encoding.clone(),
+            skipped_ranks_max: self.max_skipped_ranks,
             question: self.question.clone(),
             weights: self.weights.clone(),
             candidates: self.candidate.clone(),
@@ -84,10 +88,10 @@ impl CountMethod {
     /// Counts an election. Each result comes with the name of its method in proposals.
     fn count(self, election: &Election) -> Result<Vec<(&'static str, OptionCount)>, Failure> {
         let counted = match (self, &election.budget) {
-            (Self::Plurality, _) => ("plurality", plurality(election)),
-            (Self::Approval, _) => ("approval", approval(election)),
-            (Self::RankedChoice, _) => ("ranked_choice", ranked_choice(election)),
-            (Self::Condorcet, _) => ("condorcet", condorcet(election)),
+            (Self::Plurality, _) => ("plurality", OptionCount::Totals(election.plurality())),
+            (Self::Approval, _) => ("approval", OptionCount::Totals(election.approval(None))),
+            (Self::RankedChoice, _) => ("ranked_choice", OptionCount::Runoff(election.runoff())),
+            (Self::Condorcet, _) => ("condorcet", OptionCount::Schulze(election.schulze())),
             (Self::Budget | Self::All, Some(budget)) => ("budget", equal_shares(election, budget)),
             (Self::Budget, None) => {
                 let failure = Failure::say(Exit::Failed, "the file has no budget and no costs");
@@ -153,10 +157,6 @@ fn methods<'m>(counted: &[(&'m str, OptionCount)]) -> Vec<&'m str> {
 
 /// Explains how ballots were counted that were not filled in correctly.
 pub(crate) fn remarks(election: &Election, methods: &[&str]) -> Vec<String> {
-    let count = |is: fn(&RankedBallots) -> bool| -> u64 {
-        let ballots = election.ballots.iter().filter(|ballot| is(ballot));
-        ballots.map(|ballot| ballot.count).sum()
-    };
     let when = |method: &str, count: u64| {
         if methods.contains(&method) { count } else { 0 }
     };
@@ -180,12 +180,18 @@ pub(crate) fn remarks(election: &Election, methods: &[&str]) -> Vec<String> {
         ),
         (
             "Ballots with several first choices",
-            when("plurality", count(|ballot| ballot.first().len() > 1)),
+            when(
+                "plurality",
+                election.voters_with(|ballot| ballot.first().len() > 1),
+            ),
             "Plurality does not count them.",
         ),
         (
             "Ballots that give several candidates the same rank",
-            when("ranked_choice", count(RankedBallots::is_overvoted)),
+            when(
+                "ranked_choice",
+                election.voters_with(|ballot| ballot.is_overvoted()),
+            ),
             "The run-off counts them up to that rank.",
         ),
     ];
@@ -194,48 +200,8 @@ pub(crate) fn remarks(election: &Election, methods: &[&str]) -> Vec<String> {
     lines.map(|line| line.trim_end().to_owned()).collect()
 }
 
-fn weighed(election: &Election) -> impl Iterator<Item = (&RankedBallots, Weight)> {
-    election
-        .ballots
-        .iter()
-        .map(|ballot| (ballot, ballot.weight()))
-}
-
-fn plurality(election: &Election) -> OptionCount {
-    let ballots = weighed(election).filter_map(|(ballot, weight)| match ballot.first() {
-        [one] => Some((*one, weight)),
-        _ => None,
-    });
-    OptionCount::Totals(count::plurality(election.candidates.len(), ballots))
-}
-
-fn approval(election: &Election) -> OptionCount {
-    let ballots = weighed(election).map(|(ballot, weight)| (ballot.first(), weight));
-    OptionCount::Totals(count::approval(election.candidates.len(), ballots))
-}
-
-fn ranked_choice(election: &Election) -> OptionCount {
-    let rankings = weighed(election).map(|(ballot, weight)| (ballot.until_overvote(), weight));
-    let rankings: Vec<(Vec<OptionNo>, Weight)> = rankings.collect();
-    let ballots = rankings
-        .iter()
-        .map(|(ranking, weight)| (ranking.as_slice(), *weight));
-    OptionCount::Runoff(count::runoff(election.candidates.len(), ballots))
-}
-
-fn condorcet(election: &Election) -> OptionCount {
-    let ballots = weighed(election).map(|(ballot, weight)| (ballot.ranks.as_slice(), weight));
-    OptionCount::Schulze(count::schulze(election.candidates.len(), ballots))
-}
-
-/// Funds projects. A ballot supports all projects that it ranks.
 fn equal_shares(election: &Election, budget: &ElectionBudget) -> OptionCount {
-    let supported = weighed(election).map(|(ballot, weight)| (ballot.ranks.concat(), weight));
-    let supported: Vec<(Vec<OptionNo>, Weight)> = supported.collect();
-    let ballots = supported
-        .iter()
-        .map(|(projects, weight)| (projects.as_slice(), *weight));
-    let counted = count::shares(&budget.costs, budget.amount, ballots);
+    let counted = election.equal_shares(budget);
     let scale = u128::from(budget.scale);
     let funded = counted.funded.iter().map(|funded| FundedOption {
         option: funded.option,

@@ -1,11 +1,15 @@
 //! What a column of a table contains.
 
+use hashbrown::HashMap;
+
 use super::heading::{has_word, rank};
 use crate::fault::quoted;
 use crate::names::key;
 
 /// The number of different cells that are kept of each column.
 const EXAMPLES_MAX: usize = 16;
+/// The number of different cells of each column whose kind is remembered, which is enough for all candidates.
+const KINDS_MAX: usize = 128;
 /// Cells that mean that the voter has made no choice.
 const UNRANKED: [&str; 14] = [
     "",
@@ -96,6 +100,42 @@ pub(super) struct Column {
     pub(super) examples: Vec<String>,
     /// The last number, and how many numbers were greater by 1 than the one before.
     steps: (Option<u64>, u64),
+    /// The kinds of the first different cells. Most columns repeat a few cells, and to find a kind takes long.
+    kinds: HashMap<Box<str>, CellKind>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CellKind {
+    Unranked,
+    Whole(u64),
+    /// A number like 1.5 or -1.
+    OtherNumber,
+    Text,
+}
+
+impl CellKind {
+    fn of(text: &str) -> Self {
+        let is_number = || {
+            text.bytes().any(|byte| byte.is_ascii_digit())
+                && text
+                    .replace(',', ".")
+                    .parse::<f64>()
+                    .is_ok_and(f64::is_finite)
+        };
+        match rank(text) {
+            Some(number) => Self::Whole(number),
+            None if is_unranked(text) || is_empty_or_option(text) => Self::Unranked,
+            None if is_number() => Self::OtherNumber,
+            None => Self::Text,
+        }
+    }
+
+    const fn whole(self) -> Option<u64> {
+        match self {
+            Self::Whole(number) => Some(number),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Clone)]
@@ -134,14 +174,14 @@ impl Column {
         if text.is_empty() {
             return;
         }
-        let found = rank(text);
-        if found.is_none() && (is_unranked(text) || is_empty_or_option(text)) {
-            self.unranked.get_or_insert_with(|| text.to_owned());
+        let kind = match self.kinds.get(text) {
+            Some(kind) => *kind,
+            None => self.examine_new_cell(text),
+        };
+        if kind == CellKind::Unranked {
             return;
         }
-        if self.examples.len() < EXAMPLES_MAX && !self.examples.iter().any(|known| known == text) {
-            self.examples.push(text.to_owned());
-        }
+        let found = kind.whole();
         let cell = || Cell {
             line,
             text: quoted(text),
@@ -163,19 +203,35 @@ impl Column {
             }
             _ => {
                 // A 0 for "not ranked", or 1.5, is also meant as a rank.
-                let is_number = text.bytes().any(|byte| byte.is_ascii_digit())
-                    && text
-                        .replace(',', ".")
-                        .parse::<f64>()
-                        .is_ok_and(f64::is_finite);
-                *if is_number || found.is_some() {
-                    &mut self.numbers
-                } else {
-                    &mut self.texts
-                } += 1;
+                match kind {
+                    CellKind::Text => self.texts += 1,
+                    _ => self.numbers += 1,
+                }
                 self.odd.get_or_insert_with(cell);
             }
         }
+    }
+
+    fn examine_new_cell(&mut self, text: &str) -> CellKind {
+        let kind = CellKind::of(text);
+        if kind == CellKind::Unranked {
+            self.unranked.get_or_insert_with(|| text.to_owned());
+        } else if self.examples.len() < EXAMPLES_MAX
+            && !self.examples.iter().any(|known| known == text)
+        {
+            self.examples.push(text.to_owned());
+        }
+        if self.kinds.len() < KINDS_MAX {
+            self.kinds.insert(text.into(), kind);
+        }
+        kind
+    }
+
+    /// Returns the rank in a cell of this column.
+    pub(super) fn rank(&self, text: &str) -> Option<u64> {
+        self.kinds
+            .get(text)
+            .map_or_else(|| rank(text), |kind| kind.whole())
     }
 
     /// The heading, or the position if there is none.

@@ -1,7 +1,7 @@
 //! Tables of ballots from spreadsheets, surveys and tabulators: a row of headings, and a row for each ballot.
 //!
-//! A table is read twice. [`survey`] finds out what each column contains, and [`questions`] which columns belong together.
-//! Then the ballots of one question are read. It has one of three layouts:
+//! [`survey`] finds out what each column contains, and [`discovery`] which columns form a question. Then the ballots of one
+//! question are read. It has one of three layouts:
 //!
 //! | layout | headings | cells |
 //! | --- | --- | --- |
@@ -25,6 +25,7 @@ mod voters;
 
 use aegis_spreadsheets::DecodedFile;
 
+use super::ballots::Ballots;
 use super::fault::{UncountableFile, quoted};
 use super::{Election, ReadOptions};
 use column::ColumnRole;
@@ -35,6 +36,7 @@ use voters::{VoterColumns, has_amounts};
 pub(super) fn parse(
     file: &DecodedFile,
     options: &ReadOptions,
+    ballots: Ballots,
 ) -> Result<Election, UncountableFile> {
     let mut table = ElectionTable::survey(file)?;
     let head = table.head;
@@ -48,9 +50,13 @@ pub(super) fn parse(
     }
     let voters = VoterColumns::find(&table, &question)?;
     let mut election = match question.layout {
-        QuestionLayout::Places => places::parse(&table, &question, &voters, None),
-        QuestionLayout::List(list) => places::parse(&table, &question, &voters, Some(list)),
-        QuestionLayout::Ranks | QuestionLayout::Grid => ranks::parse(&table, &question, &voters),
+        QuestionLayout::Places => places::parse(&table, &question, &voters, None, ballots),
+        QuestionLayout::List(list) => {
+            places::parse(&table, &question, &voters, Some(list), ballots)
+        }
+        QuestionLayout::Ranks | QuestionLayout::Grid => {
+            ranks::parse(&table, &question, &voters, ballots)
+        }
     }?;
     election.title = question.title.clone();
     let remarks = &mut election.remarks.file;

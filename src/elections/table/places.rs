@@ -1,8 +1,7 @@
 //! Tables with names in their cells: a column for each choice, or one column with lists.
 
-use std::collections::HashMap;
-
-use aegis_ledger::count::Weight;
+use aegis_spreadsheets::SheetRow;
+use hashbrown::HashMap;
 
 use super::column::{Column, ColumnRole};
 use super::heading::{names_choice, rank};
@@ -12,12 +11,12 @@ use super::spellings::{CellMeaning, NamedCandidates};
 use super::survey::ElectionTable;
 use super::voters::VoterColumns;
 use crate::Election;
-use crate::ballots::{Ballots, add};
+use crate::ballots::Ballots;
 use crate::fault::{FileFault, UncountableFile, quoted};
 use crate::names::{are_similar, name};
 
 /// The most different cells of a table: each candidate, and many combinations of candidates.
-const CELLS_MAX: u16 = 4_096;
+const CELLS_MAX: usize = 4_096;
 /// The most choices of a ballot.
 const CHOICES_MAX: usize = 256;
 const TOO_MANY_CHOICES: FileFault = FileFault::TooMany {
@@ -25,60 +24,60 @@ const TOO_MANY_CHOICES: FileFault = FileFault::TooMany {
     most: CHOICES_MAX,
 };
 
-/// The rows of a table, before it is known what their cells mean.
+/// The different cells with choices.
 #[derive(Default)]
-struct WrittenBallots {
-    /// The different cells, in the order in which they first appear.
+struct ChoiceCells {
+    /// The cells, in the order in which they first appear.
     cells: Vec<String>,
     /// The position of each cell in `cells`.
-    numbers: HashMap<String, u16>,
-    /// The different rows, with the numbers of their cells.
-    rows: HashMap<Vec<u16>, Weight>,
+    positions: HashMap<String, usize>,
 }
 
+/// Reads the rows twice, since only all cells together show what each of them means.
 pub(super) fn parse(
     table: &ElectionTable<'_>,
     question: &TableQuestion,
     voters: &VoterColumns,
     list: Option<NameList>,
+    mut ballots: Ballots,
 ) -> Result<Election, UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     if question.columns.len() > CHOICES_MAX {
         return Err(at_head(TOO_MANY_CHOICES));
     }
-    let mut written = WrittenBallots::default();
+    let mut written = ChoiceCells::default();
     let blank = table.ballots(|row| {
-        let cells = question.columns.iter().map(|at| row.cell(*at));
-        match list {
-            Some(list) => written.add(cells.flat_map(|cell| list.items(cell)), voters.of(row)?),
-            None => written.add(cells, voters.of(row)?),
-        }
+        let choices = choices(row, question, list)?;
+        choices.into_iter().try_for_each(|cell| written.add(cell))
     })?;
     let candidates = NamedCandidates::read(&written.cells).map_err(at_head)?;
     check_columns(table, question, voters, list, &candidates).map_err(at_head)?;
     let meaning = list.map_or(ListMeaning::Ranking, |list| list.meaning);
-    let mut ballots = Ballots::with_empty_rows(blank);
-    for (row, voters) in written.rows {
-        let mut ranks = Vec::with_capacity(row.len());
-        for cell in row {
-            let CellMeaning::Candidates(rank) = &candidates.meanings[usize::from(cell)] else {
+    ballots.add_empty_rows(blank);
+    let mut ranks = Vec::new();
+    table.ballots(|row| {
+        let voters = voters.of(row)?;
+        ranks.clear();
+        for cell in choices(row, question, list)? {
+            let CellMeaning::Candidates(rank) = candidates.meanings[written.positions[cell]] else {
                 // The voter's choice is unknown, so the ballot ends here.
                 ballots.remarks.unnamed += voters.heads;
                 break;
             };
-            ranks.push(rank.clone());
+            ranks.push(rank);
         }
-        let named: usize = ranks.iter().map(Vec::len).sum();
+        let named = || ranks.iter().map(|rank| rank.len()).sum::<usize>();
         match meaning {
-            ListMeaning::Unsaid if (1..candidates.names.len()).contains(&named) => {
-                return Err(at_head(FileFault::UnclearLists {
+            ListMeaning::Unsaid if (1..candidates.names.len()).contains(&named()) => {
+                return Err(FileFault::UnclearLists {
                     column: quoted(&question.name),
-                }));
+                });
             }
-            ListMeaning::Approval => ballots.cast(voters, vec![ranks.concat()]),
-            ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, ranks),
+            ListMeaning::Approval => ballots.cast(voters, &[ranks.iter().copied().collect()]),
+            ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, &ranks),
         }
-    }
+        Ok(())
+    })?;
     ballots.remarks.file.extend(candidates.remarks);
     let mut election = ballots
         .into_election(None, candidates.names)
@@ -88,37 +87,42 @@ pub(super) fn parse(
     Ok(election)
 }
 
-impl WrittenBallots {
-    fn add<'c>(
-        &mut self,
-        cells: impl Iterator<Item = &'c str>,
-        voters: Weight,
-    ) -> Result<(), FileFault> {
-        let row = cells.take(CHOICES_MAX + 1).map(|cell| self.number(cell));
-        let row = row.collect::<Result<Vec<_>, _>>()?;
-        if row.len() > CHOICES_MAX {
-            return Err(TOO_MANY_CHOICES);
-        }
-        add(self.rows.entry(row).or_default(), voters);
-        Ok(())
+/// Returns the choices of a row, the best first.
+fn choices<'r>(
+    row: &'r SheetRow,
+    question: &TableQuestion,
+    list: Option<NameList>,
+) -> Result<Vec<&'r str>, FileFault> {
+    let cells = question.columns.iter().map(|at| row.cell(*at));
+    let choices: Vec<_> = match list {
+        Some(list) => cells
+            .flat_map(|cell| list.items(cell))
+            .take(CHOICES_MAX + 1)
+            .collect(),
+        None => cells.collect(),
+    };
+    if choices.len() > CHOICES_MAX {
+        return Err(TOO_MANY_CHOICES);
     }
+    Ok(choices)
+}
 
-    fn number(&mut self, cell: &str) -> Result<u16, FileFault> {
-        if let Some(number) = self.numbers.get(cell) {
-            return Ok(*number);
+impl ChoiceCells {
+    fn add(&mut self, cell: &str) -> Result<(), FileFault> {
+        if self.positions.contains_key(cell) {
+            return Ok(());
         }
         let found = self.cells.len();
-        let number = u16::try_from(found)
-            .ok()
-            .filter(|number| *number < CELLS_MAX);
-        let number = number.ok_or(FileFault::Candidates { found })?;
+        if found == CELLS_MAX {
+            return Err(FileFault::Candidates { found });
+        }
         // Checks the name here, so that the error has the right line.
         if !cell.is_empty() {
             name(cell)?;
         }
         self.cells.push(cell.to_owned());
-        self.numbers.insert(cell.to_owned(), number);
-        Ok(number)
+        self.positions.insert(cell.to_owned(), found);
+        Ok(())
     }
 }
 
@@ -167,16 +171,23 @@ fn check_columns(
 
 /// Names the candidates that may be one: their names are similar, and no ballot has both.
 fn remarks_on_similar_names(election: &Election) -> Vec<String> {
-    let mut together = vec![0_u64; election.candidates.len()];
-    for ballot in &election.ballots {
-        let named = ballot.ranks.iter().flatten();
+    let names = election.names();
+    let pairs = (0..names.len()).flat_map(|a| (a + 1..names.len()).map(move |b| (a, b)));
+    let similar: Vec<_> = pairs
+        .filter(|(a, b)| are_similar(&names[*a], &names[*b]))
+        .collect();
+    if similar.is_empty() {
+        return Vec::new();
+    }
+    let mut together = vec![0_u64; names.len()];
+    for (ranking, _) in election.ballots.iter() {
+        let named = ranking.named().iter();
         let all = named.clone().fold(0, |all, option| all | 1 << option.0);
         named.for_each(|option| together[usize::from(option.0)] |= all);
     }
-    let names = election.names();
-    let pairs = (0..names.len()).flat_map(|a| (a + 1..names.len()).map(move |b| (a, b)));
-    let similar =
-        pairs.filter(|(a, b)| together[*a] & 1 << b == 0 && are_similar(&names[*a], &names[*b]));
+    let similar = similar
+        .into_iter()
+        .filter(|(a, b)| together[*a] & 1 << b == 0);
     let remarks = similar.map(|(a, b)| {
         format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: spell them alike.", names[a], names[b])
     });

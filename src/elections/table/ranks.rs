@@ -3,9 +3,9 @@
 //! Any column with small numbers looks like a candidate, and a heading like `No` or `Weight` can be one. So the ballots
 //! decide: a candidate's ranks fit between those of the others, while other numbers collide with them.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
-use aegis_ledger::count::{OPTIONS_MAX, OptionNo, Weight};
+use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 use aegis_spreadsheets::SheetRow;
 
 use super::column::{Column, ColumnRole};
@@ -15,7 +15,7 @@ use super::questions::{QuestionLayout, TableQuestion, unplaced};
 use super::survey::ElectionTable;
 use super::voters::{VoterColumns, looks_like_weights, may_be_weights};
 use crate::Election;
-use crate::ballots::{Ballots, add, check_candidates};
+use crate::ballots::{Ballots, MarkedRank, check_candidates};
 use crate::fault::{FileFault, UncountableFile, quoted};
 use crate::names::name;
 
@@ -166,6 +166,7 @@ pub(super) fn parse(
     table: &ElectionTable<'_>,
     question: &TableQuestion,
     voters: &VoterColumns,
+    mut ballots: Ballots,
 ) -> Result<Election, UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     let own: BTreeSet<_> = question.columns.iter().copied().collect();
@@ -193,28 +194,22 @@ pub(super) fn parse(
         check_one_question(table, &columns).map_err(at_head)?;
     }
     let names = names(&columns).map_err(at_head)?;
-    let mut rows = HashMap::<Vec<u8>, Weight>::new();
+    let mut ranks = vec![MarkedRank::default(); rank_max(&columns)];
     let blank = table.ballots(|row| {
-        let ranks = columns
-            .iter()
-            .map(|column| rank(row.cell(column.at)).and_then(|rank| u8::try_from(rank).ok()));
-        add(
-            rows.entry(ranks.map(Option::unwrap_or_default).collect())
-                .or_default(),
-            voters.of(row)?,
-        );
+        ranks.fill(MarkedRank::default());
+        for (option, column) in (0..).map(OptionNo).zip(&columns) {
+            // `check_cells` has refused all other numbers.
+            let at = column
+                .rank(row.cell(column.at))
+                .and_then(|rank| usize::try_from(rank - 1).ok());
+            if let Some(at) = at {
+                ranks[at].mark(option);
+            }
+        }
+        ballots.cast(voters.of(row)?, &ranks);
         Ok(())
     })?;
-    let mut ballots = Ballots::with_empty_rows(blank);
-    for (row, voters) in rows {
-        let mut ranked = BTreeMap::<u8, Vec<OptionNo>>::new();
-        for (option, rank) in (0..).map(OptionNo).zip(row).filter(|(_, rank)| *rank > 0) {
-            ranked.entry(rank).or_default().push(option);
-        }
-        let last = ranked.keys().next_back().copied().unwrap_or(0);
-        let ranks = (1..=last).map(|rank| ranked.remove(&rank).unwrap_or_default());
-        ballots.cast(voters, ranks.collect());
-    }
+    ballots.add_empty_rows(blank);
     if let Some(word) = columns.iter().find_map(|column| column.unranked.as_ref()) {
         let remark = format!(
             "Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks."
@@ -224,9 +219,13 @@ pub(super) fn parse(
     ballots.into_election(None, names).map_err(at_head)
 }
 
+fn rank_max(columns: &[&Column]) -> usize {
+    columns.len().max(RANKS_LEAST)
+}
+
 /// Refuses a cell that is not a rank.
 fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
-    let most = u64::try_from(columns.len().max(RANKS_LEAST)).unwrap_or(u64::MAX);
+    let most = u64::try_from(rank_max(columns)).unwrap_or(u64::MAX);
     for column in columns {
         let greatest = column.greatest.as_ref().filter(|(rank, _)| *rank > most);
         if let Some(cell) = column.odd.as_ref().or(greatest.map(|(_, cell)| cell)) {

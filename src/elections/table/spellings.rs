@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 
 use super::column::{is_empty_or_option, is_unranked};
+use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, quoted};
 use crate::names::{key, merged, name};
 
@@ -17,12 +18,12 @@ const OVERVOTED: [&str; 2] = ["overvote", "over"];
 const BETWEEN: [char; 7] = ['/', ';', '|', ',', '&', '=', '\n'];
 
 /// The meaning of a cell.
-#[derive(Clone, Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(super) enum CellMeaning {
     /// Several candidates, without their names.
     Overvoted,
     /// The candidates with this rank. There are none if the voter has left it out.
-    Candidates(Vec<OptionNo>),
+    Candidates(MarkedRank),
 }
 
 /// The candidates that cells name.
@@ -76,7 +77,7 @@ impl NamedCandidates {
             let meaning = if OVERVOTED.contains(&key.as_str()) {
                 CellMeaning::Overvoted
             } else if is_left_out(cell, key) {
-                CellMeaning::Candidates(Vec::new())
+                CellMeaning::Candidates(MarkedRank::default())
             } else {
                 CellMeaning::Candidates(found.of(cell).ok_or_else(|| FileFault::SharedRank {
                     found: quoted(cell),
@@ -88,9 +89,9 @@ impl NamedCandidates {
     }
 
     /// The candidates that a cell names, or `None` if it has something else.
-    pub(super) fn of(&self, cell: &str) -> Option<Vec<OptionNo>> {
+    pub(super) fn of(&self, cell: &str) -> Option<MarkedRank> {
         if let Some(option) = self.places.get(&key(cell)) {
-            return Some(vec![*option]);
+            return Some((*option).into());
         }
         let parts = several(cell, |part| self.places.contains_key(part));
         let parts = parts.unwrap_or_else(|| cell.split(BETWEEN).map(key).collect());

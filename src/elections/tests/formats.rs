@@ -49,9 +49,12 @@ fn a_pabulib_file_has_approvals_costs_and_a_budget() {
         amount: 10_000,
         costs: vec![1_000, 2_505, 6_000],
         scale: 10,
+        is_completed: false,
     };
     assert_eq!(election.budget, Some(expected));
     assert_remark(PABULIB, "the rule \"greedy\"");
+    let completed = read_text(&PABULIB.replace("greedy", "equalshares/add1")).unwrap();
+    assert!(completed.budget.unwrap().is_completed && completed.remarks.file.is_empty());
     assert_eq!(
         read_text(&PABULIB.replace('\n', ";;\r\n")).unwrap(),
         election
@@ -76,7 +79,8 @@ fn the_ballots_of_a_pabulib_file_can_have_ranks_points_and_weights() {
     assert_eq!(ballots(&points), "1 Bench, 1 Park, 1 Park>Pool");
     assert_refused(&points.replace("1,4", "1"), "2 projects, but points for 1");
     let weighted = read_text(&with("weight", ["2", "0.5", "1", "1"])).unwrap();
-    assert_eq!(weighted.ballots[0].power_ppb, 2_500_000_000);
+    let (_, voters) = weighted.ballots.iter().next().unwrap();
+    assert_eq!(voters.power, 2_500_000_000);
 }
 
 #[test]
@@ -115,7 +119,7 @@ fn a_scottish_table_is_read() {
         ballots(SCOTTISH),
         "4 Ann (Green)>Cyd, 3 Bob (Red, Old), 2 Cyd>Bob (Red, Old)>Ann (Green)"
     );
-    assert_remark(SCOTTISH, "2 seats");
+    assert_eq!(read_text(SCOTTISH).unwrap().seats, Some(2));
     assert_eq!(
         read_text(&format!("sep=,\n{SCOTTISH}")),
         read_text(SCOTTISH)

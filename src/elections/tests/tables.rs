@@ -50,7 +50,7 @@ fn powers(election: &Election) -> Vec<u128> {
     election
         .ballots
         .iter()
-        .map(|ballot| ballot.power_ppb * 100 / ONE_PPB)
+        .map(|(_, voters)| voters.power * 100 / ONE_PPB)
         .collect()
 }
 
@@ -161,7 +161,7 @@ fn a_column_of_weights_is_no_candidate_unless_it_has_ranks() {
 
 #[test]
 fn weights_are_counted_or_named() {
-    assert_eq!(powers(&read_text(WEIGHTED).unwrap()), [225, 250]);
+    assert_eq!(powers(&read_text(WEIGHTED).unwrap()), [250, 225]);
     assert_remark(WEIGHTED, "weights in the column \"votingPower\"");
     assert!(
         !read_with(WEIGHTED, "ignore", "votingPower")
@@ -172,7 +172,7 @@ fn weights_are_counted_or_named() {
     assert_remark(&unknown, "\"Hectares\" has numbers. If they are weights");
     assert_eq!(
         powers(&read_with(&unknown, "weights", "hectares").unwrap()),
-        [225, 250]
+        [250, 225]
     );
     assert_refused(
         &WEIGHTED.replace("2.5", "2"),
@@ -476,9 +476,9 @@ proptest! {
         }
         let election = read_text(&text).map_err(|refused| TestCaseError::fail(format!("{refused}: {text}")))?;
         let names = election.names();
-        let found = election.ballots.iter().map(|ballot| {
-            let order = ballot.until_overvote().into_iter().map(|option| names[usize::from(option.0)].clone());
-            (order.collect::<Vec<_>>(), ballot.power_ppb)
+        let found = election.ballots.iter().map(|(ranking, voters)| {
+            let order = ranking.until_overvote().iter().map(|option| names[usize::from(option.0)].clone());
+            (order.collect::<Vec<_>>(), voters.power)
         });
         prop_assert_eq!(found.collect::<BTreeMap<_, _>>(), expected, "{}", text);
     }

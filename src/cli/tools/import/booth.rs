@@ -3,7 +3,7 @@
 use aegis_client::{Client, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
-use aegis_elections::{Election, RankedBallots};
+use aegis_elections::{Election, FileRanking};
 use aegis_ledger::count::OptionNo;
 use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, ProposalNo, Rank, Step};
 use serde_json::{Value, json};
@@ -117,8 +117,8 @@ impl<'b> Booth<'b> {
 
     /// The answer of each voter. Voters who rank nobody abstain, and come last.
     fn answers(&self, method: RankedMethod) -> Vec<BallotAnswer> {
-        let ballots = self.election.ballots.iter().flat_map(|ballot| {
-            let count = usize::try_from(ballot.count).unwrap_or(usize::MAX);
+        let ballots = self.election.ballots.iter().flat_map(|(ballot, voters)| {
+            let count = usize::try_from(voters.heads).unwrap_or(usize::MAX);
             std::iter::repeat_n(self.ranking(ballot, method), count)
         });
         let mut answers: Vec<_> = ballots.flatten().collect();
@@ -126,7 +126,7 @@ impl<'b> Booth<'b> {
         answers
     }
 
-    fn ranking(&self, ballot: &RankedBallots, method: RankedMethod) -> Option<BallotAnswer> {
+    fn ranking(&self, ballot: FileRanking<'_>, method: RankedMethod) -> Option<BallotAnswer> {
         let name = |option: &OptionNo| {
             let candidate = self.election.candidates.get(usize::from(option.0));
             candidate
@@ -142,8 +142,7 @@ impl<'b> Booth<'b> {
                     .collect()
             }
             RankedMethod::Condorcet => {
-                let ranks = ballot.ranks.iter().filter(|rank| !rank.is_empty());
-                let ranks = ranks.map(|rank| match rank.as_slice() {
+                let ranks = ballot.ranks().map(|rank| match rank {
                     [one] => Rank::One(name(one)),
                     several => Rank::Equal(several.iter().map(name).collect()),
                 });
