@@ -60,7 +60,11 @@ pub(super) fn encrypt_altered(
     let mut commitments = commitments.concat();
     let sum: Scalar = secrets.iter().map(|secret| secret.1).sum();
     let (rule_bytes, mut of_sums) = match rule {
-        ChoiceRule::Any => (vec![0], vec![]),
+        ChoiceRule::Any => {
+            // The published vectors skip a scalar here.
+            random();
+            (vec![0], vec![])
+        }
         ChoiceRule::ExactlyOne => (vec![1], vec![(1, Scalar::ZERO, random())]),
         ChoiceRule::AtMost(limit) => {
             let of_sums = (0..=limit).map(|number| (number, random(), random()));
