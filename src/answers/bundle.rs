@@ -63,9 +63,9 @@ use aegis_crypto::json::{self, JsonError, Limits, present};
 use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
-    AgentId, Alternative, AuditEntry, BoundKey, Elector, EvidenceKind, EvidenceRecord, FrozenTerms,
-    LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo, ProposalRecord,
-    Ratio, RecountTerms, VoteId,
+    AgentId, Alternative, AuditEntry, BoundKey, Document, Elector, EvidenceKind, EvidenceRecord,
+    FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo,
+    ProposalRecord, Ratio, RecountTerms, VoteId,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -163,7 +163,7 @@ impl Bundle {
 
     /// The terms for a recount of `proposal`, or `None` if voting never opened.
     #[must_use]
-    pub fn recount_terms(&self, proposal: ProposalNo) -> Option<RecountTerms> {
+    pub fn recount_terms(&self, proposal: ProposalNo, document: &Document) -> Option<RecountTerms> {
         let terms = self.terms.as_ref()?;
         Some(RecountTerms {
             cluster: self.cluster_id(),
@@ -173,7 +173,7 @@ impl Bundle {
             round_of_series: terms.round_of_series,
             is_second: terms.is_second,
             earlier_ballots: 0,
-            frozen: terms.frozen(),
+            frozen: terms.frozen(document),
         })
     }
 }
@@ -361,9 +361,9 @@ impl BundleTerms {
         }
     }
 
-    /// Converts the terms to the ledger's type.
+    /// Converts the terms to the ledger's type. The counting settings are only in the document.
     #[must_use]
-    pub fn frozen(&self) -> FrozenTerms {
+    pub fn frozen(&self, document: &Document) -> FrozenTerms {
         FrozenTerms {
             opened_at: LedgerTime(self.opened_at_ms),
             deadline: LedgerTime(self.deadline_ms),
@@ -389,6 +389,7 @@ impl BundleTerms {
             quorum_required: self.quorum_required,
             tally_version: self.tally_version,
             joint_key: self.joint_key,
+            counting: document.counting_in(self.tally_version),
         }
     }
 }

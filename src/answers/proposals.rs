@@ -2,26 +2,29 @@
 
 mod draft;
 pub(crate) mod secret;
+mod series;
+mod share;
 
-use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, Series, SpaceId,
-    Status, Terms,
+    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status,
+    Terms,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-pub use self::draft::{DraftSettings, ProposalDraft, parse_share};
+pub use self::draft::{DraftSettings, ProposalDraft};
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
+pub use self::series::{SeriesPlan, SeriesPosition};
+pub use self::share::parse_share;
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
-use crate::results::VoteCounts;
+use crate::results::{Counting, VoteCounts};
 use crate::values::{Extensible, Text, Time};
 use crate::{page, schema};
 
@@ -202,20 +205,6 @@ impl ProposalCore {
         self.options.as_deref().unwrap_or_default()
     }
 
-    /// The names of the options, by id. Only some proposals, like imported elections, have names beside the ids.
-    #[must_use]
-    pub fn option_names(&self) -> BTreeMap<&str, String> {
-        #[derive(Deserialize)]
-        struct Election {
-            alternatives: Vec<String>,
-        }
-        let election = serde_json::from_str::<Election>(self.content.get()).ok();
-        let names = election.map(|election| election.alternatives);
-        let names = names.filter(|names| names.len() == self.options().len());
-        let ids = self.options().iter().map(DocumentOption::id);
-        ids.zip(names.into_iter().flatten()).collect()
-    }
-
     /// The currency of the budget and of the costs, if the author has named one.
     #[must_use]
     pub fn currency(&self) -> Option<String> {
@@ -272,6 +261,9 @@ pub struct ProposalState {
     pub unopened: Option<String>,
     /// The proposal's position in a series of recurring votes, or null if it belongs to no series.
     pub series: Option<SeriesPosition>,
+    /// How the vote recurs. Absent if it does not. Unlike `series`, it is also present before the first vote opens.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub repeats: Option<SeriesPlan>,
     /// When voting ended. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub closed_at: Option<Time>,
@@ -299,17 +291,50 @@ pub struct ProposalState {
     /// `cancelled`. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
-    /// The winning option, for voting methods with options. Null if there is none.
+    /// The winning option, for voting methods with options. Null if there is none, or if there are several seats.
     #[schema(value_type = Option<String>)]
     pub winner: Option<OptionId>,
+    /// The options that have won, in the order of their election. With one seat, this is the winner. Absent if there are
+    /// none, and until voting has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub elected: Vec<OptionId>,
+    /// The options that are tied for the last seat. Those that are also in `elected` have won by the rule for ties.
+    /// Absent if there is no such tie, and until voting has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub tied: Vec<OptionId>,
+    /// The settings that change how the ballots are counted. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub counting: Option<Counting>,
+    /// Since when a standing vote has been passing. It is approved `counting.hold_s` after this time, unless it stops
+    /// passing. Absent while it is not passing, and in other votes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub passing_since: Option<Time>,
     /// Whether there is a certificate for the outcome.
     pub certified: bool,
+}
+
+impl ProposalState {
+    /// The number of options that win.
+    #[must_use]
+    pub fn seats(&self) -> u32 {
+        self.counting.as_ref().map_or(1, |counting| counting.seats)
+    }
+
+    /// The greatest number of options that a ballot can approve.
+    #[must_use]
+    pub fn choose(&self) -> Option<u32> {
+        self.counting.as_ref()?.choose
+    }
 }
 
 impl From<&ProposalView> for ProposalState {
     fn from(view: &ProposalView) -> Self {
         let record = &view.record;
         let frozen = record.frozen.as_ref();
+        let repeats = view.repeats.as_ref();
         let deadline = frozen
             .map(|frozen| frozen.deadline)
             .or(record.asked_deadline);
@@ -325,6 +350,7 @@ impl From<&ProposalView> for ProposalState {
             opens_at: record.opens_at().map(Time),
             unopened: view.schedule.unopened.as_ref().map(ToString::to_string),
             series: view.schedule.series.as_ref().map(SeriesPosition::from),
+            repeats: repeats.map(|repeats| SeriesPlan::new(repeats, view.time_zone.as_ref())),
             closed_at: record.closed.as_ref().map(|closed| Time(closed.at)),
             executed_at: record.executed_at.map(Time),
             votes: VoteCounts::from(&view.tally),
@@ -334,6 +360,10 @@ impl From<&ProposalView> for ProposalState {
             secret_round: None,
             outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
             winner: view.winner().cloned(),
+            elected: view.winners.elected.clone(),
+            tied: view.winners.tied.clone(),
+            counting: Counting::of(&view.counting),
+            passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
         }
     }
@@ -346,34 +376,6 @@ pub struct PolicyName {
     pub name: String,
     /// The policy's version.
     pub version: u32,
-}
-
-/// The position of a proposal in a series of recurring votes.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[schema(as = Series)]
-pub struct SeriesPosition {
-    /// The id of the first proposal.
-    #[schema(value_type = String)]
-    pub first: Text<ProposalNo>,
-    /// The position in the series, from 1. Votes that did not happen are counted too.
-    pub place: u32,
-    /// The id of the next proposal, or null if there is none. To end the series, cancel the next proposal before its
-    /// voting opens.
-    #[schema(value_type = Option<String>)]
-    pub next: Option<Text<ProposalNo>>,
-    /// Why the series ended early. Otherwise null.
-    pub ended: Option<String>,
-}
-
-impl From<&Series> for SeriesPosition {
-    fn from(series: &Series) -> Self {
-        Self {
-            first: Text(series.first),
-            place: series.place,
-            next: series.next.map(Text),
-            ended: series.ended.as_ref().map(ToString::to_string),
-        }
-    }
 }
 
 /// A page of the list of proposals.

@@ -2,8 +2,8 @@
 
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    AgentId, ClosingRecord, Document, FrozenTerms, Method, OmittedBallot, OptionId, Ordinal,
-    Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally,
+    AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, Method, OmittedBallot,
+    OptionId, Ordinal, Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally, TieRule,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -44,9 +44,13 @@ pub struct ProposalResults {
     /// The share of the agents in the electorate that have voted, from 0 to 1. Voting power does not matter.
     #[schema(value_type = f64)]
     pub participation: Decimal,
-    /// The share of the votes that `for` must reach.
+    /// The share of the votes that `for` must reach. With `counting.absent`, it depends on the turnout and can be above 1.
     #[schema(value_type = f64)]
     pub threshold: Decimal,
+    /// The `threshold` if everybody votes. Present only with `counting.absent`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<f64>)]
+    pub lowest_threshold: Option<Decimal>,
     /// Whether abstentions count in the total of which `for` must reach a share. If not, only votes for and against
     /// count.
     #[serde(default)]
@@ -57,16 +61,37 @@ pub struct ProposalResults {
     pub method: Extensible<Method>,
     /// The number of agents who may vote.
     pub electorate_size: u64,
+    /// How many of them were removed or suspended before they voted. They still count for the quorum. Absent while
+    /// voting is open, and if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub departed: Option<u64>,
     /// Whether the author has named or filtered the agents who may vote.
     #[serde(default)]
     #[schema(required = true)]
     pub author_chose_electors: bool,
     /// Whether there is a certificate for the result.
     pub certified: bool,
-    /// The winning option, if there is one.
+    /// The winning option, if there is one. Absent if there are several seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub winner: Option<OptionId>,
+    /// The options that have won, in the order of their election. With one seat, this is the winner. Absent if there are
+    /// none, and until voting has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub elected: Vec<OptionId>,
+    /// The options that are tied for the last seat. Those that are also in `elected` have won by the rule for ties.
+    /// Absent if there is no such tie, and until voting has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub tied: Vec<OptionId>,
+    /// The settings that change how the ballots are counted. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub counting: Option<Counting>,
+    /// For the method `condorcet`, all options in groups of equal ones, best first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<Vec<String>>)]
+    pub order: Vec<Vec<OptionId>>,
     /// For methods with options, the full result of the method, with numbers as strings. A certificate names its
     /// SHA-256.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -85,6 +110,7 @@ impl ProposalResults {
         frozen: &FrozenTerms,
         document: &Document,
         full_result: Option<Box<RawValue>>,
+        order: Vec<Vec<OptionId>>,
     ) -> Self {
         let cast = view
             .tally
@@ -117,19 +143,40 @@ impl ProposalResults {
             secret: view.is_secret,
             notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
             participation: Decimal(view.participation()),
-            threshold: Decimal(threshold(frozen)),
+            threshold: Decimal(threshold(view, frozen)),
+            lowest_threshold: frozen
+                .counting
+                .absent
+                .map(|_| Decimal(frozen.threshold.ppb())),
             abstain_in_threshold: frozen.counts_abstentions(),
             method: frozen.method.into(),
             electorate_size: frozen.electorate_size,
+            departed: None,
             author_chose_electors: document.has_chosen_electors(),
             certified: view.record.is_certified(),
             winner: view.winner().cloned(),
+            elected: view.winners.elected.clone(),
+            tied: view.winners.tied.clone(),
+            counting: Counting::of(&view.counting),
+            order,
             full_result,
             given_keys: given_keys.map(|given| GivenKeyCounts {
                 ballots: given.ballots,
                 replacing: given.replacing,
             }),
         }
+    }
+
+    /// The number of options that win.
+    #[must_use]
+    pub fn seats(&self) -> u32 {
+        self.counting.as_ref().map_or(1, |counting| counting.seats)
+    }
+
+    /// The greatest number of options that a ballot can approve.
+    #[must_use]
+    pub fn choose(&self) -> Option<u32> {
+        self.counting.as_ref()?.choose
     }
 
     /// Parses `full_result`. Returns `None` if the vote has no options.
@@ -141,10 +188,53 @@ impl ProposalResults {
 }
 
 /// The share that `for` must reach. For the method `unanimous` it is 1, and the policy's threshold does not matter.
-fn threshold(frozen: &FrozenTerms) -> Ppb {
+fn threshold(view: &ProposalView, frozen: &FrozenTerms) -> Ppb {
     match frozen.method {
         Method::Unanimous => Ppb::ONE,
-        _ => frozen.threshold.ppb(),
+        _ => view
+            .tally
+            .threshold_at_turnout(&frozen.rules(view.record.round_of_series())),
+    }
+}
+
+/// The settings of a proposal that change how its ballots are counted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Counting {
+    /// The number of options that win.
+    pub seats: u32,
+    /// The greatest number of options that a ballot can approve. Absent if there is no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub choose: Option<u32>,
+    /// Whether the shares of a budget are raised to spend more of it.
+    pub complete: bool,
+    /// What a tie for the last seat means: with `by_id` the ids of the options decide, and with `undecided` the outcome
+    /// is `no_consensus`.
+    #[schema(value_type = String)]
+    pub tie: Extensible<TieRule>,
+    /// The share that `for` must reach, like `0.8` or `5/6`. Absent unless the author has raised it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub threshold: Option<String>,
+    /// The share of the absent electors' power that counts as `against`. Absent if none does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub absent: Option<String>,
+    /// The time for which a standing vote must be passing, in seconds. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hold_s: Option<u64>,
+}
+
+impl Counting {
+    /// Returns `None` if all settings have their defaults.
+    #[must_use]
+    pub fn of(settings: &CountingSettings) -> Option<Self> {
+        (!settings.is_default()).then(|| Self {
+            seats: settings.seats,
+            choose: settings.choose,
+            complete: settings.complete,
+            tie: settings.tie.into(),
+            threshold: settings.threshold.map(|share| share.to_string()),
+            absent: settings.absent.map(|share| share.to_string()),
+            hold_s: settings.hold_s,
+        })
     }
 }
 

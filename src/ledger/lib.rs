@@ -51,12 +51,13 @@ mod types;
 pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};
 pub use authority::operation::{
-    ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS,
+    ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds,
 };
 pub use authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey};
 pub use authority::signed::{
     LEEWAY_S, REQUEST_KEPT_S, STATEMENT_BYTES_MAX, StatementClock, check_order_times, check_times,
 };
+pub use count::{TieRule, Winners};
 pub use decisions::after::{EffectivenessRecord, RulingRecord};
 pub use decisions::appeals::APPELLANTS_MAX;
 pub use decisions::approval_rules::APPROVAL_RULES_MAX;
@@ -68,11 +69,14 @@ pub use decisions::detection::{
 pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
 pub use decisions::schedule::{ScheduleRecord, Series};
+pub use decisions::tiers::{TIER_SETS_MAX, TiersRecord, WINDOW_PROPOSALS_MAX, WindowRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
+pub use documents::counting::CountingSettings;
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
+pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
 pub use entry::acts;
@@ -118,6 +122,7 @@ pub use recount::{
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
+pub use refusals::zone::ZoneFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
 pub use rules::ethics::{EthicalRule, Principle};
@@ -126,6 +131,7 @@ pub use rules::policy::{
     initial_policies_digest,
 };
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
+pub use rules::tiers::{RequiredTier, TIER_AMOUNT_MAX, TIERS_MAX, Tier, TierSet};
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;
@@ -169,9 +175,13 @@ pub use types::kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome,
     PowerSource, ProposalType, Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
 };
-pub use types::level::{ELECTORATE_MAX, Level, SECRET_TALLY_VERSION};
+pub use types::level::{
+    ELECTORATE_MAX, Level, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    SETTINGS_TALLY_VERSION,
+};
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};
 pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
+pub use types::ranking::Ranking;
 pub use types::salted::{salted, without_salt};

@@ -4,8 +4,8 @@ use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
     AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult,
-    Genesis, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement,
-    Tally, Timing, evidence_digest, objections_digest,
+    Genesis, OptionId, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot,
+    Statement, Tally, Timing, Winners, evidence_digest, objections_digest,
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
@@ -101,7 +101,7 @@ impl Recounting<'_> {
             result: recounted.result().clone(),
             outcome: Some(closed),
             followed: recounted.is_followed(closed),
-            approvers: Approvers::of(self.document, cast.answers, &terms.frozen()),
+            approvers: Approvers::of(self.document, cast.answers, &terms.frozen(self.document)),
         })
     }
 
@@ -195,7 +195,7 @@ impl Recounting<'_> {
             round_of_series: terms.round_of_series,
             is_second: terms.is_second,
             earlier_ballots: 0,
-            frozen: terms.frozen(),
+            frozen: terms.frozen(self.document),
         };
         let electors = electorate.into_iter().map(|elector| elector.elector());
         let recount = Recount::new(terms, electors)?;
@@ -211,6 +211,12 @@ impl Recounting<'_> {
     ) -> Result<(), VerifyError> {
         if recount.opened_at_any_time(self.document) {
             checks.lacks("opening: no signature proves when voting opened")?;
+        }
+        if self.document.counting() != self.document.counting_in(terms.tally_version) {
+            checks.lacks(
+                "settings: the count ignores the document's settings; only the committee vouches that the proposal \
+                 is older than level 3, where they had no meaning",
+            )?;
         }
         if terms.round > 1 {
             let again = if terms.is_second {
@@ -243,7 +249,7 @@ impl Recounting<'_> {
         recount: &mut Recount,
         findings: &mut Findings<'_>,
     ) -> Result<CastBallots, CheckFault> {
-        let (mut cast, frozen) = (CastBallots::default(), terms.frozen());
+        let (mut cast, frozen) = (CastBallots::default(), terms.frozen(self.document));
         bundle.each_ballot(
             |number, form| PreparedBallot::new(number, form, self.genesis, &frozen),
             |presented| {
@@ -436,9 +442,7 @@ fn describe_count(recounted: &Recounted, certified: Outcome) -> String {
     } else {
         format!("{} ballots", tally.heads_cast())
     };
-    let winner = recounted
-        .winner()
-        .map_or_else(String::new, |winner| format!(", {winner}"));
+    let winner = describe_winners(recounted);
     let found_so = found.as_str();
     if found == certified {
         format!("{ballots} make it {found_so}{winner}")
@@ -446,6 +450,22 @@ fn describe_count(recounted: &Recounted, certified: Outcome) -> String {
         let certified = certified.as_str();
         format!("{ballots} would make it {found_so}, but it is {certified}")
     }
+}
+
+/// Names the winners and the tied options, after a comma.
+fn describe_winners(recounted: &Recounted) -> String {
+    let winners = FullResult::winners_in(recounted.result().as_canonical());
+    let Winners { mut elected, tied } = winners.expect("a recount gives a full result");
+    // Results of tally version 1 do not name the winner.
+    if let Some(winner) = recounted.winner() {
+        elected = vec![winner.clone()];
+    }
+    let mut text: String = elected.iter().flat_map(|id| [", ", id.as_str()]).collect();
+    if !tied.is_empty() {
+        let tied: Vec<_> = tied.iter().map(OptionId::as_str).collect();
+        text.extend([", with a tie between ", &tied.join(" and ")]);
+    }
+    text
 }
 
 /// Checks that the round could close when it did.
@@ -462,6 +482,12 @@ fn check_timing(
         Timing::Settled => "closing: no further ballot could change the outcome",
         Timing::Tally => "closing: the policy allows closing at any time",
         Timing::ByHand => "closing: by a cancellation or an arbitration, not by the ballots or the deadline",
+        Timing::Held => {
+            return checks.lacks(
+                "closing: before the deadline; only the committee vouches that the proposal had been passing for its \
+                 whole hold",
+            );
+        }
         Timing::OthersGone(others) => {
             return checks.lacks(format_args!(
                 "closing: before the deadline; only the committee vouches that {others} electors without \

@@ -76,7 +76,9 @@ pub(crate) struct ProposalRequest<'a> {
     #[schema(value_type = Option<std::collections::BTreeMap<String, serde_json::Value>>)]
     impact: Option<&'a RawValue>,
     /// Any data that the author's programs need. The field `aegis` is reserved for the settings of the proposal, like
-    /// `{"opens_at": "2027-01-04T09:00:00Z", "results": "at_end"}`.
+    /// `{"opens_at": "2027-01-04T09:00:00Z", "results": "at_end"}`. For an election they are `seats`, the number of
+    /// winners; `choose`, the most options that a ballot can approve; and `"tie": "undecided"`, with which a tie decides
+    /// nothing. `"complete": true` spends more of a budget, and `threshold` raises the share that `for` must reach.
     #[serde(borrow)]
     #[schema(value_type = Option<std::collections::BTreeMap<String, serde_json::Value>>)]
     metadata: Option<&'a RawValue>,

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
-use aegis_ledger::{Archive, ArchiveError, ClosingRecord, FullResult, Ordinal, Refusal, query};
+use aegis_ledger::{
+    Archive, ArchiveError, ClosingRecord, FullResult, Method, Ordinal, Refusal, query,
+};
 use serde_json::value::RawValue;
 
 use crate::problem::Problem;
@@ -30,16 +32,24 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let frozen = proposal.record.frozen.as_ref();
     let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal.record))?;
     let document = query::parsed_document(&*view.archive, no)?;
+    let round = query::round(&*view.archive, no, proposal.record.round)?;
     let index = view.index;
-    let full = if frozen.options.is_empty() {
-        None
-    } else {
+    let (mut full, mut order) = (None, Vec::new());
+    if !frozen.options.is_empty() {
         let live = Arc::clone(&call.service().live_results);
         let result = call.off_thread(view, move |archive| Ok(live.result_of(archive, no)?));
-        let text = result.await?.map(FullResult::into_canonical);
-        text.map(|text| RawValue::from_string(text).expect("a result is JSON"))
+        if let Some(text) = result.await?.map(FullResult::into_canonical) {
+            if frozen.method == Method::Condorcet {
+                order = FullResult::order_in(&text).expect("a Condorcet result has paths");
+            }
+            full = Some(RawValue::from_string(text).expect("a result is JSON"));
+        }
+    }
+    let results = ProposalResults {
+        departed: round.map(|round| round.departed).filter(|count| *count > 0),
+        ..ProposalResults::new(&proposal, frozen, &document, full, order)
     };
-    Ok(Reply::json(&ProposalResults::new(&proposal, frozen, &document, full)).at(index))
+    Ok(Reply::json(&results).at(index))
 }
 
 /// List decisions

@@ -123,10 +123,13 @@ impl Service {
 }
 
 /// Returns the first level at which the ledger does everything that a document asks for. At older levels it would
-/// ignore that a vote is secret, and publish the ballots.
+/// ignore that a vote is secret, and publish the ballots, or count them by other rules.
 fn needed_level(document: &Document) -> Level {
     let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
     match settings {
+        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => {
+            Level::Six
+        }
         Ok(settings) if settings.results == AnswerVisibility::Secret => Level::Five,
         _ => document.level(),
     }

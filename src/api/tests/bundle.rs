@@ -78,7 +78,8 @@ pub fn verify(bundle: &Bundle, cluster: Digest) -> Statement {
     let evidence: Vec<_> = evidence
         .map(|piece| piece.record(statement.proposal))
         .collect();
-    if let Some(terms) = bundle.recount_terms(statement.proposal) {
+    let document = aegis_ledger::Document::parse(&bundle.document).unwrap();
+    if let Some(terms) = bundle.recount_terms(statement.proposal, &document) {
         let electors = bundle.electorate.iter().map(BundleElector::elector);
         let mut recount = Recount::new(terms, electors).unwrap();
         for ballot in &bundle.ballots {

@@ -7,6 +7,7 @@
 //! | [`quadratic`] | credits for options | the option with the greatest strength |
 //! | [`runoff()`] | a ranking of some options | the option with more than half of the remaining power |
 //! | [`schulze()`] | a ranking of some options, which can be equal | the option with the strongest paths |
+//! | [`stv()`] | a ranking of some options | the options that reach the quota, or remain for the last seats |
 //! | [`shares()`] | any number of options | all options that their supporters can pay for |
 //!
 //! Each function is pure, and returns data with which people can follow the count by hand. The caller can group
@@ -20,17 +21,26 @@
 mod runoff;
 mod schulze;
 mod shares;
+mod stv;
 #[cfg(test)]
 mod tests;
 mod totals;
+mod winners;
 
 use serde::{Deserialize, Serialize};
 
 pub use crate::types::choice::{OPTIONS_MAX, OptionNo};
-pub use runoff::{BrokenTie, Elimination, Runoff, RunoffRound, Transfers, runoff};
-pub use schulze::{Schulze, schulze, schulze_by_support};
-pub use shares::{EXACT_MAX, Fraction, Funded, FundedOptions, shares, shares_rounded};
-pub use totals::{Totals, approval, plurality, quadratic, strength_ppb};
+pub use runoff::{
+    BrokenTie, Elimination, Runoff, RunoffRound, TiedRunoff, Transfers, runoff, runoff_winners,
+};
+pub use schulze::{Schulze, SchulzeOrder, schulze, schulze_by_support, schulze_seats};
+pub use shares::{
+    Completion, EXACT_MAX, Fraction, Funded, FundedOptions, shares, shares_completed,
+    shares_rounded,
+};
+pub use stv::{Stage, StageTie, StageTransfer, Stv, TransferKind, stv};
+pub use totals::{SeatTotals, Totals, approval, plurality, quadratic, strength_ppb};
+pub use winners::{TieRule, Winners};
 
 /// The number and the total power of identical ballots, or of the ballots for an option.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,23 +63,33 @@ impl Weight {
 struct OptionSet(u64);
 
 impl OptionSet {
+    const EMPTY: Self = Self(0);
+
     fn contains(self, option: OptionNo) -> bool {
-        self.0 & Self::bit(option) != 0
+        self.0 & option.bit() != 0
     }
 
-    fn without(self, other: Self) -> Self {
+    const fn without(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// Returns 0 for option numbers from [`OPTIONS_MAX`] on.
-    fn bit(option: OptionNo) -> u64 {
-        1_u64.checked_shl(u32::from(option.0)).unwrap_or(0)
+    const fn union(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+
+    const fn intersection(self, other: Self) -> Self {
+        Self(self.0 & other.0)
+    }
+
+    /// Iterates over the options in the order of their ids.
+    fn options(self) -> impl Iterator<Item = OptionNo> {
+        OptionNo::all(OPTIONS_MAX).filter(move |option| self.contains(*option))
     }
 }
 
 impl FromIterator<OptionNo> for OptionSet {
     fn from_iter<I: IntoIterator<Item = OptionNo>>(options: I) -> Self {
-        let bits = options.into_iter().map(Self::bit);
+        let bits = options.into_iter().map(OptionNo::bit);
         Self(bits.fold(0, |set, bit| set | bit))
     }
 }

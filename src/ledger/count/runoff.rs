@@ -5,18 +5,33 @@
 //! remaining option that they rank, or are exhausted.
 
 use std::collections::BTreeMap;
+use std::iter;
 use std::mem;
 use std::slice;
 
 use serde::{Deserialize, Serialize};
 
-use super::{OptionNo, Weight};
+use super::winners::{TieBreaker, count_each_way};
+use super::{OptionNo, Weight, Winners};
 
 /// The result of an instant runoff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Runoff {
     /// There is at least one round. An option is eliminated after each round but the last.
     pub rounds: Vec<RunoffRound>,
+}
+
+/// The rounds of an instant runoff whose tie is undecided. The field has another name than in [`Runoff`], from which
+/// released programs would print a winner.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TiedRunoff {
+    pub counts: Vec<RunoffRound>,
+}
+
+impl From<Runoff> for TiedRunoff {
+    fn from(Runoff { rounds }: Runoff) -> Self {
+        Self { counts: rounds }
+    }
 }
 
 /// The count of the remaining options in one round.
@@ -73,6 +88,29 @@ pub fn runoff<'a>(
     options: usize,
     ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
 ) -> Runoff {
+    count(options, ballots, &mut TieBreaker::default())
+}
+
+/// Like [`runoff`], but also finds the options that would win if ties were broken in other ways.
+#[must_use]
+pub fn runoff_winners<'a>(
+    options: usize,
+    ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
+) -> (Runoff, Winners) {
+    let ballots: Vec<_> = ballots.into_iter().collect();
+    let heads = ballots.iter().map(|(_, weight)| weight.heads);
+    count_each_way(heads.fold(0, u64::saturating_add), |breaker| {
+        let runoff = count(options, ballots.iter().copied(), breaker);
+        let winner = runoff.winner().into_iter().collect();
+        (runoff, winner)
+    })
+}
+
+fn count<'a>(
+    options: usize,
+    ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
+    breaker: &mut TieBreaker,
+) -> Runoff {
     let mut piles: BTreeMap<_, OptionBallots<'a>> = OptionNo::all(options)
         .map(|option| (option, OptionBallots::new()))
         .collect();
@@ -88,7 +126,7 @@ pub fn runoff<'a>(
         .map(|(ranking, weight)| (ranking.iter(), weight));
     round.receive(&deal(&mut piles, ballots));
     let mut rounds = Vec::new();
-    while let Some((option, tie)) = round.next_elimination(&rounds) {
+    while let Some((option, tie)) = round.next_elimination(&rounds, breaker) {
         let pile = piles.remove(&option).unwrap_or_default();
         let transfers = deal(&mut piles, pile);
         let mut next = round.clone();
@@ -155,7 +193,11 @@ impl RunoffRound {
 
     /// Returns the option that is eliminated after this round. Returns `None` if the round has a winner, or no ballots
     /// with power are left.
-    fn next_elimination(&self, earlier: &[Self]) -> Option<(OptionNo, Option<BrokenTie>)> {
+    fn next_elimination(
+        &self,
+        earlier: &[Self],
+        breaker: &mut TieBreaker,
+    ) -> Option<(OptionNo, Option<BrokenTie>)> {
         if self.winner().is_some() || self.continuing_power() == 0 {
             return None;
         }
@@ -169,13 +211,30 @@ impl RunoffRound {
                 rounds.push(number);
             }
         }
-        let eliminated = left.last().copied()?;
+        let eliminated = breaker.pick(&self.ways_to_break(&options, &left))?;
         let tie = (options.len() > 1).then_some(BrokenTie {
             options,
             rounds,
             by_id: left.len() > 1,
         });
         Some((eliminated, tie))
+    }
+
+    /// Returns the options that could be eliminated, beginning with the one that is. Of the `tied` options, the earlier
+    /// rounds have `left` some.
+    fn ways_to_break(&self, tied: &[OptionNo], left: &[OptionNo]) -> Vec<OptionNo> {
+        let Some(eliminated) = left.last().copied() else {
+            return Vec::new();
+        };
+        let others = match self.continuing.get(&eliminated) {
+            // Options without votes are eliminated one after the other, so their order changes nothing.
+            Some(Weight { power: 0, .. }) => &[],
+            // A tie of all remaining options is one for the first place, whatever the earlier rounds were.
+            _ if tied.len() == self.continuing.len() => tied,
+            _ => left,
+        };
+        let others = others.iter().rev().filter(|other| **other != eliminated);
+        iter::once(eliminated).chain(others.copied()).collect()
     }
 
     /// Returns those of the given options that have the least power in this round.

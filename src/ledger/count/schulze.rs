@@ -6,10 +6,11 @@
 //! only the support counts ([`schulze_by_support`]).
 
 use std::cmp::Reverse;
+use std::iter;
 
 use serde::{Deserialize, Serialize};
 
-use super::{OptionNo, OptionSet, Weight};
+use super::{OptionNo, OptionSet, Weight, Winners};
 
 /// A value for each ordered pair of options: the row is the first option, the column the second.
 type Matrix<T = u128> = Vec<Vec<T>>;
@@ -37,6 +38,44 @@ impl Schulze {
     pub fn winner(&self) -> Option<OptionNo> {
         self.winners.first().copied()
     }
+
+    /// Returns all options in groups of equal ones, best first. Each group has the options that no later option beats.
+    #[must_use]
+    pub fn order(&self) -> Vec<Vec<OptionNo>> {
+        let opposition = self.opposition.as_ref();
+        let paths = matrix(self.paths.len(), |from, to| Strength {
+            support: at(&self.paths, from, to),
+            opposition: Reverse(opposition.map_or(0, |opposition| at(opposition, from, to))),
+        });
+        let mut left: OptionSet = OptionNo::all(paths.len()).collect();
+        let next_group = || {
+            let group = unbeaten(&paths, left);
+            left = left.without(group.iter().copied().collect());
+            (!group.is_empty()).then_some(group)
+        };
+        iter::from_fn(next_group).collect()
+    }
+}
+
+/// The comparison of all pairs of options, in a result that has no single winner. The matrices are those of [`Schulze`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SchulzeOrder {
+    pub pairwise: Vec<Vec<u128>>,
+    pub paths: Vec<Vec<u128>>,
+    pub opposition: Vec<Vec<u128>>,
+    /// See [`Schulze::order`].
+    pub order: Vec<Vec<OptionNo>>,
+}
+
+impl From<Schulze> for SchulzeOrder {
+    fn from(schulze: Schulze) -> Self {
+        Self {
+            order: schulze.order(),
+            pairwise: schulze.pairwise,
+            paths: schulze.paths,
+            opposition: schulze.opposition.unwrap_or_default(),
+        }
+    }
 }
 
 /// The strength of a link or a path. A strength without support means that there is no path.
@@ -46,48 +85,58 @@ struct Strength {
     opposition: Reverse<u128>,
 }
 
+impl Strength {
+    const fn of_link(support: u128, opposition: u128) -> Self {
+        Self {
+            support,
+            opposition: Reverse(opposition),
+        }
+    }
+}
+
 /// Counts rankings. Each ballot lists groups of equal options, best first. Options that a ballot does not name are
 /// equal, and rank last.
 #[must_use]
-pub fn schulze<'a>(
+pub fn schulze<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
-    ballots: impl IntoIterator<Item = (&'a [Vec<OptionNo>], Weight)>,
+    ballots: impl IntoIterator<Item = (R, Weight)>,
 ) -> Schulze {
-    count(options, ballots, |support, opposition| Strength {
-        support,
-        opposition: Reverse(opposition),
-    })
+    count(Preferences::of(options, ballots), Strength::of_link)
+}
+
+/// Like [`schulze`], but gives seats to the first options of the order.
+#[must_use]
+pub fn schulze_seats<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
+    options: usize,
+    seats: usize,
+    ballots: impl IntoIterator<Item = (R, Weight)>,
+) -> (SchulzeOrder, Winners) {
+    let preferences = Preferences::of(options, ballots);
+    let ranked = preferences.ranked;
+    let counted = SchulzeOrder::from(count(preferences, Strength::of_link));
+    // The options that no ballot ranks are the last group.
+    let groups = counted.order.iter().cloned();
+    let groups = groups.filter(|group| group.iter().any(|option| ranked.contains(*option)));
+    let winners = Winners::of_order(groups, seats);
+    (counted, winners)
 }
 
 /// Like [`schulze`], but the strength of a link depends only on its support.
 #[must_use]
-pub fn schulze_by_support<'a>(
+pub fn schulze_by_support<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
-    ballots: impl IntoIterator<Item = (&'a [Vec<OptionNo>], Weight)>,
+    ballots: impl IntoIterator<Item = (R, Weight)>,
 ) -> Schulze {
-    let counted = count(options, ballots, |support, _| Strength {
-        support,
-        opposition: Reverse(0),
-    });
+    let by_support = |support, _| Strength::of_link(support, 0);
     Schulze {
         opposition: None,
-        ..counted
+        ..count(Preferences::of(options, ballots), by_support)
     }
 }
 
-fn count<'a>(
-    options: usize,
-    ballots: impl IntoIterator<Item = (&'a [Vec<OptionNo>], Weight)>,
-    strength: impl Fn(u128, u128) -> Strength,
-) -> Schulze {
-    let mut pairwise = matrix(options, |_, _| 0);
-    let mut ranked_power = 0_u128;
-    for (ranking, weight) in ballots {
-        if ranking.iter().any(|group| !group.is_empty()) {
-            ranked_power = ranked_power.saturating_add(weight.power);
-        }
-        prefer(&mut pairwise, ranking, weight.power);
-    }
+fn count(preferences: Preferences, strength: impl Fn(u128, u128) -> Strength) -> Schulze {
+    let Preferences { pairwise, ranked } = preferences;
+    let options = pairwise.len();
     let paths = strongest_paths(&matrix(options, |winner, loser| {
         let (support, opposition) = (at(&pairwise, winner, loser), at(&pairwise, loser, winner));
         if support > opposition {
@@ -96,10 +145,10 @@ fn count<'a>(
             Strength::default()
         }
     }));
-    let winners = if ranked_power == 0 {
+    let winners = if ranked == OptionSet::EMPTY {
         Vec::new()
     } else {
-        unbeaten(&paths)
+        unbeaten(&paths, OptionNo::all(options).collect())
     };
     let of_paths =
         |figure: fn(Strength) -> u128| matrix(options, |from, to| figure(at(&paths, from, to)));
@@ -111,20 +160,43 @@ fn count<'a>(
     }
 }
 
-/// Adds a ballot's power to each pair of options of which it ranks the first above the second.
-fn prefer(pairwise: &mut Matrix, ranking: &[Vec<OptionNo>], power: u128) {
-    let mut below: OptionSet = OptionNo::all(pairwise.len()).collect();
-    for group in ranking {
-        below = below.without(group.iter().copied().collect());
-        for option in group {
-            let Some(row) = pairwise.get_mut(option.index()) else {
-                continue;
-            };
-            for (other, sum) in OptionNo::all(row.len()).zip(row) {
-                if below.contains(other) {
-                    *sum = sum.saturating_add(power);
+/// The sums of all ballots.
+struct Preferences {
+    pairwise: Matrix,
+    /// The options that a ballot with power ranks.
+    ranked: OptionSet,
+}
+
+impl Preferences {
+    fn of<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
+        options: usize,
+        ballots: impl IntoIterator<Item = (R, Weight)>,
+    ) -> Self {
+        let all: OptionSet = OptionNo::all(options).collect();
+        let (mut pairwise, mut ranked) = (matrix(options, |_, _| 0), OptionSet::EMPTY);
+        for (ranking, weight) in ballots.into_iter().filter(|(_, weight)| weight.power > 0) {
+            let mut below = all;
+            for group in ranking {
+                let group = group.as_ref();
+                below = below.without(group.iter().copied().collect());
+                for option in group {
+                    prefer(&mut pairwise, *option, below, weight.power);
                 }
             }
+            ranked = ranked.union(all.without(below));
+        }
+        Self { pairwise, ranked }
+    }
+}
+
+/// Adds a ballot's power to the pairs of an option with those that the ballot ranks below it.
+fn prefer(pairwise: &mut Matrix, option: OptionNo, below: OptionSet, power: u128) {
+    let Some(row) = pairwise.get_mut(option.index()) else {
+        return;
+    };
+    for (other, sum) in OptionNo::all(row.len()).zip(row) {
+        if below.contains(other) {
+            *sum = sum.saturating_add(power);
         }
     }
 }
@@ -140,8 +212,8 @@ fn strongest_paths(links: &Matrix<Strength>) -> Matrix<Strength> {
     })
 }
 
-fn unbeaten(paths: &Matrix<Strength>) -> Vec<OptionNo> {
-    let options = || OptionNo::all(paths.len());
+fn unbeaten(paths: &Matrix<Strength>, among: OptionSet) -> Vec<OptionNo> {
+    let options = || among.options();
     let beats = |a: OptionNo, b: OptionNo| {
         at(paths, a.index(), b.index()) > at(paths, b.index(), a.index())
     };

@@ -4,12 +4,14 @@
 //! The budget is divided among the ballots in proportion to their power, and an option is paid only by its supporters.
 //! Each pays in proportion to its power, or all that it has left. `rho` is what a supporter with a power of one pays
 //! for each unit of the option's cost. The option with the least `rho` is funded, then the next, until the supporters
-//! of no option can pay for it. The rest of the budget is not spent.
+//! of no option can pay for it. The rest of the budget is not spent, unless the count is
+//! [completed](shares_completed).
 //!
 //! Amounts are exact fractions, which become longer with each funded option. For elections larger than [`EXACT_MAX`]
 //! this would take too long, so amounts are rounded to billionths there. The same holds for proposals that opened at
 //! level 1 ([`shares_rounded`]).
 
+mod completion;
 mod exact;
 mod rounded;
 
@@ -21,6 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{OptionNo, OptionSet, Weight};
 use crate::types::number::Ppb;
+pub use completion::{Completion, shares_completed};
 #[cfg(test)]
 pub(super) use rounded::portion;
 
@@ -31,6 +34,9 @@ pub const EXACT_MAX: usize = 1 << 18;
 /// The funded options, and the rest of the budget.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FundedOptions {
+    /// Absent unless the count was [completed](shares_completed).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub completion: Option<Completion>,
     /// Whether all amounts are exact. Absent for proposals that opened at level 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exact: Option<bool>,
@@ -75,6 +81,7 @@ impl FundedOptions {
             left.saturating_sub(funded.paid_ppb)
         });
         Self {
+            completion: None,
             exact: None,
             funded,
             left_ppb,

@@ -8,11 +8,15 @@ use serde::de::DeserializeOwned;
 
 use super::*;
 
+mod completion;
 mod exact;
 mod export;
 mod runoff;
 mod schulze;
+mod seats;
 mod shares;
+mod stv;
+mod ties;
 mod totals;
 
 const ELECTORS: u64 = crate::types::level::ELECTORATE_MAX as u64;
@@ -41,6 +45,19 @@ fn people(heads: u64) -> Weight {
 
 fn option_number(index: usize) -> OptionNo {
     OptionNo(u8::try_from(index).unwrap())
+}
+
+/// Converts pairs of a number of voters and the letters of their options.
+fn cast(votes: &[(u64, &str)]) -> Vec<CountedVote<Vec<OptionNo>>> {
+    let vote = |(heads, letters): &(u64, &str)| (options(letters), people(*heads));
+    votes.iter().map(vote).collect()
+}
+
+fn winners(elected: &str, tied: &str) -> Winners {
+    Winners {
+        elected: options(elected),
+        tied: options(tied),
+    }
 }
 
 /// Converts letters to option numbers: `A` is option 0.

@@ -1,8 +1,11 @@
 //! The methods that add up votes: plurality, approval and quadratic voting.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
-use super::{OptionNo, Weight};
+use super::{OptionNo, Weight, Winners};
 
 /// The total of each option.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,7 +17,43 @@ pub struct Totals {
     pub leaders: Vec<OptionNo>,
 }
 
+/// The total of each option, in a result that has no single winner.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeatTotals {
+    pub options: Vec<Weight>,
+}
+
+impl From<Totals> for SeatTotals {
+    fn from(Totals { options, .. }: Totals) -> Self {
+        Self { options }
+    }
+}
+
+impl SeatTotals {
+    /// Gives the seats to the options with the greatest power.
+    #[must_use]
+    pub fn winners(&self, seats: usize) -> Winners {
+        with_most_power(&self.options, seats)
+    }
+}
+
+fn with_most_power(totals: &[Weight], seats: usize) -> Winners {
+    let mut order: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (option, total) in OptionNo::all(totals.len()).zip(totals) {
+        if total.power > 0 {
+            order.entry(Reverse(total.power)).or_default().push(option);
+        }
+    }
+    Winners::of_order(order.into_values(), seats)
+}
+
 impl Totals {
+    /// Gives the seats to the options with the greatest power.
+    #[must_use]
+    pub fn winners(&self, seats: usize) -> Winners {
+        with_most_power(&self.options, seats)
+    }
+
     /// Returns the first of the leaders.
     #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {

@@ -1,7 +1,9 @@
 //! Proposals: their submission, the steps of their life cycle, and opening the vote, which fixes its terms.
 
+mod counting;
 mod prepare;
 mod settings;
+mod standing;
 mod threshold;
 
 use aegis_crypto::claims::{ProposalClaims, Step};
@@ -11,7 +13,7 @@ use crate::authority::operation::OperationSpec;
 use crate::authority::permission::{PermissionSubject, forbidden};
 use crate::authority::signed::{STATEMENT_BYTES_MAX, StatementClock, check_order_times};
 use crate::documents::approvals::Approval;
-use crate::documents::document::{Deadline, Document, Electorate, read_document};
+use crate::documents::document::{Deadline, Document, Electorate, read_document_text};
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::memory::state::spaces::{ProposalSpace, SpaceRecord};
@@ -30,11 +32,13 @@ use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
 use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType, Role};
-use crate::types::level::{Level, SECRET_TALLY_VERSION};
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::number::{Ppb, Ratio};
 use crate::types::principal::{AuthorizedGroup, Principal};
 use prepare::PreparedProposal;
+
+pub(crate) use threshold::share_needed;
 
 /// The terms of confidence-weighted voting if the author chose it and the policy has another method.
 const CONFIDENCE_THRESHOLD: Ratio = Ratio::per_mille(670);
@@ -62,6 +66,7 @@ impl Ledger {
             opening,
             space,
             settings,
+            windows,
         } = self.prepare(tx, principal, text, signature)?;
         let (no, digest) = (record.no, record.digest);
         if opening.is_some() {
@@ -71,6 +76,7 @@ impl Ledger {
         self.enter(tx, &record, text, space, &settings);
         match opening {
             Some(opening) => {
+                windows.store(tx);
                 self.begin_voting(tx, record, opening)?;
                 self.continue_series(tx, no, tx.time)?;
             }
@@ -383,7 +389,7 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
     ) -> Result<Status, CommandError> {
-        let document = read_document(tx.archive, record.no)?;
+        let (text, document) = read_document_text(tx, record.no)?;
         let policy = self
             .policy_in(document.space.as_ref(), record.category)
             .clone();
@@ -391,6 +397,7 @@ impl Ledger {
         let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
         let settings = settings.unwrap_or_default();
         let opening = self.freeze(&record, &document, &settings, policy, tx.time, by_deciders)?;
+        self.check_tiers(tx, &record, &document, &text)?.store(tx);
         let (no, planned) = (record.no, record.next_at.take());
         self.move_to(tx, &mut record, Status::Voting);
         self.begin_voting(tx, record, opening)?;
@@ -414,8 +421,10 @@ impl Ledger {
         };
         self.check_secret_vote(settings, document, &policy)?;
         self.check_threshold(document, &policy)?;
-        let terms = OpeningRules::of(&policy, document, self.core.level)?;
+        let level = self.core.level;
+        let terms = settings.check_counting(document, &policy, level)?;
         let deadline = round_ends(document, &policy, terms.max_rounds, now)?;
+        settings.check_standing(document, &policy, &terms, now)?;
         let category = record.category;
         let mut electorate = self.electorate(document, category, &policy, terms.power, now)?;
         if by_deciders {
@@ -465,11 +474,10 @@ impl Ledger {
             voting_digest: Digest::ZERO,
             quorum_required: 0,
             policy,
-            tally_version: match joint_key {
-                Some(_) => SECRET_TALLY_VERSION,
-                None => self.core.level.tally_version(),
-            },
+            tally_version: level
+                .tally_version_of(settings.is_secret(), !settings.counting.is_default()),
             joint_key,
+            counting: settings.counting,
         };
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);

@@ -8,6 +8,7 @@
 //! | `choices` | an object with `abstain`, `against` and `for`; each is an object with `heads`, the number of ballots, and `power` |
 //! | `count` | absent without options; otherwise the result of the voting method's [count], in which options are given by their position in `rules.options`, from 0 |
 //! | `delegated` | number of electors who are counted through a delegate |
+//! | `elected` | ids of the winning options if there are several seats; absent if there are none |
 //! | `excluded` | number of ballots that count towards the quorum, but are excluded from the count |
 //! | `flagged` | number of voters against whom there is evidence |
 //! | `options` | the ballots that mark options: an object with `heads` and `power` |
@@ -22,22 +23,29 @@
 //! | `rules.quorum_required` | number of electors who must vote |
 //! | `rules.tally_version` | version of the counting rules |
 //! | `rules.threshold` | share of votes that `for` must reach, as the policy writes it: `0.501` or `2/3` |
-//! | `winner` | id of the winning option; absent if there is none, and with tally version 1 |
+//! | `rules.seats`, … | the [counting settings](crate::CountingSettings) that differ from their defaults |
+//! | `tied` | ids of the options that are tied for the last seat; absent if there are none, and below tally version 4 |
+//! | `winner` | id of the winning option; absent if there is none, if there are several seats, and with tally version 1 |
+
+mod method;
+mod reading;
 
 use std::collections::BTreeMap;
 
 use aegis_crypto::{Digest, canonicalize};
 use serde::Serialize;
+use serde_json::{Map, Value};
 
-use crate::count::{self, FundedOptions, OptionNo, Runoff, Schulze, Totals, Weight};
+use crate::count::{OptionNo, Weight, Winners};
 use crate::memory::poll::Poll;
 use crate::memory::state::voting::Voting;
 use crate::memory::tally::TallyRules;
 use crate::tables::record::{FrozenTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
-use crate::types::kinds::{Method, Outcome};
+use crate::types::kinds::Outcome;
 use crate::types::level::Level;
+use method::{CountedOptions, MethodResult};
 
 /// The first tally version whose results name the winner.
 const NAMES_WINNER: u32 = Level::Two.tally_version();
@@ -68,8 +76,38 @@ struct ResultForm<'r> {
     options: Weight,
     #[serde(skip_serializing_if = "Option::is_none")]
     rules: Option<VoteRules<'r>>,
+    #[serde(flatten)]
+    winners: NamedWinners<'r>,
+}
+
+#[derive(Default, Serialize)]
+struct NamedWinners<'r> {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    elected: Vec<&'r OptionId>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    tied: Vec<&'r OptionId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     winner: Option<&'r OptionId>,
+}
+
+impl<'r> NamedWinners<'r> {
+    fn of(winners: &Winners, frozen: &'r FrozenTerms) -> Self {
+        let ids = |options: &[OptionNo]| -> Vec<_> {
+            let id = |option: &OptionNo| Some(&frozen.options.get(option.index())?.id);
+            options.iter().filter_map(id).collect()
+        };
+        let mut named = Self {
+            elected: ids(&winners.elected),
+            ..Self::default()
+        };
+        if frozen.counting.seats == 1 {
+            named.winner = named.elected.pop();
+        }
+        if !frozen.counting.is_default() {
+            named.tied = ids(&winners.tied);
+        }
+        named
+    }
 }
 
 #[derive(Serialize)]
@@ -91,94 +129,14 @@ struct VoteRules<'r> {
     quorum_required: u64,
     tally_version: u32,
     threshold: String,
+    #[serde(flatten)]
+    settings: Map<String, Value>,
 }
 
 #[derive(Serialize)]
 struct PolicyVersion<'r> {
     name: &'r Name,
     version: u32,
-}
-
-/// The result of the voting method, for a proposal with options.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(untagged)]
-enum MethodResult {
-    Totals(Totals),
-    Runoff(Runoff),
-    Schulze(Schulze),
-    Shares(FundedOptions),
-}
-
-impl MethodResult {
-    /// Counts the grouped ballots with the proposal's voting method.
-    fn of(frozen: &FrozenTerms, profile: &BTreeMap<Marks, Weight>) -> Self {
-        let options = frozen.options.len();
-        let exact = Level::of_tally(frozen.tally_version).counts_exactly();
-        let approved = || {
-            profile.iter().filter_map(|(marks, weight)| match marks {
-                Marks::Approved(options) => Some((options.as_slice(), *weight)),
-                _ => None,
-            })
-        };
-        let ranked = || {
-            profile.iter().filter_map(|(marks, weight)| match marks {
-                Marks::Ranked(ranks) => Some((ranks, *weight)),
-                _ => None,
-            })
-        };
-        match frozen.method {
-            Method::RankedChoice => {
-                let rankings: Vec<(Vec<OptionNo>, Weight)> = ranked()
-                    .map(|(ranks, weight)| (ranks.iter().flatten().copied().collect(), weight))
-                    .collect();
-                let ballots = rankings
-                    .iter()
-                    .map(|(ranks, weight)| (ranks.as_slice(), *weight));
-                Self::Runoff(count::runoff(options, ballots))
-            }
-            Method::Condorcet => {
-                let ballots = ranked().map(|(ranks, weight)| (ranks.as_slice(), weight));
-                Self::Schulze(if exact {
-                    count::schulze(options, ballots)
-                } else {
-                    count::schulze_by_support(options, ballots)
-                })
-            }
-            Method::Budget => {
-                let costs: Vec<_> = frozen.options.iter().map(|option| option.cost).collect();
-                Self::Shares(if exact {
-                    count::shares(&costs, frozen.budget, approved())
-                } else {
-                    count::shares_rounded(&costs, frozen.budget, approved())
-                })
-            }
-            Method::Quadratic => {
-                let spent = profile.iter().filter_map(|(marks, weight)| match marks {
-                    Marks::Allocated(spent) => Some((spent.as_slice(), weight.heads)),
-                    _ => None,
-                });
-                Self::Totals(count::quadratic(options, spent))
-            }
-            _ => Self::Totals(count::approval(options, approved())),
-        }
-    }
-
-    fn winner(&self) -> Option<OptionNo> {
-        match self {
-            Self::Totals(totals) => totals.winner(),
-            Self::Runoff(runoff) => runoff.winner(),
-            Self::Schulze(schulze) => schulze.winner(),
-            Self::Shares(_) => None,
-        }
-    }
-
-    /// Returns true if an option has won, or if any options are funded.
-    fn decides(&self) -> bool {
-        match self {
-            Self::Shares(shares) => !shares.funded.is_empty(),
-            other => other.winner().is_some(),
-        }
-    }
 }
 
 /// Returns the result of a secret round before decryption. All voters count towards the quorum, since nobody knows who
@@ -220,20 +178,20 @@ pub(crate) fn count_tally(
             winner: None,
         };
     }
-    let count = MethodResult::of(frozen, profile);
-    let outcome = match tally.outcome_without_sides(rules) {
-        Some(outcome) => outcome,
-        None if count.decides() => Outcome::Approved,
-        None => Outcome::Rejected,
+    let counted = CountedOptions::of(frozen, profile);
+    let (outcome, mut winners) = match tally.outcome_without_sides(rules) {
+        Some(outcome) => (outcome, NamedWinners::default()),
+        None => (counted.outcome, NamedWinners::of(&counted.winners, frozen)),
     };
-    let winner = count.winner().filter(|_| outcome == Outcome::Approved);
-    let winner = winner.and_then(|OptionNo(index)| frozen.options.get(usize::from(index)));
-    let winner = winner.map(|option| &option.id);
+    let winner = winners.winner.cloned();
+    winners
+        .winner
+        .take_if(|_| frozen.tally_version < NAMES_WINNER);
     RoundResult {
         tally,
         outcome,
-        result: FullResult::of(&tally, Some(frozen), Some((&count, winner))),
-        winner: winner.cloned(),
+        result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners),
+        winner,
     }
 }
 
@@ -248,16 +206,15 @@ impl FullResult {
     /// Creates the result of a vote between two sides. Without `frozen`, it is the result of a vote that never opened.
     #[must_use]
     pub fn new(tally: &Tally, frozen: Option<&FrozenTerms>) -> Self {
-        Self::of(tally, frozen, None)
+        Self::of(tally, frozen, None, NamedWinners::default())
     }
 
     fn of(
         tally: &Tally,
         frozen: Option<&FrozenTerms>,
-        options: Option<(&MethodResult, Option<&OptionId>)>,
+        count: Option<&MethodResult>,
+        winners: NamedWinners<'_>,
     ) -> Self {
-        let (count, winner) = options.unzip();
-        let names_winner = frozen.is_some_and(|frozen| frozen.tally_version >= NAMES_WINNER);
         let side = |choice| Weight {
             heads: tally.heads_of(choice),
             power: tally.power_of(choice),
@@ -275,7 +232,7 @@ impl FullResult {
             flagged: tally.flagged,
             options: tally.options,
             rules: frozen.map(VoteRules::by),
-            winner: winner.flatten().filter(|_| names_winner),
+            winners,
         };
         let text = serde_json::to_string(&form).expect("a result has only fields that JSON writes");
         let text = with_texts_for_numbers(&text);
@@ -325,6 +282,8 @@ fn with_texts_for_numbers(json: &str) -> String {
 
 impl<'r> VoteRules<'r> {
     fn by(frozen: &'r FrozenTerms) -> Self {
+        let mut settings = frozen.counting.to_json();
+        settings.remove("threshold");
         Self {
             budget: frozen.budget,
             electorate_size: frozen.electorate_size,
@@ -339,6 +298,7 @@ impl<'r> VoteRules<'r> {
             quorum_required: frozen.quorum_required,
             tally_version: frozen.tally_version,
             threshold: frozen.threshold.to_string(),
+            settings,
         }
     }
 }

@@ -19,6 +19,7 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use crate::count::OPTIONS_MAX;
 use crate::documents::approvals::Approval;
+use crate::documents::counting::CountingSettings;
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::refusals::moment::parse_time;
 use crate::refusals::reason::{Reason, Unit};
@@ -372,6 +373,14 @@ impl Document {
     pub fn rule(&self) -> Option<NamedRule> {
         let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
         settings.ok()?.rule.filter(|_| self.is_approval())
+    }
+
+    /// Returns the counting settings, or their defaults if the settings cannot be read. Below level 3, a document can
+    /// have anything in their place.
+    #[must_use]
+    pub fn counting(&self) -> CountingSettings {
+        let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
+        settings.unwrap_or_default().counting
     }
 
     /// Returns true if the author has named or filtered the electors, and no approval rule determines them.

@@ -2,9 +2,11 @@
 
 pub(crate) mod approvals;
 pub(crate) mod ballot;
+pub(crate) mod counting;
 pub(crate) mod document;
 pub(crate) mod effects;
 pub(crate) mod policies;
 pub(crate) mod repeats;
+pub(crate) mod zone;
 pub(crate) mod settings;
 pub(crate) mod signed_ballot;

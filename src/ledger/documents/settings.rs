@@ -9,12 +9,17 @@ use aegis_crypto::{JsonLimits, from_slice_strict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::count::TieRule;
+use crate::documents::counting::CountingSettings;
 use crate::documents::repeats::Repeats;
+use crate::documents::zone::ZoneOffsets;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::Table;
+use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::Record;
+use crate::types::codec;
 use crate::types::ids::{LedgerTime, Name, SpaceId};
 use crate::types::level::Level;
+use crate::types::number::Ratio;
 
 /// The settings of a proposal. A proposal without any has no record.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +37,58 @@ pub struct ProposalSettings<V = AnswerVisibility> {
     pub results: V,
     /// The interval and the end of a series, if the vote recurs.
     pub repeats: Option<Repeats>,
+    /// The zone in which a series keeps its local time.
+    #[serde(skip)]
+    pub time_zone: Option<ZoneOffsets>,
+    #[serde(skip)]
+    pub counting: CountingSettings,
+}
+
+/// The JSON form from level 6 on. Refusals list the known fields, so the earlier levels keep their own form.
+#[derive(Default, Deserialize)]
+#[serde(
+    default,
+    deny_unknown_fields,
+    expecting = "an object with the settings of the proposal"
+)]
+struct SettingsInput {
+    rule: Option<NamedRule>,
+    #[serde(with = "crate::refusals::moment::optional")]
+    use_until: Option<LedgerTime>,
+    #[serde(with = "crate::refusals::moment::optional")]
+    opens_at: Option<LedgerTime>,
+    results: AnswerVisibility,
+    repeats: Option<Repeats>,
+    time_zone: Option<ZoneOffsets>,
+    seats: Option<u32>,
+    choose: Option<u32>,
+    complete: bool,
+    tie: TieRule,
+    threshold: Option<Ratio>,
+    absent: Option<Ratio>,
+    hold_s: Option<u64>,
+}
+
+impl From<SettingsInput> for ProposalSettings {
+    fn from(input: SettingsInput) -> Self {
+        Self {
+            rule: input.rule,
+            use_until: input.use_until,
+            opens_at: input.opens_at,
+            results: input.results,
+            repeats: input.repeats,
+            time_zone: input.time_zone,
+            counting: CountingSettings {
+                seats: input.seats.unwrap_or(1),
+                choose: input.choose,
+                complete: input.complete,
+                tie: input.tie,
+                threshold: input.threshold,
+                absent: input.absent,
+                hold_s: input.hold_s,
+            },
+        }
+    }
 }
 
 /// When answers are shown.
@@ -79,9 +136,36 @@ impl fmt::Display for NamedRule {
     }
 }
 
+/// The stored form. The second one is used only if the proposal has settings of level 6.
+#[derive(Serialize, Deserialize)]
+enum StoredSettings<S> {
+    V1(S),
+    V2(S, CountingSettings, Option<ZoneOffsets>),
+}
+
 impl Record for ProposalSettings {
     const TABLE: Table = Table::ProposalSettings;
     const NAME: &'static str = "settings of a proposal";
+
+    fn encode(&self) -> Vec<u8> {
+        let stored = match self.counting.is_default() && self.time_zone.is_none() {
+            true => StoredSettings::V1(self),
+            false => StoredSettings::V2(self, self.counting, self.time_zone.clone()),
+        };
+        codec::encode(&stored, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        let stored: StoredSettings<Self> = codec::decode(bytes, Self::NAME)?;
+        Ok(match stored {
+            StoredSettings::V1(settings) => settings,
+            StoredSettings::V2(settings, counting, time_zone) => Self {
+                time_zone,
+                counting,
+                ..settings
+            },
+        })
+    }
 }
 
 impl ProposalSettings {
@@ -93,6 +177,9 @@ impl ProposalSettings {
         let Some(settings) = settings else {
             return Ok(Self::default());
         };
+        if level.has_counting_settings() {
+            return parse::<SettingsInput>(settings).map(Self::from);
+        }
         if level.has_secret_votes() {
             return parse(settings);
         }
@@ -106,6 +193,8 @@ impl ProposalSettings {
                 PlainVisibility::AtEnd => AnswerVisibility::AtEnd,
             },
             repeats: plain.repeats,
+            time_zone: None,
+            counting: CountingSettings::default(),
         })
     }
 }

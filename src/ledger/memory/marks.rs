@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::{BallotAnswer, Rank};
 
 use crate::count::OptionNo;
+use crate::refusals::counting::CountingFault;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::record::FrozenTerms;
@@ -157,7 +158,15 @@ impl OptionLookup<'_> {
         if approved.is_empty() {
             return Err(invalid("approvals", Reason::OneAtLeast));
         }
-        self.numbers_of(approved).map(Marks::Approved)
+        let approved = self.numbers_of(approved)?;
+        let found = approved.len();
+        if let Some(limit) = self.0.counting.choose
+            && usize::try_from(limit).is_ok_and(|limit| found > limit)
+        {
+            let fault = CountingFault::TooManyChoices { limit, found };
+            return Err(invalid("approvals", Reason::Counting(fault)));
+        }
+        Ok(Marks::Approved(approved))
     }
 
     fn ranking(&self, ranks: &[Rank]) -> Result<Marks, Refusal> {
@@ -185,7 +194,7 @@ impl OptionLookup<'_> {
         if read.is_empty() {
             return Err(invalid("ranking", Reason::OneAtLeast));
         }
-        Ok(Marks::Ranked(read))
+        Ok(Marks::Ranked(read.into()))
     }
 
     fn side(

@@ -161,7 +161,13 @@ impl Ledger {
             let parts = penalised.chunks(PART_LEN);
             chores.extend(parts.map(|agents| Chore::Penalise(agents.to_vec())));
         }
-        let decides = !closing.followed && !frozen.policy.accuracy_when_verified;
+        // Otherwise an author could lower the accuracy of the majority, by asking for more votes than it has.
+        let [favour, against, _] = closing.tally.power;
+        let fails_by_settings = !frozen.counting.is_default()
+            && closing.outcome == Outcome::Rejected
+            && favour > against;
+        let decides =
+            !closing.followed && !frozen.policy.accuracy_when_verified && !fails_by_settings;
         let right = right_side(closing.outcome).filter(|_| decides);
         if contested.is_some() || right.is_some() {
             let parts = 0..tx.parts::<AnswersRecord>(no)?;

@@ -35,8 +35,14 @@ pub struct TallyRules<'a> {
     pub method: Method,
     /// The share of votes that `for` must reach.
     pub threshold: Ratio,
+    /// Whether the author has raised the threshold. Then neither a later round nor an arbiter can approve without it.
+    pub is_threshold_raised: bool,
     /// The number of electors.
     pub electorate_size: u64,
+    /// The voting power of all electors.
+    pub power_total: u128,
+    /// The share of their power with which absent electors count as `against`.
+    pub absent: Option<Ratio>,
     /// The number of electors who must vote.
     pub quorum_required: u64,
     /// Whether the decision also needs the votes of most trusted agents.
@@ -64,7 +70,10 @@ impl FrozenTerms {
             policy: &self.policy,
             method: self.method,
             threshold: self.threshold,
+            is_threshold_raised: self.counting.threshold.is_some(),
             electorate_size: self.electorate_size,
+            power_total: self.power_total,
+            absent: self.counting.absent,
             quorum_required: self.quorum_required,
             critical: self.critical,
             round,
@@ -223,11 +232,11 @@ impl Tally {
             };
         }
         let goes_on = rules.method == Method::ConfidenceWeighted || rules.max_rounds > 1;
-        if !goes_on {
+        if !goes_on || rules.is_threshold_raised {
             return TallyVerdict::Rejected;
         }
         let favour = self.power_of(Choice::For);
-        let against = self.power_of(Choice::Against).saturating_add(opposed.power);
+        let against = self.against(rules, opposed);
         let whole = self.denominator(rules, opposed);
         if against > 0 && against > favour && rules.threshold.is_reached_by(against, whole) {
             return TallyVerdict::Rejected;
@@ -248,6 +257,28 @@ impl Tally {
         !rules.critical || trusted == 0 || Ratio::is_majority(u128::from(self.trusted_for), trusted)
     }
 
+    /// The power that counts as `against`, assuming that all electors in `opposed` also vote `against`.
+    fn against(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> u128 {
+        let counted = self.power_cast().saturating_add(opposed.power);
+        let absent = rules.power_total.saturating_sub(counted);
+        self.power_of(Choice::Against)
+            .saturating_add(opposed.power)
+            .saturating_add(rules.absent.map_or(0, |share| share.ceil_of_power(absent)))
+    }
+
+    /// Returns the share of the votes cast that `for` must reach at this turnout. Absent electors can raise it above 1.
+    #[must_use]
+    pub fn threshold_at_turnout(&self, rules: &TallyRules<'_>) -> Ppb {
+        let (nobody, absent) = (OutstandingVotes::default(), None);
+        let cast = self.denominator(&TallyRules { absent, ..*rules }, nobody);
+        // The factor is 0 if nobody has voted, or if it is too great to be written.
+        let factor = Ppb::fraction(self.denominator(rules, nobody), cast);
+        rules.threshold.ppb().times(match factor {
+            Ppb(0) if cast > 0 => Ppb(u64::MAX),
+            factor => factor.max(Ppb::ONE),
+        })
+    }
+
     /// The total voting power of which a side must reach the threshold.
     fn denominator(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> u128 {
         let abstained = if rules.policy.counts_abstentions(rules.method) {
@@ -256,8 +287,7 @@ impl Tally {
             0
         };
         self.power_of(Choice::For)
-            .saturating_add(self.power_of(Choice::Against))
-            .saturating_add(opposed.power)
+            .saturating_add(self.against(rules, opposed))
             .saturating_add(abstained)
     }
 
@@ -269,7 +299,7 @@ impl Tally {
                 && self.heads_of(Choice::For) == rules.electorate_size
                 && favour > 0;
         }
-        let against = self.power_of(Choice::Against).saturating_add(opposed.power);
+        let against = self.against(rules, opposed);
         // If ties reject, `for` must exceed `against`. Rejecting only exact ties would not be enough: with a threshold
         // below one half, one more vote `against` would turn the rejected tie into an approval.
         let outweighed = favour <= against && rules.policy.tie == Tie::Reject;
@@ -397,6 +427,7 @@ mod tests {
         fn a_settled_tally_has_only_one_possible_outcome(
             policy in policy(),
             method in 0usize..3,
+            absent in proptest::option::of(1u64..=3),
             cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
             left in proptest::collection::vec(1u64..4, 0..4),
         ) {
@@ -409,7 +440,10 @@ mod tests {
                 policy: &policy,
                 method: Method::ALL[method],
                 threshold: policy.threshold,
+                is_threshold_raised: false,
                 electorate_size,
+                power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
+                absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
                 quorum_required: policy.quorum_of(electorate_size, None),
                 critical: false,
                 round: 1,

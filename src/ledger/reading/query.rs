@@ -31,10 +31,14 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::{Digest, Hasher};
 
+use crate::count::Winners;
 use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::FullResult;
 use crate::decisions::schedule::ScheduleRecord;
+use crate::documents::counting::CountingSettings;
+use crate::documents::repeats::Repeats;
 use crate::documents::settings::ProposalSettings;
+use crate::documents::zone::ZoneOffsets;
 use crate::memory::state::conduct::ConductRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
 use crate::memory::state::policies::Policies;
@@ -55,7 +59,7 @@ use crate::tables::transaction::Transaction;
 use crate::types::ids::{
     AgentId, AgentNo, ErasureNo, OptionId, Ordinal, ProposalNo, TokenNo, VoteId,
 };
-use crate::types::kinds::ProposalType;
+use crate::types::kinds::{Outcome, ProposalType};
 use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
 use crate::types::principal::Principal;
@@ -63,6 +67,7 @@ use crate::types::salted::without_salt;
 use rows::Rows;
 
 pub use crate::decisions::approval_rules::required::requires_rules;
+pub use crate::decisions::tiers::{earlier_amount, tiers};
 pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
@@ -151,10 +156,16 @@ pub struct ProposalView {
     pub policy: Policy,
     /// What the ledger did automatically with a scheduled or recurring proposal.
     pub schedule: ScheduleRecord,
+    /// The interval and the end of the series, if the vote recurs.
+    pub repeats: Option<Repeats>,
+    pub time_zone: Option<ZoneOffsets>,
     /// Whether the voters' answers are hidden until voting ends.
     pub is_hidden: bool,
     /// Whether the ballots are encrypted, or will be when voting opens.
     pub is_secret: bool,
+    pub counting: CountingSettings,
+    /// The options that have won, and those that are tied. Both are empty until voting has ended.
+    pub winners: Winners<OptionId>,
 }
 
 impl ProposalView {
@@ -197,19 +208,56 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     };
     let schedule = ScheduleRecord::read(archive, &key::proposal(record.no))?;
     let is_hidden = HiddenRounds::of(archive, record.no)?.is_some();
-    let is_secret = match &record.frozen {
-        Some(frozen) => frozen.joint_key.is_some(),
-        None => <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?
-            .is_some_and(|settings| settings.is_secret()),
+    // Once voting has opened, the settings matter here only for a series.
+    let settings = match record.frozen.is_none() || schedule.is_some() {
+        true => <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?,
+        false => None,
     };
+    let settings = settings.unwrap_or_default();
+    let (is_secret, counting) = match &record.frozen {
+        Some(frozen) => (frozen.joint_key.is_some(), frozen.counting),
+        None => (settings.is_secret(), settings.counting),
+    };
+    let winners = winners(archive, &record)?;
     Ok(ProposalView {
         record,
         tally,
         policy,
         schedule: schedule.unwrap_or_default(),
+        repeats: settings.repeats,
+        time_zone: settings.time_zone,
         is_hidden,
         is_secret,
+        counting,
+        winners,
     })
+}
+
+fn winners(
+    archive: &dyn Archive,
+    record: &ProposalRecord,
+) -> Result<Winners<OptionId>, ArchiveError> {
+    let frozen = record.frozen.as_ref();
+    let has_options = frozen.is_some_and(|frozen| !frozen.options.is_empty());
+    let closed = record.closed.as_ref().filter(|closed| {
+        has_options && matches!(closed.outcome, Outcome::Approved | Outcome::NoConsensus)
+    });
+    let Some(closed) = closed else {
+        return Ok(Winners::default());
+    };
+    // Readers do not see this row while the answers are hidden.
+    let Some(result) = archive.get(Table::Results, &key::number(closed.ordinal.0))? else {
+        return Ok(Winners::default());
+    };
+    let winners = FullResult::winners_in(FullResult::kept(result).as_canonical());
+    let mut winners = winners.map_err(|error| ArchiveError {
+        reason: format!("the result of {}: {error}", record.no),
+    })?;
+    // Results of tally version 1 do not name the winner.
+    if let Some(winner) = &closed.winner {
+        winners.elected = vec![winner.clone()];
+    }
+    Ok(winners)
 }
 
 /// Returns the exact bytes of a proposal's document.

@@ -1,18 +1,21 @@
 //! Checks the terms of a vote against each other, the electors, the policy and the proposal's document.
 
 use aegis_crypto::Digest;
+use serde_json::Value;
 
 use super::{BallotFault, Recount, RecountError, RecountTerms, compare};
 use crate::authority::attested::Attested;
-use crate::decisions::proposals::{OpeningRules, round_ends};
+use crate::decisions::proposals::round_ends;
+use crate::documents::counting::CountingSettings;
 use crate::documents::document::{Document, Electorate};
+use crate::documents::settings::ProposalSettings;
 use crate::rules::policy::Policy;
 use crate::secret::rules::check_secret_rules;
 use crate::tables::record::FrozenTerms;
 use crate::types::choice::Alternative;
 use crate::types::ids::AgentId;
 use crate::types::kinds::{Category, PowerSource};
-use crate::types::level::{Level, SECRET_TALLY_VERSION};
+use crate::types::level::{Level, SECRET_SETTINGS_TALLY_VERSION, SETTINGS_TALLY_VERSION};
 use crate::types::number::Ppb;
 
 /// Checks that the terms agree with each other and with the electors.
@@ -74,21 +77,26 @@ fn terms_differ(field: &'static str, stated: String, recomputed: String) -> Reco
     }
 }
 
-/// Returns the version if this binary supports it, and otherwise a text that says which versions it supports.
+/// Returns the version that fits the terms, or a text that says which versions this binary supports.
 fn known_tally_version(frozen: &FrozenTerms) -> String {
     let version = frozen.tally_version;
-    if frozen.joint_key.is_some() {
-        return SECRET_TALLY_VERSION.to_string();
+    if version > SECRET_SETTINGS_TALLY_VERSION {
+        return format!("at most {SECRET_SETTINGS_TALLY_VERSION}: this needs a newer aegis");
     }
-    match Level::ALL
-        .iter()
-        .find(|level| level.tally_version() == version)
-    {
-        Some(_) => version.to_string(),
-        None => format!(
-            "at most {}: this needs a newer aegis",
-            Level::LATEST.tally_version()
-        ),
+    let (is_secret, has_settings) = (frozen.joint_key.is_some(), !frozen.counting.is_default());
+    let known = Level::of_tally(version).tally_version_of(is_secret, has_settings);
+    known.to_string()
+}
+
+impl Document {
+    /// Returns the counting settings that apply to a vote with this tally version. The earlier versions ignore them,
+    /// since a document from below level 3 can have anything in their place.
+    #[must_use]
+    pub fn counting_in(&self, tally_version: u32) -> CountingSettings {
+        match tally_version >= SETTINGS_TALLY_VERSION {
+            true => self.counting(),
+            false => CountingSettings::default(),
+        }
     }
 }
 
@@ -101,7 +109,14 @@ impl Recount {
     pub fn check_opening(&self, document: &Document) -> Result<(), RecountError> {
         let frozen = &self.terms.frozen;
         let level = Level::of_tally(frozen.tally_version);
-        let of_document = OpeningRules::of(&frozen.policy, document, level);
+        let settings = ProposalSettings {
+            counting: document.counting_in(frozen.tally_version),
+            ..ProposalSettings::default()
+        };
+        let written = |counting: CountingSettings| Value::from(counting.to_json()).to_string();
+        let (stated, asked) = (written(frozen.counting), written(settings.counting));
+        compare([("settings", stated, asked)], terms_differ)?;
+        let of_document = settings.check_counting(document, &frozen.policy, level);
         let of_document = of_document.map_err(RecountError::Opening)?;
         if frozen.joint_key.is_some() {
             check_secret_rules(&of_document, document, &frozen.policy)

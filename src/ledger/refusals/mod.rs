@@ -1,7 +1,11 @@
 //! Answers to log entries: receipts, and refusals with their reasons.
 
 pub(crate) mod answer;
+pub(crate) mod counting;
 pub(crate) mod invitation;
 pub(crate) mod moment;
 pub(crate) mod reason;
 pub(crate) mod refusal;
+pub(crate) mod zone;
+pub(crate) mod standing;
+pub(crate) mod tier;

@@ -16,7 +16,11 @@ use aegis_crypto::secret::BallotProofError;
 use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
+use crate::refusals::counting::CountingFault;
 use crate::refusals::invitation::InvitationFault;
+use crate::refusals::standing::StandingFault;
+use crate::refusals::tier::TierFault;
+use crate::refusals::zone::ZoneFault;
 use crate::types::colour::{Colour, ColourError};
 use crate::types::condition::{Condition, Field, Scalar};
 use crate::types::ids::{
@@ -718,6 +722,24 @@ pub enum Reason {
     ChangeInvitations,
     #[error("{0}")]
     Invitation(InvitationFault),
+
+    // Counting settings.
+    #[error("{0}")]
+    Counting(CountingFault),
+
+    // Tiers and standing votes.
+    #[error("set tiers")]
+    SetTiers,
+    #[error("{0}")]
+    Tier(Box<TierFault>),
+    #[error("{0}")]
+    StandingVote(StandingFault),
+    #[error("{0}")]
+    TimeZone(ZoneFault),
+    #[error(
+        "the ballot does not prove that it has at most {limit} choices; update the program that made it"
+    )]
+    UnprovedLimit { limit: u8 },
 }
 
 /// A property of a space that can have a limit.

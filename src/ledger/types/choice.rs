@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::types::ids::OptionId;
+use crate::types::ranking::Ranking;
 
 /// The maximum number of options that a proposal can have.
 pub const OPTIONS_MAX: usize = 64;
@@ -19,6 +20,11 @@ impl OptionNo {
 
     pub(crate) fn index(self) -> usize {
         usize::from(self.0)
+    }
+
+    /// The option's bit in a set of options. It is 0 for numbers from [`OPTIONS_MAX`] on.
+    pub(crate) fn bit(self) -> u64 {
+        1_u64.checked_shl(u32::from(self.0)).unwrap_or(0)
     }
 }
 
@@ -67,8 +73,8 @@ pub enum Marks {
     Credits(Choice, u32),
     /// The options that the voter approves of; exactly one where each voter has one vote.
     Approved(Vec<OptionNo>),
-    /// Options from best to worst. Options in the same inner list rank equally.
-    Ranked(Vec<Vec<OptionNo>>),
+    /// Options from best to worst.
+    Ranked(Ranking),
     /// The credits that the voter spends on each option.
     Allocated(Vec<(OptionNo, u32)>),
     /// The answer is hidden until voting ends.

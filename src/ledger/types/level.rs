@@ -95,11 +95,16 @@
 //! | the refusal of a step on an approval that was used | names the proposal's status | says that the approval was used |
 //! | an approver who has left the groups of the request's rule | can answer, and its approval counts | cannot answer, and its approval does not count |
 //! | a space that accepts only approvals under a rule | not available | available |
+//! | several seats, a limit of choices, and the other [counting settings](crate::CountingSettings) | not available | available |
+//! | [tiers](crate::TierSet) by amount | not available | available |
 //! | looks of the cluster and of spaces, and host names | not available | available |
 //! | a log entry with ballots | has only the ballots | can have hints, with which nodes verify the ballots in batches |
 //! | ballots that the leader has answered | are sent to the validators | are announced to the validators by their hashes |
 //! | the audit entry for ballots | covers their statements | covers their leaf hashes |
 //! | the events of consecutive votes in one entry | have a row each | share a row |
+//! | recurring votes | follow UTC | can keep their local time in a [time zone](crate::ZoneOffsets) |
+//! | a delegation that closes a circle | is refused as too long a chain | is refused as a circle |
+//! | electors who were removed or suspended before they voted | are not recorded with the round | are counted in its record |
 //! | an order to erase an agent's texts | leaves the reasons for its overrides | erases them, with their statements and documents |
 
 use std::fmt;
@@ -121,6 +126,10 @@ pub(crate) const ELECTORATE_IN_ONE_RECORD_MAX: usize = 100_000;
 
 /// The version of the counting rules for secret votes.
 pub const SECRET_TALLY_VERSION: u32 = 3;
+/// The version of the counting rules for votes with [counting settings](crate::CountingSettings).
+pub const SETTINGS_TALLY_VERSION: u32 = 4;
+/// The version of the counting rules for secret votes with counting settings.
+pub const SECRET_SETTINGS_TALLY_VERSION: u32 = 5;
 
 /// A level. New levels are appended, since the ledger encodes a level by its position.
 #[derive(
@@ -177,7 +186,7 @@ impl Level {
     }
 
     /// Returns the version of the counting rules for votes that open at this level. It stays 2 for all votes that
-    /// released verifiers can count. Secret votes have [`SECRET_TALLY_VERSION`].
+    /// released verifiers can count.
     #[must_use]
     pub const fn tally_version(self) -> u32 {
         match self {
@@ -186,16 +195,26 @@ impl Level {
         }
     }
 
+    /// Like [`Self::tally_version`], for a vote that can be secret or have counting settings.
+    pub(crate) const fn tally_version_of(self, is_secret: bool, has_settings: bool) -> u32 {
+        match (is_secret, has_settings) {
+            (false, false) => self.tally_version(),
+            (true, false) => SECRET_TALLY_VERSION,
+            (false, true) => SETTINGS_TALLY_VERSION,
+            (true, true) => SECRET_SETTINGS_TALLY_VERSION,
+        }
+    }
+
     /// Returns the first level with this version of the counting rules.
     #[must_use]
     pub fn of_tally(version: u32) -> Self {
-        if version == SECRET_TALLY_VERSION {
-            return Self::Five;
+        match version {
+            1 => Self::One,
+            2 => Self::Two,
+            SECRET_TALLY_VERSION => Self::Five,
+            SETTINGS_TALLY_VERSION | SECRET_SETTINGS_TALLY_VERSION => Self::Six,
+            _ => Self::LATEST,
         }
-        let known = Self::ALL
-            .into_iter()
-            .find(|level| level.tally_version() == version);
-        known.unwrap_or(Self::LATEST)
     }
 
     /// Returns true if records and rules support a million agents.
@@ -397,6 +416,12 @@ impl Level {
         self >= Self::Five
     }
 
+    /// Returns true if proposals can have [counting settings](crate::CountingSettings).
+    #[must_use]
+    pub fn has_counting_settings(self) -> bool {
+        self >= Self::Six
+    }
+
     /// Returns true if the appointment of a committee by administrators produces an event.
     #[must_use]
     pub fn announces_foundings(self) -> bool {
@@ -406,6 +431,16 @@ impl Level {
     /// Returns true if new keys have an event, and if votes treat keys that somebody else added differently.
     #[must_use]
     pub fn watches_given_keys(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the refusal of a delegation says that it would close a circle.
+    pub(crate) fn names_delegation_circles(self) -> bool {
+        self >= Self::Six
+    }
+
+    /// Returns true if the record of a round counts the electors who were removed or suspended before they voted.
+    pub(crate) fn records_departed_electors(self) -> bool {
         self >= Self::Six
     }
 

@@ -15,4 +15,5 @@ pub(crate) mod lifecycle;
 pub(crate) mod number;
 pub(crate) mod numbers;
 pub(crate) mod principal;
+pub(crate) mod ranking;
 pub(crate) mod salted;

@@ -253,6 +253,12 @@ impl Ratio {
         self.numerator > self.denominator.saturating_sub(self.numerator)
     }
 
+    /// Returns true if the denominator is at most 10^9, so its product with any voting power fits in 128 bits.
+    #[must_use]
+    pub const fn is_short(self) -> bool {
+        self.denominator <= Ppb::ONE.0
+    }
+
     /// Returns true if `part / whole >= self`, computed exactly. The products fit in 128 bits if `part` and `whole` are
     /// below 2^64. Larger operands saturate.
     #[must_use]
@@ -264,9 +270,13 @@ impl Ratio {
     /// Returns `self * whole`, rounded up.
     #[must_use]
     pub fn ceil_of(self, whole: u64) -> u64 {
-        let product = u128::from(self.numerator).saturating_mul(u128::from(whole));
-        let ceiling = product.div_ceil(u128::from(self.denominator).max(1));
-        u64::try_from(ceiling).unwrap_or(u64::MAX)
+        u64::try_from(self.ceil_of_power(whole.into())).unwrap_or(u64::MAX)
+    }
+
+    /// Like [`Self::ceil_of`], for a sum of voting powers. The product saturates like those of [`Self::is_reached_by`].
+    pub(crate) fn ceil_of_power(self, whole: u128) -> u128 {
+        let product = u128::from(self.numerator).saturating_mul(whole);
+        product.div_ceil(u128::from(self.denominator).max(1))
     }
 
     /// The ratio as a decimal, truncated to nine decimals.

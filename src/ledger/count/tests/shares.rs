@@ -53,6 +53,7 @@ fn naive(costs: &[u64], budget: u64, votes: &[CountedVote<Vec<OptionNo>>]) -> Fu
     let mut voters = voters(budget, votes);
     let mut open: Vec<_> = (0..costs.len()).map(option_number).collect();
     let mut result = FundedOptions {
+        completion: None,
         exact: None,
         funded: Vec::new(),
         left_ppb: u128::from(budget) * BILLION,
@@ -270,6 +271,7 @@ fn a_free_option_needs_one_supporter() {
 #[test]
 fn without_approvals_the_budget_is_not_spent() {
     let nothing = FundedOptions {
+        completion: None,
         exact: Some(true),
         funded: Vec::new(),
         left_ppb: 9 * BILLION,

@@ -2,8 +2,9 @@
 
 use aegis_crypto::Digest;
 
-use super::{OpeningRules, OpeningTerms, check_ethics, voting_ends};
+use super::{OpeningTerms, check_ethics, voting_ends};
 use crate::decisions::approval_rules::required::check_required_rule;
+use crate::decisions::tiers::ChangedWindows;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
@@ -26,6 +27,7 @@ pub(crate) struct PreparedProposal {
     /// The proposal's space. `None` for `default`.
     pub(super) space: Option<SpaceRecord>,
     pub(super) settings: ProposalSettings,
+    pub(super) windows: ChangedWindows,
 }
 
 impl Ledger {
@@ -65,7 +67,7 @@ impl Ledger {
             self.check_approval(principal, &document)?;
             check_required_rule(tx.archive, document.space.as_ref(), &settings)?;
         }
-        self.check_rule(principal, &document, &settings)?;
+        self.check_rule(tx, principal, &document, &settings)?;
         let no = ProposalNo(self.core.proposals.saturating_add(1));
         let record = ProposalRecord {
             no,
@@ -94,7 +96,9 @@ impl Ledger {
             is_verified: false,
             implemented_from: None,
             given_keys: None,
+            passing_since: None,
         };
+        let windows = self.check_tiers(tx, &record, &document, text)?;
         let by_deciders = self.is_for_deciders(tx, &document, record.effect.as_ref())?;
         let opening = if document.open {
             Some(self.freeze(&record, &document, &settings, policy, tx.time, by_deciders)?)
@@ -102,9 +106,10 @@ impl Ledger {
             // Refuse a draft now if it could never open.
             self.check_secret_vote(&settings, &document, &policy)?;
             self.check_threshold(&document, &policy)?;
-            let rules = OpeningRules::of(&policy, &document, self.core.level)?;
+            let rules = settings.check_counting(&document, &policy, self.core.level)?;
             let opens_at = settings.opens_at.unwrap_or(tx.time);
             voting_ends(&document, &policy, rules.max_rounds, opens_at)?;
+            settings.check_standing(&document, &policy, &rules, opens_at)?;
             None
         };
         Ok(PreparedProposal {
@@ -112,6 +117,7 @@ impl Ledger {
             opening,
             space: space.cloned(),
             settings,
+            windows,
         })
     }
 }

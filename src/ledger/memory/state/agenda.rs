@@ -5,11 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Ledger;
 use super::voting::Voting;
 use crate::tables::archive::Table;
 use crate::tables::record::{INCLUSION_GRACE_MS, ProposalRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};
+use crate::types::kinds::Method;
 
 /// A proposal that can still change automatically.
 #[derive(Debug, PartialEq, Eq)]
@@ -23,6 +25,27 @@ pub(crate) struct OpenProposal {
 pub(crate) struct Agenda {
     open: BTreeMap<ProposalNo, OpenProposal>,
     due: BTreeSet<(LedgerTime, ProposalNo)>,
+    /// The number of open proposals with a [slow count](OpenProposal::has_slow_count).
+    slow_counts: usize,
+}
+
+impl OpenProposal {
+    /// Returns true if voting is in progress, and even a few thousand ballots can take long to count.
+    fn has_slow_count(&self) -> bool {
+        let method = self.voting.as_ref().map(|voting| voting.frozen.method);
+        matches!(
+            method,
+            Some(Method::RankedChoice | Method::Condorcet | Method::Budget)
+        )
+    }
+}
+
+impl Ledger {
+    /// Returns true if a small command can take long, because it can close a vote whose count does.
+    #[must_use]
+    pub const fn has_slow_count(&self) -> bool {
+        self.agenda.slow_counts > 0
+    }
 }
 
 impl ProposalRecord {
@@ -33,7 +56,10 @@ impl ProposalRecord {
         } else if let Some(since) = self.closing_since {
             Some(since.plus_ms(INCLUSION_GRACE_MS))
         } else if let Some(frozen) = &self.frozen {
-            Some(frozen.deadline)
+            Some(
+                self.hold_ends()
+                    .map_or(frozen.deadline, |ends| ends.min(frozen.deadline)),
+            )
         } else {
             self.next_at.or(self.asked_deadline)
         };
@@ -45,6 +71,9 @@ impl Agenda {
     /// Adds a proposal that the table contains.
     pub(crate) fn load(&mut self, proposal: OpenProposal) {
         self.due.extend(proposal.record.due());
+        self.slow_counts = self
+            .slow_counts
+            .saturating_add(proposal.has_slow_count().into());
         self.open.insert(proposal.record.no, proposal);
     }
 
@@ -71,6 +100,9 @@ impl Agenda {
 
     fn forget(&mut self, no: ProposalNo) -> Option<OpenProposal> {
         let proposal = self.open.remove(&no)?;
+        self.slow_counts = self
+            .slow_counts
+            .saturating_sub(proposal.has_slow_count().into());
         if let Some(due) = proposal.record.due() {
             self.due.remove(&due);
         }

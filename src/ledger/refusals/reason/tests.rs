@@ -763,6 +763,14 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             ListOfAct { found: 9, max: 8 },
             "it has 9 values; use at most 8, each once",
         ),
+        (
+            TimeZone(crate::ZoneFault::Name),
+            "`name` must be the name of a time zone, like Europe/Berlin",
+        ),
+        (
+            UnprovedLimit { limit: 3 },
+            "the ballot does not prove that it has at most 3 choices; update the program that made it",
+        ),
         // Deciders.
         (NameDeciders, "name the cluster's deciders"),
         (
@@ -1044,6 +1052,13 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             RuleRequired,
             "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules",
         ),
+        (
+            Counting(CountingFault::Seats {
+                seats: 4,
+                options: 3,
+            }),
+            "a vote on 3 options can fill 1 to 3 seats, not 4",
+        ),
         (ChangeInvitations, "record, use or revoke this invitation"),
         (
             Invitation(InvitationFault::SpaceRemoved),
@@ -1071,6 +1086,12 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
                 height: 3024,
             }),
             "it has 4032 × 3024 pixels; scale it down to at most 512 × 512",
+        ),
+        (SetTiers, "set tiers"),
+        (TierFault::Count.into(), "a set has 1 to 8 tiers"),
+        (
+            StandingVote(StandingFault::Secret),
+            "this is not possible in a secret vote",
         ),
         (SetHostNames, "set host names"),
         (
@@ -1331,6 +1352,10 @@ fn the_encoding_of_refusals_has_not_changed() {
                         proposal: ProposalNo(300),
                     },
                     Refused::SecretVote,
+                    Refused::DelegationCircle {
+                        to: id("x"),
+                        hops: 300,
+                    },
                 ],
             ),
         ),

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Record;
 use crate::count::Weight;
+use crate::documents::counting::CountingSettings;
 use crate::rules::policy::Policy;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::Effect;
@@ -56,6 +57,9 @@ pub struct FrozenTerms {
     /// The joint key to which the ballots are encrypted, if the vote is secret.
     #[serde(skip)]
     pub joint_key: Option<JointKey>,
+    /// The counting settings of the document. The voting digest covers them as a part of it.
+    #[serde(skip)]
+    pub counting: CountingSettings,
 }
 
 impl FrozenTerms {
@@ -158,6 +162,9 @@ pub struct ProposalRecord {
     /// `None` unless somebody else gave an elector a key during the vote.
     #[serde(skip)]
     pub given_keys: Option<GivenKeyBallots>,
+    /// The time since which a standing vote has been passing. `None` while it is not, and in other votes.
+    #[serde(skip)]
+    pub passing_since: Option<LedgerTime>,
 }
 
 /// The ballots of the present round that are signed with keys that somebody else gave to their voters during the vote.
@@ -202,6 +209,13 @@ enum StoredProposal<P> {
     V1(P),
     V2(P, JointKey),
     V3(P, Option<JointKey>, GivenKeyBallots),
+    V4(
+        P,
+        Option<JointKey>,
+        Option<GivenKeyBallots>,
+        CountingSettings,
+        Option<LedgerTime>,
+    ),
 }
 
 impl Record for ProposalRecord {
@@ -210,7 +224,12 @@ impl Record for ProposalRecord {
 
     fn encode(&self) -> Vec<u8> {
         let joint_key = self.frozen.as_ref().and_then(|frozen| frozen.joint_key);
+        let counting = self.frozen.as_ref().map(|frozen| frozen.counting);
+        let counting = counting.unwrap_or_default();
         let stored = match (joint_key, self.given_keys) {
+            _ if !counting.is_default() => {
+                StoredProposal::V4(self, joint_key, self.given_keys, counting, self.passing_since)
+            }
             (None, None) => StoredProposal::V1(self),
             (Some(joint_key), None) => StoredProposal::V2(self, joint_key),
             (joint_key, Some(given_keys)) => StoredProposal::V3(self, joint_key, given_keys),
@@ -219,14 +238,18 @@ impl Record for ProposalRecord {
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        let (mut record, joint_key, given_keys): (Self, _, _) =
+        let usual = CountingSettings::default();
+        let (mut record, joint_key, given_keys, counting): (Self, _, _, _) =
             match codec::decode(bytes, Self::NAME)? {
                 StoredProposal::V1(record) => return Ok(record),
-                StoredProposal::V2(record, joint_key) => (record, Some(joint_key), None),
-                StoredProposal::V3(record, joint_key, given) => (record, joint_key, Some(given)),
+                StoredProposal::V2(record, key) => (record, Some(key), None, usual),
+                StoredProposal::V3(record, key, given) => (record, key, Some(given), usual),
+                StoredProposal::V4(record, key, given, counting, passing_since) => {
+                    (Self { passing_since, ..record }, key, given, counting)
+                }
             };
         if let Some(frozen) = &mut record.frozen {
-            frozen.joint_key = joint_key;
+            (frozen.joint_key, frozen.counting) = (joint_key, counting);
         }
         record.given_keys = given_keys;
         Ok(record)

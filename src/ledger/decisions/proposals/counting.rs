@@ -1,0 +1,24 @@
+//! Checks the counting settings of a proposal against its document and its policy.
+
+use super::OpeningRules;
+use crate::documents::document::Document;
+use crate::documents::settings::ProposalSettings;
+use crate::refusals::refusal::Refusal;
+use crate::rules::policy::Policy;
+use crate::types::level::Level;
+
+impl ProposalSettings {
+    /// Fails if a counting setting is impossible, and otherwise returns the rules of the vote with these settings. It
+    /// runs when a proposal is submitted and again when voting opens, since the policy may have changed in between.
+    pub(crate) fn check_counting(
+        &self,
+        document: &Document,
+        policy: &Policy,
+        level: Level,
+    ) -> Result<OpeningRules, Refusal> {
+        self.counting.check(document)?;
+        let mut rules = OpeningRules::of(policy, document, level)?;
+        rules.threshold = self.counting.raise(rules.method, rules.threshold)?;
+        Ok(rules)
+    }
+}

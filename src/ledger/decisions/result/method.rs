@@ -1,0 +1,176 @@
+//! Counts the ballots of a vote on options with its voting method.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::count::{
+    self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, SeatTotals, Stv, TieRule,
+    TiedRunoff, Totals, Weight, Winners,
+};
+use crate::tables::record::FrozenTerms;
+use crate::types::choice::Marks;
+use crate::types::kinds::{Method, Outcome};
+use crate::types::level::Level;
+use crate::types::ranking::Ranking;
+
+/// The field `count` of a full result.
+///
+/// Released programs print one winner from the first three forms. So they are not used if there are several seats, or
+/// if a tie is undecided.
+#[derive(Serialize)]
+#[serde(untagged)]
+pub(super) enum MethodResult {
+    Totals(Totals),
+    Runoff(Runoff),
+    Schulze(Schulze),
+    Shares(FundedOptions),
+    SeatTotals(SeatTotals),
+    TiedRunoff(TiedRunoff),
+    SchulzeOrder(SchulzeOrder),
+    Stv(Stv),
+}
+
+/// The count of a vote on options.
+pub(super) struct CountedOptions {
+    pub(super) count: MethodResult,
+    pub(super) winners: Winners,
+    /// The outcome if the round has a quorum and is not halted.
+    pub(super) outcome: Outcome,
+}
+
+impl CountedOptions {
+    /// `profile` has the ballots that mark options, grouped by their content.
+    pub(super) fn of(frozen: &FrozenTerms, profile: &BTreeMap<Marks, Weight>) -> Self {
+        let election = OptionVote { frozen, profile };
+        let (count, winners) = match frozen.method {
+            Method::RankedChoice => election.ranked_choice(),
+            Method::Condorcet => election.condorcet(),
+            Method::Budget => (MethodResult::Shares(election.budget()), Winners::default()),
+            _ => election.totals(),
+        };
+        let outcome = match &count {
+            MethodResult::Shares(shares) if !shares.funded.is_empty() => Outcome::Approved,
+            _ if election.is_undecided(&winners) => Outcome::NoConsensus,
+            _ if winners.elected.is_empty() => Outcome::Rejected,
+            _ => Outcome::Approved,
+        };
+        Self {
+            count,
+            winners: winners.under(frozen.counting.tie),
+            outcome,
+        }
+    }
+}
+
+struct OptionVote<'v> {
+    frozen: &'v FrozenTerms,
+    profile: &'v BTreeMap<Marks, Weight>,
+}
+
+impl OptionVote<'_> {
+    const fn options(&self) -> usize {
+        self.frozen.options.len()
+    }
+
+    fn seats(&self) -> usize {
+        usize::try_from(self.frozen.counting.seats).unwrap_or(usize::MAX)
+    }
+
+    fn is_undecided(&self, winners: &Winners) -> bool {
+        self.frozen.counting.tie == TieRule::Undecided && !winners.tied.is_empty()
+    }
+
+    fn has_one_winner(&self, winners: &Winners) -> bool {
+        self.seats() == 1 && !self.is_undecided(winners)
+    }
+
+    fn counts_exactly(&self) -> bool {
+        Level::of_tally(self.frozen.tally_version).counts_exactly()
+    }
+
+    fn approvals(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> {
+        let profile = self.profile.iter();
+        profile.filter_map(|(marks, weight)| match marks {
+            Marks::Approved(options) => Some((options.as_slice(), *weight)),
+            _ => None,
+        })
+    }
+
+    fn rankings(&self) -> impl Iterator<Item = (&Ranking, Weight)> {
+        let profile = self.profile.iter();
+        profile.filter_map(|(marks, weight)| match marks {
+            Marks::Ranked(ranking) => Some((ranking, *weight)),
+            _ => None,
+        })
+    }
+
+    fn totals(&self) -> (MethodResult, Winners) {
+        let totals = if self.frozen.method == Method::Quadratic {
+            let profile = self.profile.iter();
+            let spent = profile.filter_map(|(marks, weight)| match marks {
+                Marks::Allocated(spent) => Some((spent.as_slice(), weight.heads)),
+                _ => None,
+            });
+            count::quadratic(self.options(), spent)
+        } else {
+            count::approval(self.options(), self.approvals())
+        };
+        let winners = totals.winners(self.seats());
+        match self.has_one_winner(&winners) {
+            true => (MethodResult::Totals(totals), winners),
+            false => (MethodResult::SeatTotals(totals.into()), winners),
+        }
+    }
+
+    fn ranked_choice(&self) -> (MethodResult, Winners) {
+        let rankings = self.rankings();
+        let ballots = rankings.map(|(ranking, weight)| (ranking.options(), weight));
+        if self.seats() > 1 {
+            let (stv, winners) = count::stv(self.options(), self.seats(), ballots);
+            return (MethodResult::Stv(stv), winners);
+        }
+        // Results of the earlier tally versions name no ties, so one count is enough.
+        if self.frozen.counting.is_default() {
+            let runoff = count::runoff(self.options(), ballots);
+            let (elected, tied) = (runoff.winner().into_iter().collect(), Vec::new());
+            return (MethodResult::Runoff(runoff), Winners { elected, tied });
+        }
+        let (runoff, winners) = count::runoff_winners(self.options(), ballots);
+        match self.has_one_winner(&winners) {
+            true => (MethodResult::Runoff(runoff), winners),
+            false => (MethodResult::TiedRunoff(runoff.into()), winners),
+        }
+    }
+
+    fn condorcet(&self) -> (MethodResult, Winners) {
+        let rankings = self.rankings();
+        let ballots = rankings.map(|(ranking, weight)| (ranking.ranks(), weight));
+        if self.seats() > 1 {
+            let (order, winners) = count::schulze_seats(self.options(), self.seats(), ballots);
+            return (MethodResult::SchulzeOrder(order), winners);
+        }
+        let schulze = match self.counts_exactly() {
+            true => count::schulze(self.options(), ballots),
+            false => count::schulze_by_support(self.options(), ballots),
+        };
+        let winners = Winners::of_order([schulze.winners.clone()], 1);
+        match self.has_one_winner(&winners) {
+            true => (MethodResult::Schulze(schulze), winners),
+            false => (MethodResult::SchulzeOrder(schulze.into()), winners),
+        }
+    }
+
+    fn budget(&self) -> FundedOptions {
+        let options = self.frozen.options.iter();
+        let costs: Vec<_> = options.map(|option| option.cost).collect();
+        let (budget, ballots) = (self.frozen.budget, self.approvals());
+        if self.frozen.counting.complete {
+            count::shares_completed(&costs, budget, ballots)
+        } else if self.counts_exactly() {
+            count::shares(&costs, budget, ballots)
+        } else {
+            count::shares_rounded(&costs, budget, ballots)
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Reads the winners, the ties and the order of the options from a full result of any tally version.
+
+use std::collections::BTreeMap;
+
+use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{Deserialize, Deserializer};
+
+use super::{FullResult, NAMES_WINNER};
+use crate::count::{Schulze, Winners};
+use crate::types::ids::OptionId;
+use crate::types::level::SETTINGS_TALLY_VERSION;
+
+/// A number, which a full result contains as a string.
+#[derive(Clone, Copy)]
+struct QuotedNumber(u128);
+
+impl<'de> Deserialize<'de> for QuotedNumber {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let number = <&str>::deserialize(deserializer)?.parse();
+        number.map(Self).map_err(serde::de::Error::custom)
+    }
+}
+
+/// The fields of a full result that are read here. `C` has those of its `count`.
+#[derive(Deserialize)]
+struct ResultFields<C> {
+    count: Option<C>,
+    rules: Option<RuleFields>,
+    winner: Option<OptionId>,
+    #[serde(default)]
+    elected: Vec<OptionId>,
+    #[serde(default)]
+    tied: Vec<OptionId>,
+}
+
+#[derive(Deserialize)]
+struct RuleFields {
+    options: Vec<OptionFields>,
+    tally_version: QuotedNumber,
+}
+
+#[derive(Deserialize)]
+struct OptionFields {
+    id: OptionId,
+}
+
+/// The fields that show a tie in results that do not name it.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct TieFields {
+    #[serde(alias = "winners")]
+    leaders: Vec<QuotedNumber>,
+    rounds: Vec<RoundFields>,
+}
+
+#[derive(Deserialize)]
+struct RoundFields {
+    continuing: BTreeMap<String, IgnoredAny>,
+    elimination: Option<EliminationFields>,
+}
+
+#[derive(Deserialize)]
+struct EliminationFields {
+    tie: Option<BrokenTieFields>,
+}
+
+#[derive(Deserialize)]
+struct BrokenTieFields {
+    options: Vec<QuotedNumber>,
+}
+
+#[derive(Deserialize)]
+struct PathFields {
+    paths: Vec<Vec<QuotedNumber>>,
+    opposition: Option<Vec<Vec<QuotedNumber>>>,
+}
+
+impl FullResult {
+    /// Returns the winners and the tied options of a full result. With one seat, `elected` is the winner.
+    ///
+    /// # Errors
+    /// The text is not a full result.
+    pub fn winners_in(json: &str) -> serde_json::Result<Winners<OptionId>> {
+        let result = ResultFields::<TieFields>::read(json)?;
+        let (mut elected, mut tied) = (result.elected, result.tied);
+        elected.extend(result.winner);
+        if let Some((count, rules)) = result.count.zip(result.rules) {
+            let QuotedNumber(version) = rules.tally_version;
+            let may_have_winner = !elected.is_empty() || version < NAMES_WINNER.into();
+            if may_have_winner && version < SETTINGS_TALLY_VERSION.into() {
+                tied = rules.ids(count.tied().into_iter().map(|QuotedNumber(place)| place));
+            }
+        }
+        Ok(Winners { elected, tied })
+    }
+
+    /// Returns the order of the options in the full result of a Condorcet vote, in groups of equal options.
+    ///
+    /// # Errors
+    /// The text is not the full result of such a vote.
+    pub fn order_in(json: &str) -> serde_json::Result<Vec<Vec<OptionId>>> {
+        let result = ResultFields::<PathFields>::read(json)?;
+        let Some((count, rules)) = result.count.zip(result.rules) else {
+            return Ok(Vec::new());
+        };
+        let matrix = |rows: Vec<Vec<QuotedNumber>>| -> Vec<Vec<u128>> {
+            let row = |row: Vec<QuotedNumber>| row.into_iter().map(|number| number.0).collect();
+            rows.into_iter().map(row).collect()
+        };
+        let paths = Schulze {
+            pairwise: Vec::new(),
+            paths: matrix(count.paths),
+            opposition: count.opposition.map(matrix),
+            winners: Vec::new(),
+        };
+        let groups = paths.order().into_iter();
+        Ok(groups
+            .map(|group| rules.ids(group.into_iter().map(|option| option.0.into())))
+            .collect())
+    }
+}
+
+impl<C: DeserializeOwned> ResultFields<C> {
+    fn read(json: &str) -> serde_json::Result<Self> {
+        serde_json::from_str(json)
+    }
+}
+
+impl RuleFields {
+    fn ids(&self, places: impl Iterator<Item = u128>) -> Vec<OptionId> {
+        let options = places.filter_map(|place| self.options.get(usize::try_from(place).ok()?));
+        options.map(|option| option.id.clone()).collect()
+    }
+}
+
+impl TieFields {
+    /// Returns the options that are tied for the first place. In a run-off these are the options of the first round in
+    /// which all have the same power.
+    fn tied(self) -> Vec<QuotedNumber> {
+        if self.leaders.len() > 1 {
+            return self.leaders;
+        }
+        let of_all = |round: RoundFields| {
+            let tied = round.elimination?.tie?.options;
+            (tied.len() == round.continuing.len()).then_some(tied)
+        };
+        self.rounds.into_iter().find_map(of_all).unwrap_or_default()
+    }
+}
