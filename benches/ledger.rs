@@ -231,7 +231,7 @@ const COUNTED: usize = 100_000;
 const OPTIONS: u8 = 20;
 
 /// Creates random rankings. Almost all of them differ, so the count cannot save time by grouping equal rankings.
-fn rankings() -> Vec<Vec<OptionNo>> {
+fn rankings(count: usize) -> Vec<Vec<OptionNo>> {
     let mut seed = 1_u64;
     let mut draw = |below: usize| {
         // A linear congruential generator with Knuth's constants. Its high bits are random enough to shuffle options.
@@ -247,11 +247,11 @@ fn rankings() -> Vec<Vec<OptionNo>> {
         }
         options
     };
-    (0..COUNTED).map(ranking).collect()
+    (0..count).map(ranking).collect()
 }
 
 fn methods(criterion: &mut Criterion) {
-    let rankings = rankings();
+    let rankings = rankings(COUNTED);
     let one = Weight {
         heads: 1,
         power: 1_000_000_000,
@@ -291,6 +291,38 @@ fn methods(criterion: &mut Criterion) {
     // With 20 options, this is close to the limit up to which `budget` is counted with exact fractions.
     group.bench_function("budget_of_10000_exactly", |bencher| {
         bencher.iter(|| count::shares(&costs, 50_000, approved().take(10_000)))
+    });
+    group.finish();
+}
+
+/// Measures the largest elections for several seats.
+fn seats(criterion: &mut Criterion) {
+    const SEATS: usize = 5;
+    let options = usize::from(OPTIONS);
+    let one = Weight {
+        heads: 1,
+        power: 1_000_000_000,
+    };
+    let random = rankings(ELECTORATE_MAX);
+    // With all rotations of each ranking, the options are tied, so the count is repeated as often as it can be.
+    let rotated = |ranking: &Vec<OptionNo>, by: u8| -> Vec<_> {
+        let rotate = |option: &OptionNo| OptionNo((option.0 + by) % OPTIONS);
+        ranking.iter().map(rotate).collect()
+    };
+    let tied: Vec<_> = (random.iter().take(ELECTORATE_MAX / options))
+        .flat_map(|ranking| (0..OPTIONS).map(move |by| rotated(ranking, by)))
+        .collect();
+    let mut group = criterion.benchmark_group("five_seats_1000000");
+    group.sample_size(10);
+    for (name, rankings) in [("stv", &random), ("stv_with_ties", &tied)] {
+        let ballots = || rankings.iter().map(|ranking| (&ranking[..], one));
+        group.bench_function(name, |bencher| {
+            bencher.iter(|| count::stv(options, SEATS, ballots()))
+        });
+    }
+    let ballots = || random.iter().map(|ranking| (ranking.chunks(1), one));
+    group.bench_function("condorcet", |bencher| {
+        bencher.iter(|| count::schulze_seats(options, SEATS, ballots()))
     });
     group.finish();
 }
@@ -371,5 +403,5 @@ fn analyses(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, ledger, closing, ballots, methods, analyses);
+criterion_group!(benches, ledger, closing, ballots, methods, seats, analyses);
 criterion_main!(benches);

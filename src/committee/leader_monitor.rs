@@ -19,6 +19,8 @@ pub struct LeaderReport {
     pub leader: Option<Leader>,
     /// True if the node still has many committed entries to apply, so its ledger is out of date.
     pub is_behind: bool,
+    /// The index of the first committed entry that the node has not applied yet.
+    pub applying: Option<u64>,
     /// The time at which the earliest vote that is still open should have closed, in Unix milliseconds. `None` if no
     /// vote is overdue.
     pub overdue: Option<u64>,
@@ -36,7 +38,10 @@ pub(crate) struct LeaderMonitor {
     /// How long a leader may take for a task that it should do at once, such as closing a vote.
     patience: Duration,
     leader: Option<Leader>,
+    /// When the term began, or when this node was last found busy with a long entry.
     since: Instant,
+    /// The entry that the node was applying at the last check.
+    applying: Option<u64>,
     /// How often missing ballots were submitted to the leader while it was working.
     submissions: u32,
     rejected_timestamps: u64,
@@ -52,6 +57,7 @@ impl LeaderMonitor {
             patience,
             leader: None,
             since: now,
+            applying: None,
             submissions: 0,
             rejected_timestamps: 0,
             overdue: None,
@@ -89,6 +95,11 @@ impl LeaderMonitor {
             let before = self.overdue.filter(|(first, _)| *first == due);
             before.unwrap_or((due, now))
         });
+        // While this node counts a large vote, its ledger shows the vote as open and lacks all later ballots.
+        let before = std::mem::replace(&mut self.applying, report.applying);
+        if before.is_some() && before == report.applying {
+            self.since = now;
+        }
         let too_long = |since: Instant| now.saturating_duration_since(since) >= self.patience;
         if !too_long(self.since) {
             return None;
@@ -129,6 +140,7 @@ mod tests {
         LeaderReport {
             leader: Some(FIRST),
             is_behind: false,
+            applying: None,
             now: LedgerTime(0),
             overdue: None,
             stamps_refused: 0,
@@ -189,6 +201,27 @@ mod tests {
         );
         assert_eq!(monitor.check(&overdue(6), None, after(39, began)), None);
         let found = monitor.check(&overdue(6), None, after(40, began));
+        assert_eq!(found, Some((FIRST, LeaderFault::ClosesNothing)));
+    }
+
+    #[test]
+    fn a_leader_is_not_faulty_while_this_node_counts_the_vote() {
+        let (mut monitor, began) = watching();
+        let applying = |index| LeaderReport {
+            overdue: Some(5),
+            applying: Some(index),
+            ..report()
+        };
+        for seconds in 1..=60 {
+            let found = monitor.check(&applying(7), None, after(seconds, began));
+            assert_eq!(found, None, "after {seconds} s");
+        }
+        // A node that makes progress does not excuse the leader, however busy it is.
+        for seconds in 61..70 {
+            let found = monitor.check(&applying(seconds), None, after(seconds, began));
+            assert_eq!(found, None, "after {seconds} s");
+        }
+        let found = monitor.check(&applying(70), None, after(70, began));
         assert_eq!(found, Some((FIRST, LeaderFault::ClosesNothing)));
     }
 

@@ -304,6 +304,7 @@ impl Machine for LedgerMachine {
             };
             entry.payload.len() <= bytes_max
                 && ledger.core().agents <= BRIEF_AGENTS_MAX
+                && !ledger.has_slow_count()
                 && !ledger.is_due(LedgerTime(entry.stamp_ms))
         })
     }

@@ -95,7 +95,8 @@ impl Recorder for LeaderRecorder {
         } = self;
         let status = raft.status();
         let committed = status.committed_index.unwrap_or(0);
-        let is_behind = committed.saturating_sub(status.applied_index.unwrap_or(0)) > BEHIND_MAX;
+        let applied = status.applied_index.unwrap_or(0);
+        let is_behind = committed.saturating_sub(applied) > BEHIND_MAX;
         let leader = status
             .leader
             .filter(|leader| *leader != status.id && !is_behind);
@@ -110,6 +111,7 @@ impl Recorder for LeaderRecorder {
             leader,
             has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
             is_behind,
+            applying: (applied < committed).then_some(applied + 1),
             now,
             overdue: due.filter(|due| *due < now.0),
             stamps_refused: admission.timestamps_refused(),

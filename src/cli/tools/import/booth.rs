@@ -5,7 +5,7 @@ use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
 use aegis_elections::{Election, FileRanking};
 use aegis_ledger::count::OptionNo;
-use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, ProposalNo, Rank, Step};
+use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, Method, ProposalNo, Rank, Step};
 use serde_json::{Value, json};
 
 use super::{ImportArgs, RankedMethod};
@@ -18,15 +18,21 @@ use crate::tools::temporary::TemporaryAgents;
 pub(super) struct Booth<'b> {
     client: &'b Client,
     election: &'b Election,
+    seats: u32,
     voters: TemporaryAgents<'b>,
     proposal: Option<ProposalNo>,
 }
 
 impl<'b> Booth<'b> {
-    pub(super) async fn new(client: &'b Client, election: &'b Election) -> Result<Self, Failure> {
+    pub(super) async fn new(
+        client: &'b Client,
+        election: &'b Election,
+        seats: u32,
+    ) -> Result<Self, Failure> {
         Ok(Self {
             client,
             election,
+            seats,
             voters: TemporaryAgents::new(client, "import", election.voters()).await?,
             proposal: None,
         })
@@ -100,19 +106,23 @@ impl<'b> Booth<'b> {
                 .map(|name| plain(&name.to_string_lossy()));
             name.unwrap_or_else(|| "An election".to_owned())
         });
-        Ok(json!({
+        let mut document = json!({
             "title": title,
             "description": format!("{voters} ballots from a file.\n{}", called.join("\n")),
             "type": "decision",
             "content": {"alternatives": self.election.names()},
-            "method": args.method.as_str(),
+            "method": Method::from(args.method).as_str(),
             "options": candidates.iter().map(|candidate| &candidate.id).collect::<Vec<_>>(),
             "voting_period_s": args.period,
             "electorate": [self.voters.host()?.id],
             // All ballots are needed for a quorum, so an interrupted import decides nothing.
             "quorum": format!("{ranked}/{voters}"),
             "max_rounds": 1,
-        }))
+        });
+        if self.seats > 1 {
+            document["metadata"] = json!({"aegis": {"seats": self.seats}});
+        }
+        Ok(document)
     }
 
     /// The answer of each voter. Voters who rank nobody abstain, and come last.

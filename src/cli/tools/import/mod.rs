@@ -13,14 +13,14 @@ use aegis_client::Client;
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::ELECTORATE_MAX;
+use aegis_ledger::{ELECTORATE_MAX, Level, Method};
 use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::tools::count::{ElectionFileArgs, remarks};
+use crate::tools::count::{ElectionFileArgs, remarks, seats};
 use crate::tools::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
 use crate::voter::sheet;
 use booth::Booth;
@@ -42,6 +42,9 @@ pub(crate) struct ImportArgs {
     /// How to count the rankings
     #[arg(long, value_enum, default_value_t = RankedMethod::Condorcet)]
     method: RankedMethod,
+    /// The number of winners; by default the number that the file states, or 1
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    seats: Option<u32>,
     /// The registrar's private key, which registers the voters
     #[arg(long, value_name = "FILE", env = REGISTRAR_KEY)]
     registrar_key: PathBuf,
@@ -62,11 +65,11 @@ enum RankedMethod {
     Condorcet,
 }
 
-impl RankedMethod {
-    const fn as_str(self) -> &'static str {
-        match self {
-            Self::RankedChoice => "ranked_choice",
-            Self::Condorcet => "condorcet",
+impl From<RankedMethod> for Method {
+    fn from(method: RankedMethod) -> Self {
+        match method {
+            RankedMethod::RankedChoice => Self::RankedChoice,
+            RankedMethod::Condorcet => Self::Condorcet,
         }
     }
 }
@@ -75,10 +78,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
     let election = args.reading.read(context, &args.file)?;
     if election.is_weighted() || election.budget.is_some() {
-        let text = "the file has weights or a budget, but an import gives each voter one vote for one winner";
+        let text = "the file has weights or a budget, but an import gives each voter one vote";
         return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
-    for remark in remarks(&election, &[args.method.as_str()]) {
+    for remark in remarks(&election, &[args.method.into()], None) {
         context.console.note(remark)?;
     }
     let voters = election.voters();
@@ -88,9 +91,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
         );
         return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
+    let seats = seats(&election, args.seats)?;
     let client = context.client()?;
-    check_level(&client).await?;
-    let mut booth = Booth::new(&client, &election).await?;
+    check_level(&client, seats).await?;
+    let mut booth = Booth::new(&client, &election, seats).await?;
     let mut stop = StopSignals::new()?;
     let voted = tokio::select! {
         voted = booth.vote(context, args) => voted,
@@ -123,15 +127,20 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     context.console.note(told)
 }
 
-/// Fails if the cluster's level does not support guests, since the voters could then vote on every other proposal.
-async fn check_level(client: &Client) -> Result<(), Failure> {
+/// Fails if the cluster's level supports no guests, or not so many seats.
+async fn check_level(client: &Client, seats: u32) -> Result<(), Failure> {
     let level = temporary::level(client).await?;
-    if level >= LEVEL_OF_GUESTS.number() {
+    let text = if level < LEVEL_OF_GUESTS.number() {
+        format!(
+            "the cluster is at level {level}, where imported voters could also vote on other proposals"
+        )
+    } else if seats > 1 && level < Level::Six.number() {
+        format!(
+            "the cluster is at level {level}, where a vote has one winner; only --seats 1 can be imported"
+        )
+    } else {
         return Ok(());
-    }
-    let text = format!(
-        "the cluster is at level {level}, where imported voters could also vote on other proposals"
-    );
+    };
     Err(Failure::say(Exit::Failed, text).advise(
         "upgrade every node and run `aegis cluster level raise`, or use `aegis count`, which needs no cluster",
     ))
@@ -141,14 +150,10 @@ async fn check_level(client: &Client) -> Result<(), Failure> {
 fn render_results(results: &ProposalResults, election: &Election) -> Result<String, Failure> {
     let proposal = results.proposal_id;
     let hint = format!("see `aegis results {proposal}`");
-    let full = results
-        .options_result()
-        .map_err(Failure::context("the node's full result"))?;
-    let Some(full) = full else {
+    let found = OptionCount::of(results).map_err(Failure::context("the node's full result"))?;
+    let Some(found) = found else {
         return Ok(hint);
     };
-    let found =
-        OptionCount::read(&full.count).map_err(Failure::context("the node's full result"))?;
     Ok(format!(
         "{}\n{hint}",
         sheet::render(&found, &election.names())
