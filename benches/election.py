@@ -3,8 +3,8 @@
 
     benches/election.py [--ballots 1000000] [--options 20] [--seats 5] [--committee]
 
-Run `make release` first. It imports random rankings into local nodes, and prints a Markdown table: for each node the
-longest time for which one batch of entries kept it busy. The closing takes at most that long.
+Run `make release` first. It imports random rankings into local nodes, and prints a Markdown table: for each node
+the longest time for which one batch of entries kept it busy. The closing takes at most that long.
 """
 
 import argparse

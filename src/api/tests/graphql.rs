@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use aegis_ledger::BallotAnswer;
 use serde_json::{Value, json};
 
 use crate::world::*;
@@ -32,6 +33,31 @@ async fn one_query_reads_nested_objects() {
     assert_eq!(found["listVotes"]["votes"][0]["voter"], "a1", "{answer}");
     assert_eq!(found["results"]["results"]["status"], "voting", "{answer}");
     assert_eq!(answer["data"]["agent"]["weight"], 1, "{answer}");
+}
+
+#[tokio::test]
+async fn an_election_has_its_winners_ties_and_order() {
+    let world = named_world(1).await;
+    let extra = json!({
+        "method": "condorcet", "options": ["ada", "ben", "cy"], "open": true,
+        "metadata": {"aegis": {"seats": 2}},
+    });
+    let proposal = world.propose_with(extra).await;
+    let ranking = json!(["cy", ["ada", "ben"]]);
+    let mut claims = world.vote(1, &proposal, "for").await;
+    claims.said = BallotAnswer::Ranking(serde_json::from_value(ranking.clone()).unwrap());
+    let mut body = ballot(1, &claims);
+    body.as_object_mut().unwrap().remove("vote");
+    body["ranking"] = ranking;
+    world.post("/votes").json(&body).send().await.ok(201);
+    let query = "{ proposals { proposals { winner elected tied counting { seats tie } results { order } } } }";
+    let answer = ask(&world, query).await;
+    let expected = json!({
+        "winner": null, "elected": ["cy", "ada"], "tied": ["ada", "ben"],
+        "counting": {"seats": 2, "tie": "by_id"}, "results": {"order": [["cy"], ["ada", "ben"]]},
+    });
+    let found = &answer["data"]["proposals"]["proposals"][0];
+    assert_eq!(*found, expected, "{answer}");
 }
 
 #[tokio::test]

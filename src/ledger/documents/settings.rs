@@ -46,11 +46,7 @@ pub struct ProposalSettings<V = AnswerVisibility> {
 
 /// The JSON form from level 6 on. Refusals list the known fields, so the earlier levels keep their own form.
 #[derive(Default, Deserialize)]
-#[serde(
-    default,
-    deny_unknown_fields,
-    expecting = "an object with the settings of the proposal"
-)]
+#[serde(default, deny_unknown_fields)]
 struct SettingsInput {
     rule: Option<NamedRule>,
     #[serde(with = "crate::refusals::moment::optional")]
@@ -177,7 +173,8 @@ impl ProposalSettings {
         let Some(settings) = settings else {
             return Ok(Self::default());
         };
-        if level.has_counting_settings() {
+        // Serde also reads a struct from an array, in which voters and other verifiers would not see the new settings.
+        if level.has_counting_settings() && settings.starts_with('{') {
             return parse::<SettingsInput>(settings).map(Self::from);
         }
         if level.has_secret_votes() {

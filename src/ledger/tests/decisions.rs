@@ -16,7 +16,7 @@ fn appeal(proposal: ProposalNo) -> Act {
     })
 }
 
-fn decide(proposal: ProposalNo, revote: bool) -> Act {
+pub fn decide(proposal: ProposalNo, revote: bool) -> Act {
     Act::DecideAppeal(acts::DecideAppeal {
         proposal,
         revote,

@@ -246,6 +246,13 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
             ),
             "needs 2/3",
         ),
+        (
+            election(
+                "approval",
+                &json!([null, null, null, "always", null, null, 2]),
+            ),
+            "metadata.aegis",
+        ),
     ] {
         for opens in [true, false] {
             let refusal = world.propose_with(with(document.clone(), "open", opens.into()));
@@ -389,4 +396,65 @@ fn a_recount_refuses_terms_that_differ_from_the_settings_of_the_document() {
             other => panic!("{expected}: {:?}", other.map(Result::err)),
         }
     }
+}
+
+#[test]
+fn an_election_keeps_its_seats_after_an_appeal_and_an_erasure() {
+    let mut world = cluster(2, |_| ());
+    let document = election("ranked_choice", &json!({"seats": 2}));
+    let proposal = world.propose_with(document).unwrap();
+    world.mark(proposal, "a b");
+    world.recount_and_certify(proposal);
+    let grounds = "It was rushed".to_owned();
+    let appeal = acts::Appeal { proposal, grounds };
+    world.act(agent(1), appeal.into()).unwrap();
+    let revote = crate::decisions::decide(proposal, true);
+    world.act(Principal::Administrator, revote).unwrap();
+    world.mark(proposal, "c d");
+    world.recount_and_certify(proposal);
+
+    let ground = None;
+    let erase = acts::EraseProposal { proposal, ground };
+    world.act(Principal::Administrator, erase.into()).unwrap();
+    crate::erasures::after_days(&mut world, 60);
+    assert_eq!(world.view(proposal).record.title, "(erased)");
+    assert_eq!(world.winners(proposal), ("cd".into(), String::new()));
+    let recount = query::begin_recount(&world.tables, &world.genesis, proposal);
+    recount.unwrap().unwrap().unwrap();
+}
+
+#[test]
+fn the_encoding_of_the_settings_has_not_changed() {
+    let counting = CountingSettings {
+        seats: 3,
+        choose: Some(2),
+        complete: true,
+        tie: TieRule::Undecided,
+        threshold: Some(Ratio::new(4, 5).unwrap()),
+        absent: Some(Ratio::new(1, 10).unwrap()),
+        hold_s: Some(60),
+    };
+    let settings = |counting| ProposalSettings {
+        counting,
+        ..ProposalSettings::default()
+    };
+    let usual = CountingSettings::default();
+    let encoded = "030102010101040501010a013c";
+    assert_eq!(hex::encode(settings(usual).encode()), "000000000000");
+    assert_eq!(
+        hex::encode(settings(counting).encode()),
+        format!("010000000000{encoded}00")
+    );
+
+    let mut world = cluster(1, |_| ());
+    let no = world.propose();
+    let mut record = world.view(no).record;
+    let first = hex::encode(record.encode());
+    record.frozen.as_mut().unwrap().counting = counting;
+    let fields = first.strip_prefix("00").unwrap();
+    assert_eq!(
+        hex::encode(record.encode()),
+        format!("03{fields}0000{encoded}00")
+    );
+    assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
 }

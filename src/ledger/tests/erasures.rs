@@ -61,7 +61,7 @@ fn settle(world: &mut World) {
 }
 
 /// Lets days pass. The leader adds a tick at least once a day.
-fn after_days(world: &mut World, days: u64) {
+pub fn after_days(world: &mut World, days: u64) {
     settle(world);
     for _ in 0..days {
         world.tick_at(world.now + DAY_MS);
