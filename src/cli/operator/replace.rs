@@ -60,7 +60,9 @@ enum Task {
     /// Give the new node's key to the old node's committee seat.
     Seat,
     Promote,
-    Remove,
+    Remove {
+        is_lost: bool,
+    },
     Done,
 }
 
@@ -77,10 +79,10 @@ fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat_awaits: b
         return Task::CatchUp(coming.lag.filter(|_| !coming.is_silent()));
     }
     match find(old) {
-        Some(going) if going.is_silent() => Task::Remove,
+        Some(going) if going.is_silent() => Task::Remove { is_lost: true },
         _ if !votes => Task::Promote,
         _ if seat_awaits => Task::Seat,
-        Some(_) => Task::Remove,
+        Some(_) => Task::Remove { is_lost: false },
         None => Task::Done,
     }
 }
@@ -103,12 +105,16 @@ pub(crate) async fn run(
         return Err(Failure::not_confirmed("--yes"));
     }
     let made = recorded_node(context, args)?;
-    let mut shown = None;
+    let (mut shown, mut risk) = (None, None::<ClientError>);
     loop {
         let members = members_of_leader(context, client).await?;
         let seat = seat_to_change(client, &members, old, &made).await?;
         let step = next(&members, (old, new), seat.is_some());
         let is_new = shown.as_ref() != Some(&step);
+        // A node can fall silent between reading the members and sending a change. Then another step comes first.
+        if let Some(risk) = risk.take().filter(|_| !is_new) {
+            return Err(risk.into());
+        }
         match &step {
             Task::Add => {
                 let place = made
@@ -138,13 +144,12 @@ pub(crate) async fn run(
                 }
                 tokio::time::sleep(POLL).await;
             }
-            Task::Promote => change(context, client, MembershipChange::Promote(new), false).await?,
-            Task::Remove => {
-                // Removing a node that does not answer can only make the quorum easier to reach.
-                let is_lost = members
-                    .iter()
-                    .any(|member| member.id == old && member.is_silent());
-                change(context, client, MembershipChange::Remove(old), is_lost).await?;
+            Task::Promote => {
+                risk = change(context, client, MembershipChange::Promote(new), false).await?
+            }
+            // Removing a node that does not answer can only make the quorum easier to reach.
+            Task::Remove { is_lost } => {
+                risk = change(context, client, MembershipChange::Remove(old), *is_lost).await?
             }
             Task::Seat => {
                 let (name, key) = seat.expect("this step is chosen only if a seat needs a new key");
@@ -165,23 +170,27 @@ fn note(context: &mut Context<'_>, words: std::fmt::Arguments<'_>) -> Result<(),
 }
 
 /// Sends a change. If the cluster refuses it only for now, returns after a pause, so that the caller tries again.
+/// Returns the refusal of a change that would put the quorum at risk.
 async fn change(
     context: &mut Context<'_>,
     client: &Client,
     change: MembershipChange,
     force: bool,
-) -> Result<(), Failure> {
+) -> Result<Option<ClientError>, Failure> {
     match change.send(client, force).await {
-        Ok(_) => note(context, format_args!("{}", change.outcome())),
+        Ok(_) => note(context, format_args!("{}", change.outcome()))?,
         Err(ClientError::Refused(problem))
             if ["lagging", "change_in_progress", "unreachable"]
                 .contains(&problem.code.as_str()) =>
         {
             tokio::time::sleep(POLL).await;
-            Ok(())
         }
-        Err(error) => Err(error.into()),
+        Err(ClientError::Refused(problem)) if problem.code == "quorum_risk" => {
+            return Ok(Some(ClientError::Refused(problem)));
+        }
+        Err(error) => return Err(error.into()),
     }
+    Ok(None)
 }
 
 /// Collects the addresses and the seat key of the new node from the arguments and the operator's folder.
@@ -355,9 +364,17 @@ mod tests {
             // An old node that answers is removed last.
             (&[(2, 'v', 0), (5, 'l', 0)], true, Task::Promote),
             (&[(2, 'v', 0), (5, 'v', 0)], true, Task::Seat),
-            (&[(2, 'v', 0), (5, 'v', 0)], false, Task::Remove),
+            (
+                &[(2, 'v', 0), (5, 'v', 0)],
+                false,
+                Task::Remove { is_lost: false },
+            ),
             // An old node that does not answer is removed first.
-            (&[(2, 'V', 0), (5, 'l', 0)], true, Task::Remove),
+            (
+                &[(2, 'V', 0), (5, 'l', 0)],
+                true,
+                Task::Remove { is_lost: true },
+            ),
             (&[(5, 'l', 0)], true, Task::Promote),
             (&[(5, 'v', 7)], true, Task::Seat),
             (&[(5, 'v', 0)], false, Task::Done),
