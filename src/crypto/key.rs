@@ -10,6 +10,7 @@
 
 mod batch;
 mod jwk;
+mod points;
 mod secret;
 
 use std::fmt;

@@ -64,7 +64,7 @@ impl Equation {
             r: (*r != IDENTITY).then_some(CompressedEdwardsY(*r))?,
             s: Scalar::from_canonical_bytes(*s).into_option()?,
             k: Scalar::from_bytes_mod_order_wide(&hash.finalize().into()),
-            a: CompressedEdwardsY(key.0).decompress()?,
+            a: key.point()?,
         })
     }
 }
