@@ -1,4 +1,4 @@
-//! Numbers and lists as people read them.
+//! Numbers as people read them.
 
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -60,15 +60,6 @@ pub(crate) fn grouped(number: &str) -> String {
     text
 }
 
-/// Joins names, like `ann, ben and cem`.
-pub(crate) fn listed<T: AsRef<str>>(names: &[T]) -> String {
-    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
-    match names.as_slice() {
-        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        _ => names.concat(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -93,12 +84,5 @@ mod tests {
             "12 of <data value=\"4314\">4,314</data> (+<data value=\"0.5\">0.5</data>) &#60;in&#62; prop_1234, \
              <data value=\"66.7\">66.7</data> %."
         );
-    }
-
-    #[test]
-    fn the_last_name_of_a_list_follows_and() {
-        let names = ["ann", "ben", "cem", "dan"];
-        assert_eq!(listed(&names[..1]), "ann");
-        assert_eq!(listed(&names), "ann, ben, cem and dan");
     }
 }

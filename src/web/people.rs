@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use aegis_answers::people::{self, Group, IDS_MAX, NamedAgent, NamedSpace};
+use aegis_explain::joined;
 use aegis_ledger::{AgentId, Role, Standing};
 use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
@@ -12,7 +13,6 @@ use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
-use crate::numbers::listed;
 
 /// Somebody's name. It is displayed as HTML; [`Person::label`] is plain text.
 ///
@@ -87,7 +87,7 @@ impl Person {
 /// Joins the links to people, like `Ann, Ben and Cem`.
 pub(crate) fn linked(people: &[Person]) -> Safe<String> {
     let links: Vec<String> = people.iter().map(|person| person.link().0).collect();
-    Safe(listed(&links))
+    Safe(joined(&links))
 }
 
 /// The names of the people on a page.

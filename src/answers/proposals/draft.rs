@@ -1,10 +1,17 @@
 //! Builds the document of a new proposal, for the command line and for the form in a browser.
 
-use aegis_ledger::{AnswerVisibility, Interval, ProposalType, Ratio};
+use aegis_ledger::{
+    AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, OFFSET_CHANGES_MAX,
+    OffsetChange, OptionId, ProposalType, ZoneOffsets,
+};
 use jiff::Timestamp;
+use jiff::tz::{Offset, TimeZone};
 use serde_json::{Map, Value, json};
 
 use super::DocumentOption;
+
+/// Without a set time, the first vote of a series may stay a draft for long. Its time zone covers a wait of a year.
+const DRAFT_WAIT_S: u64 = 366 * 86_400;
 
 /// The choices of an author. The document leaves out those that were not made.
 #[derive(Clone, Debug, Default)]
@@ -21,9 +28,11 @@ pub struct ProposalDraft {
     pub method: Option<String>,
     pub options: Vec<DocumentOption>,
     pub budget: Option<u64>,
-    /// A value from [`parse_share`].
+    /// Seats and the other settings of the count. The threshold is taken from `threshold`, as it was typed.
+    pub counting: CountingSettings,
+    /// A value from [`parse_share`](super::parse_share).
     pub threshold: Option<Value>,
-    /// A value from [`parse_share`].
+    /// A value from [`parse_share`](super::parse_share).
     pub quorum: Option<Value>,
     pub rounds: Option<u32>,
     /// A list of agent ids, or a filter.
@@ -36,7 +45,7 @@ pub struct ProposalDraft {
 }
 
 /// The choices that become `metadata.aegis` of the document.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct DraftSettings {
     pub opens_at: Option<Timestamp>,
     pub results: AnswerVisibility,
@@ -46,15 +55,50 @@ pub struct DraftSettings {
     pub times: Option<u32>,
     /// The latest time at which a vote of the series can open.
     pub until: Option<Timestamp>,
+    /// The time zone in which the votes of the series keep their local time.
+    pub time_zone: Option<ZoneOffsets>,
 }
 
 impl ProposalDraft {
+    /// Adds an option that people know by a label.
+    ///
+    /// Its id says nothing about it, since ids stay when a proposal is erased. The ids sort in the order in which the
+    /// options were added, which is the order that decides ties.
+    pub fn add_option(&mut self, label: &str, cost: Option<u64>) {
+        let id = format!("option-{:02}", self.options.len() + 1).parse();
+        let id: OptionId = id.expect("ids can contain letters, digits and hyphens");
+        self.options.push(match cost {
+            Some(cost) => DocumentOption::Costly { cost, id },
+            None => DocumentOption::Named(id),
+        });
+        // The ledger refuses content of another form, and says why.
+        if let Value::Object(content) = self.content.get_or_insert_with(|| json!({}))
+            && let Value::Array(labels) = content.entry("alternatives").or_insert_with(|| json!([]))
+        {
+            labels.push(label.into());
+        }
+    }
+
     /// The document without the author's space and without a salt.
     #[must_use]
     pub fn into_document(self) -> Value {
         let kind = self.kind.as_deref();
         let kind = kind.unwrap_or(ProposalType::Decision.as_str());
         let options = Some(self.options).filter(|options| !options.is_empty());
+        let mut counting = self.counting.to_json();
+        let mut threshold = self.threshold;
+        // This method had a threshold of its own before other methods could raise theirs.
+        if self.method.as_deref() != Some(Method::ConfidenceWeighted.as_str()) {
+            counting.extend(
+                threshold
+                    .take()
+                    .map(|share| ("threshold".to_owned(), share)),
+            );
+        }
+        let mut metadata = self.settings.metadata();
+        for (name, value) in counting {
+            metadata.get_or_insert_default()["aegis"][name] = value;
+        }
         let document = members([
             ("title", Some(self.title.into())),
             ("description", Some(self.description.into())),
@@ -66,7 +110,7 @@ impl ProposalDraft {
             ("method", self.method.map(Value::from)),
             ("options", options.map(|options| json!(options))),
             ("budget", self.budget.map(Value::from)),
-            ("consensus_threshold", self.threshold),
+            ("consensus_threshold", threshold),
             ("quorum", self.quorum),
             ("max_rounds", self.rounds.map(Value::from)),
             ("electorate", self.electorate),
@@ -74,16 +118,42 @@ impl ProposalDraft {
             ("voting_deadline", self.deadline.map(time)),
             ("justification", self.justification.map(Value::from)),
             ("open", self.opens_at_once.then_some(true.into())),
-            ("metadata", self.settings.metadata()),
+            ("metadata", metadata),
         ]);
         document.into()
     }
 }
 
 impl DraftSettings {
+    /// Lists the offsets of a zone during the series. Returns `None` if the zone has no name, or if the vote does not
+    /// repeat after days, weeks or months.
+    #[must_use]
+    pub fn offsets_in(&self, zone: &TimeZone, now: Timestamp) -> Option<ZoneOffsets> {
+        let every = self.every.filter(|every| every.is_of_calendar())?;
+        let start = self.opens_at.unwrap_or(now);
+        let latest_start = match self.opens_at {
+            Some(opens_at) => ledger_time(opens_at),
+            None => ledger_time(now).plus_s(DRAFT_WAIT_S),
+        };
+        let end = match self.until {
+            Some(until) => Some(ledger_time(until)),
+            None => every.after(latest_start, self.times?, None),
+        };
+        let changes = zone.following(start).map(|change| OffsetChange {
+            at: ledger_time(change.timestamp()),
+            offset_minutes: minutes(change.offset()),
+        });
+        let changes = changes.take_while(|change| end.is_none_or(|end| change.at <= end));
+        Some(ZoneOffsets {
+            name: zone.iana_name()?.to_owned(),
+            offset_minutes: minutes(zone.to_offset(start)),
+            changes: changes.take(OFFSET_CHANGES_MAX).collect(),
+        })
+    }
+
     /// The document's `metadata`. Returns `None` if there are no settings.
     #[must_use]
-    pub fn metadata(self) -> Option<Value> {
+    pub fn metadata(&self) -> Option<Value> {
         let repeats = self.every.map(|every| {
             members([
                 ("every", Some(json!(every))),
@@ -96,21 +166,18 @@ impl DraftSettings {
             ("opens_at", self.opens_at.map(time)),
             ("results", results.map(|results| json!(results))),
             ("repeats", repeats.map(Value::Object)),
+            ("time_zone", self.time_zone.as_ref().map(|zone| json!(zone))),
         ]);
         (!settings.is_empty()).then(|| json!({"aegis": settings}))
     }
 }
 
-/// Parses a share like `0.5`, `2/3` or `75%`. In a document it is a number, or a string if it is a fraction.
-#[must_use]
-pub fn parse_share(text: &str) -> Option<Value> {
-    let text = text.trim();
-    let share = match text.strip_suffix('%') {
-        Some(percent) => format!("{}/100", percent.trim()),
-        None => text.to_owned(),
-    };
-    share.parse::<Ratio>().ok()?;
-    Some(serde_json::from_str(&share).unwrap_or_else(|_| share.into()))
+fn ledger_time(time: Timestamp) -> LedgerTime {
+    LedgerTime(time.as_millisecond().try_into().unwrap_or(0))
+}
+
+fn minutes(offset: Offset) -> i16 {
+    i16::try_from(offset.seconds() / 60).expect("an offset is less than 26 hours")
 }
 
 fn time(time: Timestamp) -> Value {

@@ -4,7 +4,8 @@ mod find;
 
 use aegis_client::CheckedBallotForm;
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
-use aegis_ledger::{AgentId, BallotAnswer, ProposalNo};
+use aegis_explain::OptionLabels;
+use aegis_ledger::{AgentId, ProposalNo};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -13,8 +14,8 @@ use crate::connection::context::Context;
 use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
+use crate::voter::answer;
 use crate::voter::encryption::CommitteeArgs;
-use crate::voter::vote::{meant, parse_said, written};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum BallotCommand {
@@ -32,8 +33,8 @@ pub(crate) struct CheckArgs {
     /// The proposal, like prop_17
     proposal: ProposalNo,
     /// The answer that you gave on the other device
-    #[arg(value_name = "ANSWER", value_parser = parse_said)]
-    said: BallotAnswer,
+    #[arg(value_name = "ANSWER", required = true)]
+    said: Vec<String>,
     /// The agent that votes
     #[arg(long, value_name = "ID", env = "AEGIS_AGENT")]
     agent: AgentId,
@@ -77,10 +78,12 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
             format_args!("{proposal} is not a secret vote, so its ballots are not encrypted");
         return Err(Failure::say(Exit::Failed, problem));
     };
-    let said = meant(&ballot.terms.method, &args.said);
+    let labels = OptionLabels::of_document(&ballot.document.body);
+    let said = answer::read(&args.said, &ballot.terms.method, &labels);
+    let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
     let encrypted = encrypter.encrypt_from(&agent, &said, &args.seed)?;
     let code = encrypted.code();
-    let (title, answer) = (plain(&ballot.title), written(&args.said));
+    let (title, answer) = (plain(&ballot.title), answer::written(&said));
     if context.wants_json() {
         let proposal = proposal.to_string();
         let checked =
@@ -89,7 +92,7 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
     } else {
         context.console.line(format_args!(
             "proposal  {proposal}  {title}\nvoter     {agent}\nanswer    {}\ncode      {code}",
-            plain(&answer)
+            answer::shown(&said, &labels)
         ))?;
     }
     let repeated = match ballot.form.round {

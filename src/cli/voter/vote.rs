@@ -5,9 +5,10 @@ use std::path::PathBuf;
 use aegis_client::{CheckedBallotForm, Signer, VoterInput};
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
+use aegis_explain::OptionLabels;
 use aegis_files::secret;
 use aegis_ledger::{
-    AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, Ppb, Rank,
+    AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, Ppb,
 };
 use clap::Args;
 
@@ -16,20 +17,18 @@ use crate::connection::home;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
+use crate::voter::answer::{self, written};
 use crate::voter::encryption::{self, CommitteeArgs, Encrypter};
-
-/// Answers that mean the same with every method.
-const SIDES: [&str; 5] = ["for", "against", "abstain", "approve", "reject"];
 
 #[derive(Debug, Args)]
 pub(crate) struct VoteArgs {
     /// The proposal, like prop_17
     proposal: String,
     /// for, against or abstain. If the proposal has options: one of them (a), all that you approve (a,b), a ranking
-    /// (a>b=c>d), or credits that you spend on options (a:9,b:1). `aegis proposals show` says which form the proposal
-    /// needs
-    #[arg(value_name = "ANSWER", value_parser = parse_said)]
-    said: BallotAnswer,
+    /// (a>b=c>d), or credits that you spend on options (a:9,b:1). Name an option by its id or its label; labels with
+    /// commas go into separate arguments. `aegis proposals show` says which form the proposal needs
+    #[arg(value_name = "ANSWER", required = true)]
+    said: Vec<String>,
     /// Has no effect any more: the last vote counts if the policy allows votes to change
     #[arg(long, hide = true)]
     again: bool,
@@ -79,6 +78,9 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     context
         .console
         .note(format_args!("{}  {title}", args.proposal))?;
+    let labels = OptionLabels::of_document(&ballot.document.body);
+    let said = answer::read(&args.said, &ballot.terms.method, &labels);
+    let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
     let encrypter = args
         .committee
         .encrypter(&mut context.console, &client, &ballot)
@@ -95,7 +97,6 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     {
         return Err(Failure::say(Exit::Failed, "nothing was signed"));
     }
-    let said = meant(&ballot.terms.method, &args.said);
     let reason = ballot.reason(args.reason.as_deref());
     let signed = match &encrypter {
         None => said,
@@ -127,7 +128,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         receipt.vote_id,
         plain(&receipt.status.to_string()),
         args.agent,
-        written(&signed),
+        answer::shown(&signed, &labels),
         args.proposal,
     ))?;
     code.map_or(Ok(()), |code| context.console.line(code))
@@ -157,7 +158,7 @@ fn encrypt(
                  another device:\n  \
                  aegis ballot check {} {} --agent {} --seed {} --code {code}{}\n",
                 quoted(&args.proposal),
-                quoted(&written(&args.said)),
+                quoted(&written(said)),
                 quoted(args.agent.as_str()),
                 seed.reveal(),
                 args.committee.as_words(),
@@ -189,75 +190,6 @@ fn doubt(method: &str, args: &VoteArgs) -> Option<&'static str> {
     }
 }
 
-/// Converts an answer to the form that the proposal's method expects: a single option can be a vote, an approval or a
-/// ranking.
-pub(crate) fn meant(method: &str, said: &BallotAnswer) -> BallotAnswer {
-    match said {
-        BallotAnswer::Choice(option) if !SIDES.contains(&option.as_str()) => {
-            alone(method, option.clone())
-        }
-        said => said.clone(),
-    }
-}
-
-fn alone(method: &str, option: String) -> BallotAnswer {
-    match method {
-        "approval" | "budget" => BallotAnswer::Approvals(vec![option]),
-        "ranked_choice" | "condorcet" => BallotAnswer::Ranking(vec![Rank::One(option)]),
-        _ => BallotAnswer::Choice(option),
-    }
-}
-
-/// Parses an answer. The ledger checks whether the proposal's method accepts it.
-pub(crate) fn parse_said(text: &str) -> Result<BallotAnswer, String> {
-    let name = |text: &str| text.trim().to_owned();
-    let list = |text: &str| text.split(',').map(name).collect::<Vec<_>>();
-    if text.contains(['>', '=']) {
-        let ranks = text.split('>').map(|rank| match rank.split_once('=') {
-            None => Rank::One(name(rank)),
-            Some(_) => Rank::Equal(rank.split('=').map(name).collect()),
-        });
-        return Ok(BallotAnswer::Ranking(ranks.collect()));
-    }
-    if text.contains(':') {
-        let spent = text.split(',').map(|part| {
-            let (option, credits) = part.split_once(':')?;
-            Some((name(option), credits.trim().parse().ok()?))
-        });
-        let spent: Option<_> = spent.collect();
-        return spent
-            .map(BallotAnswer::Allocation)
-            .ok_or_else(|| "write credits like a:9,b:1".to_owned());
-    }
-    if text.contains(',') {
-        return Ok(BallotAnswer::Approvals(list(text)));
-    }
-    if text.is_empty() {
-        return Err("use for, against, abstain or an option".to_owned());
-    }
-    Ok(text.trim().into())
-}
-
-/// Formats an answer as people type it.
-pub(crate) fn written(said: &BallotAnswer) -> String {
-    let rank = |rank: &Rank| match rank {
-        Rank::One(option) => option.clone(),
-        Rank::Equal(options) => options.join("="),
-    };
-    match said {
-        BallotAnswer::Choice(choice) => choice.clone(),
-        BallotAnswer::Approvals(options) => options.join(","),
-        BallotAnswer::Ranking(ranks) => ranks.iter().map(rank).collect::<Vec<_>>().join(">"),
-        BallotAnswer::Allocation(spent) => {
-            let spent = spent
-                .iter()
-                .map(|(option, spent)| format!("{option}:{spent}"));
-            spent.collect::<Vec<_>>().join(",")
-        }
-        BallotAnswer::Encrypted(_) => "secretly".to_owned(),
-    }
-}
-
 /// Parses a confidence, and rounds it to the decimals that nodes accept.
 pub(crate) fn parse_confidence(text: &str) -> Result<NumberText, String> {
     let rounded = Ppb::rounded(text).map_err(|error| error.to_string())?;
@@ -270,43 +202,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_single_option_is_converted_to_the_form_of_the_method() {
-        let tea = || "tea".to_owned();
-        for method in ["approval", "budget"] {
-            assert_eq!(alone(method, tea()), BallotAnswer::Approvals(vec![tea()]));
-        }
-        for method in ["ranked_choice", "condorcet"] {
-            assert_eq!(
-                alone(method, tea()),
-                BallotAnswer::Ranking(vec![Rank::One(tea())])
-            );
-        }
-        assert_eq!(alone("plurality", tea()), BallotAnswer::Choice(tea()));
-    }
-
-    #[test]
-    fn choices_and_confidences_are_checked_before_anything_is_signed() {
-        for text in [
-            "for",
-            "tea",
-            "tea,coffee",
-            "tea>coffee=water>juice",
-            "beer=ale",
-            "coffee:1,tea:9",
-        ] {
-            assert_eq!(written(&parse_said(text).unwrap()), text);
-        }
-        for (text, meant) in [
-            ("tea, water", "tea,water"),
-            ("coffee > tea = water", "coffee>tea=water"),
-            ("coffee: 1, tea: 9", "coffee:1,tea:9"),
-            (" for ", "for"),
-        ] {
-            assert_eq!(written(&parse_said(text).unwrap()), meant);
-        }
-        for text in ["", "tea:many", "tea:1,coffee"] {
-            assert!(parse_said(text).is_err(), "{text}");
-        }
+    fn confidences_are_checked_before_anything_is_signed() {
         for (text, signed) in [
             ("0", "0"),
             ("1.0", "1"),

@@ -1,48 +1,21 @@
 //! The answers of voters, in words.
 
-use std::collections::BTreeMap;
-
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
+use aegis_explain::{OptionLabels, separator};
 use aegis_ledger::Rank;
 
 use crate::api::{Api, ApiError, visible_items};
 
-/// The names of a proposal's options, by their ids.
-pub(super) struct OptionNames<'p>(BTreeMap<&'p str, String>);
-
-impl<'p> OptionNames<'p> {
-    /// Ballots and results contain only ids. So a name is followed by its id if it is blank, or if it could be taken
-    /// for the name or the id of another option.
-    pub(super) fn of(proposal: &'p Proposal) -> Self {
-        let mut names = proposal.option_names();
-        let fold = |text: &str| String::from_iter(text.split_whitespace()).to_lowercase();
-        let folded = names.iter().map(|(id, name)| (*id, [fold(id), fold(name)]));
-        let folded: Vec<_> = folded.collect();
-        for ((id, name), (_, [_, own])) in names.iter_mut().zip(&folded) {
-            let mut others = folded.iter().filter(|(other, _)| other != id);
-            if own.is_empty() || others.any(|(_, words)| words.contains(own)) {
-                *name = format!("{name} ({id})");
-            }
-        }
-        Self(names)
-    }
-
-    /// An option without a name is known by its id.
-    pub(super) fn get(&self, id: &str) -> String {
-        self.0.get(id).map_or(id, String::as_str).to_owned()
-    }
-}
-
 /// Puts an answer into a few words. Returns `None` if it is hidden or encrypted.
 pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<String> {
-    let names = OptionNames::of(proposal);
+    let labels = OptionLabels::of(proposal);
     let has_options = !proposal.options().is_empty();
     let name = |id: &String| match id.as_str() {
         "for" if !has_options => "For".to_owned(),
         "against" if !has_options => "Against".to_owned(),
         "abstain" => "Abstained".to_owned(),
-        id => names.get(id),
+        id => labels.name(id),
     };
     let parts: Vec<String> = if let Some(ranking) = &vote.ranking {
         let ranks = (1_u32..).zip(ranking).map(|(place, rank)| match rank {
@@ -63,7 +36,7 @@ pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<String> {
     } else {
         vec![name(vote.vote.as_ref()?)]
     };
-    Some(parts.join(", "))
+    Some(parts.join(separator(&parts)))
 }
 
 /// Tells the reader their own answer.
@@ -99,27 +72,4 @@ pub(super) async fn last_vote(
         .await?
         .into_iter();
     Ok(votes.rfind(|vote| vote.round == proposal.state.round))
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-    use crate::pages::signed::tests::proposal;
-
-    #[test]
-    fn an_author_cannot_disguise_an_option_as_another() {
-        for (names, expected) in [
-            (json!(["Tea", "Cocoa"]), ["Tea", "Cocoa"]),
-            (json!(["Tea", " tea"]), ["Tea (a)", " tea (b)"]),
-            (json!(["B", "A"]), ["B (a)", "A (b)"]),
-            (json!(["", "Tea"]), [" (a)", "Tea"]),
-            (json!([1, "Tea"]), ["a", "b"]),
-        ] {
-            let proposal = proposal(&json!({"content": {"alternatives": names}}));
-            let names = OptionNames::of(&proposal);
-            assert_eq!(["a", "b"].map(|id| names.get(id)), expected);
-        }
-    }
 }
