@@ -68,7 +68,7 @@ impl Explanation {
         approvers: Option<&Approvers>,
     ) -> Self {
         let mut explanation = Self::titled(texts.title().to_owned());
-        explanation.put("decision", decision(statement));
+        explanation.put("decision", decision(statement, texts));
         for (name, value) in texts.rows(statement.outcome) {
             explanation.put(name, value);
         }
@@ -160,12 +160,13 @@ fn closing(statement: &Statement) -> String {
 }
 
 /// Describes the decision, or why there was none.
-fn decision(statement: &Statement) -> String {
+fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
     let decided = match statement.outcome {
         outcome @ (Outcome::Approved | Outcome::Rejected) if statement.ruling.is_some() => format!(
             "{} by the policy's arbiter, since the votes found no consensus",
             outcome.as_str()
         ),
+        Outcome::NoConsensus if texts.is_tied() => "no consensus: options are tied".to_owned(),
         outcome => outcome_text(outcome),
     };
     let next = statement.next_round;

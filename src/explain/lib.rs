@@ -10,14 +10,19 @@ mod cluster;
 mod comparison;
 mod decision;
 mod diagnosis;
+mod election;
+mod labels;
 mod option_count;
 pub mod results;
 mod rules;
 mod secret;
 mod sentence;
+pub mod series;
+pub mod standing;
 #[cfg(test)]
 mod tests;
 mod texts;
+mod tiers;
 pub mod time;
 
 pub use aegis_answers::proposals::SECRET_VOTE;
@@ -29,11 +34,14 @@ pub use diagnosis::{
     ApiFault, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, new_node,
     read_metrics,
 };
+pub use election::{ElectionOutcome, tie_rule};
+pub use labels::OptionLabels;
 pub use option_count::{
-    CountSheet, Figure, FigureColumn, FigureTable, FundedOption, Funding, OptionCount,
+    CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption, Funding, RaisedShares, OptionCount,
     runoff_order, votes,
 };
-pub use rules::rules;
+pub use rules::{rules, share_text};
 pub use secret::{closed_round, missing_shares, repeated_round};
-pub use sentence::{capitalised, sentence};
+pub use sentence::{capitalised, joined, sentence, separator};
 pub use texts::DecisionTexts;
+pub use tiers::tier_text;

@@ -3,15 +3,27 @@
 //!
 //! The conclusion says who leads. Whether that decides the vote also depends on the quorum, which is not known here.
 
+mod seats;
+mod stv;
+
 use std::cmp::Reverse;
 
 use aegis_answers::plain;
-use aegis_ledger::count::{BrokenTie, OptionNo, Runoff, RunoffRound, Schulze, Totals, Weight};
+use aegis_answers::results::{OfferedOption, ProposalResults};
+use aegis_ledger::count::{
+    BrokenTie, Completion, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
+};
+use aegis_ledger::{FullResult, OptionId, Winners};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
+pub use self::seats::{ElectionCount, ElectionFigures};
+use crate::sentence::joined;
+
 /// The power of one vote. Counts have power in parts per billion.
 const VOTE_PPB: u128 = 1_000_000_000;
+/// The row for ballots that rank no remaining option.
+const EXHAUSTED: &str = "(exhausted ballots)";
 
 /// The count of a vote between options.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,6 +32,7 @@ pub enum OptionCount {
     Runoff(Runoff),
     Schulze(Schulze),
     Funded(Funding),
+    Election(ElectionCount),
 }
 
 /// The count of a budget vote.
@@ -27,6 +40,27 @@ pub enum OptionCount {
 pub struct Funding {
     pub funded: Vec<FundedOption>,
     pub left_ppb: u128,
+    pub completion: Option<RaisedShares>,
+}
+
+/// The completion of a budget. Its amounts have decimals if they are from an election file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(from = "Completion")]
+pub struct RaisedShares {
+    /// The money that was added for each ballot.
+    pub added_ppb: u128,
+    /// The raised budget.
+    pub budget_ppb: u128,
+}
+
+impl From<Completion> for RaisedShares {
+    fn from(Completion { added, budget }: Completion) -> Self {
+        let [added_ppb, budget_ppb] = [added, budget].map(|units| u128::from(units) * VOTE_PPB);
+        Self {
+            added_ppb,
+            budget_ppb,
+        }
+    }
 }
 
 impl Funding {
@@ -37,10 +71,21 @@ impl Funding {
         funded.map(|funded| funded.supporters.heads)
     }
 
-    /// Says how much of the budget is not spent.
+    /// Says how much of the budget is not spent, and what was done to spend more.
     #[must_use]
     pub fn left(&self) -> String {
-        format!("{} of the budget is left.", votes(self.left_ppb))
+        let left = format!("{} of the budget is left.", votes(self.left_ppb));
+        match &self.completion {
+            None => left,
+            Some(RaisedShares { added_ppb: 0, .. }) => {
+                format!("{left} Larger shares would fund nothing more that fits into it.")
+            }
+            Some(raise) => format!(
+                "{left} To spend more of it, the shares were raised by {} for each ballot, as if the budget were {}.",
+                votes(raise.added_ppb),
+                votes(raise.budget_ppb)
+            ),
+        }
     }
 }
 
@@ -55,10 +100,23 @@ pub struct FundedOption {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CountSheet {
     pub table: FigureTable,
-    /// Explains how ties were broken.
+    /// Explains each stage of the single transferable vote, from the first. Empty with other methods.
+    pub stages: Vec<String>,
+    /// Explains how ties were broken, or gives the full order.
     pub notes: Vec<String>,
     /// Says which option leads, or what a budget vote leaves over.
     pub conclusion: Vec<String>,
+}
+
+impl CountSheet {
+    const fn of(table: FigureTable) -> Self {
+        Self {
+            table,
+            stages: Vec::new(),
+            notes: Vec::new(),
+            conclusion: Vec::new(),
+        }
+    }
 }
 
 /// A table of figures. Each row has a name, and a cell in each column.
@@ -95,24 +153,50 @@ impl Figure {
 }
 
 impl OptionCount {
-    /// Reads the field `count` of a full result.
+    /// Reads the count of a vote. Returns `None` if the vote has no options.
     ///
     /// # Errors
     /// The count has a form that this version does not know.
-    pub fn read(count: &serde_json::Value) -> Result<Self, serde_json::Error> {
-        fn read<T: DeserializeOwned>(text: &str) -> Result<T, serde_json::Error> {
+    pub fn of(results: &ProposalResults) -> serde_json::Result<Option<Self>> {
+        let result = results.full_result.as_ref();
+        result.map(|result| Self::read(result.get())).transpose()
+    }
+
+    /// Reads the count from the text of a full result.
+    ///
+    /// # Errors
+    /// The count has a form that this version does not know.
+    pub fn read(result: &str) -> serde_json::Result<Self> {
+        fn read<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
             serde_json::from_str(text)
         }
+        let CountedResult { count, rules } = read(result)?;
         let text = with_numbers(&count.to_string());
-        if count.get("rounds").is_some() {
-            read(&text).map(Self::Runoff)
-        } else if count.get("pairwise").is_some() {
-            read(&text).map(Self::Schulze)
-        } else if count.get("funded").is_some() {
-            read(&text).map(Self::Funded)
-        } else {
-            read(&text).map(Self::Totals)
-        }
+        let has = |field| count.get(field).is_some();
+        let figures = match () {
+            () if has("rounds") => return read(&text).map(Self::Runoff),
+            () if has("winners") => return read(&text).map(Self::Schulze),
+            () if has("funded") => return read(&text).map(Self::Funded),
+            () if has("leaders") => return read(&text).map(Self::Totals),
+            () if has("stages") => ElectionFigures::Stv(read(&text)?),
+            () if has("order") => ElectionFigures::Order(read(&text)?),
+            () if has("counts") => {
+                let TiedRunoff { counts: rounds } = read(&text)?;
+                ElectionFigures::Runoff(Runoff { rounds })
+            }
+            () => ElectionFigures::Totals(read(&text)?),
+        };
+        let places = |ids: &[OptionId]| ids.iter().filter_map(|id| rules.place(id)).collect();
+        let Winners { elected, tied } = FullResult::winners_in(result)?;
+        let seats = rules.seats.as_deref().map_or(Ok(1), read)?;
+        Ok(Self::Election(ElectionCount {
+            seats,
+            winners: Winners {
+                elected: places(&elected),
+                tied: places(&tied),
+            },
+            figures,
+        }))
     }
 
     /// Explains the count. `names` are the names of the options, by index.
@@ -120,54 +204,39 @@ impl OptionCount {
     pub fn sheet(&self, names: &[String]) -> CountSheet {
         let options = OptionNames(names);
         let (table, notes) = match self {
-            Self::Totals(totals) => (totals_table(totals, options), Vec::new()),
+            Self::Totals(totals) => (totals_table(&totals.options, options), Vec::new()),
             Self::Runoff(runoff) => (runoff_table(runoff, options), ties(runoff, options)),
-            Self::Schulze(schulze) => (pairs_table(schulze, options), Vec::new()),
+            Self::Schulze(schulze) => {
+                let order = schulze.order();
+                let table = pairs_table(&schulze.pairwise, &order, options);
+                (table, vec![full_order(&order, options)])
+            }
             Self::Funded(funding) => {
                 return CountSheet {
-                    table: funding_table(funding, options),
-                    notes: Vec::new(),
                     conclusion: not_funded(funding, options),
+                    ..CountSheet::of(funding_table(funding, options))
                 };
             }
+            Self::Election(election) => return election.sheet(options),
         };
         let (who, how) = self.leader(names);
         CountSheet {
-            table,
             notes,
             conclusion: vec![format!("{who} {how}.")],
+            ..CountSheet::of(table)
         }
     }
 
-    /// Returns the option that leads. Returns `None` if no ballot names an option, and for a budget vote.
+    /// Returns the option that leads. Returns `None` if no ballot names an option, for a budget, for several seats, and
+    /// in a tie that decides nothing.
     #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {
         match self {
             Self::Totals(totals) => totals.winner(),
             Self::Runoff(runoff) => runoff.winner(),
             Self::Schulze(schulze) => schulze.winner(),
-            Self::Funded(_) => None,
+            Self::Funded(_) | Self::Election(_) => None,
         }
-    }
-
-    /// Returns the options that were tied for the first place, including the winner. Empty if there was no such tie.
-    #[must_use]
-    pub fn tied_leaders(&self) -> &[OptionNo] {
-        let leaders = match self {
-            Self::Totals(totals) => Some(&totals.leaders),
-            Self::Schulze(schulze) => Some(&schulze.winners),
-            Self::Runoff(runoff) => {
-                let mut rounds = runoff.rounds.iter().rev();
-                let last = rounds.find_map(|round| round.elimination.as_ref());
-                let tied = last.and_then(|last| Some(&last.tie.as_ref()?.options));
-                // A tie among all remaining options is one for the first place.
-                let remaining = runoff.rounds.last().map_or(0, |last| last.continuing.len());
-                tied.filter(|tied| tied.len() > remaining)
-            }
-            Self::Funded(_) => None,
-        };
-        let tied = leaders.filter(|leaders| leaders.len() > 1);
-        tied.map_or(&[], Vec::as_slice)
     }
 
     /// Returns the leading option and the reason. Together they form a sentence.
@@ -201,7 +270,7 @@ impl OptionCount {
             },
             Self::Schulze(schulze) => match schulze.winners.as_slice() {
                 [winner] => {
-                    let is_best = beaten(schulze, *winner) + 1 == schulze.pairwise.len();
+                    let is_best = beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len();
                     let how = if is_best {
                         "is preferred to each of the others"
                     } else {
@@ -211,6 +280,7 @@ impl OptionCount {
                 }
                 tied => names.tied(tied),
             },
+            Self::Election(election) => election.leaders(names),
             Self::Funded(funding) => {
                 let funded: Vec<_> = funding.funded.iter().map(|funded| funded.option).collect();
                 match funded.as_slice() {
@@ -220,6 +290,26 @@ impl OptionCount {
                 }
             }
         }
+    }
+}
+
+/// The parts of a full result from which a count is read.
+#[derive(Deserialize)]
+struct CountedResult {
+    count: serde_json::Value,
+    rules: CountedRules,
+}
+
+#[derive(Deserialize)]
+struct CountedRules {
+    options: Vec<OfferedOption>,
+    seats: Option<String>,
+}
+
+impl CountedRules {
+    fn place(&self, id: &OptionId) -> Option<OptionNo> {
+        let mut options = (0..).map(OptionNo).zip(&self.options);
+        options.find_map(|(place, option)| (option.id == id.as_str()).then_some(place))
     }
 }
 
@@ -251,10 +341,7 @@ impl OptionNames<'_> {
 
     fn list(self, options: &[OptionNo]) -> String {
         let names: Vec<_> = options.iter().map(|option| self.of(*option)).collect();
-        match names.as_slice() {
-            [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-            _ => names.concat(),
-        }
+        joined(&names)
     }
 
     /// Describes a tie for the first place, which the ledger breaks by the order of the ids. Without options, no ballot names
@@ -284,9 +371,15 @@ pub fn votes(ppb: u128) -> String {
     )
 }
 
-fn totals_table(totals: &Totals, names: OptionNames<'_>) -> FigureTable {
-    let mut options: Vec<_> = (0..).map(OptionNo).zip(&totals.options).collect();
+/// The options with their votes, the strongest first.
+fn by_votes(totals: &[Weight]) -> Vec<(OptionNo, &Weight)> {
+    let mut options: Vec<_> = (0..).map(OptionNo).zip(totals).collect();
     options.sort_by_key(|(option, weight)| (Reverse(weight.power), *option));
+    options
+}
+
+fn totals_table(totals: &[Weight], names: OptionNames<'_>) -> FigureTable {
+    let options = by_votes(totals);
     FigureTable {
         heading: "Option",
         rows: options
@@ -333,7 +426,7 @@ fn runoff_table(runoff: &Runoff, names: OptionNames<'_>) -> FigureTable {
     let rows = order.iter().map(|option| names.of(*option));
     FigureTable {
         heading: "Option",
-        rows: rows.chain(["(exhausted ballots)".to_owned()]).collect(),
+        rows: rows.chain([EXHAUSTED.to_owned()]).collect(),
         columns: columns.collect(),
     }
 }
@@ -392,32 +485,43 @@ fn describe_tie(round: u32, tie: &BrokenTie, leaver: &str, names: OptionNames<'_
 }
 
 /// The power of the ballots that rank `a` above `b`.
-fn preferring(schulze: &Schulze, a: OptionNo, b: OptionNo) -> u128 {
-    let row = schulze.pairwise.get(usize::from(a.0));
+fn preferring(pairwise: &[Vec<u128>], a: OptionNo, b: OptionNo) -> u128 {
+    let row = pairwise.get(usize::from(a.0));
     row.and_then(|row| row.get(usize::from(b.0)))
         .copied()
         .unwrap_or(0)
 }
 
 /// The number of other options to which an option is preferred.
-fn beaten(schulze: &Schulze, option: OptionNo) -> usize {
-    let others = (0..).map(OptionNo).zip(&schulze.pairwise);
-    let beats = |other| preferring(schulze, option, other) > preferring(schulze, other, option);
+fn beaten(pairwise: &[Vec<u128>], option: OptionNo) -> usize {
+    let others = (0..).map(OptionNo).zip(pairwise);
+    let beats = |other| preferring(pairwise, option, other) > preferring(pairwise, other, option);
     others.filter(|(other, _)| beats(*other)).count()
 }
 
-fn pairs_table(schulze: &Schulze, names: OptionNames<'_>) -> FigureTable {
-    let options = (0..).map(OptionNo).zip(&schulze.pairwise);
-    let mut order: Vec<_> = options.map(|(option, _)| option).collect();
-    order.sort_by_key(|option| {
-        let is_behind = !schulze.winners.contains(option);
-        (is_behind, Reverse(beaten(schulze, *option)), *option)
+/// Writes Schulze's order, from groups of equal options.
+fn full_order(order: &[Vec<OptionNo>], names: OptionNames<'_>) -> String {
+    let groups = order.iter().map(|group| {
+        let group: Vec<_> = group.iter().map(|option| names.of(*option)).collect();
+        group.join(" = ")
     });
+    format!(
+        "The full order is {}.",
+        groups.collect::<Vec<_>>().join(" > ")
+    )
+}
+
+fn pairs_table(
+    pairwise: &[Vec<u128>],
+    order: &[Vec<OptionNo>],
+    names: OptionNames<'_>,
+) -> FigureTable {
+    let order = order.concat();
     let columns = (1_u32..).zip(&order).map(|(number, column)| {
         let cells = order.iter().map(|row| {
             Figure::plain(match row == column {
                 true => "-".to_owned(),
-                false => votes(preferring(schulze, *row, *column)),
+                false => votes(preferring(pairwise, *row, *column)),
             })
         });
         FigureColumn {

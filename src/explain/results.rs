@@ -1,9 +1,10 @@
 //! Explains the result of a vote: the turnout, the quorum, the threshold and ties.
 
 use aegis_answers::Extensible;
-use aegis_answers::proposals::SeriesPosition;
 use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_ledger::{EvidenceKind, Method, Outcome, Ppb, Status};
+
+use crate::standing::needed_at_turnout;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
@@ -34,6 +35,30 @@ pub fn percent_beside(share: Ppb, threshold: Ppb) -> String {
     let is_clear = |decimals: &u32| rounded(share, *decimals) != rounded(threshold, *decimals);
     let decimals = (1..=5).find(is_clear).filter(|_| differs);
     rounded(share, decimals.unwrap_or(1))
+}
+
+/// Like [`percent`], but with up to five decimals if the share has them.
+pub(crate) fn exact_percent(share: Ppb) -> String {
+    let is_exact = |decimals: &u32| share.0.is_multiple_of(10_u64.pow(7 - decimals));
+    rounded(share, (1..=5).find(is_exact).unwrap_or(1))
+}
+
+/// Names a common threshold, or the next larger one, which stands for "more than". Because a tie rejects, one half
+/// means more than half.
+pub(crate) fn share_name(Ppb(threshold): Ppb) -> Option<String> {
+    let names = [
+        (500_000_000, "half"),
+        (666_666_666, "two thirds"),
+        (750_000_000, "three quarters"),
+        (800_000_000, "four fifths"),
+    ];
+    names
+        .into_iter()
+        .find_map(|(share, name)| match threshold.checked_sub(share)? {
+            0 if name != "half" => Some(name.to_owned()),
+            0 | 1 => Some(format!("more than {name}")),
+            _ => None,
+        })
 }
 
 fn rounded(Ppb(share): Ppb, decimals: u32) -> String {
@@ -97,11 +122,11 @@ pub fn support(results: &ProposalResults) -> String {
         }
         _ => {}
     }
-    let needed = match needed.0 {
-        500_000_000 => "more than half is needed".to_owned(),
-        666_666_666 | 666_666_667 => "two thirds are needed".to_owned(),
-        _ => format!("{} is needed", percent(needed)),
-    };
+    let needed = needed_at_turnout(results).unwrap_or_else(|| match share_name(needed) {
+        Some(half) if half.ends_with("half") => format!("{half} is needed"),
+        Some(name) => format!("{name} are needed"),
+        None => format!("{} is needed", exact_percent(needed)),
+    });
     let who = match results.abstain_in_threshold {
         true => "",
         false => ABSTENTIONS_LEFT_OUT,
@@ -147,7 +172,23 @@ pub fn quorum(results: &ProposalResults) -> String {
         (true, 1) => " The author chose the only elector.".to_owned(),
         (true, _) => format!(" The author chose the {electors} electors."),
     };
-    format!("{voted} of {electors} voted{delegated}. {made}.{chosen}")
+    let departed = results.departed.map_or_else(String::new, |departed| {
+        let were = if departed == 1 { "was" } else { "were" };
+        format!(
+            " {departed} of the {electors} {were} removed or suspended before voting, which does not lower the quorum."
+        )
+    });
+    format!("{voted} of {electors} voted{delegated}. {made}.{departed}{chosen}")
+}
+
+/// Says what the quorum of an open vote means for the removal of an elector who has not voted.
+#[must_use]
+pub fn quorum_after_removal(results: &ProposalResults) -> String {
+    let (needed, electors) = (results.results.quorum_required, results.electorate_size);
+    match needed < electors {
+        true => format!("its quorum stays at {needed} of {electors}"),
+        false => format!("all {electors} must vote, so it can no longer reach its quorum"),
+    }
 }
 
 /// Says what a tie between `for` and `against` means for the outcome.
@@ -197,20 +238,6 @@ pub fn given_keys(results: &ProposalResults) -> Option<String> {
     ))
 }
 
-/// Says which vote of a series this is, and how the series continues.
-#[must_use]
-pub fn series_text(series: &SeriesPosition) -> String {
-    let next = match (&series.next, &series.ended) {
-        (Some(next), _) => format!("{next} follows; cancelling it ends the series"),
-        (None, Some(reason)) => format!("no other vote follows: {reason}"),
-        (None, None) => "no other vote is planned".to_owned(),
-    };
-    match series.place {
-        1 => format!("the first vote; {next}"),
-        place => format!("vote {place} since {}; {next}", series.first),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -227,24 +254,6 @@ mod tests {
             (1_000_000_000, half, "100.0 %"),
         ] {
             assert_eq!(percent_beside(Ppb(share), threshold), expected);
-        }
-    }
-
-    #[test]
-    fn a_recurring_vote_names_the_next_proposal() {
-        let told = |members: &str| {
-            let series = format!(r#"{{"first": "prop_3", "place": 2, {members}}}"#);
-            series_text(&serde_json::from_str(&series).unwrap())
-        };
-        for (members, expected) in [
-            (
-                r#""next": "prop_9""#,
-                "prop_9 follows; cancelling it ends the series",
-            ),
-            (r#""ended": "no room""#, "no other vote follows: no room"),
-            (r#""next": null"#, "no other vote is planned"),
-        ] {
-            assert_eq!(told(members), format!("vote 2 since prop_3; {expected}"));
         }
     }
 }

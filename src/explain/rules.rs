@@ -1,12 +1,14 @@
 //! Explains how a vote is decided.
 
-use aegis_ledger::{Method, Ppb, Terms};
+use aegis_answers::results::Counting;
+use aegis_ledger::{Method, Ratio, Terms};
 
-use crate::results::percent;
+use crate::results::{exact_percent, share_name};
+use crate::standing;
 
 /// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
 #[must_use]
-pub fn rules(terms: &Terms, quorum: u64) -> Vec<String> {
+pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<String> {
     let method = Method::ALL
         .into_iter()
         .chain([Method::KOfN])
@@ -20,7 +22,20 @@ pub fn rules(terms: &Terms, quorum: u64) -> Vec<String> {
             needed => format!("{needed} people have to approve."),
         }];
     }
-    let mut sentences = vec![winner(method, terms)];
+    let mut sentences = vec![match counting.map_or(1, |counting| counting.seats) {
+        1 => winner(method, terms),
+        seats => winners(method, seats),
+    }];
+    if let Some(limit) = counting.and_then(|counting| counting.choose) {
+        sentences.push(format!("Each voter can choose at most {limit}."));
+    }
+    if counting.is_some_and(|counting| counting.complete) {
+        sentences.push(
+            "If money is left, all shares are raised until nothing more fits into the budget."
+                .to_owned(),
+        );
+    }
+    sentences.extend(standing::rules(counting));
     if quorum > 1 && method != Method::Unanimous {
         sentences.push(format!("At least {quorum} people must vote."));
     }
@@ -38,7 +53,10 @@ pub fn rules(terms: &Terms, quorum: u64) -> Vec<String> {
 
 /// Says what wins the vote.
 fn winner(method: Method, terms: &Terms) -> String {
-    let share = share(&terms.threshold);
+    let share = terms
+        .threshold
+        .parse()
+        .map_or_else(|_| terms.threshold.clone(), share_text);
     let has_options = !terms.options.is_empty();
     match method {
         Method::SimpleMajority | Method::SuperMajority => {
@@ -76,17 +94,32 @@ fn winner(method: Method, terms: &Terms) -> String {
     }
 }
 
-/// Puts a threshold into words. Because a tie rejects, one half means more than half.
-fn share(threshold: &str) -> String {
-    match threshold {
-        "0.5" | "1/2" => "more than half".to_owned(),
-        "2/3" => "at least two thirds".to_owned(),
-        "0.75" | "3/4" => "at least three quarters".to_owned(),
-        fraction if fraction.contains('/') => format!("at least {fraction}"),
-        decimal => format!(
-            "at least {}",
-            percent(Ppb::unit(decimal).unwrap_or_default())
+/// Says what wins a seat if there are several.
+fn winners(method: Method, seats: u32) -> String {
+    match method {
+        Method::RankedChoice => format!(
+            "There are {seats} seats. An option is elected when it has enough votes for one. Votes that it does not \
+             need, and those of the weakest option, go to the next choice on each ballot."
         ),
+        Method::Condorcet => format!(
+            "The options are put in order by comparing each with each other one. The first {seats} are elected."
+        ),
+        Method::Quadratic => format!(
+            "You share your credits between the options. Four times as many credits count twice as much. The {seats} \
+             options with the most support are elected."
+        ),
+        _ => format!("The {seats} options with the most votes are elected."),
+    }
+}
+
+/// Puts a threshold into words. Because a tie rejects, one half means more than half.
+#[must_use]
+pub fn share_text(threshold: Ratio) -> String {
+    match (share_name(threshold.ppb()), threshold.to_string()) {
+        (Some(name), _) if name.starts_with("more than") => name,
+        (Some(name), _) => format!("at least {name}"),
+        (None, fraction) if fraction.contains('/') => format!("at least {fraction}"),
+        (None, _) => format!("at least {}", exact_percent(threshold.ppb())),
     }
 }
 
@@ -117,21 +150,30 @@ mod tests {
         let mut two_thirds = terms(Method::SuperMajority, "2/3");
         two_thirds.max_rounds = 3;
         assert_eq!(
-            rules(&two_thirds, 4),
+            rules(&two_thirds, None, 4),
             [
                 "It passes if at least two thirds of the votes for and against are for it.",
                 "At least 4 people must vote.",
                 "If there is no decision, everybody votes again, in up to 3 rounds.",
             ]
         );
-        assert_eq!(share("0.5"), "more than half");
-        assert_eq!(share("0.67"), "at least 67.0 %");
+        for (threshold, expected) in [
+            ("0.5", "more than half"),
+            ("0.500000001", "more than half"),
+            ("0.666666667", "more than two thirds"),
+            ("0.6667", "at least 66.67 %"),
+            ("0.67", "at least 67.0 %"),
+            ("0.8", "at least four fifths"),
+            ("5/7", "at least 5/7"),
+        ] {
+            assert_eq!(share_text(threshold.parse().unwrap()), expected);
+        }
     }
 
     #[test]
     fn every_method_has_an_explanation() {
         for method in Method::ALL.into_iter().chain([Method::KOfN]) {
-            let sentences = rules(&terms(method, "0.5"), 2);
+            let sentences = rules(&terms(method, "0.5"), None, 2);
             assert!(!sentences.join("").is_empty(), "{method:?}");
             assert!(
                 sentences.iter().all(|sentence| sentence.ends_with('.')),

@@ -80,13 +80,6 @@ fn winning_or_leading_options_are_named() {
             "milk 2, tea 2, coffee 0; 0 abstained",
         ),
         (
-            "approval",
-            json!({"count": totals, "winner": "milk"}),
-            "winner",
-            "milk".to_owned(),
-            "milk 2, tea 2, coffee 0; 0 abstained",
-        ),
-        (
             "ranked_choice",
             json!({"count": runoff}),
             "ahead",
@@ -125,4 +118,54 @@ fn winning_or_leading_options_are_named() {
             "{method}"
         );
     }
+}
+
+#[test]
+fn a_verified_result_names_its_tie_and_uses_labels() {
+    let document = json!({"title": "Board", "options": ["c", "b", "a"],
+        "content": {"alternatives": ["Cyd", "Müller", "Arm, Ada"]}});
+    let weight = |heads: u64| json!({"heads": heads.to_string(), "power": (heads * 1_000_000_000).to_string()});
+    let rows = |version: &str, settings: Value, others: Value, outcome| {
+        let mut result = json!({
+            "choices": {"abstain": weight(0), "against": weight(0), "for": weight(0)},
+            "delegated": "0", "excluded": "0", "flagged": "0", "options": weight(3),
+            "rules": {
+                "electorate_size": "3", "method": "approval", "options": [{"id": "a"}, {"id": "b"}, {"id": "c"}],
+                "policy": {"name": "quick", "version": "2"}, "quorum_required": "2", "tally_version": version,
+                "threshold": "0.5",
+            },
+        });
+        let members = |value: Value| value.as_object().unwrap().clone();
+        result["rules"]
+            .as_object_mut()
+            .unwrap()
+            .extend(members(settings));
+        result.as_object_mut().unwrap().extend(members(others));
+        let texts = DecisionTexts::read(&document.to_string(), &result.to_string()).unwrap();
+        let rows = texts.rows(outcome).into_iter();
+        rows.map(|(name, value)| format!("{name}: {value}"))
+            .collect::<Vec<_>>()
+    };
+    let count = json!({"leaders": ["0", "1"], "options": [weight(2), weight(2), weight(1)]});
+    assert_eq!(
+        rows(
+            "2",
+            json!({}),
+            json!({"count": count, "winner": "a"}),
+            Outcome::Approved
+        )[..3],
+        [
+            "winner: Arm, Ada",
+            "tie: Arm, Ada and Müller are tied. By the rule for ties, Arm, Ada wins.",
+            "votes: Arm, Ada 2; Müller 2; Cyd 1; 0 abstained",
+        ]
+    );
+    let settings = json!({"seats": "2", "choose": "2", "tie": "undecided"});
+    let count = json!({"options": [weight(1), weight(1), weight(3)]});
+    let others = json!({"count": count, "elected": ["c"], "tied": ["a", "b"]});
+    let shown = rows("5", settings, others, Outcome::NoConsensus);
+    assert_eq!(shown[0], "elected: Cyd");
+    assert!(shown[1].starts_with("tie: Arm, Ada and Müller are tied for the last seat."));
+    assert_eq!(shown[4], "method: approval, 2 seats, at most 2 on a ballot");
+    assert!(shown.last().unwrap().starts_with("ballots: secret"));
 }

@@ -10,10 +10,22 @@ use std::num::ParseIntError;
 
 use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
-use aegis_ledger::{Approval, Document, Method, NamedRule, Outcome, Ppb, SECRET_TALLY_VERSION};
+use aegis_ledger::{
+    Approval, Document, FullResult, Method, NamedRule, Outcome, Ppb, Ratio,
+    SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::value::RawValue;
+
+use crate::election::ElectionOutcome;
+use crate::labels::OptionLabels;
+use crate::option_count::votes;
+use crate::results::share_name;
+use crate::sentence::{joined, separator};
+
+use crate::standing::absent_rule;
+use crate::time::duration;
 
 /// The limits for parsing a text. The committee has certified the text's digest, so its length needs no limit.
 const LIMITS: Limits = Limits {
@@ -30,6 +42,9 @@ pub struct DecisionTexts {
     result: ResultTexts,
     /// The approval rule that the document names.
     rule: Option<NamedRule>,
+    labels: OptionLabels,
+    /// `None` if the result names no option as elected or tied.
+    election: Option<ElectionOutcome>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -52,7 +67,6 @@ struct ResultTexts {
     options: VoterCount,
     /// `None` if voting never opened.
     rules: Option<Rules>,
-    winner: Option<String>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -69,6 +83,12 @@ struct Rules {
     options: Vec<OptionName>,
     policy: AppliedPolicy,
     quorum_required: Number,
+    seats: Option<Number>,
+    choose: Option<Number>,
+    #[serde(default)]
+    complete: bool,
+    absent: Option<String>,
+    hold_s: Option<Number>,
     tally_version: Number,
     threshold: String,
 }
@@ -93,7 +113,10 @@ struct OptionFigures {
     options: Vec<VoterCount>,
     leaders: Vec<Number>,
     /// For ranked choice: the counts, each after another option was eliminated.
+    #[serde(alias = "counts")]
     rounds: Vec<RoundFigures>,
+    /// For the single transferable vote.
+    stages: Vec<StageFigures>,
     /// For Condorcet methods: the options that no other option beats.
     winners: Vec<Number>,
     /// For budgets: the options that get money.
@@ -103,6 +126,11 @@ struct OptionFigures {
 #[derive(Clone, Debug, Deserialize)]
 struct RoundFigures {
     continuing: BTreeMap<Number, VoterCount>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+struct StageFigures {
+    votes: BTreeMap<Number, Number>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -126,10 +154,7 @@ impl fmt::Display for VoterCount {
         if power == heads.saturating_mul(ONE_PPB) {
             return Ok(());
         }
-        let (whole, rest) = (power / ONE_PPB, power % ONE_PPB);
-        let decimals = format!(".{rest:09}");
-        let decimals = decimals.trim_end_matches('0').trim_end_matches('.');
-        write!(f, " with power {whole}{decimals}")
+        write!(f, " with power {}", votes(power))
     }
 }
 
@@ -158,9 +183,18 @@ impl DecisionTexts {
     /// # Errors
     /// This version of the program cannot read the document or the result. A newer version may.
     pub fn read(document: &str, result: &str) -> Result<Self, JsonError> {
+        let texts: ResultTexts = from_slice_strict(result.as_bytes(), LIMITS)?;
+        let labels = OptionLabels::of_document(document.as_bytes());
+        let rules = texts.rules.as_ref().filter(|rules| rules.names_winners());
+        let election = rules.and_then(|rules| {
+            let winners = FullResult::winners_in(result).ok()?;
+            ElectionOutcome::new(rules.seats(), &winners, |id| labels.name(id.as_str()))
+        });
         Ok(Self {
             document: from_slice_strict(document.as_bytes(), LIMITS)?,
-            result: from_slice_strict(result.as_bytes(), LIMITS)?,
+            result: texts,
+            labels,
+            election,
             rule: Document::parse(document).ok().and_then(|it| it.rule()),
         })
     }
@@ -169,6 +203,13 @@ impl DecisionTexts {
     #[must_use]
     pub const fn has_chosen_electors(&self) -> bool {
         self.document.electorate.is_some() && self.rule.is_none()
+    }
+
+    /// Whether a tie between options has left the vote without a decision.
+    pub(crate) fn is_tied(&self) -> bool {
+        self.election
+            .as_ref()
+            .is_some_and(ElectionOutcome::is_undecided)
     }
 
     pub(crate) fn title(&self) -> &str {
@@ -199,18 +240,20 @@ impl DecisionTexts {
                 ("action", approval.action.get().to_owned()),
             ];
         }
-        let chosen = if outcome == Outcome::Approved {
-            self.result.chosen(rules)
-        } else {
-            None
+        let ids = rules.options.iter().map(|option| &option.id);
+        let names = self.labels.names(ids);
+        let chosen = match (&self.election, outcome) {
+            (Some(election), Outcome::Approved | Outcome::NoConsensus) => election.rows(),
+            (None, Outcome::Approved) => Vec::from_iter(self.result.chosen(&names)),
+            _ => Vec::new(),
         };
         let needed = match rules.options.as_slice() {
             [] => ("threshold", self.result.threshold(rules, outcome)),
-            _ => ("method", rules.method.replace('_', " ")),
+            _ => ("method", rules.method_text()),
         };
         let policy = &rules.policy;
         let rest = [
-            ("votes", self.result.votes(rules, outcome)),
+            ("votes", self.result.votes(rules, &names, outcome)),
             ("voted", self.result.turnout(rules)),
             needed,
             (
@@ -218,6 +261,19 @@ impl DecisionTexts {
                 format!("{}, version {}", policy.name, policy.version),
             ),
         ];
+        let absent = rules
+            .absent
+            .as_deref()
+            .map(|share| ("absent", absent_rule(share)));
+        let hold_s = rules
+            .hold_s
+            .and_then(|Number(seconds)| seconds.try_into().ok());
+        let hold = hold_s.map(|seconds| {
+            (
+                "hold",
+                format!("approved early after passing for {}", duration(seconds)),
+            )
+        });
         let secret = rules
             .is_secret()
             .then(|| ("ballots", SECRET_VOTE.to_owned()));
@@ -226,6 +282,8 @@ impl DecisionTexts {
         chosen
             .into_iter()
             .chain(rest)
+            .chain(absent)
+            .chain(hold)
             .chain(electors)
             .chain(secret)
             .collect()
@@ -234,41 +292,61 @@ impl DecisionTexts {
 
 impl Rules {
     fn is_secret(&self) -> bool {
-        self.tally_version == Number(SECRET_TALLY_VERSION.into())
+        let versions = [SECRET_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION];
+        versions
+            .map(|version| Number(version.into()))
+            .contains(&self.tally_version)
     }
 
-    /// The id of the option at a position.
-    fn option(&self, Number(place): Number) -> &str {
-        let option = usize::try_from(place).ok();
-        let option = option.and_then(|place| self.options.get(place));
-        option.map_or("?", |option| &option.id)
+    fn names_winners(&self) -> bool {
+        self.tally_version > Number(1)
     }
 
-    fn names(&self, places: impl IntoIterator<Item = Number>) -> Vec<&str> {
-        places.into_iter().map(|place| self.option(place)).collect()
+    fn seats(&self) -> u32 {
+        self.seats
+            .map_or(1, |Number(seats)| u32::try_from(seats).unwrap_or(u32::MAX))
+    }
+
+    /// The method, and the author's settings for it.
+    fn method_text(&self) -> String {
+        let parts = [
+            Some(self.method.replace('_', " ")),
+            self.seats.map(|seats| format!("{seats} seats")),
+            self.choose
+                .map(|limit| format!("at most {limit} on a ballot")),
+            self.complete.then(|| "with raised shares".to_owned()),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 }
 
+/// The name of the option at a position.
+fn name_at(names: &[String], Number(place): Number) -> &str {
+    let name = usize::try_from(place)
+        .ok()
+        .and_then(|place| names.get(place));
+    name.map_or("?", String::as_str)
+}
+
 impl ResultTexts {
-    /// The options that an approved proposal has chosen; `None` if the vote was only for or against.
-    fn chosen(&self, rules: &Rules) -> Option<(&'static str, String)> {
-        if let Some(winner) = &self.winner {
-            return Some(("winner", winner.clone()));
-        }
-        let funded = self.count.funded.iter().map(|funded| funded.option);
-        let funded = rules.names(funded);
+    /// The options that an approved proposal has chosen, if its result elects none. `None` if the vote was only for or
+    /// against.
+    fn chosen(&self, names: &[String]) -> Option<(&'static str, String)> {
+        let funded = self.count.funded.iter();
+        let funded: Vec<_> = funded.map(|funded| name_at(names, funded.option)).collect();
         if !funded.is_empty() {
-            return Some(("funded", funded.join(", ")));
+            return Some(("funded", funded.join(separator(&funded))));
         }
-        let ahead = rules.names(self.count.ahead());
+        let ahead = self.count.ahead().into_iter();
+        let ahead: Vec<_> = ahead.map(|place| name_at(names, place)).collect();
         let level = if ahead.len() > 1 { ", tied" } else { "" };
-        let ahead = ahead.join(" and ");
+        let ahead = joined(&ahead);
         let unnamed = "this version of the result names no winner";
         (!ahead.is_empty()).then(|| ("ahead", format!("{ahead}{level}; {unnamed}")))
     }
 
     /// The votes for each side, or for each option.
-    fn votes(&self, rules: &Rules, outcome: Outcome) -> String {
+    fn votes(&self, rules: &Rules, names: &[String], outcome: Outcome) -> String {
         let Choices {
             abstain,
             against,
@@ -286,16 +364,17 @@ impl ResultTexts {
             return format!("{favour} for, {against} against, {abstain} abstained");
         }
         let mut behind = self.count.behind();
-        behind.sort_by_key(|(_, weight)| Reverse(weight.power));
+        behind.sort_by_key(|(_, power, _)| Reverse(*power));
         let behind: Vec<_> = behind
             .into_iter()
-            .map(|(place, weight)| format!("{} {weight}", rules.option(place)))
+            .map(|(place, _, votes)| format!("{} {votes}", name_at(names, place)))
             .collect();
         let behind = match behind.as_slice() {
             [] => format!("{} on the options", self.options),
-            behind => behind.join(", "),
+            behind => behind.join(separator(behind)),
         };
         let last = match self.count.rounds.len() {
+            _ if !self.count.stages.is_empty() => " as first choices".to_owned(),
             0 | 1 => String::new(),
             rounds => format!(" in the last of {rounds} counts"),
         };
@@ -338,13 +417,13 @@ impl ResultTexts {
         }
         // The result does not contain the policy's rule for ties. Only an approved tie shows that a tie is enough.
         let is_tie = self.choices.r#for.power == self.choices.against.power;
-        match rules.threshold.as_str() {
-            "0.5" if is_tie && outcome == Outcome::Approved => "half",
-            "0.5" => "more than half",
-            "2/3" => "two thirds",
-            ratio => ratio,
+        if rules.threshold == "0.5" && is_tie && outcome == Outcome::Approved {
+            return "half".to_owned();
         }
-        .to_owned()
+        let threshold = rules.threshold.parse().ok().map(Ratio::ppb);
+        threshold
+            .and_then(share_name)
+            .unwrap_or_else(|| rules.threshold.clone())
     }
 }
 
@@ -363,17 +442,21 @@ impl OptionFigures {
         self.leaders.iter().chain(&self.winners).copied().collect()
     }
 
-    /// The votes for each option, if the method counts them.
-    fn behind(&self) -> Vec<(Number, VoterCount)> {
-        if let Some(last) = self.rounds.last() {
-            let continuing = last.continuing.iter();
-            return continuing
-                .map(|(option, weight)| (*option, *weight))
+    /// The votes for each option, if the method counts them: its position, its power, and how that is written.
+    fn behind(&self) -> Vec<(Number, Number, String)> {
+        if let Some(first) = self.stages.first() {
+            let options = first.votes.iter();
+            return options
+                .map(|(option, power)| (*option, *power, votes(power.0)))
                 .collect();
         }
+        let last = self.rounds.last().into_iter();
+        let continuing = last.flat_map(|last| last.continuing.clone());
         let totals = (0..).map(Number).zip(self.options.iter().copied());
         let funded = self.funded.iter();
         let funded = funded.map(|funded| (funded.option, funded.supporters));
-        totals.chain(funded).collect()
+        let all = continuing.chain(totals).chain(funded);
+        all.map(|(option, weight)| (option, weight.power, weight.to_string()))
+            .collect()
     }
 }

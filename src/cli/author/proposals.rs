@@ -8,8 +8,8 @@ use aegis_answers::Time;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
 use aegis_client::{AnswerStream, Client, certificate};
-use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{left, local};
+use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Status, Step};
 use clap::{Args, Subcommand};
@@ -349,10 +349,17 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
 }
 
 fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
+    let outcomes: Vec<_> = proposals.iter().map(ElectionOutcome::of).collect();
+    let result = if outcomes.iter().any(Option::is_some) {
+        "RESULT"
+    } else {
+        ""
+    };
     let mut table = TextTable::new(&[
         "PROPOSAL", "STATUS", ">FOR", ">AGAINST", ">ABSTAIN", "VOTED", "UNTIL", "AUTHOR", "TITLE",
+        result,
     ]);
-    for proposal in proposals {
+    for (proposal, outcome) in proposals.iter().zip(outcomes) {
         let votes = &proposal.state.votes;
         let deadline = proposal
             .state
@@ -394,6 +401,7 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
             &until,
             &proposal.author,
             &proposal.title,
+            &outcome.map_or_else(String::new, |outcome| outcome.sentences().join(" ")),
         ]);
     }
     table

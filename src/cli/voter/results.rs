@@ -7,8 +7,11 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{OptionsResult, ProposalResults, ResultFigures};
 use aegis_client::Client;
 use aegis_explain::results::{given_keys, percent, quorum, support, tie, why_left_out, withheld};
+use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
-use aegis_explain::{OptionCount, SECRET_VOTE, closed_round, repeated_round, sentence};
+use aegis_explain::{
+    ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, repeated_round, sentence,
+};
 use aegis_ledger::Status;
 use clap::Args;
 use jiff::Timestamp;
@@ -94,16 +97,12 @@ impl ResultSheetData {
             plain(&text.title)
         );
         let counted = withheld(results).unwrap_or_else(|| match &self.options {
-            Some(full) => between_options(full, text, count.breakdown.abstain),
+            Some(full) => between_options(full, results, text),
             None => sides(count).to_string(),
         });
         let repeated = text.state.secret_round.as_ref().and_then(repeated_round);
-        let winner = results.winner.as_ref().map(|id| {
-            let name = text.option_names().remove(id.as_str());
-            format!("Winner: {}", plain(&name.unwrap_or_else(|| id.to_string())))
-        });
         let details = [
-            winner,
+            self.winner(),
             Some(quorum(results)),
             tie(
                 results,
@@ -112,6 +111,8 @@ impl ResultSheetData {
             self.told_left_out(),
             given_keys(results),
             Some(self.rules()),
+            standing::absent_text(results.counting.as_ref()),
+            HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
             results
                 .secret
                 .then(|| format!("The vote is {SECRET_VOTE}.")),
@@ -120,6 +121,20 @@ impl ResultSheetData {
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
         format!("{head}\n\n{counted}\n\n{}", details.join("\n"))
+    }
+
+    /// Names the only winner, and a tie that it has won. The count itself names the winners of other votes.
+    fn winner(&self) -> Option<String> {
+        let Some(id) = &self.results.winner else {
+            let is_interim = self.text.takes_ballots()
+                && self.options.is_some()
+                && withheld(&self.results).is_none();
+            return is_interim.then(|| "This is the count so far.".to_owned());
+        };
+        let name = OptionLabels::of(&self.text).name(id.as_str());
+        let tie = ElectionOutcome::of(&self.text).and_then(|outcome| outcome.remark());
+        let tie = tie.map_or_else(String::new, |tie| format!("\n{}", plain(&tie)));
+        Some(format!("Winner: {}{tie}", plain(&name)))
     }
 
     /// The method, whether a certificate proves the result, and what `for` had to reach.
@@ -185,17 +200,14 @@ impl ResultSheetData {
     }
 }
 
-fn between_options(full: &OptionsResult, text: &Proposal, abstained: u64) -> String {
-    let names = text.option_names();
-    let options = full.rules.options.iter().map(|option| option.id.as_str());
-    let options = options.map(|id| names.get(id).map_or(id, String::as_str).to_owned());
-    let options: Vec<String> = options.collect();
-    let sheet = match OptionCount::read(&full.count) {
-        Ok(count) => sheet::render(&count, &options),
+fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Proposal) -> String {
+    let options = OptionLabels::of(text).names(full.rules.options.iter().map(|option| &option.id));
+    let sheet = match OptionCount::of(results) {
+        Ok(Some(count)) => sheet::render(&count, &options),
         // A node may know a method that this client does not.
-        Err(_) => plain(&full.count.to_string()),
+        _ => plain(&full.count.to_string()),
     };
-    match abstained {
+    match results.results.breakdown.abstain {
         0 => sheet,
         abstained => format!("{sheet}\n{abstained} abstained."),
     }

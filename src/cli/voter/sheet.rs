@@ -13,7 +13,9 @@ const WIDTH_MAX: usize = 100;
 pub(crate) fn render(count: &OptionCount, names: &[String]) -> String {
     let sheet = count.sheet(names);
     let mut text = Grid(&sheet.table).to_string();
-    for note in &sheet.notes {
+    let stages = (1_u32..).zip(&sheet.stages);
+    let stages = stages.map(|(number, stage)| format!("Stage {number}: {stage}"));
+    for note in stages.chain(sheet.notes) {
         writeln!(text, "{note}").expect("writing to a string cannot fail");
     }
     format!("{text}\n{}", sheet.conclusion.join("\n"))

@@ -1,15 +1,22 @@
 //! `aegis proposals show`: what a proposal says, who decides on it until when, and how to vote.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_client::{Client, ClientError};
-use aegis_explain::results::{hidden, series_text};
+use aegis_explain::results::hidden;
+use aegis_explain::series::series_text;
+use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
-use aegis_explain::{SECRET_VOTE, closed_round, missing_shares, repeated_round};
+use aegis_explain::{
+    ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, missing_shares, repeated_round,
+    share_text, tie_rule,
+};
 use aegis_ledger::{AgentId, Method, ProposalNo, Status};
 use jiff::Timestamp;
+use serde::de::IgnoredAny;
 use serde_json::Value;
 use serde_json::value::RawValue;
 
@@ -96,14 +103,22 @@ fn render(
     if !description.is_empty() && description != text.title {
         put("text", text.description.trim());
     }
-    if text.content.get() != "{}" {
-        put("content", &normalized(&text.content));
+    let labels = OptionLabels::of(text);
+    if let Some(content) = content(&text.content, &labels) {
+        put("content", &content);
     }
     for option in text.options() {
+        let label = labels.label(option.id());
+        let label = label.map_or_else(String::new, |label| format!("  {}", plain(label)));
         match option {
-            DocumentOption::Named(id) => put("option", id.as_str()),
-            DocumentOption::Costly { id, cost } => put("option", &format!("{id}, costs {cost}")),
+            DocumentOption::Named(id) => put("option", &format!("{id}{label}")),
+            DocumentOption::Costly { id, cost } => {
+                put("option", &format!("{id}{label}, costs {cost}"))
+            }
         }
+    }
+    for (name, value) in settings(text) {
+        put(name, &value);
     }
     if let Some(why) = &text.justification {
         put("why", why);
@@ -125,11 +140,19 @@ fn render(
         put("warning", &warning);
     }
     if let Some(outcome) = &text.state.outcome {
-        let winner = text.state.winner.as_ref();
-        let winner = winner.map_or_else(String::new, |winner| format!(": {winner}"));
         let closed = text.state.closed_at.map(Time::timestamp).map(local);
         let closed = closed.map_or_else(String::new, |closed| format!(", {closed}"));
+        let winner = text.state.winner.as_ref();
+        let winner = winner.map_or_else(String::new, |id| {
+            format!(": {}", plain(&labels.name(id.as_str())))
+        });
         put("outcome", &format!("{outcome}{winner}{closed}"));
+        let rows = ElectionOutcome::of(text)
+            .into_iter()
+            .flat_map(|it| it.rows());
+        for (name, value) in rows.filter(|(name, _)| *name != "winner") {
+            put(name, &plain(&value));
+        }
     }
     if let Some(reason) = &text.state.unopened {
         put("reason", &format!("voting could not open: {reason}"));
@@ -140,8 +163,8 @@ fn render(
             &format!("{}, {}", local(opens_at), left(opens_at, now)),
         );
     }
-    if let Some(series) = &text.state.series {
-        put("series", &series_text(series));
+    if let Some(series) = series_text(text) {
+        put("series", &series);
     }
     if text.state.secret {
         put("ballots", SECRET_VOTE);
@@ -156,6 +179,9 @@ fn render(
             "until",
             &format!("{}, {}", local(deadline), left(deadline, now)),
         );
+    }
+    if let Some(hold) = HoldProgress::of(text, now) {
+        put("hold", &hold.in_local_time());
     }
     match text.state.electorate_size {
         None => put("electors", &asked(text.electorate.as_deref())),
@@ -184,6 +210,12 @@ fn render(
     if let Some(awaited) = electors.awaited() {
         put("waits for", &awaited);
     }
+    if let Some(departed) = electors.departed() {
+        put(
+            "gone",
+            &format!("{departed} (removed or suspended, which does not lower the quorum)"),
+        );
+    }
     if let Some(reader) = reader {
         put("you", &reader.said);
         if !reader.may_vote {
@@ -199,6 +231,43 @@ fn render(
     )
     .expect("writing to a string cannot fail");
     out
+}
+
+/// The details for programs, unless they are empty or only repeat the labels of the options.
+fn content(content: &RawValue, labels: &OptionLabels) -> Option<String> {
+    let members = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(content.get());
+    let is_shown = members.is_ok_and(|members| members.len() == usize::from(labels.has_labels()));
+    (!is_shown).then(|| normalized(content))
+}
+
+/// The author's settings for the count, as names and values.
+fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
+    let counting = text.state.counting.as_ref();
+    let seats = Some(text.state.seats()).filter(|seats| *seats > 1);
+    let completes = counting.is_some_and(|counting| counting.complete);
+    let threshold = counting.and_then(|counting| counting.threshold.as_ref()?.parse().ok());
+    let ties = tie_rule(text).filter(|_| text.state.outcome.is_none());
+    let budget = text.budget.map(|budget| match completes {
+        true => format!("{budget}; the shares are raised to spend what is left"),
+        false => budget.to_string(),
+    });
+    let rows = [
+        ("budget", budget),
+        ("seats", seats.map(|seats| seats.to_string())),
+        (
+            "choose",
+            text.state.choose().map(|limit| format!("at most {limit}")),
+        ),
+        ("threshold", threshold.map(share_text)),
+        (
+            "rules",
+            Some(standing::rules(counting).join("\n")).filter(|rules| !rules.is_empty()),
+        ),
+        ("ties", ties.as_deref().map(plain)),
+    ];
+    rows.into_iter()
+        .filter_map(|(name, value)| Some((name, value?)))
+        .collect()
 }
 
 /// Describes the electorate of a proposal that is not open yet.
@@ -224,7 +293,9 @@ fn words(text: &Proposal) -> String {
     match (text.method.known(), ids.as_slice()) {
         (Some(Method::Quadratic), []) => "for:25".to_owned(),
         (_, []) => "for".to_owned(),
-        (Some(Method::Approval | Method::Budget), [first, second, ..]) => {
+        (Some(Method::Approval | Method::Budget), [first, second, ..])
+            if text.state.choose() != Some(1) =>
+        {
             format!("{first},{second}")
         }
         (Some(Method::RankedChoice | Method::Condorcet), ids) => format!("'{}'", ids.join(">")),

@@ -6,7 +6,7 @@
 use aegis_answers::plain;
 use aegis_crypto::{Digest, Hasher};
 use aegis_explain::time::local;
-use aegis_explain::{outcome_text, sentence};
+use aegis_explain::{ElectionOutcome, outcome_text, sentence};
 use aegis_ledger::{AgentId, Method, Outcome};
 use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailWarning, QueuedMail};
 use lettre::Message;
@@ -161,17 +161,13 @@ fn short_title(title: &str) -> String {
 
 fn result(vote: &RemindedVote, outcome: Option<Outcome>) -> String {
     let proposal = &vote.0;
-    match (outcome, &proposal.state.winner) {
+    match (outcome, ElectionOutcome::with_names(proposal, short_title)) {
         (Some(Outcome::Approved), _) if proposal.method == Method::Budget => {
             "The budget is decided.".to_owned()
         }
-        (Some(Outcome::Approved), Some(winner)) => {
-            let names = proposal.option_names();
-            let name = names.get(winner.as_str());
-            format!(
-                "Chosen: {}",
-                short_title(name.map_or(winner.as_str(), String::as_str))
-            )
+        (Some(Outcome::Approved | Outcome::NoConsensus), Some(election)) => {
+            // A line never begins with a label, so that no label can pass for another part of the mail.
+            format!("Result: {}", election.sentences().join(" "))
         }
         (Some(outcome), _) => sentence(&outcome_text(outcome)),
         (None, _) => "Voting is over.".to_owned(),
@@ -261,6 +257,22 @@ mod tests {
         ] {
             assert!(head.lines().any(|found| found == line), "{line}: {head}");
         }
+    }
+
+    #[test]
+    fn a_result_names_a_tie_with_its_winner() {
+        let mut vote = closed(Outcome::Approved);
+        let [a, b]: [aegis_ledger::OptionId; 2] = ["a", "b"].map(|id| id.parse().unwrap());
+        vote.0.core.options = serde_json::from_str(r#"["a", "b"]"#).unwrap();
+        vote.0.core.content =
+            serde_json::from_str(r#"{"alternatives": ["Zoë", "Bo\nBcc"]}"#).unwrap();
+        (vote.0.state.winner, vote.0.state.tied) = (Some(a.clone()), vec![a, b]);
+        let tied = "Result: Zoë and Bo\u{fffd}Bcc are tied.";
+        let told = result(&vote, Some(Outcome::Approved));
+        assert_eq!(told, format!("{tied} By the rule for ties, Zoë wins."));
+        vote.0.state.winner = None;
+        let told = result(&vote, Some(Outcome::NoConsensus));
+        assert_eq!(told, format!("{tied} In this vote, a tie decides nothing."));
     }
 
     #[test]

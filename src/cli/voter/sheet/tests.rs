@@ -1,4 +1,6 @@
-use aegis_ledger::count::{OptionNo, Weight, plurality, runoff, schulze};
+use aegis_explain::{ElectionCount, ElectionFigures};
+use aegis_ledger::TieRule;
+use aegis_ledger::count::{OptionNo, Weight, plurality, runoff, schulze, schulze_seats, stv};
 use serde_json::json;
 
 use super::*;
@@ -20,6 +22,91 @@ fn heads(heads: u64) -> Weight {
 
 fn option(place: u8) -> OptionNo {
     OptionNo(place)
+}
+
+fn read(count: &serde_json::Value) -> OptionCount {
+    OptionCount::read(&json!({"count": count, "rules": {"options": []}}).to_string()).unwrap()
+}
+
+fn render_stv(ballots: &[(&[u8], u64)], tie: TieRule) -> String {
+    let ballots = ballots.iter();
+    let ballots: Vec<(Vec<_>, _)> = ballots
+        .map(|(ranks, count)| (ranks.iter().copied().map(option).collect(), heads(*count)))
+        .collect();
+    let (count, winners) = stv(
+        4,
+        2,
+        ballots
+            .iter()
+            .map(|(ranks, weight)| (ranks.as_slice(), *weight)),
+    );
+    let count = ElectionCount {
+        seats: 2,
+        winners: winners.under(tie),
+        figures: ElectionFigures::Stv(count),
+    };
+    render(
+        &OptionCount::Election(count),
+        &["Ann", "Ben", "Cyd", "Dee"].map(str::to_owned),
+    )
+}
+
+#[test]
+fn each_transfer_of_the_single_transferable_vote_is_explained() {
+    let ballots: [(&[u8], u64); 6] = [
+        (&[0, 1], 4),
+        (&[0, 2], 2),
+        (&[0], 1),
+        (&[1], 2),
+        (&[2], 3),
+        (&[3, 1], 1),
+    ];
+    let expected = "\
+OPTION               STAGE 1            STAGE 2      STAGE 3            STAGE 4
+Ann                        7                  5            5                  5
+Ben                        2  +1.14284  3.14284  +1  4.14284            4.14284
+Cyd                        3  +0.57142  3.57142      3.57142
+Dee                        1                  1
+(exhausted ballots)        0  +0.28571  0.28571      0.28571  +3.57142  3.85713
+(lost by rounding)         0            0.00003      0.00003            0.00003
+Stage 1: The first choices are counted. The quota for a seat is 5 votes. Ann reaches the quota and is elected.
+Stage 2: Ann has 2 votes more than the quota, so each of these ballots passes on a part of its value. \
+Ben gets 1.14284 from 4 ballots and Cyd gets 0.57142 from 2 ballots. \
+No further choice is left on 1 ballot, worth 0.28571 votes.
+Stage 3: Dee has the fewest votes, 1, and is eliminated. Ben gets 1 from 1 ballot.
+Stage 4: Cyd has the fewest votes, 3.57142, and is eliminated. \
+No further choice is left on 5 ballots, worth 3.57142 votes. \
+Ben is elected without the quota, since no more options are left than seats.
+
+Elected: Ann and Ben.";
+    assert_eq!(render_stv(&ballots, TieRule::ById), expected);
+}
+
+#[test]
+fn a_count_elects_nobody_by_a_tie_that_decides_nothing() {
+    let sheet = render_stv(&[(&[0], 3), (&[1], 1), (&[2], 1)], TieRule::Undecided);
+    for part in [
+        "Ben and Cyd are tied for the fewest votes; the order of the ids decides between them.",
+        "Ben would be elected without the quota",
+        "\nElected: Ann.\nBen and Cyd are tied for the last seat. In this vote, a tie decides nothing.",
+    ] {
+        assert!(sheet.contains(part), "{sheet}");
+    }
+}
+
+#[test]
+fn condorcet_fills_seats_in_its_full_order() {
+    let ranks = [vec![option(2)], vec![option(0), option(1)]];
+    let (order, winners) = schulze_seats(3, 2, [(ranks.as_slice(), heads(3))]);
+    let count = ElectionCount {
+        seats: 2,
+        winners,
+        figures: ElectionFigures::Order(order),
+    };
+    let sheet = render(&OptionCount::Election(count), &names());
+    let expected = "The full order is Cyd > Ann Adams = 山田 花子.\n\nElected: Cyd and Ann Adams.\n\
+        Ann Adams and 山田 花子 are tied for the last seat. By the rule for ties, Ann Adams is elected.";
+    assert!(sheet.ends_with(expected), "{sheet}");
 }
 
 #[test]
@@ -90,6 +177,7 @@ PREFERRED    OVER 1  OVER 2  OVER 3
 1 山田 花子       -       3       5
 2 Ann Adams       2       -       5
 3 Cyd             0       0       -
+The full order is 山田 花子 > Ann Adams > Cyd.
 
 山田 花子 is preferred to each of the others.";
     assert_eq!(sheet, expected);
@@ -101,7 +189,7 @@ fn the_count_of_a_full_result_is_read() {
         "leaders": ["1"],
         "options": [{"heads": "1", "power": "1500000000"}, {"heads": "20", "power": "99999999999999999999"}],
     });
-    let (who, how) = OptionCount::read(&count).unwrap().leader(&names());
+    let (who, how) = read(&count).leader(&names());
     assert_eq!(
         (who.as_str(), how.as_str()),
         (NAMES[1], "has the most votes, 99999999999.999999999")
@@ -113,7 +201,7 @@ fn the_count_of_a_full_result_is_read() {
         "exhausted": {"heads": "0", "power": "0"},
         "elimination": null,
     }]});
-    let found = OptionCount::read(&count).unwrap();
+    let found = read(&count);
     assert_eq!(found.winner(), Some(option(0)));
 
     let count = json!({
@@ -123,7 +211,7 @@ fn the_count_of_a_full_result_is_read() {
         }],
         "left_ppb": "30500000000",
     });
-    let sheet = render(&OptionCount::read(&count).unwrap(), &names());
+    let sheet = render(&read(&count), &names());
     let expected = "FUNDED  PAID  SUPPORTERS\nCyd       70           2\n\nNot funded: Ann Adams and 山田 花子. The option that costs its supporters least is funded first (of equals, the first by id), as long as the supporters can pay from their shares.\n30.5 of the budget is left.";
     assert_eq!(sheet, expected);
 }

@@ -1,0 +1,98 @@
+//! Explains the count of a vote with several seats, or with a tie that decides nothing.
+
+use aegis_ledger::Winners;
+use aegis_ledger::count::{OptionNo, Runoff, SchulzeOrder, SeatTotals, Stv};
+
+use super::{
+    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order, pairs_table,
+    runoff_table, stv, ties, totals_table,
+};
+use crate::election::ElectionOutcome;
+
+/// A count whose figures alone do not say who wins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ElectionCount {
+    pub seats: u32,
+    /// If a tie decides nothing, no tied option is elected.
+    pub winners: Winners,
+    pub figures: ElectionFigures,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ElectionFigures {
+    Totals(SeatTotals),
+    Order(SchulzeOrder),
+    Stv(Stv),
+    Runoff(Runoff),
+}
+
+impl ElectionCount {
+    pub(super) fn sheet(&self, names: OptionNames<'_>) -> CountSheet {
+        let outcome = self.outcome(names);
+        let mut sheet = match &self.figures {
+            ElectionFigures::Totals(totals) => CountSheet::of(self.totals_table(totals, names)),
+            ElectionFigures::Order(schulze) => CountSheet {
+                notes: vec![full_order(&schulze.order, names)],
+                ..CountSheet::of(pairs_table(&schulze.pairwise, &schulze.order, names))
+            },
+            ElectionFigures::Stv(count) => stv::sheet(count, &self.winners, names),
+            ElectionFigures::Runoff(runoff) => CountSheet {
+                notes: ties(runoff, names),
+                ..CountSheet::of(runoff_table(runoff, names))
+            },
+        };
+        let has_steps = matches!(
+            self.figures,
+            ElectionFigures::Stv(_) | ElectionFigures::Runoff(_)
+        );
+        if has_steps && outcome.as_ref().is_some_and(ElectionOutcome::is_undecided) {
+            let note =
+                "This count shows one way to break the tie. Another way gives another result.";
+            sheet.notes.push(note.to_owned());
+        }
+        sheet.conclusion = outcome.map_or_else(
+            || vec!["Nobody is elected.".to_owned()],
+            |outcome| outcome.sentences(),
+        );
+        sheet
+    }
+
+    /// The elected options, and the rest of a sentence about them.
+    pub(super) fn leaders(&self, names: OptionNames<'_>) -> (String, String) {
+        let Winners { elected, tied } = &self.winners;
+        let (who, verb) = match elected.len() {
+            0 => ("Nobody".to_owned(), "is"),
+            1 => (names.list(elected), "is"),
+            _ => (names.list(elected), "are"),
+        };
+        let tie = match tied.is_empty() {
+            true => String::new(),
+            false => format!("; {} are tied", names.list(tied)),
+        };
+        (who, format!("{verb} elected{tie}"))
+    }
+
+    fn outcome(&self, names: OptionNames<'_>) -> Option<ElectionOutcome> {
+        ElectionOutcome::new(self.seats, &self.winners, |option| names.of(*option))
+    }
+
+    fn totals_table(&self, totals: &SeatTotals, names: OptionNames<'_>) -> FigureTable {
+        let Winners { elected, tied } = &self.winners;
+        let result = |option: OptionNo| {
+            let words = match (elected.contains(&option), tied.contains(&option)) {
+                (true, false) => "Elected",
+                (true, true) => "Tied, elected",
+                (false, true) => "Tied",
+                (false, false) => return None,
+            };
+            Figure::plain(words.to_owned())
+        };
+        let mut table = totals_table(&totals.options, names);
+        let options = by_votes(&totals.options).into_iter();
+        table.columns.push(FigureColumn {
+            heading: "Result".to_owned(),
+            cells: options.map(|(option, _)| result(option)).collect(),
+        });
+        table
+    }
+}
