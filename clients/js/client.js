@@ -4,6 +4,7 @@ import { Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserve
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
 import { agreed, approvers, isCounted, verify, walk } from './verifying.js';
+import { withZoneOffsets } from './zones.js';
 
 const BASE = '/api/v1/consensus';
 // The longest time for which a node may delay its answer until there is news.
@@ -33,6 +34,8 @@ const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ra
 // The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
 const CONFIDENCE_THRESHOLD = 0.67;
 const THRESHOLD_ROUNDS_MAX = 3;
+// The first level of a cluster that knows seats and the other settings of the count.
+const COUNTING_LEVEL = 6;
 
 const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
 const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
@@ -59,6 +62,20 @@ const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked again
  * @typedef {{ id: string, document: string }} Asked
  */
 
+/**
+ * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
+ * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
+ * must reach.
+ * @typedef {object} Counting
+ * @property {number} [seats]
+ * @property {number} [choose]
+ * @property {boolean} [complete]
+ * @property {'by_id' | 'undecided'} [tie]
+ * @property {string | number} [threshold]
+ * @property {string | number} [absent] the share of a vote against that each missing vote counts as, like `'1/10'`
+ * @property {number} [holdS] approves the proposal as soon as it has been passing for so many seconds
+ */
+
 const now = () => Date.now() / 1000;
 /** @param {number} seconds */
 const sleep = (seconds) => new Promise((done) => { setTimeout(done, seconds * 1000); });
@@ -70,6 +87,30 @@ const drawSalt = () => toHex(crypto.getRandomValues(new Uint8Array(16)));
  * @param {string} reason
  */
 const salted = (reason) => `salt:${drawSalt()}\n${reason}`;
+
+/**
+ * Adds what a tier needs to a document. The author's choices stay, and no number of approvals is lowered.
+ * @param {string} text
+ * @param {Members} needs
+ */
+function withTier(text, { category, absent, need }) {
+  const document = JSON.parse(text);
+  const { metadata, electorate } = document;
+  const added = /** @type {Members} */ ({});
+  if (category && category !== 'standard' && !document.category) {
+    added.category = category;
+  }
+  if (absent && !metadata?.aegis?.absent) {
+    added.metadata = { ...metadata, aegis: { ...metadata?.aegis, absent } };
+  }
+  if (document.type === 'approval' && need <= electorate.length) {
+    const [part = 0, whole = 1] = `${document.quorum}`.split('/').map(Number);
+    if (part * electorate.length < need * whole) {
+      added.quorum = `${need}/${electorate.length}`;
+    }
+  }
+  return Object.keys(added).length ? canonical({ ...document, ...added }) : text;
+}
 
 /**
  * Replaces the salt of a document with that of an earlier proposal. Older clients added none.
@@ -323,22 +364,38 @@ export class Client {
    *
    * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
    *
+   * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
+   *
    * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
-   * `max_rounds` that the category needs, unless the document has them.
+   * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
+   * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
    * @param {Members} document
-   * @param {{ name?: string, secret?: boolean }} [options]
+   * @param {{ name?: string, secret?: boolean, exact?: boolean } & Counting} [options]
+   * @returns {Promise<string>}
    */
-  async propose(document, { name = '', secret = false } = {}) {
+  async propose(document, {
+    name = '', secret = false, exact = false, seats, choose, complete, tie, threshold, absent, holdS,
+  } = {}) {
     const { metadata } = document;
-    const asked = secret
-      ? { ...document, metadata: { ...metadata, aegis: { ...metadata?.aegis, results: 'secret' } } } : document;
-    return this.#propose('/proposals', await this.#written(await this.#withThreshold(asked)), name);
+    const given = { seats, choose, complete, tie, threshold, absent, hold_s: holdS };
+    const chosen = Object.entries(given).filter(([, value]) => value !== undefined);
+    // The oldest clusters would ignore these settings.
+    if (chosen.length && !((await this.get('/status')).level?.number >= COUNTING_LEVEL)) {
+      throw new RangeError(`for ${chosen.map(([setting]) => setting).join(', ')}, the cluster must be at level ${COUNTING_LEVEL} or later`);
+    }
+    const aegis = { ...metadata?.aegis, ...Object.fromEntries(chosen), ...(secret && { results: 'secret' }) };
+    const asked = secret || chosen.length ? { ...document, metadata: { ...metadata, aegis } } : document;
+    const zoned = typeof metadata?.aegis?.time_zone === 'string' ? withZoneOffsets(asked) : asked;
+    const completed = await this.#withThreshold(zoned);
+    return exact
+      ? this.#propose('/proposals', await this.#written(completed), name)
+      : (await this.#proposeInTier('/proposals', completed, name)).id;
   }
 
   /**
    * Asks people or agents to approve exactly this action, for a single use.
    *
-   * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves.
+   * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
    * @param {string} title
    * @param {Members} action
    * @param {string | readonly string[]} [of]
@@ -367,14 +424,13 @@ export class Client {
         throw new Mismatch(`the node's answer is not a request under the rule ${rule}, so nobody was asked`);
       }
     }
-    const document = await this.#written({
+    return this.#proposeInTier('/approvals', {
       ...asked, type: 'approval', title, description: reason, voting_period_s: withinS,
       // Nobody else knows the random number, so the approval is valid for this run only.
       content: {
         requester: this.agent, run_sha256: await sha256(crypto.getRandomValues(new Uint8Array(32))), action,
       },
-    });
-    return { id: await this.#propose('/approvals', document, ''), document };
+    }, '');
   }
 
   /**
@@ -571,13 +627,33 @@ export class Client {
     }
     const needed = { ...document };
     const [numerator, denominator = 1] = String(policy.threshold).split('/');
-    if (Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD) {
+    if (Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD && !document.metadata?.aegis?.threshold) {
       needed.consensus_threshold ??= policy.threshold;
     }
     if (policy.max_rounds <= THRESHOLD_ROUNDS_MAX) {
       needed.max_rounds ??= THRESHOLD_ROUNDS_MAX;
     }
     return needed;
+  }
+
+  /**
+   * Submits a document. If the cluster says that its tier needs more, adds that and submits it again.
+   * @param {string} path
+   * @param {Members} members
+   * @param {string} name
+   * @returns {Promise<Asked>}
+   */
+  async #proposeInTier(path, members, name) {
+    const document = await this.#written(members);
+    try {
+      return { id: await this.#propose(path, document, name), document };
+    } catch (error) {
+      const raised = error instanceof Refused ? withTier(document, error.problem.tier?.needs ?? {}) : document;
+      if (raised === document) {
+        throw error;
+      }
+      return { id: await this.#propose(path, raised, name && await sha256(`${name}/tier`)), document: raised };
+    }
   }
 
   /**
@@ -596,7 +672,9 @@ export class Client {
       if (name && error instanceof Refused && error.code === 'idempotency_mismatch') {
         const own = `/proposals?author=${encodeURIComponent(this.agent)}`;
         for await (const proposal of this.each(own, 'proposals')) {
-          if (proposal.digest === await sha256(withSaltOf(proposal, document))) {
+          const raised = withTier(document, { category: proposal.category, absent: proposal.counting?.absent });
+          const digests = await Promise.all([document, raised].map((text) => sha256(withSaltOf(proposal, text))));
+          if (digests.includes(proposal.digest)) {
             return proposal.proposal_id;
           }
         }

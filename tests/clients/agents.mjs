@@ -111,6 +111,8 @@ console.log('another cluster:', await fault(() => verify(certificate, genesis.re
 console.log('no certificate:', await fault(() => verify(JSON.stringify(drinks), genesis)));
 
 // A committee may be followed by another.
+const { result: board } = await decided(await first.propose(drinks, { seats: 2, tie: 'undecided' }), ['milk', 'tea']);
+assert.deepEqual([board.elected, board.rules.tie], [['milk', 'tea'], 'undecided']);
 const rotate = { name: 'validator-2', public_key: (await Key.generate()).jwk };
 const change = { type: 'configuration_change', title: 'Rotate', description: '', open: true };
 await decided(await first.propose({ ...change, content: { committee: { rotate } } }), 'for');

@@ -133,6 +133,8 @@ print("another cluster:", fault(lambda: verify(certificate, genesis.replace("dev
 print("no certificate:", fault(lambda: verify(json.dumps(drinks), genesis)))
 
 # A committee may be followed by another.
+board = decided(first.propose(drinks, seats=2, tie="undecided"), ["milk", "tea"]).result
+assert board and (board["elected"], board["rules"]["tie"]) == (["milk", "tea"], "undecided")
 rotate = {"name": "validator-2", "public_key": Key.generate().jwk}
 change = {"type": "configuration_change", "title": "Rotate", "description": "", "open": True}
 decided(first.propose({**change, "content": {"committee": {"rotate": rotate}}}), "for")

@@ -117,15 +117,17 @@ export class Client {
      *
      * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
      *
+     * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
+     *
      * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
      * `max_rounds` that the category needs, unless the document has them.
      * @param {Members} document
-     * @param {{ name?: string, secret?: boolean }} [options]
+     * @param {{ name?: string, secret?: boolean } & Counting} [options]
      */
-    propose(document: Members, { name, secret }?: {
+    propose(document: Members, { name, secret, seats, choose, complete, tie, threshold }?: {
         name?: string;
         secret?: boolean;
-    }): Promise<string>;
+    } & Counting): Promise<string>;
     /**
      * Asks people or agents to approve exactly this action, for a single use.
      *
@@ -221,4 +223,16 @@ export type Receipt = {
 export type Asked = {
     id: string;
     document: string;
+};
+/**
+ * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
+ * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
+ * must reach.
+ */
+export type Counting = {
+    seats?: number | undefined;
+    choose?: number | undefined;
+    complete?: boolean | undefined;
+    tie?: "by_id" | "undecided" | undefined;
+    threshold?: string | number | undefined;
 };

@@ -21,6 +21,7 @@ from .errors import Invalid, Mismatch, NotApproved, Refused, Request, Unanswered
 from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, sha256, voting_digest
 from .verifying import Decision, agreed, approvers, is_counted, verify, walk
+from .zones import with_zone_offsets
 
 BASE = "/api/v1/consensus"
 # The longest time for which a node may delay its answer until there is news.
@@ -45,6 +46,8 @@ SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ran
 # The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
 CONFIDENCE_THRESHOLD = Fraction("0.67")
 THRESHOLD_ROUNDS_MAX = 3
+# The first level of a cluster that knows seats and the other settings of the count.
+COUNTING_LEVEL = 6
 
 UNREVIEWED = "secret votes are an experiment, and their proofs are not yet reviewed"
 UNVERIFIED_COMMITTEE = (
@@ -211,7 +214,8 @@ class Client:
         if proposal.terms.get("joint_key"):
             if reason is not None or confidence != 1:
                 raise ValueError("this vote is secret, so leave out `reason` and `confidence`")
-            encrypted, code = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer)
+            limit = _setting(proposal.document, "choose")
+            encrypted, code = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer, limit)
             if not self._has_warned and not self._knows_committee():
                 warnings.warn(UNVERIFIED_COMMITTEE, stacklevel=2)
                 self._has_warned = True
@@ -232,7 +236,11 @@ class Client:
             claims["justification_sha256"], body["justification"] = sha256(signed), signed
         return self._send_signed("/votes", "aegis-vote+jws", claims, body)["vote_id"]
 
-    def propose(self, document: Mapping[str, Any], *, name: str = "", secret: bool = False) -> str:
+    def propose(
+        self, document: Mapping[str, Any], *, name: str = "", secret: bool = False, seats: int | None = None,
+        choose: int | None = None, complete: bool | None = None, tie: Literal["by_id", "undecided"] | None = None,
+        threshold: str | float | None = None, absent: str | float | None = None, hold_s: int | None = None,
+    ) -> str:  # fmt: skip
         """Creates a proposal, and returns its id. `/openapi.json` describes the members as `ProposalRequest`.
 
         If you may have to call this again, for example after a crash, pass a `name`. All calls with this name
@@ -240,14 +248,34 @@ class Client:
 
         With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
 
+        `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares
+        leave of a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `"4/5"`, raises the
+        share that `for` must reach. With `absent`, like `"1/10"`, each missing vote counts as this share of a vote
+        against. With `hold_s`, the proposal is approved as soon as it has been passing for so many seconds.
+
+        If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
+
         With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold`
-        and the `max_rounds` that the category needs, unless the document has them.
+        and the `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this
+        adds the `category` and the setting `absent` that the tier needs, unless the document has them.
         """
+        given = {
+            "seats": seats, "choose": choose, "complete": complete, "tie": tie, "threshold": threshold,
+            "absent": absent, "hold_s": hold_s,
+        }  # fmt: skip
+        chosen: dict[str, Any] = {setting: value for setting, value in given.items() if value is not None}
+        # The oldest clusters would ignore these settings.
+        if chosen and (self.get("/status").get("level") or {}).get("number", 1) < COUNTING_LEVEL:
+            raise ValueError(f"for {', '.join(chosen)}, the cluster must be at level {COUNTING_LEVEL} or later")
         if secret:
+            chosen["results"] = "secret"
+        if chosen:
             metadata = document.get("metadata") or {}
-            settings = {**metadata.get("aegis", {}), "results": "secret"}
+            settings = {**metadata.get("aegis", {}), **chosen}
             document = {**document, "metadata": {**metadata, "aegis": settings}}
-        return self._propose("/proposals", self._written(self._with_threshold(document)), name)
+        if isinstance(_setting(document, "time_zone"), str):
+            document = with_zone_offsets(document)
+        return self._propose_in_tier("/proposals", self._with_threshold(document), name).id
 
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
@@ -255,7 +283,7 @@ class Client:
     ) -> Asked:  # fmt: skip
         """Asks people or agents to approve exactly this action, for a single use.
 
-        With a `rule`, leave out `of` and `need`: the rule determines who approves.
+        With a `rule`, leave out `of` and `need`: the rule determines who approves, and its tiers how many.
         """
         of = _listed(of) if of else []
         if rule and (of or need):
@@ -270,12 +298,11 @@ class Client:
             # This node may lie, but all nodes compare a request with the rule that it names.
             if _setting(asked, "rule", "name") != rule:
                 raise Mismatch(f"the node's answer is not a request under the rule {rule}, so nobody was asked")
-        document = self._written({
+        return self._propose_in_tier("/approvals", {
             **asked, "type": "approval", "title": title, "description": reason, "voting_period_s": within_s,
             # Nobody else knows the random number, so that the approval is good for this run alone.
             "content": {"requester": self.agent, "run_sha256": sha256(secrets.token_bytes(32)), "action": action},
-        })  # fmt: skip
-        return Asked(self._propose("/approvals", document, ""), document)
+        }, "")  # fmt: skip
 
     def await_approval(self, asked: Asked) -> list[str]:
         """Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only
@@ -394,11 +421,24 @@ class Client:
         if policy is None or policy["method"] == "confidence_weighted":
             return document
         needed = dict(document)
-        if needed.get("consensus_threshold") is None and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
+        has_threshold = needed.get("consensus_threshold") is not None or _setting(document, "threshold")
+        if not has_threshold and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
             needed["consensus_threshold"] = policy["threshold"]
         if needed.get("max_rounds") is None and policy["max_rounds"] <= THRESHOLD_ROUNDS_MAX:
             needed["max_rounds"] = THRESHOLD_ROUNDS_MAX
         return needed
+
+    def _propose_in_tier(self, path: str, document: Mapping[str, Any], name: str) -> Asked:
+        """Submits a document. If the cluster says that its tier needs more, adds that and submits it again."""
+        text = self._written(document)
+        try:
+            return Asked(self._propose(path, text, name), text)
+        except Refused as refused:
+            raised = _with_tier(document, refused.problem.get("tier", {}).get("needs", {}))
+            if raised == document:
+                raise
+        text = self._written(raised)
+        return Asked(self._propose(path, text, name and sha256(f"{name}/tier")), text)
 
     def _propose(self, path: str, document: str, name: str) -> str:
         digest = sha256(document)
@@ -410,7 +450,9 @@ class Client:
             if not name or refused.code != "idempotency_mismatch":
                 raise
             for proposal in self.each(f"/proposals?author={quote(self.agent, safe='')}", "proposals"):
-                if proposal["digest"] == sha256(_with_salt_of(proposal, document)):
+                needs = {"category": proposal["category"], "absent": proposal.get("counting", {}).get("absent")}
+                texts = (document, canonical(_with_tier(json.loads(document), needs)))
+                if any(proposal["digest"] == sha256(_with_salt_of(proposal, text)) for text in texts):
                     return proposal["proposal_id"]
             raise
 
@@ -566,6 +608,21 @@ def _problem(status: int, text: str) -> dict[str, Any]:
     except ValueError:
         said = None
     return {"status": status, "detail": text, **(said if isinstance(said, dict) else {})}
+
+
+def _with_tier(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Adds what a tier needs to a document. The author's choices stay, and no number of approvals is lowered."""
+    raised = dict(document)
+    if needs.get("category") not in (None, "standard") and not document.get("category"):
+        raised["category"] = needs["category"]
+    if needs.get("absent") and _setting(document, "absent") is None:
+        metadata = document.get("metadata") or {}
+        raised["metadata"] = {**metadata, "aegis": {**metadata.get("aegis", {}), "absent": needs["absent"]}}
+    if needs.get("need") and document.get("type") == "approval":
+        asked = len(document["electorate"])
+        if Fraction(str(document["quorum"])) * asked < needs["need"] <= asked:
+            raised["quorum"] = f"{needs['need']}/{asked}"
+    return raised
 
 
 def _with_salt_of(earlier: Mapping[str, Any], document: str) -> str:

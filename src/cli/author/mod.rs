@@ -1,6 +1,8 @@
 //! Commands for people who propose.
 
+pub(crate) mod election;
 pub(crate) mod policy;
 pub(crate) mod proposals;
 pub(crate) mod propose;
 mod threshold;
+pub(crate) mod tiers;

@@ -4,27 +4,29 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::proposals::{
-    self, DocumentOption, DraftSettings, ProposalDraft, ProposalSubmitted,
-};
+use aegis_answers::proposals::{self, DraftSettings, ProposalDraft, ProposalSubmitted};
 use aegis_client::{Answer, Client, DOCUMENT_DEPTH_MAX, Signer};
 use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Category, Document, Method, Name, OptionId, ProposalType, Refusal};
+use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Ratio, Refusal};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use super::election::{self, ElectionFlags};
+use super::tiers::TieredDocument;
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
+use crate::connection::schedule::{ScheduleFlags, describe_opening, utc_warning};
 use crate::connection::settings::SettingFlags;
 use crate::connection::{home, steps};
-use crate::terminal::console::plain;
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::text_file;
 
@@ -37,10 +39,14 @@ const FILE_BYTES_MAX: usize = 4 * DOCUMENT_BYTES_MAX;
 #[derive(Debug, Args)]
 pub(crate) struct ProposeArgs {
     /// Read the whole proposal from a JSON file; - is standard input
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["Flags", "SettingFlags"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["Flags", "ElectionFlags", "ScheduleFlags", "SettingFlags"])]
     file: Option<PathBuf>,
     #[command(flatten)]
     flags: Flags,
+    #[command(flatten)]
+    election: ElectionFlags,
+    #[command(flatten)]
+    schedule: ScheduleFlags,
     #[command(flatten)]
     settings: SettingFlags,
     #[command(flatten)]
@@ -101,6 +107,22 @@ impl Author {
         document_of(client, self.agent(), text).await
     }
 
+    /// Like [`Self::send`], but adds what the document's tier needs to `document`, and tells the author.
+    pub(crate) async fn send_in_tier(
+        &self,
+        console: &mut Console,
+        client: &Client,
+        document: &mut String,
+    ) -> Result<Answer<ProposalSubmitted>, Failure> {
+        let tiered = match self.send(client, document).await {
+            Ok(answer) => return Ok(answer),
+            Err(failure) => TieredDocument::after(client, failure, document).await?,
+        };
+        console.note(tiered.note)?;
+        *document = tiered.text;
+        self.send(client, document).await
+    }
+
     /// Submits a canonical document.
     pub(crate) async fn send(
         &self,
@@ -150,19 +172,22 @@ struct Flags {
     /// How votes are counted; by default as the policy says
     #[arg(long, value_parser = words(Method::ALL.map(Method::as_str)))]
     method: Option<String>,
-    /// The options to choose from, like tea,coffee; with --budget also their costs, like bench=60,park=300
-    #[arg(long, value_name = "ID[=COST]", value_delimiter = ',', requires = "method", value_parser = parse_option)]
-    options: Vec<DocumentOption>,
-    /// With --method budget: how much the chosen options can cost together
-    #[arg(long, value_name = "SUM", requires = "options", hide_short_help = true)]
-    budget: Option<u64>,
-    /// With --method confidence_weighted: the share that a side must reach, like 0.6 or 2/3. By default 0.67, or more
-    /// if a category above `standard` needs more
-    #[arg(long, value_name = "SHARE", requires = "method", value_parser = parse_share, hide_short_help = true)]
+    /// The share of the votes that `for` must reach, like 4/5, 75% or '>2/3'; it cannot be smaller than the share in the
+    /// policy. With --method confidence_weighted: the share that a side must reach, by default 0.67 or what the category
+    /// needs
+    #[arg(long, value_name = "SHARE", value_parser = parse_share, hide_short_help = true)]
     threshold: Option<Value>,
-    /// The share of electors that must vote, like 0.5, 2/3 or 1; it cannot be smaller than the share in the policy
+    /// The share of electors that must vote, like 2/3, 50.1%, '>1/2' or 1 for all; it cannot be smaller than the share
+    /// in the policy
     #[arg(long, value_name = "SHARE", value_parser = parse_share)]
     quorum: Option<Value>,
+    /// Count everybody who does not vote as this share of a vote against, like 1/10; a low turnout then needs a larger
+    /// majority
+    #[arg(long, value_name = "SHARE", value_parser = parse_ratio, hide_short_help = true)]
+    absent: Option<Ratio>,
+    /// Make it a standing vote: approve it as soon as it has been passing for this long without a break, like 7d
+    #[arg(long, value_name = "DURATION", value_parser = parse_seconds, hide_short_help = true)]
+    hold: Option<u64>,
     /// The largest number of voting rounds, up to the policy's limit (normally 1). If a round misses its quorum or
     /// threshold, the next one begins
     #[arg(long, value_name = "N", hide_short_help = true)]
@@ -215,26 +240,13 @@ impl TypedValueParser for NameParser {
     }
 }
 
-/// Parses an option, such as `tea`, or `bench=60` with its cost.
-fn parse_option(text: &str) -> Result<DocumentOption, String> {
-    let (id, cost) = match text.split_once('=') {
-        None => (text, None),
-        Some((id, cost)) => (id, Some(cost.trim())),
-    };
-    let id: OptionId = id.trim().parse().map_err(|_| {
-        "an option has 1 to 64 of A-Z a-z 0-9 . _ : - and begins with a letter or digit".to_owned()
-    })?;
-    let Some(cost) = cost else {
-        return Ok(DocumentOption::Named(id));
-    };
-    let cost: u64 = cost
-        .parse()
-        .map_err(|_| "a cost is a whole number".to_owned())?;
-    Ok(DocumentOption::Costly { cost, id })
+fn parse_share(text: &str) -> Result<Value, String> {
+    let advice = "use a share like 0.5, 2/3, 50.1%, '>1/2' or 1; for 12 of 30 people, write 12/30";
+    proposals::parse_share(text).ok_or_else(|| advice.to_owned())
 }
 
-fn parse_share(text: &str) -> Result<Value, String> {
-    proposals::parse_share(text).ok_or_else(|| "use a share like 0.5, 2/3, 75% or 1".to_owned())
+pub(crate) fn parse_ratio(text: &str) -> Result<Ratio, String> {
+    serde_json::from_str(&parse_share(text)?.to_string()).map_err(|error| error.to_string())
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Result<(), Failure> {
@@ -243,18 +255,29 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         args.author.complete(&client).await?;
         args.flags.complete(&client).await?;
     }
+    let now = Timestamp::now();
+    let settings = args.settings.settings(args.schedule.settings(now)?);
     let text = match &args.file {
         Some(path) => text_file::read(path, FILE_BYTES_MAX)?,
-        None => args.flags.document(args.settings.settings())?,
+        None => args.flags.document(&args.election, settings.clone())?,
     };
+    if let Some(doubt) = args.election.doubt()
+        && !context.console.goes_on(&doubt)?
+    {
+        return Err(Failure::say(Exit::Failed, "nothing was proposed"));
+    }
     if args.print {
         let document = canonical(&text)?;
         check(&text, &document).map_err(Failure::failed)?;
         return context.console.line(printed(&document)?);
     }
     let client = context.client()?;
-    args.settings.check_level(&client).await?;
-    let submitted = args.author.submit(&client, &text).await;
+    args.settings.check_level(&client, &settings).await?;
+    let mut document = args.author.document(&client, &text).await?;
+    let submitted = args
+        .author
+        .send_in_tier(&mut context.console, &client, &mut document)
+        .await;
     let receipt = submitted.map_err(|failure| {
         let found = canonical(&text).map(|document| check(&text, &document));
         match (failure.refusal(), found) {
@@ -263,6 +286,9 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         }
     })?;
     let id = receipt.proposal_id.to_string();
+    if let Some(warning) = utc_warning(&settings, &TimeZone::system(), now) {
+        context.console.note(warning)?;
+    }
     if args.settings.is_secret() {
         let console = &mut context.console;
         console.note(format_args!("the vote is {SECRET_VOTE}"))?;
@@ -279,7 +305,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         plain(&receipt.status.to_string()),
         receipt.digest
     ))?;
-    match args.settings.describe_opening() {
+    match describe_opening(&settings) {
         Some(told) => context.console.line(told),
         None => Ok(()),
     }
@@ -311,6 +337,7 @@ pub(crate) async fn document_of(
         Some(space) => Document::with_space(&document, &space),
         None => document,
     };
+    election::check_level(client, &document).await?;
     let document = super::threshold::complete(client, document).await?;
     // A document that leaves no room for a salt is still accepted.
     let salted = with_salt(&document).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
@@ -375,14 +402,18 @@ impl Flags {
         Ok(())
     }
 
-    fn document(&self, settings: DraftSettings) -> Result<String, Failure> {
+    fn document(
+        &self,
+        election: &ElectionFlags,
+        settings: DraftSettings,
+    ) -> Result<String, Failure> {
         let title = self.title.clone().unwrap_or_default();
         let content = self.content.as_deref();
         let content = content.map(|content| json_flag("content", content));
         let groups = Some(&self.group).filter(|groups| !groups.is_empty());
         let groups = groups.map(|groups| Ok(json!({"groups": groups})));
         let electorate = self.electorate.as_deref().map(parse_electorate).or(groups);
-        let draft = ProposalDraft {
+        let mut draft = ProposalDraft {
             description: self.description.clone().unwrap_or_else(|| title.clone()),
             title,
             kind: self.kind.clone(),
@@ -391,8 +422,6 @@ impl Flags {
             target: self.target.clone(),
             category: self.category.clone(),
             method: self.method.clone(),
-            options: self.options.clone(),
-            budget: self.budget,
             threshold: self.threshold.clone(),
             quorum: self.quorum.clone(),
             rounds: self.rounds,
@@ -402,7 +431,10 @@ impl Flags {
             justification: self.justification.clone(),
             opens_at_once: self.open,
             settings,
+            ..ProposalDraft::default()
         };
+        election.add_to(&mut draft)?;
+        (draft.counting.absent, draft.counting.hold_s) = (self.absent, self.hold);
         Ok(draft.into_document().to_string())
     }
 }
@@ -446,7 +478,11 @@ mod tests {
         let words = ["aegis", "propose", "--title", "Lunch"].iter().chain(words);
         match crate::args::Args::try_parse_from(words)?.command {
             crate::args::CliCommand::Propose(args) => {
-                let document = args.flags.document(args.settings.settings());
+                let document = args.flags.document(
+                    &args.election,
+                    args.settings
+                        .settings(args.schedule.settings(Timestamp::now()).unwrap()),
+                );
                 Ok(serde_json::from_str(&document.unwrap()).unwrap())
             }
             other => panic!("{other:?}"),
@@ -507,6 +543,56 @@ mod tests {
     }
 
     #[test]
+    fn labels_keep_their_commas_and_accents() {
+        for (words, labels) in [
+            (
+                &["--option", "Arm, Ada", "--option", "a=b"][..],
+                ["Arm, Ada", "a=b"],
+            ),
+            (&["--options", "Müller, Bo Bell"], ["Müller", "Bo Bell"]),
+        ] {
+            let document = typed(&[&["--method", "approval"], words].concat()).unwrap();
+            assert_eq!(document["options"], json!(["option-01", "option-02"]));
+            assert_eq!(document["content"], json!({"alternatives": labels}));
+        }
+        let document = typed(&[
+            "--method",
+            "budget",
+            "--budget",
+            "90",
+            "--option",
+            "Benches, oak=60",
+        ])
+        .unwrap();
+        assert_eq!(
+            document["options"],
+            json!([{"id": "option-01", "cost": 60}])
+        );
+    }
+
+    #[test]
+    fn settings_of_the_count_are_written_to_the_metadata() {
+        let settings = |words: &str| {
+            typed(&words.split(' ').collect::<Vec<_>>()).unwrap()["metadata"]["aegis"].take()
+        };
+        assert_eq!(
+            settings(
+                "--method approval --options a,b,c --seats 2 --choose 2 --tie undecided --secret"
+            ),
+            json!({"seats": 2, "choose": 2, "tie": "undecided", "results": "secret"})
+        );
+        assert_eq!(
+            settings("--method budget --options a=1,b=2 --budget 2 --complete"),
+            json!({"complete": true})
+        );
+        assert_eq!(settings("--threshold 4/5"), json!({"threshold": "4/5"}));
+        assert_eq!(
+            settings("--method approval --options a,b --seats 1 --tie by-id"),
+            Value::Null
+        );
+    }
+
+    #[test]
     fn setting_flags_are_written_to_the_metadata() {
         let document = typed(&["--opens", "2027-01-04T09:00+01:00"]).unwrap();
         let expected = json!({"aegis": {"opens_at": "2027-01-04T08:00:00Z"}});
@@ -515,6 +601,9 @@ mod tests {
         let document = typed(&words).unwrap();
         let repeats = json!({"every": {"weeks": 1}, "times": 10});
         let expected = json!({"aegis": {"results": "at_end", "repeats": repeats}});
+        assert_eq!(document["metadata"], expected);
+        let document = typed(&["--absent", "10%", "--hold", "7d"]).unwrap();
+        let expected = json!({"aegis": {"absent": 0.1, "hold_s": 604_800}});
         assert_eq!(document["metadata"], expected);
         let document = typed(&["--secret"]).unwrap();
         assert_eq!(
@@ -555,17 +644,23 @@ mod tests {
                 &["--method", "budget", "--options", "tea=much"],
                 "whole number",
             ),
+            (&["--method", "approval", "--options", "tea,"], "empty"),
             (
-                &["--method", "approval", "--options", "café"],
-                "A-Z a-z 0-9",
+                &["--method", "approval", "--options", "a,b", "--option", "c"],
+                "cannot be used with",
+            ),
+            (&["--seats", "2"], "--option"),
+            (
+                &["--method", "approval", "--options", "a,b", "--complete"],
+                "--budget",
             ),
             (
                 &["--deadline", "2027-01-01T00:00"],
                 "2027-01-01T00:00:00Z for UTC",
             ),
             (&["--period", "soon"], "7d"),
-            (&["--quorum", "0,5"], "2/3"),
-            (&["--quorum", "2"], "2/3"),
+            (&["--quorum", "most"], "2/3"),
+            (&["--quorum", "12"], "12/30"),
         ] {
             let told = typed(words).unwrap_err().to_string();
             assert!(told.contains(expected), "{told}");
@@ -574,8 +669,12 @@ mod tests {
 
     #[test]
     fn a_proposal_needs_only_a_title() {
-        let document: Value =
-            serde_json::from_str(&flags().document(DraftSettings::default()).unwrap()).unwrap();
+        let document: Value = serde_json::from_str(
+            &flags()
+                .document(&ElectionFlags::default(), DraftSettings::default())
+                .unwrap(),
+        )
+        .unwrap();
         assert_eq!(
             document,
             json!({"title": "Lunch", "description": "Lunch", "type": "decision", "content": {}})
@@ -596,8 +695,12 @@ mod tests {
             open: true,
             ..flags()
         };
-        let document: Value =
-            serde_json::from_str(&flags.document(DraftSettings::default()).unwrap()).unwrap();
+        let document: Value = serde_json::from_str(
+            &flags
+                .document(&ElectionFlags::default(), DraftSettings::default())
+                .unwrap(),
+        )
+        .unwrap();
         assert_eq!(
             document,
             json!({
@@ -613,7 +716,7 @@ mod tests {
         };
         assert!(
             flags
-                .document(DraftSettings::default())
+                .document(&ElectionFlags::default(), DraftSettings::default())
                 .unwrap()
                 .contains(r#""voting_deadline":"2027-01-01T00:00:00Z""#)
         );
@@ -639,7 +742,10 @@ mod tests {
             ..flags()
         };
         assert_eq!(
-            flags.document(DraftSettings::default()).unwrap_err().exit(),
+            flags
+                .document(&ElectionFlags::default(), DraftSettings::default())
+                .unwrap_err()
+                .exit(),
             Exit::Usage
         );
         assert_eq!(parse_electorate("{").unwrap_err().exit(), Exit::Usage);

@@ -5,16 +5,17 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_answers::proposals::ProposalQuery;
+use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
 use aegis_answers::{Target, Time};
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
-use aegis_explain::SECRET_VOTE;
+use aegis_explain::{OptionLabels, SECRET_VOTE};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{
-    AgentId, BallotAnswer, Choice, Principal, ProposalNo, ProposalType, Standing, Status,
+    AgentId, BallotAnswer, Choice, CountingSettings, Principal, ProposalNo, ProposalType, Standing,
+    Status, TieRule,
 };
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
@@ -34,7 +35,9 @@ use super::tools::{
     Nothing, Use, Vote, schema,
 };
 use super::views;
+use crate::author::election::{TypedOption, add_options};
 use crate::author::propose::document_of;
+use crate::author::tiers::TieredDocument;
 use crate::connection::orders::OrderSigner;
 use crate::gate::{TrustArgs, use_up};
 use crate::terminal::console::{Console, plain};
@@ -42,7 +45,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::ToolRequest;
 use crate::voter::approvals::{self, request_under};
 use crate::voter::encryption::{self, CommitteeSource};
-use crate::voter::vote;
+use crate::voter::{answer, vote};
 
 /// The default wait for a decision. Most MCP clients wait longer than this for a tool.
 const WAIT: Duration = Duration::from_secs(45);
@@ -164,7 +167,9 @@ impl ModelAgent {
             "answer_approval" => self.answer(read(name, arguments)?).await,
             "propose" => {
                 let proposal: NewProposal = read(name, arguments)?;
-                Ok(self.submit(&proposal.document().to_string()).await?)
+                Ok(self
+                    .submit(&proposal.document().map_err(wrong)?.to_string())
+                    .await?)
             }
             "look_up" => {
                 let LookedUp { id } = read(name, arguments)?;
@@ -205,7 +210,15 @@ impl ModelAgent {
 
     async fn submit(&self, document: &str) -> Result<Value, Failure> {
         let document = document_of(&self.client, Some(&self.id), document).await?;
-        let answer = self.client.submit_signed(&document, self.signer()).await?;
+        let answer = match self.client.submit_signed(&document, self.signer()).await {
+            Ok(answer) => answer,
+            Err(error) => {
+                let tiered = TieredDocument::after(&self.client, error.into(), &document).await?;
+                self.client
+                    .submit_signed(&tiered.text, self.signer())
+                    .await?
+            }
+        };
         Ok(answer.raw.read()?)
     }
 
@@ -409,11 +422,12 @@ impl ModelAgent {
     async fn vote(&self, vote: Vote) -> Result<Value, Failure> {
         let ballot = CheckedBallotForm::read(&self.client, &vote.id).await?;
         let of = |name: &'static str| move |error| wrong(format!("`{name}`: {error}"));
-        let said = vote::parse_said(&vote.answer).map_err(of("answer"))?;
+        let labels = OptionLabels::of_document(&ballot.document.body);
+        let said = answer::read(&[vote.answer], &ballot.terms.method, &labels);
+        let said = said.map_err(of("answer"))?;
         let confidence = vote.confidence.unwrap_or(1.0).to_string();
         let confidence = vote::parse_confidence(&confidence).map_err(of("confidence"))?;
         encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
-        let said = vote::meant(&ballot.terms.method, &said);
         let trust = &self.trust;
         let source = || CommitteeSource::read(trust.genesis.as_deref(), &trust.accept_founding);
         let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
@@ -481,28 +495,60 @@ fn question(approval: &ApprovalDetails) -> Digest {
 
 impl NewProposal {
     /// Builds the document of a proposal that opens for voting at once.
-    fn document(&self) -> Value {
-        let mut document = json!({
-            "title": self.title,
-            "description": self.description.as_ref().unwrap_or(&self.title),
-            "type": "decision",
-            "content": {},
-            "open": true,
-        });
-        if let Some(options) = &self.options {
-            document["options"] = json!(options);
-            document["method"] = json!(self.method.as_deref().unwrap_or("plurality"));
-        }
-        if let Some(voters) = &self.voters {
-            document["electorate"] = json!(voters);
-        }
-        if let Some(hours) = self.hours {
-            document["voting_period_s"] = json!(hours.saturating_mul(3_600));
-        }
-        document
+    fn document(&self) -> Result<Value, String> {
+        let threshold = self
+            .threshold
+            .as_deref()
+            .map(|typed| parse_share(typed).ok_or("`threshold` must be a share like 4/5"));
+        let method = self.method.as_deref().unwrap_or("plurality");
+        let mut draft = ProposalDraft {
+            title: self.title.clone(),
+            description: self.description.as_ref().unwrap_or(&self.title).clone(),
+            method: self.options.as_ref().map(|_| method.to_owned()),
+            counting: CountingSettings {
+                seats: self.seats.unwrap_or(1),
+                choose: self.choose,
+                tie: match self.undecided_tie {
+                    Some(true) => TieRule::Undecided,
+                    _ => TieRule::ById,
+                },
+                ..CountingSettings::default()
+            },
+            threshold: threshold.transpose()?,
+            electorate: self.voters.as_ref().map(|voters| json!(voters)),
+            period_s: self.hours.map(|hours| hours.saturating_mul(3_600)),
+            opens_at_once: true,
+            ..ProposalDraft::default()
+        };
+        let options = self
+            .options
+            .iter()
+            .flatten()
+            .map(|name| TypedOption::new(name, None));
+        add_options(&mut draft, &options.collect::<Result<Vec<_>, _>>()?)?;
+        Ok(draft.into_document())
     }
 }
 
 fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Result<T, Failure> {
     arguments::read(&schema(tool), arguments).map_err(wrong)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_model_proposes_an_election_with_labels() {
+        let arguments = json!({"title": "Board", "options": ["Arm, Ada", "Bo"], "method": "approval", "seats": "2",
+            "choose": 1, "undecided_tie": true});
+        let proposal: NewProposal =
+            read("propose", arguments.as_object().unwrap().clone()).unwrap();
+        let expected = json!({
+            "title": "Board", "description": "Board", "type": "decision", "open": true, "method": "approval",
+            "options": ["option-01", "option-02"], "content": {"alternatives": ["Arm, Ada", "Bo"]},
+            "metadata": {"aegis": {"seats": 2, "choose": 1, "tie": "undecided"}},
+        });
+        assert_eq!(proposal.document(), Ok(expected));
+    }
 }

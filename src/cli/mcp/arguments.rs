@@ -127,7 +127,7 @@ fn list(value: Value) -> Option<Vec<Value>> {
         Value::String(text) if text.trim_start().starts_with('[') => {
             serde_json::from_str(&text).ok()
         }
-        // Ids and options have no commas.
+        // Ids have no commas. Labels with commas need a list.
         Value::String(text) => {
             let items = text
                 .split(',')

@@ -94,6 +94,16 @@ pub(super) struct NewProposal {
     /// How votes on options are counted; plurality if absent
     #[schemars(extend("enum" = ["plurality", "approval", "ranked_choice", "condorcet"]))]
     pub(super) method: Option<String>,
+    /// How many options are elected; 1 if absent
+    #[schemars(range(min = 1))]
+    pub(super) seats: Option<u32>,
+    /// With approval: how many options a voter can choose
+    #[schemars(range(min = 1))]
+    pub(super) choose: Option<u32>,
+    /// Whether a tie between options decides nothing; otherwise the first id wins
+    pub(super) undecided_tie: Option<bool>,
+    /// Without options: a larger share that `for` must reach, like 4/5
+    pub(super) threshold: Option<String>,
     /// The ids of the voters; everybody if absent
     pub(super) voters: Option<Vec<String>>,
     /// How many hours voting lasts

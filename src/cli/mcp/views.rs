@@ -5,7 +5,7 @@ use aegis_answers::agents::Agent;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::VoteEntry;
-use aegis_explain::SECRET_VOTE;
+use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Standing};
 use serde_json::{Map, Value, json, to_value};
@@ -67,6 +67,10 @@ pub(super) fn proposal(proposal: &Proposal) -> Map<String, Value> {
         "status": proposal.status,
         "author": proposal.author,
         "winner": state.winner,
+        "elected": Some(&state.elected).filter(|_| state.seats() > 1),
+        "tied": state.tied,
+        "result": ElectionOutcome::of(proposal).map(|outcome| outcome.sentences().join(" ")),
+        "passing_since": state.passing_since.filter(|_| is_open),
         "opens_at": state.opens_at.filter(|_| is_open),
         "until": state.voting_deadline.filter(|_| is_open),
         "ballots": state.secret.then_some(SECRET_VOTE),
@@ -90,6 +94,7 @@ pub(super) fn whole_proposal(
         "options": whole.options,
         "budget": whole.budget,
         "method": whole.method,
+        "counting": filled(json!(state.counting)),
         "action": whole.action,
         "target": whole.target,
         "justification": whole.justification,
