@@ -1,9 +1,9 @@
 //! The form with which a voter answers.
 
 use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_explain::OptionLabels;
 use aegis_ledger::{Method, Terms};
 
-use super::answer::OptionNames;
 use crate::numbers::Figures;
 
 /// The kind of answer that a voting method expects.
@@ -42,8 +42,10 @@ const ENCRYPTED_IN_BROWSER: &str = "Others can see your name and that you voted.
 #[derive(Debug)]
 pub(super) struct BallotView {
     pub(super) kind: BallotKind,
-    pub(super) question: &'static str,
-    pub(super) hint: &'static str,
+    pub(super) question: String,
+    pub(super) hint: String,
+    /// How many options the voter can choose at most.
+    pub(super) limit: Option<u32>,
     /// The error if the voter has entered nothing.
     pub(super) if_empty: &'static str,
     pub(super) options: Vec<BallotOption>,
@@ -69,7 +71,7 @@ impl BallotView {
     /// Builds the form for a method. `credits` is the number of credits that the voter has. `is_own` says that the voter's
     /// own machine serves the page.
     pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, is_own: bool) -> Self {
-        let names = OptionNames::of(proposal);
+        let labels = OptionLabels::of(proposal);
         let method = Method::ALL
             .into_iter()
             .find(|method| method.as_str() == terms.method);
@@ -106,13 +108,25 @@ impl BallotView {
                 "Give at least one credit.",
             ),
         };
+        let limit = proposal.state.choose();
+        let (question, hint) = match (kind, limit) {
+            (BallotKind::Budget, Some(limit)) => {
+                (question.to_owned(), format!("Choose up to {limit}."))
+            }
+            (_, Some(limit)) => (format!("Choose up to {limit}"), hint.to_owned()),
+            (_, None) => (question.to_owned(), hint.to_owned()),
+        };
+        let hint = match proposal.state.seats() {
+            1 => hint,
+            seats => format!("{seats} are elected. {hint}").trim_end().to_owned(),
+        };
         let options: Vec<BallotOption> = match has_options {
             true => proposal
                 .options()
                 .iter()
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
-                    name: names.get(option.id()),
+                    name: labels.name(option.id()),
                     cost: match option {
                         DocumentOption::Costly { cost, .. } => Some(*cost),
                         DocumentOption::Named(_) => None,
@@ -131,6 +145,7 @@ impl BallotView {
             kind,
             question,
             hint,
+            limit,
             if_empty,
             has_options,
             has_ties: method == Some(Method::Condorcet),

@@ -8,13 +8,16 @@ use aegis_answers::{governance, votes};
 use aegis_explain::results::{
     DecidingShares, given_keys, percent, percent_beside, quorum, why_left_out, withheld,
 };
-use aegis_explain::{Figure, FigureColumn, FigureTable, Funding, OptionCount, SECRET_VOTE};
+use aegis_explain::standing::absent_text;
+use aegis_explain::{
+    ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels,
+    SECRET_VOTE,
+};
 use aegis_ledger::AgentId;
 use aegis_ledger::count::OptionNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::answer::OptionNames;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::chart::FlowChart;
 use crate::numbers::Figures;
@@ -50,11 +53,9 @@ impl VoteCount {
         let full = full.filter(|_| withheld(&results).is_none());
         let options = full.iter().flat_map(|full| &full.rules.options);
         let ids: Vec<String> = options.map(|option| option.id.clone()).collect();
-        let names = OptionNames::of(proposal);
-        let names = ids.iter().map(|id| names.get(id));
         Ok(Some(Self {
-            by_option: full.and_then(|full| OptionCount::read(&full.count).ok()),
-            names: names.collect(),
+            by_option: full.and_then(|_| OptionCount::of(&results).ok()?),
+            names: OptionLabels::of(proposal).names(&ids),
             ids,
             results,
         }))
@@ -65,19 +66,9 @@ impl VoteCount {
         let OptionCount::Funded(funding) = self.by_option.as_ref()? else {
             return None;
         };
-        Some(self.names_of(|option| funding.supporters(option).is_some()))
-    }
-
-    /// The names of the options that were tied for the first place.
-    pub(super) fn tied(&self) -> Vec<&str> {
-        let tied = self.by_option.as_ref().map(OptionCount::tied_leaders);
-        self.names_of(|option| tied.is_some_and(|tied| tied.contains(&option)))
-    }
-
-    fn names_of(&self, is_wanted: impl Fn(OptionNo) -> bool) -> Vec<&str> {
         let options = (0..).map(OptionNo).zip(&self.names);
-        let wanted = options.filter(|(option, _)| is_wanted(*option));
-        wanted.map(|(_, name)| name.as_str()).collect()
+        let funded = options.filter(|(option, _)| funding.supporters(*option).is_some());
+        Some(funded.map(|(_, name)| name.as_str()).collect())
     }
 
     fn has_sides(&self) -> bool {
@@ -174,6 +165,8 @@ pub(super) struct CountView {
     /// Tells the table of this count from others on the page.
     id: String,
     table: Option<CountTable>,
+    /// What has happened in each stage of the single transferable vote.
+    stages: Vec<String>,
     /// Sentences that name options.
     conclusions: Vec<String>,
     sentences: Vec<Figures>,
@@ -198,6 +191,7 @@ impl CountView {
         let mut view = Self {
             id: proposal.proposal_id.to_string(),
             table: count.has_sides().then(|| count.deciding_sides()),
+            stages: Vec::new(),
             conclusions: Vec::new(),
             sentences: Vec::new(),
             left_out: shown.map(|(id, why)| (names.of(id), *why)).collect(),
@@ -211,8 +205,8 @@ impl CountView {
                 let approvals = approvals(api, results, &left_out).await?;
                 view.table = Some(count.budget(proposal, funding, approvals.as_ref()));
                 sentences.push(format!(
-                    "{} Every voter has a share of it, and an option is funded only if its supporters can still pay \
-                     for it.",
+                    "{} Every voter has a share of the budget, and an option is funded only if its supporters can still \
+                     pay for it.",
                     funding.left()
                 ));
                 if approvals.is_none() {
@@ -221,9 +215,20 @@ impl CountView {
             }
             Some(by_option) => {
                 let sheet = by_option.sheet(&count.names);
-                let has_bars = matches!(by_option, OptionCount::Totals(_));
+                // The headline names the winners of an election.
+                let (has_bars, conclusion) = match by_option {
+                    OptionCount::Election(election) => (
+                        matches!(election.figures, ElectionFigures::Totals(_)),
+                        Vec::new(),
+                    ),
+                    _ => (
+                        matches!(by_option, OptionCount::Totals(_)),
+                        sheet.conclusion,
+                    ),
+                };
                 view.table = Some(CountTable::new(sheet.table, has_bars.then_some(0)));
-                view.conclusions = [sheet.conclusion, sheet.notes].concat();
+                view.stages = sheet.stages;
+                view.conclusions = [conclusion, sheet.notes].concat();
                 if let OptionCount::Runoff(runoff) = by_option {
                     view.flow = FlowChart::new(runoff, &count.names);
                 }
@@ -237,6 +242,7 @@ impl CountView {
             results
                 .secret
                 .then(|| format!("The vote was {SECRET_VOTE}.")),
+            absent_text(results.counting.as_ref()),
             given_keys(results),
         ];
         let sentences = sentences.into_iter().chain(more.into_iter().flatten());

@@ -6,6 +6,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::appeal::{AppealRights, AppealView};
+use super::proposing::needs_run_off;
 use super::steps::{can_copy, can_take};
 use super::text::shortened;
 use crate::api::{Api, ApiError};
@@ -15,6 +16,8 @@ use crate::shell::Shell;
 pub(super) struct FollowUp {
     pub(super) notice: AppealNotice,
     pub(super) links: FollowUpLinks,
+    /// Whether the reader can propose a run-off between tied options.
+    pub(super) offers_run_off: bool,
 }
 
 /// Says who has appealed and why, or how the appeal has ended. It belongs directly below the outcome.
@@ -51,6 +54,7 @@ impl FollowUp {
         let appeal = AppealView::read(api, proposal).await?;
         let rights = AppealRights::read(api, shell, proposal, appeal.as_ref()).await?;
         Ok(Self {
+            offers_run_off: needs_run_off(proposal) && can_copy(shell, proposal),
             notice: AppealNotice {
                 id,
                 appeal,

@@ -5,16 +5,15 @@ use std::fmt::Display;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Extensible, Time};
 use aegis_explain::results::{ABSTENTIONS_LEFT_OUT, support, tie};
-use aegis_explain::{capitalised, sentence};
+use aegis_explain::{ElectionOutcome, capitalised, joined, sentence};
 use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::answer::OptionNames;
 use super::count::VoteCount;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
-use crate::numbers::{Figures, listed};
+use crate::numbers::Figures;
 use crate::people::{Names, Person};
 
 /// A state as a shape and a word.
@@ -129,24 +128,16 @@ impl Headline {
     }
 }
 
-/// Says which options an approved vote has chosen: in a few words, and in a sentence if there is more to say.
+/// Says which options a vote has chosen, or left tied: in a few words, and in sentences if there is more to say.
 fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, String)> {
-    if outcome_of(proposal) != Some(Outcome::Approved) {
-        return None;
+    if let Some(election) = ElectionOutcome::of(proposal) {
+        let (words, more) = election.headline();
+        return Some((words, more.join(" ")));
     }
-    if let Some(funded) = count.and_then(VoteCount::funded) {
-        let words = format!("{} of {} funded", funded.len(), proposal.options().len());
-        return Some((words, format!("Funded: {}.", listed(&funded))));
-    }
-    let winner = OptionNames::of(proposal).get(proposal.state.winner.as_ref()?.as_str());
-    let tied = count.map(VoteCount::tied).unwrap_or_default();
-    Some(match tied.is_empty() {
-        true => (format!("{winner} wins"), String::new()),
-        false => (
-            format!("Tie between {}", listed(&tied)),
-            format!("By the rule for ties, {winner} wins."),
-        ),
-    })
+    let funded = count.and_then(VoteCount::funded);
+    let funded = funded.filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
+    let words = format!("{} of {} funded", funded.len(), proposal.options().len());
+    Some((words, format!("Funded: {}.", joined(&funded))))
 }
 
 fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
@@ -202,10 +193,10 @@ impl ProposalRow {
         let names = Names::read(api, proposals.iter().map(|proposal| &proposal.author)).await?;
         let mut rows = Vec::with_capacity(proposals.len());
         for proposal in proposals {
-            // Only the full result says what a budget has funded, and whether options were tied.
-            let has_chosen =
-                !proposal.options().is_empty() && outcome_of(&proposal) == Some(Outcome::Approved);
-            let count = match has_chosen {
+            // Only the full result says what a budget has funded.
+            let has_funded =
+                proposal.budget.is_some() && outcome_of(&proposal) == Some(Outcome::Approved);
+            let count = match has_funded {
                 true => VoteCount::read(api, &proposal).await?,
                 false => None,
             };
@@ -233,11 +224,13 @@ fn time_of(proposal: &Proposal) -> Option<(&'static str, Time)> {
 
 /// Sums up a result in a sentence. Empty if there is none yet.
 fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
+    if let Some(election) = ElectionOutcome::of(proposal) {
+        return election.sentences().join(" ");
+    }
     let votes = &proposal.state.votes;
     let (favour, against) = (votes.heads.r#for, votes.heads.against);
     match chosen(proposal, count) {
         _ if proposal.state.outcome.is_none() || votes.total == 0 => String::new(),
-        Some((words, more)) if more.is_empty() => format!("{words}."),
         Some((_, more)) => more,
         None if proposal.r#type == ProposalType::Approval => {
             format!("{favour} approved, {against} refused.")

@@ -1,11 +1,11 @@
 //! The section that says whether a result is proven.
 
-use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::proposals::{self, Proposal, ProposalState};
 use aegis_answers::results::ProposalResults;
 use aegis_answers::votes::VoteEntry;
 use aegis_answers::{Raw, Target, results};
 use aegis_crypto::Digest;
-use aegis_ledger::{Outcome, ProposalType, Statement, Status};
+use aegis_ledger::{FullResult, OptionId, Outcome, ProposalType, Statement, Status, Winners};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use serde_json::Value;
@@ -26,11 +26,17 @@ pub(super) struct Proof {
     outcome: String,
     /// The id of the option that has won. Empty if there is none.
     winner: String,
+    seats: u32,
+    /// The ids of the elected and of the tied options, separated by spaces.
+    elected: String,
+    tied: String,
     /// The id of the reader's vote. Empty if there is none.
     own_vote: String,
     /// Names the part of the page that is compared with the certificate.
     subject: &'static str,
     is_certified: bool,
+    /// Whether the answers were still hidden when the page was made.
+    is_hidden: bool,
     bundle: Target<Raw>,
 }
 
@@ -82,12 +88,16 @@ impl Proof {
             check,
             outcome: outcome.map(ToString::to_string).unwrap_or_default(),
             winner: (state.winner.iter().map(ToString::to_string)).collect(),
+            seats: state.seats(),
+            elected: spaced(&state.elected),
+            tied: spaced(&state.tied),
             own_vote: own_vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
             subject: match proposal.r#type == ProposalType::Approval {
                 true => "the request with this title",
                 false => "the text shown here",
             },
             is_certified: state.certified,
+            is_hidden: state.hidden,
             bundle: results::BUNDLE.of(id),
         })
     }
@@ -105,6 +115,35 @@ impl Proof {
     }
 }
 
+fn spaced(ids: &[OptionId]) -> String {
+    let ids: Vec<_> = ids.iter().map(OptionId::as_str).collect();
+    ids.join(" ")
+}
+
+/// Whether a proposal has the seats, the winners and the tie of a full result.
+fn has_winners(state: &ProposalState, outcome: Outcome, result: &str, counted: &Value) -> bool {
+    let rules = &counted["rules"];
+    // Results of the first tally version name no winner.
+    if rules["tally_version"] == "1" {
+        return true;
+    }
+    let winner = state.winner.as_ref().map(OptionId::as_str);
+    if counted["winner"].as_str() != winner {
+        return false;
+    }
+    if state.elected.is_empty() && state.tied.is_empty() {
+        // Older nodes send only `winner`, and know no results with these fields.
+        return counted.get("elected").is_none() && counted.get("tied").is_none();
+    }
+    let shown = Winners {
+        elected: state.elected.clone(),
+        tied: state.tied.clone(),
+    };
+    matches!(outcome, Outcome::Approved | Outcome::NoConsensus)
+        && rules["seats"].as_str().unwrap_or("1") == state.seats().to_string()
+        && FullResult::winners_in(result).is_ok_and(|winners| winners == shown)
+}
+
 /// Names a part of a page that differs from the decision that was counted again.
 fn difference(
     (proposal, document, count): (&Proposal, &[u8], Option<&ProposalResults>),
@@ -116,12 +155,11 @@ fn difference(
         && is_document_of(document, proposal);
     let counted: Value = serde_json::from_str(result).expect("a result is JSON");
     let state = &proposal.state;
-    let winner = state.winner.as_ref().map(|id| id.as_str());
-    // A decision can be cancelled later, and results of the first tally version name no winner.
+    // A decision can be cancelled later.
     let has_outcome = state.outcome == Some(statement.outcome.into())
         && (is_approved(&proposal.status) == (statement.outcome == Outcome::Approved)
             || proposal.status == Status::Cancelled)
-        && counted.get("winner").is_none_or(|it| it.as_str() == winner);
+        && has_winners(state, statement.outcome, result, &counted);
     let has_count = count.is_none_or(|count| {
         let heads = count.results.breakdown;
         let sides = [
@@ -178,6 +216,24 @@ mod tests {
             let page = (&proposal(&changes), document.as_bytes(), None);
             let found = difference(page, &statement, r#"{"winner":"a"}"#);
             assert_eq!(found, expected, "{changes}");
+        }
+        let result = json!({"elected": ["a", "b"], "tied": ["b", "c"], "rules": {"seats": "2", "tally_version": "4"}});
+        let honest = json!({"elected": ["a", "b"], "tied": ["b", "c"], "counting": {"seats": 2, "complete": false, "tie": "by_id"}});
+        for (field, value, expected) in [
+            ("winner", Value::Null, None),
+            ("winner", json!("a"), Some("outcome")),
+            ("elected", json!(["a", "c"]), Some("outcome")),
+            ("tied", json!([]), Some("outcome")),
+            ("counting", Value::Null, Some("outcome")),
+        ] {
+            let mut changes = honest.clone();
+            changes[field] = value;
+            let page = (&proposal(&changes), document.as_bytes(), None);
+            assert_eq!(
+                difference(page, &statement, &result.to_string()),
+                expected,
+                "{changes}"
+            );
         }
     }
 }

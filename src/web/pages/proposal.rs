@@ -2,8 +2,8 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
-use aegis_explain::results::series_text;
-use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence};
+use aegis_explain::series::series_text;
+use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence, tie_rule};
 use aegis_ledger::{Status, Terms};
 use askama::Template;
 use jiff::{SignedDuration, Timestamp};
@@ -53,6 +53,8 @@ struct ProposalPage {
     /// Refreshes the page while there is no `progress`.
     waiting: Live,
     rules: Vec<Figures>,
+    /// It can name options, whose numbers must stay as they are.
+    tie_rule: Option<String>,
     /// All members of the document and the terms that are not shown in words, exactly as they are signed.
     signed: SignedMembers,
     /// The voting digest: it identifies the document and the terms.
@@ -118,6 +120,7 @@ pub(super) async fn page(
             })
         },
         rules: Vec::new(),
+        tie_rule: None,
         signed: Vec::new(),
         digest: String::new(),
         shell,
@@ -139,8 +142,13 @@ pub(super) async fn page(
         };
         page.digest = voting.digest();
         page.signed = voting.members(shown_elsewhere)?;
-        let rules = rules(&voting.terms, progress.turnout.quorum_required);
+        let rules = rules(
+            &voting.terms,
+            state.counting.as_ref(),
+            progress.turnout.quorum_required,
+        );
         page.rules = rules.into_iter().map(Figures::of).collect();
+        page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
         page.add_ballot(api, &proposal, &voting.terms).await?;
     }
@@ -225,8 +233,7 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
     let unopened = proposal.state.unopened.as_ref();
     let unopened =
         unopened.map(|reason| format!("Voting could not open: {reason}.").replace('`', ""));
-    let series = proposal.state.series.as_ref();
-    let series = series.map(|series| format!("This vote repeats: {}.", series_text(series)));
+    let series = series_text(proposal).map(|series| format!("This is {series}."));
     let round = match proposal
         .state
         .secret_round

@@ -2,6 +2,7 @@
 //!
 //! The server keeps nothing. Every answer to the form contains all that was typed, so no error loses it.
 
+mod amounts;
 mod check;
 mod choices;
 mod copy;
@@ -12,7 +13,7 @@ mod sums;
 
 use aegis_answers::{committee, proposals};
 use aegis_explain::sentence;
-use aegis_ledger::Document;
+use aegis_ledger::{Document, Level};
 use askama::Template;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -25,6 +26,8 @@ use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
+use amounts::{AmountField, AmountFields};
+pub(super) use copy::needs_run_off;
 use drafting::FieldError;
 use fields::ProposalFields;
 
@@ -42,10 +45,15 @@ struct ProposePage {
     errors: Vec<FieldError>,
     /// The id of the proposal that the form is a copy of.
     original: Option<String>,
+    /// Whether the copy has only the options that were tied.
+    is_run_off: bool,
     /// `None` if the members cannot be read now. The form then keeps the chosen ones in hidden fields.
     picker: Option<Picker>,
     groups: Vec<String>,
     offers_secret: bool,
+    /// Whether the cluster knows seats, limits and undecided ties.
+    offers_seats: bool,
+    amounts: Vec<AmountField>,
     /// What the page's script does with the form when the page is loaded again: `change` or `check`. Empty if the form
     /// was never sent.
     resumes: &'static str,
@@ -56,10 +64,13 @@ impl ProposePage {
         Self {
             groups: fields.all("group").into_iter().map(str::to_owned).collect(),
             offers_secret: fields.get("results") == "secret",
+            offers_seats: fields.has("tie"),
             shell,
             fields,
             errors: Vec::new(),
             original: None,
+            amounts: Vec::new(),
+            is_run_off: false,
             picker: None,
             resumes: "",
         }
@@ -75,12 +86,20 @@ impl ProposePage {
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();
+        self.offers_seats = check::has_level(api, Level::Six).await?;
+        self.amounts = AmountFields::read(api, &self.shell).await?.list();
         if self.shell.has_committee {
             // The committee makes joint keys only if the cluster allows secret votes.
             let committee = read_if_visible(api, committee::READ.target()).await?;
             self.offers_secret |= committee.is_some_and(|it| it.joint_keys.is_some());
         }
         Ok(())
+    }
+
+    /// The amounts that were typed, while the form cannot ask for them because the cluster does not answer.
+    fn kept_amounts(&self) -> impl Iterator<Item = &(String, String)> {
+        let pairs = self.fields.pairs().iter();
+        pairs.filter(|(name, _)| self.picker.is_none() && name.contains('.'))
     }
 
     fn is_invalid(&self, field: &str) -> bool {
@@ -128,20 +147,36 @@ pub(super) async fn page(
             match drafting::draft(&page.fields, Timestamp::now()) {
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
-                Ok(draft) => match check::page(api, &page.shell, &page.fields, draft).await? {
-                    Ok(checked) => return Ok(checked),
-                    Err(error) => page.errors.push(error),
-                },
+                Ok(mut draft) => {
+                    draft
+                        .settings
+                        .time_zone
+                        .take_if(|_| !page.shell.has_time_zones);
+                    match check::page(api, &page.shell, &page.fields, draft).await? {
+                        Ok(checked) => return Ok(checked),
+                        Err(error) => page.errors.push(error),
+                    }
+                }
             }
         }
-    } else if let Some(id) = request.parameter("copy") {
+    } else if let Some(id) = request
+        .parameter("copy")
+        .or_else(|| request.parameter("run-off"))
+    {
         let proposal = read(api, proposals::READ.of(&id)).await?;
         let target = proposals::DOCUMENT.of(&id);
         let text = api.get(&target).await?;
         let document = Document::read(&String::from_utf8_lossy(&text));
         let document = document.map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
+        let is_run_off = request.parameter("run-off").is_some() && needs_run_off(&proposal);
         copy::copy(&mut page.fields, &proposal, &document, Timestamp::now());
+        let amounts = AmountFields::read(api, &page.shell).await?;
+        amounts.copy(&mut page.fields, &String::from_utf8_lossy(&text));
+        if is_run_off {
+            copy::narrow_to_run_off(&mut page.fields, &proposal);
+        }
         page = ProposePage::new(page.shell, page.fields);
+        page.is_run_off = is_run_off;
         page.original = Some(proposal.proposal_id.to_string());
     }
     if page.shell.member.is_some() {

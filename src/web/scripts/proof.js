@@ -10,18 +10,34 @@ import { differences } from './shown.js';
 // While a result has no certificate, the page waits for it again after this time.
 const WAIT_AGAIN_MS = 5_000;
 
+/**
+ * Returns whether the page has the seats, the winners and the tie of a certified result.
+ * @param {DOMStringMap} shown
+ * @param {Record<string, any>} result
+ */
+function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied = [] }) {
+  const version = Number(rules.tally_version);
+  // Results name the winner from the second tally version on, and ties from the fourth.
+  const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);
+  const hasTie = shown.tied === tied.join(' ') || (version < 4 && winner !== '');
+  return version === 1 || (shown.winner === winner && shown.elected === elected.join(' ') && hasSeats && hasTie);
+}
+
 /** @param {HTMLElement} proof */
 async function verifyShown(proof) {
   const identity = await readIdentity();
   const genesis = identity?.genesis ?? await (await fetch('/api/v1/consensus/genesis')).text();
   const client = new Client(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
+  // The certificate has ended the hiding of the answers, so the page can name the winners now.
+  if ('withheld' in proof.dataset && decision.result) {
+    location.reload();
+    return 'checking';
+  }
   const { statement, document: text } = decision;
   const { title = '', description = '' } = text ?? {};
   const different = differences(document, /** @type {any} */ ({ document: { title, description }, terms: {} }));
-  // Results of the first tally version name no winner.
-  const { winner = proof.dataset.winner } = decision.result ?? {};
-  if (statement.outcome !== proof.dataset.outcome || winner !== proof.dataset.winner || different.length) {
+  if (statement.outcome !== proof.dataset.outcome || !showsWinners(proof.dataset, decision.result ?? {}) || different.length) {
     return 'wrong';
   }
   const vote = proof.dataset.vote;

@@ -1,5 +1,9 @@
 // Compares the settings that a page shows in words with the document that an author would sign.
 
+import { zoneOffsets } from '../../../clients/js/zones.js';
+
+const ZONE_PATH = 'metadata/aegis/time_zone';
+
 /**
  * The words for the values of settings. `pages/proposing/choices.rs` has the same ones.
  * @type {Record<string, Record<string, string>>}
@@ -14,11 +18,13 @@ const SETTING_WORDS = {
     ranked_choice: 'The weakest drops out in turn',
     condorcet: 'The winner beats each other one',
     plurality: 'The most votes win',
-    approval: 'The most accepted option wins',
+    approval: 'The most approvals win',
     budget: 'Each voter has an equal share',
   },
   category: { significant: 'Significant', critical: 'Critical' },
   'metadata/aegis/results': { at_end: 'Hidden until voting ends', secret: 'Secret for ever' },
+  'metadata/aegis/tie': { undecided: 'A tie decides nothing', by_id: 'The one listed first wins' },
+  'metadata/aegis/complete': { true: 'Is spent by raising the shares' },
   open: { true: 'At once' },
   'electorate/types': { human: 'Only people' },
 };
@@ -38,6 +44,9 @@ function settingsOf(value, path = '') {
   if (path === 'options') {
     return value.flatMap((/** @type {any} */ { id, cost }) => (id ? [[`cost/${id}`, cost]] : []));
   }
+  if (path === ZONE_PATH) {
+    return [[path, value.name]];
+  }
   if (typeof value !== 'object' || Array.isArray(value)) {
     return [[path, value]];
   }
@@ -53,7 +62,7 @@ function settingInWords(path, value) {
   if (path in SETTING_WORDS) {
     return SETTING_WORDS[path]?.[value];
   }
-  if (path === 'voting_period_s') {
+  if (['voting_period_s', 'metadata/aegis/hold_s'].includes(path)) {
     const units = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
     const [unit, length] = units.find(([, seconds]) => value % seconds === 0) ?? ['seconds', 1];
     return counted(value / length, unit);
@@ -64,7 +73,8 @@ function settingInWords(path, value) {
   if (Number.isInteger(value)) {
     return `${value}`.replace(/\B(?=(\d{3})+$)/g, '\u202f');
   }
-  return [value].flat().join(', ').replace(/\/100$/, ' %');
+  const [, digits, zeros = ''] = /^(\d+)\/100(0*)$/.exec(value) ?? [];
+  return digits ? `${(Number(digits) / 10 ** zeros.length).toFixed(zeros.length)} %` : [value].flat().join(', ');
 }
 
 /**
@@ -83,6 +93,19 @@ function showsSetting(element, path, value) {
 }
 
 /**
+ * Returns whether the offsets in a document are those of the time zone that it names, which is all that the page shows.
+ * @param {Record<string, any>} settings
+ */
+function hasOffsetsOfZone(settings) {
+  const numbers = (/** @type {any} */ { offset_minutes: first, changes }) => (
+    `${[first, changes.map((/** @type {any} */ change) => [Date.parse(change.at), change.offset_minutes])]}`
+  );
+  const zone = settings.time_zone;
+  const isOwn = zone?.name === Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return !zone || (isOwn && numbers(zone) === numbers(zoneOffsets(zone.name, settings)));
+}
+
+/**
  * Returns whether the page shows every setting of a document, and no other.
  * @param {ParentNode} page
  * @param {Record<string, any>} document
@@ -94,5 +117,6 @@ export function showsSettings(page, document) {
     const path = element.dataset.setting ?? '';
     return settings.has(path) && element.checkVisibility?.() !== false && showsSetting(element, path, settings.get(path));
   });
-  return isRight && new Set(elements.map((element) => element.dataset.setting)).size === settings.size;
+  return isRight && hasOffsetsOfZone(document.metadata?.aegis ?? {})
+    && new Set(elements.map((element) => element.dataset.setting)).size === settings.size;
 }

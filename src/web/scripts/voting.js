@@ -38,6 +38,12 @@ function answerOf(form) {
   }
 }
 
+/** @param {HTMLFormElement} form */
+const chosenCount = (form) => form.querySelectorAll('[name=answer]:checked').length;
+
+/** @param {HTMLFormElement} form */
+const isOverLimit = (form) => chosenCount(form) > Number(form.dataset.limit ?? Infinity);
+
 /**
  * Returns the credits that the voter spends on each option.
  * @param {HTMLFormElement} form
@@ -56,6 +62,7 @@ function summarise(form) {
   const label = (/** @type {string} */ id) => (
     form.querySelector(`[data-signed="${CSS.escape(`option.${id}`)}"], [data-side="${CSS.escape(id)}"]`)?.textContent ?? id
   );
+  const list = (/** @type {string[]} */ parts) => parts.join(parts.some((part) => part.includes(',')) ? '; ' : ', ');
   /** @param {Answer | undefined} answer */
   const written = (answer) => {
     if (answer === undefined) {
@@ -65,12 +72,12 @@ function summarise(form) {
       return label(answer);
     }
     if (!Array.isArray(answer)) {
-      return Object.entries(answer).map(([id, count]) => `${label(id)}: ${count}`).join(', ');
+      return list(Object.entries(answer).map(([id, count]) => `${label(id)}: ${count}`));
     }
     const isRanking = form.dataset.ballot === 'ranking';
-    return answer.map((rank, place) => (
+    return list(answer.map((rank, place) => (
       `${isRanking ? `${place + 1} ` : ''}${[rank].flat().map(label).join(' = ')}`
-    )).join(', ');
+    )));
   };
   /** @param {string} name @param {string | number} value */
   const fill = (name, value) => {
@@ -79,6 +86,7 @@ function summarise(form) {
     }
   };
   fill('answer', written(answerOf(form)));
+  fill('chosen', chosenCount(form));
   const spent = credits(form).reduce((sum, [, count]) => sum + count, 0);
   fill('credits-left', Number(form.dataset.credits) - spent);
   const boxes = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll('[data-cost]:checked'));
@@ -172,13 +180,16 @@ function enableVoting(form) {
   const changed = () => {
     isUnsent = answerOf(form) !== undefined;
     summarise(form);
-    challenge?.prepare(answerOf(form));
+    challenge?.prepare(isOverLimit(form) ? undefined : answerOf(form));
   };
   enableRanking(form, changed);
   form.addEventListener('input', () => {
     if ('abstains' in form.dataset) {
       delete form.dataset.abstains;
       showState(form, '');
+    }
+    if (form.dataset.limit) {
+      showState(form, isOverLimit(form) ? 'too-many' : '');
     }
     changed();
   });
@@ -198,6 +209,10 @@ function enableVoting(form) {
       form.dataset.abstains = '';
       changed();
       showState(form, 'abstains');
+      return;
+    }
+    if (isOverLimit(form) && !pressed?.value) {
+      showState(form, 'too-many');
       return;
     }
     if (form.dataset.ballot === 'credits' && !pressed?.value

@@ -3,11 +3,14 @@
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
 use aegis_answers::{governance, node, spaces};
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{SECRET_VOTE, rules, sentence};
-use aegis_ledger::{AnswerVisibility, Document, Level, Policy, Terms};
+use aegis_explain::{SECRET_VOTE, rules, sentence, share_text, tier_text};
+use aegis_ledger::{
+    AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
+};
 use askama::Template;
 use serde_json::{Value, json};
 
+use super::amounts::AmountFields;
 use super::choices::{KINDS, words};
 use super::drafting::FieldError;
 use super::fields::ProposalFields;
@@ -39,6 +42,8 @@ struct CheckPage<'f> {
     settings: Vec<SettingRow>,
     /// A warning about secret votes.
     warning: Option<String>,
+    /// Says why the amount needs a larger majority.
+    tier: Option<String>,
     /// The words on the button that signs.
     action: &'static str,
     /// The document as the author signs it, except for the salt.
@@ -60,7 +65,7 @@ pub(super) async fn page(
     fields: &ProposalFields,
     draft: ProposalDraft,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
-    if draft.settings.metadata().is_some() && !reads_settings(api).await? {
+    if draft.settings.metadata().is_some() && !has_level(api, Level::Three).await? {
         let error = "A later start, hidden answers and repeated votes need a newer version of this cluster.";
         return Ok(Err(FieldError::general(error)));
     }
@@ -68,11 +73,23 @@ pub(super) async fn page(
     if let Some(space) = shell.space() {
         document["space"] = json!(space.id);
     }
-    let text = canonical(&document);
-    let parsed = match Document::read(&text) {
-        Ok(parsed) => parsed,
+    let amounts = AmountFields::read(api, shell).await?;
+    let tier = match amounts.add_to(&mut document, fields) {
+        Ok(tier) => tier,
+        Err(error) => return Ok(Err(error)),
+    };
+    let (text, parsed) = match read_in_tier(canonical(&document), tier.as_ref()) {
+        Ok(read) => read,
         Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
     };
+    let counting = parsed.counting();
+    if !counting.is_default() && !has_level(api, Level::Six).await? {
+        let error = "These settings for the count need a newer version of this cluster.";
+        return Ok(Err(FieldError::general(error)));
+    }
+    if let Err(refusal) = counting.check(&parsed) {
+        return Ok(Err(FieldError::general(sentence(&refusal.to_string()))));
+    }
     let policy = policy_of(api, shell, &parsed).await?;
     if parsed
         .quorum
@@ -86,17 +103,31 @@ pub(super) async fn page(
             ),
         }));
     }
+    if parsed.method.is_none()
+        && counting
+            .threshold
+            .is_some_and(|asked| asked < policy.threshold)
+    {
+        return Ok(Err(FieldError {
+            field: "threshold",
+            text: format!(
+                "You can only ask for a larger share than the rules do, which is {}.",
+                share_text(policy.threshold)
+            ),
+        }));
+    }
     let text = match parsed.may_need_threshold() {
         true => parsed.with_threshold_of(&text, &policy),
         false => text,
     };
     let document: Value = serde_json::from_str(&text).expect("a document is JSON");
     let names = Names::read(api, fields.all("who")).await?;
-    let settings = SettingRows {
+    let mut settings = SettingRows {
         document: &document,
         is_own: shell.signs,
         rows: Vec::new(),
     };
+    settings.amounts(amounts.list().into_iter().map(|field| field.path));
     let is_secret = draft.settings.results == AnswerVisibility::Secret;
     let page = CheckPage {
         shell: shell.clone(),
@@ -106,8 +137,13 @@ pub(super) async fn page(
         options: options(&draft.options, &document["content"]["alternatives"]),
         budget: draft.budget.map(written_sum),
         currency: document["content"]["currency"].as_str().map(str::to_owned),
-        settings: settings.list(&names, shell.space(), usual_rule(&policy)),
+        settings: settings.list(
+            &names,
+            shell.space(),
+            usual_rule(&policy, counting.threshold),
+        ),
         warning: is_secret.then(|| format!("This vote is {SECRET_VOTE}.")),
+        tier: tier.map(|tier| tier_text(&tier, None)),
         action: match (draft.opens_at_once, draft.settings.opens_at) {
             (true, _) => "Open voting",
             (false, Some(_)) => "Schedule voting",
@@ -125,9 +161,18 @@ pub(super) async fn page(
     Ok(Ok(HtmlPage::render(200, &page, script, None)))
 }
 
-async fn reads_settings(api: &dyn Api) -> Result<bool, ApiError> {
+/// Reads a document after adding what its tier needs. Returns its new text too.
+fn read_in_tier(text: String, tier: Option<&RequiredTier>) -> Result<(String, Document), Refusal> {
+    let document = Document::read(&text)?;
+    match tier {
+        Some(tier) => read_in_tier(tier.complete(&text, &document), None),
+        None => Ok((text, document)),
+    }
+}
+
+pub(super) async fn has_level(api: &dyn Api, needed: Level) -> Result<bool, ApiError> {
     let level = read(api, node::STATUS.target()).await?.level;
-    Ok(level.is_some_and(|level| level.number >= Level::Three.number()))
+    Ok(level.is_some_and(|level| level.number >= needed.number()))
 }
 
 async fn policy_of(api: &dyn Api, shell: &Shell, document: &Document) -> Result<Policy, ApiError> {
@@ -145,11 +190,11 @@ async fn policy_of(api: &dyn Api, shell: &Shell, document: &Document) -> Result<
 }
 
 /// Says how a policy decides a vote that has no method of its own.
-fn usual_rule(policy: &Policy) -> String {
+fn usual_rule(policy: &Policy, raised: Option<Ratio>) -> String {
     let terms = Terms {
         policy: policy.to_canonical(),
         method: policy.method.as_str().to_owned(),
-        threshold: policy.threshold.to_string(),
+        threshold: raised.unwrap_or(policy.threshold).to_string(),
         power: policy.power.as_str().to_owned(),
         max_rounds: 1,
         critical: false,
@@ -159,7 +204,7 @@ fn usual_rule(policy: &Policy) -> String {
         deadline_ms: 0,
         joint_key: None,
     };
-    rules(&terms, 1).join(" ")
+    rules(&terms, None, 1).join(" ")
 }
 
 fn options(options: &[DocumentOption], names: &Value) -> Vec<CheckedOption> {

@@ -3,6 +3,8 @@
 //! The page on which an author checks a proposal uses the same words. `scripts/settings.js` knows them too, so that it
 //! can tell whether this page says what is signed.
 
+use aegis_explain::time::duration;
+
 pub(super) type Choices = &'static [(&'static str, &'static str)];
 
 /// The kinds of answers.
@@ -33,8 +35,14 @@ pub(super) const RANKINGS: Choices = &[
 /// The methods that follow from the kind of answer.
 pub(super) const OTHER_METHODS: Choices = &[
     ("plurality", "The most votes win"),
-    ("approval", "The most accepted option wins"),
+    ("approval", "The most approvals win"),
     ("budget", "Each voter has an equal share"),
+];
+
+/// What a tie between options means.
+pub(super) const TIES: Choices = &[
+    ("undecided", "A tie decides nothing"),
+    ("by_id", "The one listed first wins"),
 ];
 
 pub(super) const CATEGORIES: Choices = &[
@@ -80,18 +88,9 @@ pub(super) fn words(choices: Choices, value: &str) -> Option<&'static str> {
 pub(super) fn periods(chosen: Option<u64>) -> Vec<(String, String)> {
     let offered = PERIODS.map(|days| days * DAY_S).into_iter().chain(chosen);
     let offered = std::collections::BTreeSet::from_iter(offered).into_iter();
-    let offered = offered.map(|seconds| (seconds.to_string(), period_words(seconds)));
+    let offered = offered.map(|seconds| (seconds.to_string(), duration(seconds)));
     let until = (UNTIL.to_owned(), "Until a time that I choose".to_owned());
     offered.chain([until]).collect()
-}
-
-/// Writes a period in the largest unit that fits it exactly.
-pub(super) fn period_words(seconds: u64) -> String {
-    let units = [(DAY_S, "days"), (3_600, "hours"), (60, "minutes")];
-    let mut units = units.into_iter();
-    let fitting = units.find(|(length, _)| seconds.is_multiple_of(*length));
-    let (length, unit) = fitting.unwrap_or((1, "seconds"));
-    counted(seconds / length, unit)
 }
 
 /// Writes a number with a unit, which is given in the plural.
@@ -111,19 +110,20 @@ mod tests {
     #[test]
     fn the_script_knows_the_same_words() {
         let script = include_str!("../../scripts/settings.js");
-        let choices = [MAJORITIES, RANKINGS, OTHER_METHODS, CATEGORIES, RESULTS].concat();
+        let choices = [
+            MAJORITIES,
+            RANKINGS,
+            OTHER_METHODS,
+            TIES,
+            CATEGORIES,
+            RESULTS,
+        ]
+        .concat();
         for (value, words) in choices.iter().filter(|(value, _)| !value.is_empty()) {
             assert!(script.contains(&format!("{value}: '{words}'")), "{value}");
         }
         for method in Method::ALL {
             assert!(choices.iter().any(|(value, _)| *value == method.as_str()));
         }
-    }
-
-    #[test]
-    fn a_period_has_the_largest_unit_that_fits() {
-        let written = [86_400, 604_800, 5_400, 7_200, 61].map(period_words);
-        let expected = ["1 day", "7 days", "90 minutes", "2 hours", "61 seconds"];
-        assert_eq!(written, expected);
     }
 }

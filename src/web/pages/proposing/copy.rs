@@ -2,6 +2,8 @@
 
 use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_explain::time::duration;
+use aegis_explain::{ElectionOutcome, OptionLabels};
 use aegis_ledger::{
     AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Method,
     ProposalSettings, Ratio,
@@ -10,6 +12,7 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::choices::UNTIL;
+use super::drafting::TITLE_CHARS_MAX;
 use super::fields::ProposalFields;
 
 /// Adds the fields of a copy. Times that have passed are left out.
@@ -27,15 +30,56 @@ pub(super) fn copy(
     if document.category != Category::Standard {
         fields.add("category", document.category.as_str());
     }
+    let counting = document.counting();
+    fields.add("tie", counting.tie.as_str());
+    if counting.complete {
+        fields.add("complete", "yes");
+    }
+    let seats = Some(counting.seats).filter(|seats| *seats > 1);
     let numbers = [
+        ("seats", seats.map(|it| it.to_string())),
+        ("choose", counting.choose.map(|it| it.to_string())),
         ("quorum", document.quorum.map(typed_share)),
-        ("threshold", document.threshold.map(typed_share)),
+        (
+            "threshold",
+            document.threshold.or(counting.threshold).map(typed_share),
+        ),
+        ("absent", counting.absent.map(typed_share)),
+        ("hold", counting.hold_s.map(duration)),
         ("rounds", document.max_rounds.map(|it| it.to_string())),
     ];
     for (name, number) in numbers {
         fields.add(name, number.unwrap_or_default());
     }
     copy_schedule(fields, document, now);
+}
+
+/// Whether a vote has ended in a tie that decides nothing.
+pub(in crate::pages) fn needs_run_off(proposal: &Proposal) -> bool {
+    ElectionOutcome::of(proposal).is_some_and(|outcome| outcome.is_undecided())
+}
+
+/// Turns a copy into a single vote between the tied options, for the seats that are still empty.
+pub(super) fn narrow_to_run_off(fields: &mut ProposalFields, proposal: &Proposal) {
+    let title = format!("Run-off: {}", proposal.title);
+    fields.set(
+        "title",
+        String::from_iter(title.chars().take(TITLE_CHARS_MAX)),
+    );
+    let labels = OptionLabels::of(proposal);
+    let is_tied = |id: &&str| proposal.state.tied.iter().any(|tied| tied.as_str() == *id);
+    fields.set(
+        "options",
+        labels.names(labels.ids().filter(is_tied)).join("\n"),
+    );
+    let seats = ElectionOutcome::of(proposal).map_or(1, |outcome| outcome.tied_seats());
+    fields.set("seats", seats);
+    if fields.has("choose") {
+        fields.set("choose", seats);
+    }
+    for of_series in ["every", "times", "until", "until-instant"] {
+        fields.set(of_series, "");
+    }
 }
 
 fn copy_answers(fields: &mut ProposalFields, proposal: &Proposal, document: &Document) {
@@ -50,9 +94,9 @@ fn copy_answers(fields: &mut ProposalFields, proposal: &Proposal, document: &Doc
         }
         _ => fields.add("kind", method.as_str()),
     }
-    let names = proposal.option_names();
+    let labels = OptionLabels::of(proposal);
     let lines = proposal.options().iter().map(|option| {
-        let name = names.get(option.id()).map_or(option.id(), String::as_str);
+        let name = labels.label(option.id()).unwrap_or(option.id());
         match option {
             DocumentOption::Costly { cost, .. } => format!("{name}: {cost}"),
             DocumentOption::Named(_) => name.to_owned(),

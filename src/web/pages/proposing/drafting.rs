@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::proposals::{
-    CURRENCY_CHARS_MAX, DocumentOption, DraftSettings, ProposalDraft, parse_share,
-};
+use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share};
+use aegis_explain::time::parse_seconds;
 use aegis_ledger::count::OPTIONS_MAX;
-use aegis_ledger::{AnswerVisibility, OptionId, REPEATS_MAX};
+use aegis_ledger::{AnswerVisibility, REPEATS_MAX, TieRule};
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
@@ -14,7 +13,7 @@ use super::choices::{CATEGORIES, Choices, MAJORITIES, RANKINGS, UNTIL, words};
 use super::fields::{CHOSEN_MAX, ProposalFields};
 use super::sums::{TypedSum, split_sum};
 
-const TITLE_CHARS_MAX: usize = 200;
+pub(super) const TITLE_CHARS_MAX: usize = 200;
 /// The methods whose result follows from the sums of the ballots. No others can be secret.
 const SECRET_METHODS: [&str; 4] = ["simple_majority", "super_majority", "plurality", "approval"];
 
@@ -47,9 +46,11 @@ pub(super) fn draft(
     };
     drafter.texts();
     drafter.answers();
+    drafter.election();
     drafter.schedule(now);
     drafter.electors();
     drafter.rules();
+    drafter.standing(now);
     drafter.series(now);
     match drafter.errors.is_empty() {
         true => Ok(drafter.draft),
@@ -140,20 +141,46 @@ impl<'f> Drafter<'f> {
                 self.refuse("options", error);
             }
             names.push(name);
-            let id = option_id(names.len());
-            self.draft.options.push(match cost {
-                Some(TypedSum { amount: cost, .. }) => DocumentOption::Costly { cost, id },
-                None => DocumentOption::Named(id),
-            });
+            self.draft.add_option(name, cost.map(|cost| cost.amount));
             sums.extend(cost.map(|cost| (number, cost)));
         }
-        let mut content = json!({"alternatives": names});
         if kind == "budget"
             && let Some(currency) = self.budget(&sums)
+            && let Some(content) = &mut self.draft.content
         {
             content["currency"] = json!(currency);
         }
-        self.draft.content = Some(content);
+    }
+
+    /// The browser also sends the fields that it hides because they do not apply to the kind of answer.
+    fn election(&mut self) {
+        let kind = self.fields.kind();
+        if ["approval", "budget"].contains(&kind) {
+            self.draft.counting.choose =
+                self.up_to_options("choose", "how many each voter can choose");
+        }
+        match kind {
+            "sides" => {}
+            "budget" => self.draft.counting.complete = self.fields.has("complete"),
+            _ => {
+                self.draft.counting.seats = self
+                    .up_to_options("seats", "how many are elected")
+                    .unwrap_or(1);
+                if self.fields.get("tie") == TieRule::Undecided.as_str() {
+                    self.draft.counting.tie = TieRule::Undecided;
+                }
+            }
+        }
+    }
+
+    /// Reads a number from 1 to the number of options.
+    fn up_to_options(&mut self, field: &'static str, what: &str) -> Option<u32> {
+        let options = self.draft.options.len().max(2);
+        let error = format!(
+            "Write {what} as a number from 1 to {options}, which is the number of options."
+        );
+        let fits = |number: &u32| (1..=options).contains(&(*number as usize));
+        self.optional(field, |typed| typed.parse().ok().filter(fits), &error)
     }
 
     fn costly_option(&mut self, number: usize, line: &'f str) -> (&'f str, Option<TypedSum<'f>>) {
@@ -285,8 +312,8 @@ impl<'f> Drafter<'f> {
         let error = "Write the rounds as a number, like 2.";
         self.draft.rounds = self.optional("rounds", |typed| typed.parse().ok(), error);
         let method = self.draft.method.clone();
-        if method.as_deref() == Some("confidence_weighted") {
-            let error = "Write the share that a side needs like 75 % or 2/3.";
+        if self.fields.kind() == "sides" && method.as_deref() != Some("unanimous") {
+            let error = "Write the share of the votes that it needs like 75 % or 2/3.";
             self.draft.threshold = self.optional("threshold", share, error);
         }
         self.draft.settings.results = match self.fields.get("results") {
@@ -297,6 +324,43 @@ impl<'f> Drafter<'f> {
         let can_be_secret = method.is_none_or(|method| SECRET_METHODS.contains(&method.as_str()));
         if self.draft.settings.results == AnswerVisibility::Secret && !can_be_secret {
             let error = "A vote that is counted in this way cannot be secret. You can hide the answers until voting ends.";
+            self.refuse("results", error);
+        }
+    }
+
+    fn standing(&mut self, now: Timestamp) {
+        if self.fields.kind() != "sides" {
+            return;
+        }
+        let part = |typed: &str| serde_json::from_str(&share(typed)?.to_string()).ok();
+        let error = "Write how much a missing vote counts like 1/10 or 10 %.";
+        self.draft.counting.absent = self.optional("absent", part, error);
+        let days = |typed: &str| {
+            parse_seconds(&format!("{typed}d"))
+                .or_else(|_| parse_seconds(typed))
+                .ok()
+        };
+        let error = "Write how long it must be passing like 7 days or 12 hours.";
+        let Some(hold_s) = self.optional("hold", days, error) else {
+            return;
+        };
+        self.draft.counting.hold_s = Some(hold_s);
+        let (opens, _) = self.opening(now);
+        let until_deadline = self
+            .draft
+            .deadline
+            .map(|ends| ends.duration_since(opens).as_secs().unsigned_abs());
+        if self
+            .draft
+            .period_s
+            .or(until_deadline)
+            .is_some_and(|period_s| period_s <= hold_s)
+        {
+            let error = "Voting must last longer than the time for which it must be passing.";
+            self.refuse("hold", error);
+        }
+        if self.draft.settings.results != AnswerVisibility::Always {
+            let error = "People must see whether it is passing, so the answers cannot be hidden.";
             self.refuse("results", error);
         }
     }
@@ -339,29 +403,21 @@ impl<'f> Drafter<'f> {
         if self.draft.settings.results == AnswerVisibility::Secret {
             self.refuse("results", "A secret vote cannot repeat.");
         }
-        self.draft.settings = DraftSettings {
-            every: Some(every),
-            times,
-            until,
-            ..self.draft.settings
-        };
+        let settings = &mut self.draft.settings;
+        (settings.every, settings.times, settings.until) = (Some(every), times, until);
+        settings.time_zone = self.fields.time_zone(settings, now);
     }
 }
 
-/// Reads a share. A whole number is a percentage.
+/// Reads a share. A number without a unit is a percentage, unless it begins like `0.5`.
 fn share(typed: &str) -> Option<Value> {
-    match typed.bytes().all(|byte| byte.is_ascii_digit()) {
-        true => parse_share(&format!("{typed}%")),
-        // A browser would sign `1.0` as `1`.
-        false => parse_share(typed).filter(|share| share.is_string() || typed.starts_with("0.")),
-    }
-}
-
-/// Ids say nothing about their options, since they stay when a proposal is erased. They sort in the order of the form,
-/// which is the order that decides ties.
-fn option_id(place: usize) -> OptionId {
-    let id = format!("option-{place:02}").parse();
-    id.expect("ids can contain letters, digits and hyphens")
+    let number =
+        typed.trim_start_matches(|char: char| !char.is_ascii_digit() && !".,".contains(char));
+    let is_decimal = ["0.", "0,", ".", ","]
+        .iter()
+        .any(|start| number.starts_with(start));
+    let percent = parse_share(&format!("{typed}%")).filter(|_| !is_decimal);
+    percent.or_else(|| parse_share(typed))
 }
 
 #[cfg(test)]
@@ -412,6 +468,71 @@ mod tests {
         let document = drafted("title=Tea&who=ben&who=ann&start=draft").unwrap();
         assert_eq!(document["electorate"], json!(["ann", "ben"]));
         assert_eq!(document.get("open"), None);
+    }
+
+    #[test]
+    fn only_the_settings_that_apply_to_a_kind_of_answer_are_used() {
+        let form = "title=Board&options=a+1%0Ab+1%0Ac+1&budget=2&seats=2&choose=2&complete=yes&tie=undecided&threshold=80";
+        for (kind, expected) in [
+            ("sides", json!({"threshold": "80/100"})),
+            ("sides&majority=unanimous", Value::Null),
+            (
+                "approval",
+                json!({"seats": 2, "choose": 2, "tie": "undecided"}),
+            ),
+            ("ranking", json!({"seats": 2, "tie": "undecided"})),
+            ("budget", json!({"choose": 2, "complete": true})),
+        ] {
+            let document = drafted(&format!("{form}&kind={kind}")).unwrap();
+            assert_eq!(document["metadata"]["aegis"], expected, "{kind}");
+        }
+        let form = "title=Board&kind=approval&options=a%0Ab&seats=3&choose=0";
+        assert_eq!(refused_fields(form), ["choose", "seats"]);
+    }
+
+    #[test]
+    fn a_number_without_a_unit_is_a_percentage() {
+        for (typed, expected) in [
+            ("1", json!("1/100")),
+            ("50,1", json!("501/1000")),
+            ("> 50", json!("500000001/1000000000")),
+            ("0.6", json!(0.6)),
+            ("2/3", json!("2/3")),
+        ] {
+            assert_eq!(share(typed), Some(expected), "{typed}");
+        }
+    }
+
+    #[test]
+    fn a_series_follows_the_time_zone_of_the_browser() {
+        let zone_of = |unit: &str, zone: &Value| {
+            let zone =
+                form_urlencoded::byte_serialize(zone.to_string().as_bytes()).collect::<String>();
+            let document = drafted(&format!(
+                "title=Tea&every=1&unit={unit}&times=3&time-zone={zone}"
+            ));
+            document.unwrap()["metadata"]["aegis"]["time_zone"].clone()
+        };
+        let tokyo = json!({"name": "Asia/Tokyo", "offset_minutes": 540, "changes": []});
+        assert_eq!(zone_of("months", &tokyo), tokyo);
+        assert_eq!(zone_of("hours", &tokyo), Value::Null);
+        for (name, offset) in [("UTC", 0), ("<b>", 60)] {
+            let zone = json!({"name": name, "offset_minutes": offset});
+            assert_eq!(zone_of("months", &zone), Value::Null);
+        }
+    }
+
+    #[test]
+    fn a_hold_without_a_unit_is_in_days() {
+        for (hold, hold_s) in [("3", 259_200), ("12+hours", 43_200)] {
+            let document = drafted(&format!("title=Tea&absent=10&hold={hold}")).unwrap();
+            assert_eq!(
+                document["metadata"]["aegis"],
+                json!({"absent": 0.1, "hold_s": hold_s})
+            );
+        }
+        let form = "title=Tea&absent=some&hold=7&results=at_end";
+        assert_eq!(refused_fields(form), ["absent", "hold", "results"]);
     }
 
     #[test]

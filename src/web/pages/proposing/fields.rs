@@ -1,5 +1,8 @@
 //! The fields of the form for a proposal, as they were typed.
 
+use aegis_answers::proposals::DraftSettings;
+use aegis_ledger::TieRule;
+use aegis_ledger::ZoneOffsets;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
@@ -13,7 +16,9 @@ pub(super) const CHOSEN_MAX: usize = 1_000;
 const FIELDS_MAX: usize = CHOSEN_MAX + 100;
 
 /// The fields that most proposals leave empty. The form folds them away.
-const FURTHER_SETTINGS: [&str; 11] = [
+const FURTHER_SETTINGS: [&str; 13] = [
+    "absent",
+    "hold",
     "start",
     "results",
     "majority",
@@ -57,6 +62,12 @@ impl ProposalFields {
         }
     }
 
+    /// Replaces a field. An empty value removes it.
+    pub(super) fn set(&mut self, name: &str, value: impl ToString) {
+        self.fields.retain(|(found, _)| found != name);
+        self.add(name, value);
+    }
+
     pub(super) fn add_time(&mut self, name: &str, time: Timestamp) {
         let local = time.to_zoned(self.zone.clone());
         self.add(name, local.strftime("%Y-%m-%dT%H:%M"));
@@ -98,6 +109,14 @@ impl ProposalFields {
         words(KINDS, kind).map_or("sides", |_| kind)
     }
 
+    /// The rule for ties that the form shows as chosen.
+    pub(super) fn tie(&self) -> &str {
+        match self.get("tie") {
+            "" => TieRule::Undecided.as_str(),
+            tie => tie,
+        }
+    }
+
     pub(super) fn period(&self) -> String {
         match self.get("period") {
             "" => USUAL_PERIOD_S.to_string(),
@@ -115,6 +134,17 @@ impl ProposalFields {
         let local: DateTime = self.get(name).parse().ok()?;
         let in_zone = || self.zone.to_timestamp(local).ok();
         self.instant(name).parse().ok().or_else(in_zone)
+    }
+
+    /// The author's time zone during a series, or `None` if the series follows UTC. The page's script lists its offsets.
+    pub(super) fn time_zone(&self, series: &DraftSettings, now: Timestamp) -> Option<ZoneOffsets> {
+        series.every.filter(|every| every.is_of_calendar())?;
+        let zone = match self.get("time-zone") {
+            "" => series.offsets_in(&self.zone, now)?,
+            listed => serde_json::from_str(listed).ok()?,
+        };
+        let is_utc = zone.offset_minutes == 0 && zone.changes.is_empty();
+        (!is_utc && zone.check().is_ok()).then_some(zone)
     }
 
     pub(super) fn zone_name(&self) -> &str {

@@ -4,13 +4,12 @@
 //! `scripts/settings.js` refuses to sign unless the values and the document agree.
 
 use aegis_answers::people::NamedSpace;
-use aegis_explain::time::local;
+use aegis_explain::time::{duration, local};
 use jiff::Timestamp;
 use serde_json::Value;
 
 use super::choices::{
-    CATEGORIES, Choices, MAJORITIES, OTHER_METHODS, RANKINGS, RESULTS, STARTS, counted,
-    period_words, words,
+    CATEGORIES, Choices, MAJORITIES, OTHER_METHODS, RANKINGS, RESULTS, STARTS, TIES, counted, words,
 };
 use super::sums::written_sum;
 use crate::moment::Moment;
@@ -54,6 +53,13 @@ impl SettingRows<'_> {
         self.rows
     }
 
+    /// Lists the amounts at these paths, which are written with dots.
+    pub(super) fn amounts(&mut self, paths: impl Iterator<Item = String>) {
+        for path in paths {
+            self.add_words("Amount", &path.replace('.', "/"), number);
+        }
+    }
+
     fn electors(&mut self, names: &Names, space: Option<&NamedSpace>) {
         const LABEL: &str = "Who decides";
         let before = self.rows.len();
@@ -76,6 +82,7 @@ impl SettingRows<'_> {
 
     fn schedule(&mut self) {
         const OPENS: &str = "Voting opens";
+        const ZONE: &str = "It follows the clocks in";
         let start = |value| words(STARTS, value).map(str::to_owned);
         if !self.add_words(OPENS, "open", |_| start(""))
             && !self.add_time(OPENS, "metadata/aegis/opens_at")
@@ -83,7 +90,7 @@ impl SettingRows<'_> {
             self.add_usual(OPENS, start("draft").unwrap_or_default());
         }
         self.add_words("Voting lasts", "voting_period_s", |seconds| {
-            seconds.as_u64().map(period_words)
+            seconds.as_u64().map(duration)
         });
         self.add_time("Voting ends", "voting_deadline");
         let every = self.document.pointer("/metadata/aegis/repeats/every");
@@ -97,6 +104,12 @@ impl SettingRows<'_> {
                 Some(counted(count.as_u64()?, unit))
             });
         }
+        let has_zone = self.add_words(ZONE, "metadata/aegis/time_zone", |zone| {
+            zone["name"].as_str().map(str::to_owned)
+        });
+        if every.is_some() && !has_zone {
+            self.add_usual(ZONE, "UTC");
+        }
         self.add_words("Votes in all", "metadata/aegis/repeats/times", number);
         self.add_time("The votes stop", "metadata/aegis/repeats/until");
     }
@@ -109,9 +122,35 @@ impl SettingRows<'_> {
         if !self.add_choice("Counting", "method", &[MAJORITIES, RANKINGS, OTHER_METHODS]) {
             self.add_usual("Counting", rule);
         }
+        self.election();
+        self.add_words("It needs, at least", "metadata/aegis/threshold", share);
         self.add_words("A side needs", "consensus_threshold", share);
         self.add_words("Must vote, at least", "quorum", share);
+        self.add_words(
+            "A missing vote counts against it as",
+            "metadata/aegis/absent",
+            share,
+        );
+        self.add_words(
+            "Approved after passing for",
+            "metadata/aegis/hold_s",
+            |seconds| seconds.as_u64().map(duration),
+        );
         self.add_words("Rounds, at most", "max_rounds", number);
+    }
+
+    fn election(&mut self) {
+        const TIE: &str = "If options are tied";
+        self.add_words("Seats", "metadata/aegis/seats", number);
+        self.add_words("Choices, at most", "metadata/aegis/choose", number);
+        self.add_words("Money that is left", "metadata/aegis/complete", |_| {
+            Some("Is spent by raising the shares".to_owned())
+        });
+        let can_tie =
+            self.document.get("options").is_some() && self.document.get("budget").is_none();
+        if !self.add_choice(TIE, "metadata/aegis/tie", &[TIES]) && can_tie {
+            self.add_usual(TIE, words(TIES, "by_id").unwrap_or_default());
+        }
     }
 
     /// Adds a row if the document has the setting, and returns whether it has.
@@ -183,6 +222,15 @@ fn share(share: &Value) -> Option<String> {
     let Some(fraction) = share.as_str() else {
         return Some(share.to_string());
     };
-    let percent = fraction.strip_suffix("/100");
-    Some(percent.map_or_else(|| fraction.to_owned(), |percent| format!("{percent} %")))
+    Some(percentage(fraction).unwrap_or_else(|| fraction.to_owned()))
+}
+
+/// Writes a fraction like `501/1000` as `50.1 %`. Returns `None` unless its denominator is 100, 1000 and so on.
+fn percentage(fraction: &str) -> Option<String> {
+    let (digits, zeros) = fraction.split_once("/100")?;
+    let digits = format!("{digits:0>width$}", width = zeros.len() + 1);
+    let (whole, decimals) = digits.split_at_checked(digits.len() - zeros.len())?;
+    let point = if decimals.is_empty() { "" } else { "." };
+    let is_decimal = zeros.bytes().all(|digit| digit == b'0');
+    is_decimal.then(|| format!("{whole}{point}{decimals} %"))
 }
