@@ -30,6 +30,7 @@ pub mod schema;
 pub mod search;
 pub mod spaces;
 mod text;
+pub mod tiers;
 pub mod tokens;
 mod values;
 pub mod votes;

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::text::plain;
+use crate::tiers::TierOfProposal;
 use crate::values::Time;
 
 /// A problem document (RFC 9457): the answer to a request that failed.
@@ -44,6 +45,10 @@ pub struct ProblemDocument {
     /// than an election takes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leaderless_s: Option<u64>,
+    /// Only with `policy_violation`, if a proposal asks for less than its tier. Add what the tier needs, and submit the
+    /// proposal again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tier: Option<Box<TierOfProposal>>,
 }
 
 impl fmt::Display for ProblemDocument {

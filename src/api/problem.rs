@@ -8,7 +8,7 @@ use aegis_answers::{ProblemDocument, Time};
 use aegis_crypto::JsonError;
 use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
-    RefusalKind, Refused,
+    RefusalKind, Refused, RequiredTier,
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
@@ -34,9 +34,16 @@ pub(crate) struct Problem {
     detail: Cow<'static, str>,
     header: Option<Box<(HeaderName, HeaderValue)>>,
     index: Option<LogIndex>,
-    last_seq: Option<u64>,
-    ledger_time: Option<LedgerTime>,
-    leaderless_s: Option<u64>,
+    extension: Option<ProblemExtension>,
+}
+
+/// A field that only problems with certain codes have.
+#[derive(Debug)]
+enum ProblemExtension {
+    LastSeq(u64),
+    LedgerTime(LedgerTime),
+    LeaderlessSeconds(u64),
+    Tier(Box<RequiredTier>),
 }
 
 impl Problem {
@@ -51,14 +58,21 @@ impl Problem {
             detail: detail.into(),
             header: None,
             index: None,
-            last_seq: None,
-            ledger_time: None,
-            leaderless_s: None,
+            extension: None,
         }
     }
 
     pub(crate) fn with_header(mut self, name: HeaderName, value: HeaderValue) -> Self {
         self.header = Some(Box::new((name, value)));
+        self
+    }
+
+    /// Names the tier of a proposal that asks for too little.
+    pub(crate) fn with_tier(mut self, tier: Option<RequiredTier>) -> Self {
+        self.extension = tier
+            .map(Box::new)
+            .map(ProblemExtension::Tier)
+            .or(self.extension);
         self
     }
 
@@ -107,16 +121,25 @@ impl Problem {
 
     /// The problem document as JSON.
     pub(crate) fn to_json(&self) -> Vec<u8> {
-        let body = ProblemDocument {
+        let mut body = ProblemDocument {
             r#type: format!("{TYPE_PREFIX}{}", self.code),
             title: title(self.code),
             status: self.status.as_u16(),
             detail: self.detail.to_string(),
             code: self.code.to_owned(),
-            last_seq: self.last_seq,
-            ledger_time: self.ledger_time.map(Time),
-            leaderless_s: self.leaderless_s,
+            ..ProblemDocument::default()
         };
+        match &self.extension {
+            None => {}
+            Some(ProblemExtension::LastSeq(seq)) => body.last_seq = Some(*seq),
+            Some(ProblemExtension::LedgerTime(time)) => body.ledger_time = Some(Time(*time)),
+            Some(ProblemExtension::LeaderlessSeconds(seconds)) => {
+                body.leaderless_s = Some(*seconds)
+            }
+            Some(ProblemExtension::Tier(tier)) => {
+                body.tier = Some(Box::new((**tier).clone().into()))
+            }
+        }
         serde_json::to_vec(&body).expect("strings and numbers are JSON")
     }
 
@@ -319,14 +342,14 @@ impl<T: fmt::Display> From<Refused<T>> for Problem {
             RefusalKind::Unprocessable => StatusCode::UNPROCESSABLE_ENTITY,
         };
         let mut problem = Self::new(status, refusal.code(), refusal.to_string());
-        match refusal {
-            Refused::StaleSeq { last, .. } => problem.last_seq = Some(last),
-            Refused::Outranked { seq, .. } => problem.last_seq = seq,
-            Refused::ExpiredStatement { now_s, .. } => {
-                problem.ledger_time = Some(LedgerTime(now_s.saturating_mul(1_000)));
-            }
-            _ => {}
-        }
+        problem.extension = match refusal {
+            Refused::StaleSeq { last, .. } => Some(ProblemExtension::LastSeq(last)),
+            Refused::Outranked { seq, .. } => seq.map(ProblemExtension::LastSeq),
+            Refused::ExpiredStatement { now_s, .. } => Some(ProblemExtension::LedgerTime(
+                LedgerTime(now_s.saturating_mul(1_000)),
+            )),
+            _ => None,
+        };
         if status == StatusCode::UNAUTHORIZED {
             problem.with_challenge()
         } else {
@@ -407,7 +430,7 @@ impl From<ReadError> for Problem {
                 detail,
                 retry_after,
             } => Self {
-                leaderless_s: Some(lasted.as_secs()),
+                extension: Some(ProblemExtension::LeaderlessSeconds(lasted.as_secs())),
                 ..Self::unavailable("no_leader", detail, retry_after)
             },
             ReadError::Behind {

@@ -29,6 +29,7 @@ pub(crate) mod search;
 pub(crate) mod spaces;
 mod steps;
 mod submission;
+pub(crate) mod tiers;
 pub(crate) mod tokens;
 mod turnout;
 pub(crate) mod votes;
@@ -145,6 +146,7 @@ pub(crate) fn table() -> Vec<Route> {
             answers::approval_rules::OVERRIDES,
             handler!(approval_rules::overrides),
         ),
+        get(answers::tiers::LIST, handler!(tiers::list)),
         get(answers::events::FOLLOW, handler!(events::follow)),
         get(answers::results::DECISIONS, handler!(results::decisions)),
         get(

@@ -70,7 +70,10 @@ fn to_result(answer: Answer) -> Result<(LogIndex, Receipt), Problem> {
             let problem = Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "space_exists", detail);
             Err(problem.at(answer.index))
         }
-        Err(refusal) => Err(Problem::from(refusal).at(answer.index)),
+        Err(refusal) => {
+            let tier = refusal.required_tier().cloned();
+            Err(Problem::from(refusal).with_tier(tier).at(answer.index))
+        }
     }
 }
 

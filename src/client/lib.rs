@@ -35,6 +35,7 @@ mod secret;
 mod spaces;
 mod statements;
 mod submit;
+mod tiers;
 mod tokens;
 mod votes;
 

@@ -1,8 +1,8 @@
 //! Times and durations as people read and type them.
 
 use jiff::civil::DateTime;
-use jiff::fmt::temporal::Pieces;
-use jiff::tz::TimeZone;
+use jiff::fmt::temporal::{Pieces, TimeZoneAnnotation, TimeZoneAnnotationKind};
+use jiff::tz::{AmbiguousOffset, TimeZone};
 use jiff::{Span, SpanRelativeTo, Timestamp};
 
 /// Formats a time in this machine's time zone, and names the zone.
@@ -33,7 +33,19 @@ pub fn left(deadline: Timestamp, now: Timestamp) -> String {
     }
 }
 
-/// Parses a time, which must include its time zone.
+/// Writes a duration in the largest unit that fits it exactly.
+#[must_use]
+pub fn duration(seconds: u64) -> String {
+    let mut units = [(86_400, "day"), (3_600, "hour"), (60, "minute")].into_iter();
+    let fitting = units.find(|(length, _)| seconds.is_multiple_of(*length));
+    let (length, unit) = fitting.unwrap_or((1, "second"));
+    match seconds / length {
+        1 => format!("1 {unit}"),
+        count => format!("{count} {unit}s"),
+    }
+}
+
+/// Parses a time, which must end with its offset, or with a time zone like `[Europe/Berlin]`.
 pub fn parse_moment(text: &str) -> Result<Timestamp, String> {
     parse_moment_in(text, &TimeZone::system())
 }
@@ -47,6 +59,9 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     if Pieces::parse(text).is_ok_and(is_of_last_year) {
         return Err("the latest time that can be given is 9999-12-30T22:00:00Z".to_owned());
     }
+    if let Some(named) = zone_in(text)? {
+        return parse_local(text, &named);
+    }
     let Ok(local) = text.parse::<DateTime>() else {
         return Err("write it like 2027-12-31T23:59:59Z".to_owned());
     };
@@ -56,6 +71,44 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     Err(format!(
         "the time zone is missing: write {written}Z for UTC, or {written}{here} for local time"
     ))
+}
+
+/// Looks up a time zone like `Europe/Berlin` in this machine's data.
+pub fn parse_zone(name: &str) -> Result<TimeZone, String> {
+    TimeZone::get(name).map_err(|_| match jiff::tz::db().is_definitively_empty() {
+        true => "this machine has no data on time zones; install the package tzdata".to_owned(),
+        false => format!("there is no time zone {name:?}; use a name like Europe/Berlin"),
+    })
+}
+
+/// Returns the time zone that a time names in square brackets.
+pub fn zone_in(text: &str) -> Result<Option<TimeZone>, String> {
+    let pieces = Pieces::parse(text).ok();
+    match pieces
+        .as_ref()
+        .and_then(Pieces::time_zone_annotation)
+        .map(TimeZoneAnnotation::kind)
+    {
+        Some(TimeZoneAnnotationKind::Named(name)) => parse_zone(name.as_str()).map(Some),
+        _ => Ok(None),
+    }
+}
+
+/// Parses a time that needs no offset, since its zone is known. If the clocks show it twice, it means the first time.
+pub fn parse_local(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
+    if let Ok(time) = text.parse() {
+        return Ok(time);
+    }
+    let advice = |_| "write it like 2027-12-31T09:00".to_owned();
+    let local = text.parse::<DateTime>().map_err(advice)?;
+    let time = zone.to_ambiguous_timestamp(local);
+    if let AmbiguousOffset::Gap { .. } = time.offset() {
+        let skipped = local.strftime("%H:%M on %Y-%m-%d");
+        return Err(format!(
+            "the clocks skip {skipped} in this time zone; choose another time"
+        ));
+    }
+    time.earlier().map_err(advice)
 }
 
 /// Parses a duration, like `3600` (seconds), `90m`, `12h` or `7 days`, and returns it in seconds.
@@ -121,6 +174,41 @@ mod tests {
                 .unwrap_err()
                 .contains("like")
         );
+    }
+
+    #[test]
+    fn a_time_can_name_its_zone() {
+        for (text, expected) in [
+            ("2027-03-22T09:00[Europe/Berlin]", "2027-03-22T08:00:00Z"),
+            ("2027-03-29 09:00[europe/berlin]", "2027-03-29T07:00:00Z"),
+            ("2027-10-31T02:30[Europe/Berlin]", "2027-10-31T00:30:00Z"),
+            (
+                "2027-10-31T02:30+01:00[Europe/Berlin]",
+                "2027-10-31T01:30:00Z",
+            ),
+        ] {
+            assert_eq!(parse_moment(text), Ok(expected.parse().unwrap()), "{text}");
+        }
+        for (text, expected) in [
+            (
+                "2027-03-28T02:30[Europe/Berlin]",
+                "the clocks skip 02:30 on 2027-03-28",
+            ),
+            (
+                "2027-03-22T09:00[Berlin]",
+                "there is no time zone \"Berlin\"",
+            ),
+        ] {
+            let told = parse_moment(text).unwrap_err();
+            assert!(told.contains(expected), "{told}");
+        }
+    }
+
+    #[test]
+    fn a_duration_has_the_largest_unit_that_fits() {
+        let written = [86_400, 604_800, 5_400, 7_200, 61].map(duration);
+        let expected = ["1 day", "7 days", "90 minutes", "2 hours", "61 seconds"];
+        assert_eq!(written, expected);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-// Proposes in each category, and asks a lying node about a rule. `rules.py` does the same.
+// Proposes in each category and in tiers, and asks a lying node about a rule. `rules.py` does the same.
 //
 //     node rules.mjs ENDPOINT FOLDER-OF-AEGIS-DEV ENDPOINT-OF-LIAR
 
@@ -21,4 +21,12 @@ const lower = { ...weighted, category: 'critical', consensus_threshold: 0.6 };
 told.lower = await client.propose(lower).catch((error) => error.code);
 const misled = new Client(liar, 'demo-1', key, { genesis });
 told.liar = await misled.askApproval('Deploy', {}, [], 0, 60, { rule: 'deploy' }).catch((error) => error.constructor.name);
+const roof = { type: 'decision', title: 'JavaScript', description: '', content: { amount: 1001 } };
+const proposeRoof = () => client.propose(roof, { name: 'roof.mjs', holdS: 86_400 });
+const first = await proposeRoof();
+const { category, counting } = await client.get(`/proposals/${first}`);
+told.tier = [category, counting.absent, counting.hold_s];
+told.same = first === await proposeRoof();
+const payer = new Client(endpoint, 'demo-1', key, { genesis });
+told.payment = JSON.parse((await payer.askApproval('Pay', { amount: 501 }, [], 0, 60, { rule: 'pay' })).document).quorum;
 console.log(JSON.stringify(told));

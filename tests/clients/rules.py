@@ -1,4 +1,4 @@
-"""Proposes in each category, and asks a lying node about a rule. `rules.mjs` does the same.
+"""Proposes in each category and in tiers, and asks a lying node about a rule. `rules.mjs` does the same.
 
     rules.py ENDPOINT FOLDER-OF-AEGIS-DEV ENDPOINT-OF-LIAR
 """
@@ -31,4 +31,11 @@ try:
     Client(liar, "demo-1", key, genesis=genesis).ask_approval("Deploy", {}, rule="deploy")
 except Mismatch as error:
     told["liar"] = type(error).__name__
+roof = {"type": "decision", "title": "Python", "description": "", "content": {"amount": 1001}}
+first, again = (client.propose(roof, name="roof.py", hold_s=86_400) for _ in range(2))
+proposal = client.get(f"/proposals/{first}")
+told["tier"] = [proposal["category"], proposal["counting"]["absent"], proposal["counting"]["hold_s"]]
+told["same"] = first == again
+asked = Client(endpoint, "demo-1", key, genesis=genesis).ask_approval("Pay", {"amount": 501}, rule="pay")
+told["payment"] = json.loads(asked.document)["quorum"]
 print(json.dumps(told))

@@ -26,6 +26,7 @@ use reqwest::StatusCode;
 use serde_json::json;
 use tokio::runtime::Handle;
 
+use crate::auditors::other_verifier;
 use crate::ballot::{BallotTerms, secret};
 use crate::cluster::{Cluster, eventually};
 use crate::committee::{AGENTS, certificate, decide, verify};
@@ -238,6 +239,48 @@ async fn a_closing_that_omits_a_ballot_is_contested_and_voted_on_again() {
     assert_eq!(certificate.ordinal, contested);
     assert_eq!(certificate.outcome, aegis_ledger::Outcome::Contested);
     scene.cluster.assert_states_agree().await;
+}
+
+/// The opponent has no other ballot, and the deadline is far away.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_hold_during_which_a_ballot_was_hidden_is_contested() {
+    let scene = LyingLeader::begin(&[3], 600_000).await;
+    let cluster = &scene.cluster;
+    scene.lies.store(true, Ordering::SeqCst);
+    let words = [
+        "propose", "--quiet", "--open", "--title", "Tuesdays", "--hold", "1",
+    ];
+    let ballot = cluster.ballot(2, cluster.cli_ok(&words).trim()).await;
+    assert!(!scene.vote(&ballot, 3, "against").await.is_success());
+    for voter in 1..=2 {
+        assert_eq!(scene.vote(&ballot, voter, "for").await, StatusCode::CREATED);
+    }
+    let id = &ballot.proposal;
+    let body = scene.in_round(id, 2).await;
+    assert_eq!(body["passing_since"], serde_json::Value::Null, "{body}");
+
+    scene.lies.store(false, Ordering::SeqCst);
+    let again = cluster.ballot(2, id).await;
+    for voter in 1..=2 {
+        let mut claims = again.claims(voter, "for");
+        claims.round = 2;
+        let (status, body) = cluster
+            .post(2, "/votes", &BallotTerms::signed(voter, &claims))
+            .await;
+        assert_eq!(status, StatusCode::CREATED, "{body}");
+    }
+    let statement = scene.certified(id).await;
+    assert_eq!(
+        (statement.outcome, statement.round),
+        (aegis_ledger::Outcome::Approved, 2)
+    );
+
+    let [genesis, bundle] = ["genesis.json", "contested.bundle"]
+        .map(|name| cluster.data().join(name).display().to_string());
+    cluster.cli_ok(&["proposals", "bundle", id, "--round", "1", "--out", &bundle]);
+    let verified = cluster.cli(&["verify", "--genesis", &genesis, "--bundle", &bundle]);
+    assert!(verified.status.success(), "{verified:?}");
+    other_verifier(&genesis, &[bundle]);
 }
 
 /// Ballots that a leader does not accept are submitted again, and accepted as soon as it behaves.

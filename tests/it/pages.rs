@@ -205,6 +205,8 @@ journeys! {
     members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",
     members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
+    members_elect_a_board_and_hold_a_run_off: "election.mjs",
+    a_member_proposes_a_large_amount_as_a_standing_vote: "standing.mjs",
     an_owner_gives_a_space_its_own_look: "look.mjs",
     members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
     members_confirm_their_addresses_get_mail_and_unsubscribe: "mail.mjs",

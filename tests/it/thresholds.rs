@@ -118,6 +118,14 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
 #[test]
 fn clients_keep_thresholds_and_rules() {
     let dev = Dev::start();
+    for line in [
+        "space group ops demo-2 demo-3",
+        "act set-approval-rule pay ops 1",
+        "act set-tiers payments content.action.amount --rule pay --over 500=2",
+        "act set-tiers spending content.amount --over 1000=critical+1/3",
+    ] {
+        dev.aegis(&line.split(' ').collect::<Vec<_>>());
+    }
     let liar = serve_all(|_, _, _| {
         let request = json!({"request": {"electorate": ["demo-2"], "quorum": "1/1"}});
         Some(("200 OK", "", request.to_string()))
@@ -134,6 +142,7 @@ fn clients_keep_thresholds_and_rules() {
         let expected = json!({
             "standard": [null, null], "significant": [null, 3], "critical": [0.9, 3],
             "lower": "policy_violation", "liar": "Mismatch",
+            "tier": ["critical", "1/3", 86_400], "same": true, "payment": "2/2",
         });
         let told: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(told, expected, "{program}");

@@ -120,18 +120,21 @@ export class Client {
      * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
      *
      * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
-     * `max_rounds` that the category needs, unless the document has them.
+     * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
+     * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
      * @param {Members} document
-     * @param {{ name?: string, secret?: boolean } & Counting} [options]
+     * @param {{ name?: string, secret?: boolean, exact?: boolean } & Counting} [options]
+     * @returns {Promise<string>}
      */
-    propose(document: Members, { name, secret, seats, choose, complete, tie, threshold }?: {
+    propose(document: Members, { name, secret, exact, seats, choose, complete, tie, threshold, absent, holdS, }?: {
         name?: string;
         secret?: boolean;
+        exact?: boolean;
     } & Counting): Promise<string>;
     /**
      * Asks people or agents to approve exactly this action, for a single use.
      *
-     * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves.
+     * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
      * @param {string} title
      * @param {Members} action
      * @param {string | readonly string[]} [of]
@@ -235,4 +238,12 @@ export type Counting = {
     complete?: boolean | undefined;
     tie?: "by_id" | "undecided" | undefined;
     threshold?: string | number | undefined;
+    /**
+     * the share of a vote against that each missing vote counts as, like `'1/10'`
+     */
+    absent?: string | number | undefined;
+    /**
+     * approves the proposal as soon as it has been passing for so many seconds
+     */
+    holdS?: number | undefined;
 };

@@ -12,14 +12,14 @@ export function contextDigest({ cluster, proposal, votingDigest, round, voter, k
  */
 export function checkJointKey({ id, record, confirmations }: Record<string, any>, key: string, cluster: string, seats: Record<string, any>[]): Promise<void>;
 /**
- * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, which the ballot's digest
- * covers, so a node cannot exchange them.
+ * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, and the limit of choices
+ * from the document. The ballot's digest covers both, so a node cannot exchange them.
  * @param {import('./client.js').Proposal} proposal
  * @param {string} voter
  * @param {import('./client.js').Answer} answer
  * @returns {Promise<EncryptedAnswer>}
  */
-export function encryptAnswer({ id, terms, ballot }: import("./client.js").Proposal, voter: string, answer: import("./client.js").Answer): Promise<EncryptedAnswer>;
+export function encryptAnswer({ id, document, terms, ballot }: import("./client.js").Proposal, voter: string, answer: import("./client.js").Answer): Promise<EncryptedAnswer>;
 /**
  * Encrypts the choices of a voter: one for each option, in the order of the options.
  *
@@ -60,9 +60,12 @@ export type BallotContext = {
     key: string;
 };
 /**
- * How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
+ * How many options a voter may choose: exactly one, where abstaining is an option too, any number, or any number up to a
+ * limit.
  */
-export type ChoiceRule = "exactly_one" | "any";
+export type ChoiceRule = "exactly_one" | "any" | {
+    at_most: number;
+};
 /**
  * An encrypted ballot in base64url, the code by which its voter recognises it, and the seed, which reveals the answer.
  */

@@ -12,7 +12,8 @@ use aegis_answers::schema::one_of;
 use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_ledger::{
-    ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered, Role,
+    ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered,
+    Role, TIER_AMOUNT_MAX,
 };
 use http::{Method, StatusCode};
 use serde_json::value::{RawValue, to_raw_value};
@@ -251,6 +252,23 @@ fn schema(form: Form) -> Value {
                 "weight": schema(Form::Count),
             },
             "required": ["agent", "digest", "weight"],
+            "additionalProperties": false,
+        }),
+        Form::Field => {
+            json!({"type": "string", "pattern": "^[^.]+(\\.[^.]+)*$", "maxLength": 200, "examples": ["content.amount"]})
+        }
+        Form::Seconds => schema(Form::Count),
+        Form::Tier => json!({
+            "type": "object",
+            "description": "A tier has a `category` and may have `absent`, or it has a `need`. The signed form has all \
+                            four fields, and `absent` as a decimal if that is exact.",
+            "properties": {
+                "over": {"type": "integer", "format": "int64", "minimum": 0, "maximum": TIER_AMOUNT_MAX},
+                "category": {"oneOf": [schema(Form::Category), {"type": "null"}]},
+                "absent": {"oneOf": [component("Ratio"), {"type": "null"}]},
+                "need": {"oneOf": [schema(Form::Count), {"type": "null"}]},
+            },
+            "required": ["over"],
             "additionalProperties": false,
         }),
         Form::List(form) => {

@@ -20,7 +20,7 @@ use utoipa_swagger_ui::Config;
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
     committee, erasures, events, governance, invitations, looks, node, people, proposals, results,
-    rounds, search, spaces, steps, table, tokens, turnout, votes,
+    rounds, search, spaces, steps, table, tiers, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -112,6 +112,7 @@ struct PublicDocument;
     approval_rules::list,
     approval_rules::read,
     approval_rules::overrides,
+    tiers::list,
     events::follow,
     results::decisions,
     governance::policies,

@@ -123,7 +123,7 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
     })
 }
 
-fn author_of(text: &str) -> Option<Principal> {
+pub(super) fn author_of(text: &str) -> Option<Principal> {
     if text == Principal::Administrator.to_string() {
         Some(Principal::Administrator)
     } else {

@@ -19,7 +19,7 @@ pub(super) async fn complete(client: &Client, text: String) -> Result<String, Fa
 }
 
 /// Returns the policy that applies to a document: the choice of its space, or else that of the cluster.
-async fn policy_of(client: &Client, document: &Document) -> Result<Policy, Failure> {
+pub(super) async fn policy_of(client: &Client, document: &Document) -> Result<Policy, Failure> {
     let category = document.category;
     let spaces = match document.space {
         Some(_) => client.spaces().await?,

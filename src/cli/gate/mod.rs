@@ -28,7 +28,7 @@ use aegis_client::{ApprovalRequest, Client};
 use aegis_crypto::Digest;
 use aegis_explain::approval::listed;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{AgentId, IdError, Name};
+use aegis_ledger::{AgentId, Document, IdError, Name};
 use clap::Args;
 use jiff::Timestamp;
 use serde_json::json;
@@ -201,7 +201,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     let answer_until = in_seconds(args.within)?;
     let use_until = args.use_until()?;
     let document = args.document(&action, &asked, Digest::of(run.as_bytes()), use_until)?;
-    let document = args.author.document(&client, &document).await?;
+    let mut document = args.author.document(&client, &document).await?;
     let cluster = client.cluster_id().await?;
     if let Some(ticket) = &args.detach {
         ticket::reserve(ticket)?;
@@ -209,7 +209,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     warn(context, &action)?;
     // From here on, a signal that stops this process withdraws the request.
     let mut stop = StopSignals::new()?;
-    let sent = args.author.send(&client, &document).await;
+    let sent = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
         ticket::remove(ticket)?;
     }
@@ -217,7 +217,8 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         Ok(answer) => *answer.proposal_id,
         Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
     };
-    let (need, of) = (asked.need, listed(&asked.approvers));
+    let needed = Document::read(&document).map_err(Failure::failed)?.approvals_needed();
+    let (need, of) = (needed.map_or(asked.need.into(), |(need, _)| need), listed(&asked.approvers));
     context
         .console
         .note(format_args!("{id} needs the approval of {need} of {of}"))?;

@@ -2,6 +2,7 @@
 
 pub(crate) mod erasures;
 mod revote;
+mod tiers;
 mod typed;
 
 use std::collections::BTreeMap;
@@ -43,6 +44,8 @@ enum ActCommand {
         /// The order, like erasure_12
         id: Option<ErasureNo>,
     },
+    /// List the tiers of your space, by which large amounts need more votes or approvals
+    Tiers,
     #[command(flatten)]
     Act(TypedAct),
 }
@@ -186,6 +189,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         ActCommand::Erasures { id: Some(no) } => {
             return erasures::show(context, &client, *no).await;
         }
+        ActCommand::Tiers => return tiers::list(context, &client).await,
         ActCommand::Act(typed) => complete_agents(&client, typed.act()?).await?,
     };
     revote::confirm(&mut context.console, &client, &act).await?;

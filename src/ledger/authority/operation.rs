@@ -13,7 +13,9 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
+use crate::rules::tiers::Tier;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::condition::Field;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, ProposalNo};
 use crate::types::kinds::{Category, DelegationScope, ErasureGround, Role};
 use crate::types::level::Level;
@@ -92,9 +94,19 @@ pub enum Form {
     Digest,
     /// A [signed invitation](crate::SignedInvitation).
     Invitation,
+    /// The path to a field of a proposal's document.
+    Field,
+    Tier,
+    /// A duration in seconds.
+    Seconds,
     /// Up to [`ACT_LIST_MAX`] different values of one type.
     List(&'static Self),
 }
+
+/// An argument that is a duration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Seconds(pub u32);
 
 /// The steps of a proposal's life cycle. Instead of a document, the name of the step and the proposal are signed.
 pub const STEPS: [(Step, OperationSpec); 5] = [
@@ -194,6 +206,9 @@ values! {
     Role: Role,
     ErasureNo: Erasure,
     ErasureGround: Ground,
+    Field: Field,
+    Tier: Tier,
+    Seconds: Seconds,
 }
 
 impl ArgumentValue for ProposalNo {

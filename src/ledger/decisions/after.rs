@@ -619,6 +619,7 @@ impl Ledger {
         record.round = record.round.saturating_add(1);
         record.earlier_ballots = self.ballot_number(no, record.earlier_ballots, closing.ballots);
         (record.closing_since, record.closed, record.next_at) = (None, None, None);
+        record.passing_since = None;
         let given_since = record.given_keys.map(|given| given.since.min(tx.time));
         record.given_keys = given_since.map(GivenKeyBallots::since);
         record.supersedes = match begins {

@@ -9,6 +9,7 @@ pub(crate) mod required;
 
 use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
+use crate::decisions::tiers::tiers_for;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::memory::state::Ledger;
@@ -140,7 +141,7 @@ impl Operation for EndApprovalRule {
 
 impl Ledger {
     /// Returns the principal's space, or `None` for `default`.
-    fn own_space(&self, by: &Principal) -> Option<SpaceId> {
+    pub(crate) fn own_space(&self, by: &Principal) -> Option<SpaceId> {
         match by {
             Principal::Agent(id) => self.spaces.space_of(id).map(|space| space.id.clone()),
             _ => None,
@@ -209,6 +210,20 @@ impl Ledger {
         check_enough(rule, approvers.len())
     }
 
+    /// Fails unless a rule is in force, and has at least `need` approvers.
+    pub(crate) fn check_rule_can_reach(
+        &self,
+        space: Option<&SpaceId>,
+        rule: &Name,
+        need: u32,
+    ) -> Result<(), Refusal> {
+        let rule = ApprovalRuleRecord {
+            need,
+            ..self.rule_in_force(space, rule, "rule")?.clone()
+        };
+        check_enough(&rule, self.approvers_under(&rule, &Principal::System).len())
+    }
+
     /// Fails if a rule for approvals names the group, and the principal does not own the space.
     pub(crate) fn check_group_of_rule(
         &self,
@@ -233,26 +248,32 @@ impl Ledger {
     /// Checks that a proposal which names a rule for approvals follows it.
     pub(crate) fn check_rule(
         &self,
+        tx: &Transaction<'_>,
         author: &Principal,
         document: &Document,
         settings: &ProposalSettings,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), CommandError> {
         match &settings.rule {
             None => Ok(()),
-            Some(named) if document.is_approval() => self.check_request(author, document, named),
+            Some(named) if document.is_approval() => {
+                let has_tiers = !tiers_for(tx.archive, document)?.is_empty();
+                Ok(self.check_request(author, document, named, has_tiers)?)
+            }
             Some(_) => {
                 let field = "metadata.aegis.rule";
-                Err(Refusal::invalid(field, Reason::OnlyApprovals))
+                Err(Refusal::invalid(field, Reason::OnlyApprovals).into())
             }
         }
     }
 
-    /// Fails if a request asks other agents, or for another number of approvals, than its rule determines.
+    /// Fails if a request asks other agents, or for another number of approvals, than its rule determines. If the
+    /// rule has tiers, the request can ask for more approvals.
     fn check_request(
         &self,
         author: &Principal,
         document: &Document,
         named: &NamedRule,
+        has_tiers: bool,
     ) -> Result<(), Refusal> {
         let field = "metadata.aegis.rule";
         if named.space != document.space {
@@ -295,7 +316,10 @@ impl Ledger {
         if let Some(reason) = reason {
             return Err(Refusal::violation("approval_rule", reason));
         }
-        let (need, of) = (u64::from(rule.need), count(approvers.len()));
+        let (mut need, of) = (u64::from(rule.need), count(approvers.len()));
+        if let Some((asked, _)) = document.approvals_needed().filter(|_| has_tiers) {
+            need = need.max(asked);
+        }
         if document.quorum != Ratio::new(need, of).ok() {
             let rule = name();
             return Err(Refusal::violation(

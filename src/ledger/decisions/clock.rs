@@ -106,6 +106,7 @@ impl Ledger {
         if record.status == Status::Voting {
             // The deadline may have passed only because of the wrong time.
             record.closing_since = None;
+            record.passing_since = record.passing_since.map(|since| since.min(now));
         } else {
             let latest = now.plus_s(record.period_s());
             record.next_at = record.next_at.map(|at| at.min(latest));

@@ -450,6 +450,7 @@ impl Ledger {
             voting.apply_evidence(cast.agent, &evidence);
             hides_answers = voting.hides_answers;
         }
+        self.watch_hold(tx, no);
         if !(hides_answers && kind.is_about_answer()) {
             let (proposal, agent) = (no, cast.voter.clone());
             let found = EventKind::EvidenceFound {

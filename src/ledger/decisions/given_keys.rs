@@ -4,7 +4,7 @@
 //! who has lost her phone needs such a key too, so the ledger accepts these ballots, but limits the harm:
 //!
 //! - Every new key has an event, from which its agent can be told.
-//! - The round stays open until its deadline, so the voter has time to answer.
+//! - The round stays open until its deadline, so the voter has time to answer. A standing vote restarts its hold.
 //! - The proposal counts these ballots, and its result shows them.
 //! - In a secret vote, such a key replaces no ballot. Otherwise a thief could replace all ballots but one, and read that
 //!   one in the result.
@@ -67,6 +67,7 @@ impl Ledger {
             given.ballots = given.ballots.saturating_add(1);
             given.replacing = given.replacing.saturating_add(replaces.into());
         }
+        record.restart_hold(tx.time);
         self.agenda.update_record(tx, record);
     }
 }

@@ -22,6 +22,7 @@ pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
 pub use crate::decisions::overrides::RecordOverride;
+pub use crate::decisions::tiers::{EndTiers, SetTiers};
 pub use crate::documents::policies::InstallPolicy;
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
@@ -177,6 +178,10 @@ acts! {
     RecordInvitations,
     RevokeInvitation,
     UseInvitation,
+
+    // Tiers.
+    SetTiers,
+    EndTiers,
 }
 
 impl Act {

@@ -99,6 +99,7 @@ impl Ledger {
         tx.time = self.core.time;
         if std::mem::take(&mut self.core.is_restored) {
             self.restart_objections(&mut tx, before)?;
+            self.restart_holds(&mut tx);
             self.suspend_joint_keys(&mut tx)?;
         }
         self.advance_deciders(&mut tx);

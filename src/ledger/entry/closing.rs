@@ -24,7 +24,7 @@ use crate::types::number::Ppb;
 impl Ledger {
     /// Carries out the automatic steps that are due, in the order of their time and proposal number.
     ///
-    /// The first log entry after a voting deadline only marks the proposal. Voting closes
+    /// The first log entry after a deadline or a hold only marks the proposal. Voting closes
     /// [`INCLUSION_GRACE_MS`](crate::INCLUSION_GRACE_MS) of ledger time later. Ballots that were signed in time but
     /// arrive late are therefore still accepted, even if the cluster had no leader at the deadline.
     pub(crate) fn close_due(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
@@ -73,6 +73,10 @@ impl Ledger {
         };
         if voting.frozen.is_approval() && self.core.level.ignores_lapsed_approvals() {
             return self.close_approval(tx, no);
+        }
+        if voting.frozen.is_standing() {
+            self.watch_hold(tx, no);
+            return Ok(());
         }
         if record.given_keys.is_some_and(|given| given.ballots > 0) {
             return Ok(());
@@ -151,7 +155,11 @@ impl Ledger {
             // If ledger time was set back to before the opening of this round, the round must be repeated. `next_at`
             // tells `follow` to do this.
             record.next_at = (frozen.opened_at > tx.time).then_some(tx.time);
+            let watched = voting
+                .as_ref()
+                .filter(|_| self.core.level.records_departed_electors());
             let round = RoundRecord {
+                departed: watched.map_or(0, |voting| voting.poll.departed()),
                 closing: Ordinal(self.core.closings.saturating_add(1)),
                 opened_at: frozen.opened_at,
                 deadline: frozen.deadline,

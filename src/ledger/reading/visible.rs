@@ -169,15 +169,17 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
             ErasureSubject::Agent(id, _) => RowOwner::Agent(id),
             ErasureSubject::Proposal(no) => RowOwner::Proposal(no),
         },
-        Table::ApprovalRules | Table::RuledSpaces | Table::Retention => {
-            match key::space_of_rule(key) {
-                Some("") => RowOwner::Default,
-                space => {
-                    let id = space.and_then(|id| id.parse().ok());
-                    RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
-                }
+        Table::ApprovalRules
+        | Table::RuledSpaces
+        | Table::Retention
+        | Table::Tiers
+        | Table::TierWindows => match key::space_of_rule(key) {
+            Some("") => RowOwner::Default,
+            space => {
+                let id = space.and_then(|id| id.parse().ok());
+                RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
             }
-        }
+        },
         Table::Logos => LogoRecord::decode(value)?
             .space
             .map_or(RowOwner::Everybody, RowOwner::Space),

@@ -189,8 +189,9 @@ impl Recount {
     ) -> Result<(), BallotFault> {
         let (index, ..) = self.check_ballot(signed, key)?;
         let (ballot, frozen) = (signed.ballot(), &self.terms.frozen);
-        if !ballot.is_signed_by(frozen.deadline) {
-            let deadline_s = frozen.deadline.0.div_euclid(1_000);
+        let deadline = frozen.counts_ballots_until(closed_at);
+        if !ballot.is_signed_by(deadline) {
+            let deadline_s = deadline.0.div_euclid(1_000);
             let iat = ballot.iat;
             return Err(BallotFault::TooLate { iat, deadline_s });
         }
@@ -208,7 +209,7 @@ impl Recount {
             Some(before) if !frozen.last_counts() || !ballot.rank().surely_outranks(before) => {
                 Err(BallotFault::SecondBallot { voter: voter() })
             }
-            None if closed_at <= frozen.deadline.plus_ms(INCLUSION_GRACE_MS) => {
+            None if !frozen.is_standing() && closed_at <= frozen.deadline.plus_ms(INCLUSION_GRACE_MS) => {
                 Err(BallotFault::NotAwaited { voter: voter() })
             }
             _ => Ok(()),

@@ -41,6 +41,8 @@ pub enum Timing {
     AllVoted,
     /// No further ballot could change the outcome.
     Settled,
+    /// A standing vote had been passing for its whole hold, which the signed data do not prove.
+    Held,
     /// The policy lets `tally` close voting at any time.
     Tally,
     /// The remaining electors could no longer vote, which the signed data do not prove. Contains their number.
@@ -124,7 +126,16 @@ impl Recounted {
         }
         let closes_early = frozen.policy.early_close != EarlyClose::Never;
         let is_contestable = statement.outcome != Outcome::Contested || frozen.last_counts();
-        if !is_contestable || !(closes_early || tally_closes) {
+        let may_close = match frozen.counting.hold_s {
+            Some(hold_s) => {
+                let earliest = frozen.opened_at.plus_s(hold_s).plus_ms(INCLUSION_GRACE_MS);
+                closes_early
+                    && self.outcome() == Outcome::Approved
+                    && statement.closed_at > earliest
+            }
+            None => closes_early || tally_closes,
+        };
+        if !is_contestable || !may_close {
             return Err(RecountError::Statement {
                 field: "closed_at",
                 stated: statement.closed_at.rfc3339(),
@@ -132,6 +143,7 @@ impl Recounted {
             });
         }
         Ok(match self.outstanding.heads {
+            _ if frozen.is_standing() => Timing::Held,
             _ if tally_closes => Timing::Tally,
             0 => Timing::AllVoted,
             _ if frozen.policy.early_close == EarlyClose::Settled && self.is_settled => {

@@ -740,6 +740,8 @@ pub enum Reason {
         "the ballot does not prove that it has at most {limit} choices; update the program that made it"
     )]
     UnprovedLimit { limit: u8 },
+    #[error("in a secret vote on {options} options, the limit of choices can be at most {max}")]
+    SecretLimit { options: usize, max: usize },
 }
 
 /// A property of a space that can have a limit.

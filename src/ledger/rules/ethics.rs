@@ -141,7 +141,7 @@ impl EthicalRule {
 }
 
 /// Returns the JSON text of a field, as the document has it.
-fn find(document: &str, Field(field): &Field) -> Option<String> {
+pub(crate) fn find(document: &str, Field(field): &Field) -> Option<String> {
     let mut text = document.to_owned();
     for name in field.split('.') {
         let mut members: BTreeMap<String, Box<RawValue>> =

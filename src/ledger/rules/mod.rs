@@ -3,3 +3,4 @@
 pub(crate) mod ethics;
 pub(crate) mod policy;
 pub(crate) mod secret;
+pub(crate) mod tiers;

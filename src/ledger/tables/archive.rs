@@ -145,11 +145,15 @@ pub enum Table {
     HostNames = 64,
     /// The invitations of agents, by id.
     Invitations = 65,
+    /// The sets of tiers, by space.
+    Tiers = 66,
+    /// The amounts that the windows of tiers add up, by space, set and author.
+    TierWindows = 67,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 66] = [
+    pub const ALL: [Self; 68] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -216,6 +220,8 @@ impl Table {
         Self::Logos,
         Self::HostNames,
         Self::Invitations,
+        Self::Tiers,
+        Self::TierWindows,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -301,6 +307,8 @@ impl Table {
             Self::Logos => "logos",
             Self::HostNames => "host_names",
             Self::Invitations => "invitations",
+            Self::Tiers => "tiers",
+            Self::TierWindows => "windows_of_tiers",
         }
     }
 

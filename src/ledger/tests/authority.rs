@@ -178,7 +178,10 @@ impl Scene {
             veto: false,
             overriders: Some(vec![group]),
         };
-        self.world.run(owner, Command::Act(rule.into())).unwrap();
+        let tiers = crate::tiers::spending(&serde_json::json!({}));
+        for act in [rule.into(), tiers.into()] {
+            self.world.run(owner.clone(), Command::Act(act)).unwrap();
+        }
         self.admin(acts::EraseTexts {
             agent: agent.clone(),
             proposal: None,
@@ -634,6 +637,11 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }
         "require_approval_rules" => act(acts::RequireApprovalRules {}),
         "allow_any_approvers" => act(acts::AllowAnyApprovers {}),
+        "set_tiers" => act(crate::tiers::spending(&serde_json::json!({}))),
+        "end_tiers" => {
+            let name = "spending".parse().unwrap();
+            act(acts::EndTiers { name })
+        }
         "record_override" => act(acts::RecordOverride {
             statement: scene.overriding(place),
             document: None,

@@ -210,8 +210,8 @@ fn refusals_are_stored_in_the_format_of_the_level() {
 #[test]
 fn the_ids_and_names_of_tables_have_not_changed() {
     let ids: Vec<_> = Table::ALL.map(Table::id).into();
-    assert_eq!(ids, (0..66).collect::<Vec<u8>>());
-    assert_eq!(Table::from_id(66), None);
+    assert_eq!(ids, (0..68).collect::<Vec<u8>>());
+    assert_eq!(Table::from_id(68), None);
     assert_eq!(
         Table::ALL.map(Table::name).join(" "),
         "core agents proposals open_proposals documents electorates tallies ballots \
@@ -224,7 +224,7 @@ fn the_ids_and_names_of_tables_have_not_changed() {
          settings_of_proposals deciders approval_rules overrides cluster_proposals schedules \
          keys_of_guests texts erasures retention_rules moved_reasons cleaned_nodes \
          joint_keys queue_for_joint_keys certificates_of_joint_keys encrypted_sums partial_decryptions \
-         spaces_that_require_rules foundings looks logos host_names invitations"
+         spaces_that_require_rules foundings looks logos host_names invitations tiers windows_of_tiers"
     );
 }
 

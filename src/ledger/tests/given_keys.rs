@@ -30,7 +30,7 @@ fn new_key(world: &World, voter: u32) -> acts::AddKey {
     }
 }
 
-fn give_key(world: &mut World, voter: u32) {
+pub fn give_key(world: &mut World, voter: u32) {
     world.now += 1_000;
     let order = Ordered::Act(new_key(world, voter).into());
     world
@@ -44,7 +44,7 @@ fn with_new_key(world: &World, voter: u32, no: ProposalNo, said: BallotAnswer, s
     world.sign(NEW + voter, &claims)
 }
 
-fn abstain(world: &mut World, voter: u32, no: ProposalNo) {
+pub fn abstain(world: &mut World, voter: u32, no: ProposalNo) {
     let ballot = with_new_key(world, voter, no, "abstain".into(), 9);
     world.cast_ballot(ballot).unwrap();
     world.restart();

@@ -80,6 +80,7 @@ mod statements;
 mod succession;
 mod tables;
 mod thresholds;
+mod tier_histories;
 mod tiers;
 
 mod trees;

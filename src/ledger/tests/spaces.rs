@@ -542,6 +542,19 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
         ..rule(&[SECRET], 1)
     };
     board.act(board.agent(12), rule).unwrap();
+    let tiers = crate::tiers::spending(&json!({"name": SECRET, "window_s": 60}));
+    board.act(board.agent(12), tiers).unwrap();
+    let mut large = board.document();
+    large["content"] = json!({"amount": 1_001});
+    let refused = board
+        .world
+        .propose_document(board.agent(11), &large.to_string());
+    assert_eq!(code(refused), "policy_violation");
+    large["category"] = json!("significant");
+    let proposed = board
+        .world
+        .propose_document(board.agent(11), &large.to_string());
+    proposed.unwrap();
     let claims = OverrideClaims {
         sub: board.id(12).into(),
         reason: SECRET.to_owned(),

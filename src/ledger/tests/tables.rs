@@ -104,6 +104,8 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Committees => of::<CommitteeRecord>(key, value),
         Table::Foundings => of::<FoundingRecord>(key, value),
         Table::Invitations => of::<InvitationsRecord>(key, value),
+        Table::Tiers => of::<TiersRecord>(key, value),
+        Table::TierWindows => of::<WindowRecord>(key, value),
         Table::Uncertified => of::<UncertifiedRecord>(key, value),
         Table::RetiredKeys => of::<RetiredKeyRecord>(key, value),
         Table::GuestKeys => of::<GuestKeyRecord>(key, value),

@@ -6,6 +6,7 @@ use std::time::Duration;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
 use aegis_crypto::Digest;
+use aegis_explain::standing::HoldProgress;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
@@ -13,7 +14,7 @@ use jiff::Timestamp;
 use super::live::{Live, PageStage, PartsFeed};
 use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
-use crate::moment::time_left;
+use crate::moment::{Moment, time_left};
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
 
@@ -48,6 +49,7 @@ pub(super) struct Turnout {
     is_hidden: bool,
     /// The votes for and against. Empty for a vote between options.
     count: Vec<(&'static str, Figures)>,
+    hold: Option<HoldProgress>,
 }
 
 /// A template escapes its own values.
@@ -112,6 +114,7 @@ impl Turnout {
             quorum_required: count.quorum_required,
             chart: TurnoutChart::new(voted, size),
             is_hidden: results.hidden,
+            hold: HoldProgress::of(proposal, Timestamp::now()),
             count: match proposal.options().is_empty() {
                 true => sides.map(|(side, votes)| (side, Figures::of(votes))).into(),
                 false => Vec::new(),

@@ -25,7 +25,7 @@ function enableProposing(form, button) {
       return;
     }
     showState(form, 'sending');
-    const id = await untilAnswered(form, client, () => client.propose(text, { name }));
+    const id = await untilAnswered(form, client, () => client.propose(text, { name, exact: true }));
     if (id) {
       location.replace(`/${id.proposal_id ?? id}`);
     }

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use aegis_crypto::{JsonLimits, from_slice_strict};
-use aegis_explain::time::parse_moment;
+use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_ledger::{
     Act, AgentId, Argument, DelegationScope, ErasureGround, ErasureNo, Form, Name, OperationSpec,
     Ppb, ProposalNo, Role,
@@ -15,7 +15,7 @@ use clap::error::ErrorKind;
 use clap::{Arg, ArgAction, ArgMatches, Command, FromArgMatches, Subcommand};
 use serde_json::json;
 
-use super::{now, parse_category};
+use super::{now, parse_category, tiers};
 use crate::terminal::failure::Failure;
 use crate::terminal::jwk::parse_jwk;
 use crate::terminal::thumbprint;
@@ -158,6 +158,14 @@ fn arg(argument: &'static Argument) -> Arg {
     let usual = USUAL.iter().find(|(number, _)| *number == name);
     match usual {
         Some((_, usual)) => arg.long(name).default_value(usual),
+        None if form == Form::Seconds => {
+            let long = name.trim_end_matches("_s").replace('_', "-");
+            arg.long(long).value_name("DURATION")
+        }
+        None if form == Form::List(&Form::Tier) => {
+            let arg = arg.long(name).required(true);
+            arg.value_name("AMOUNT=NEED,...").help(tiers::HELP)
+        }
         None if argument.is_optional || argument.form == Form::Time => {
             arg.long(name.replace('_', "-"))
         }
@@ -187,7 +195,7 @@ fn json_of(form: Form, text: &str) -> Result<String, String> {
         Form::Proposal => quoted::<ProposalNo>(text),
         Form::Agent => quoted::<AgentId>(text),
         Form::Scope => quoted::<DelegationScope>(text),
-        Form::Text | Form::Digest => quoted::<String>(text),
+        Form::Text | Form::Digest | Form::Field => quoted::<String>(text),
         Form::Name => quoted::<Name>(text),
         Form::Role => quoted::<Role>(text),
         Form::Erasure => quoted::<ErasureNo>(text),
@@ -206,6 +214,8 @@ fn json_of(form: Form, text: &str) -> Result<String, String> {
             let count = text.parse::<u32>().map_err(|error| error.to_string())?;
             Ok(count.to_string())
         }
+        Form::Seconds => parse_seconds(text).map(|seconds| seconds.to_string()),
+        Form::Tier => tiers::parse(text).map(|tier| json!(tier).to_string()),
         Form::Share => {
             let share = Ppb::rounded(text).map_err(|error| error.to_string())?;
             Ok(share.to_string())
@@ -358,6 +368,31 @@ mod tests {
         let expected = r#"{"delegate_until":{"scope":"type:decision","to":"ben","until":"2027-01-04T08:00:00.000Z"}}"#;
         assert_eq!(document(typed).as_deref(), Ok(expected));
         assert!(document("delegate ben --until soon").is_err());
+    }
+
+    #[test]
+    fn tiers_are_typed_as_amounts_with_their_needs() {
+        let typed = "set-tiers spending content.amount --over 1000=significant,50000=critical+10% --window 30d";
+        let expected = r#"{"set_tiers":{"field":"content.amount","name":"spending","over":[
+            {"absent":null,"category":"significant","need":null,"over":1000},
+            {"absent":0.1,"category":"critical","need":null,"over":50000}],"rule":null,"window_s":2592000}}"#;
+        assert_eq!(document(typed), Ok(expected.split_whitespace().collect()));
+        let typed = "set-tiers payments content.action.amount --rule pay --over 500=2";
+        let found = document(typed).unwrap();
+        assert!(
+            found.contains(r#""need":2,"over":500}],"rule":"pay""#),
+            "{found}"
+        );
+        for over in [
+            "1,000=critical",
+            "1000",
+            "1000=grave",
+            "1000=2+1/10",
+            "1000=critical+2",
+        ] {
+            let told = document(&format!("set-tiers spending content.amount --over {over}"));
+            assert!(told.unwrap_err().contains("1000=significant"), "{over}");
+        }
     }
 
     #[test]

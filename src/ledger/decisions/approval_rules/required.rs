@@ -42,7 +42,7 @@ impl Operation for RequireApprovalRules {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
-        tx.mark(Table::RuledSpaces, key::ruled_space(space.as_ref()));
+        tx.mark(Table::RuledSpaces, key::of_space(space.as_ref()));
         Ok(Receipt::Done)
     }
 }
@@ -73,7 +73,7 @@ impl Operation for AllowAnyApprovers {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
-        tx.delete(Table::RuledSpaces, key::ruled_space(space.as_ref()));
+        tx.delete(Table::RuledSpaces, key::of_space(space.as_ref()));
         Ok(Receipt::Done)
     }
 }
@@ -83,7 +83,7 @@ pub fn requires_rules(
     archive: &dyn Archive,
     space: Option<&SpaceId>,
 ) -> Result<bool, ArchiveError> {
-    let mark = archive.get(Table::RuledSpaces, &key::ruled_space(space))?;
+    let mark = archive.get(Table::RuledSpaces, &key::of_space(space))?;
     Ok(mark.is_some())
 }
 

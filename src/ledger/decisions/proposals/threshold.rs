@@ -149,7 +149,7 @@ impl Document {
 }
 
 /// Returns the share of the votes that a policy's own method needs.
-fn share_needed(policy: &Policy) -> Ratio {
+pub(crate) fn share_needed(policy: &Policy) -> Ratio {
     match policy.method {
         Method::Unanimous => Ratio::per_mille(1_000),
         _ => policy.threshold,

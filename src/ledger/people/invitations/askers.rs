@@ -119,7 +119,7 @@ impl Ledger {
                 return Ok(true);
             }
         }
-        let space = key::ruled_space(self.spaces.space_of(&agent.id).map(|space| &space.id));
+        let space = key::of_space(self.spaces.space_of(&agent.id).map(|space| &space.id));
         let (end, mut is_named) = (key::after_prefix(&space), false);
         ApprovalRuleRecord::each(tx.archive, &space, end.as_deref(), |_, rule| {
             is_named |= agent.is_in_any(&rule.groups) || agent.is_in_any(&rule.overriders);

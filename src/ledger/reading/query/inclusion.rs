@@ -24,8 +24,8 @@ pub enum Inclusion {
     Counted,
     /// The ballot can still be cast.
     Castable,
-    /// A closing wrongly omits the ballot, although it was signed in time: the deadline had passed, and no ballot of
-    /// the voter is counted; or a later ballot replaces an earlier one, and only the earlier one is counted.
+    /// A closing wrongly omits the ballot, although it was signed in time: the deadline or the hold had passed, and no
+    /// ballot of the voter is counted; or a later ballot replaces an earlier one, and only the earlier one is counted.
     Omitted(Ordinal),
     /// The ledger does not know the proposal or the round yet, or the ballot's time is in the future.
     Unknown,
@@ -74,9 +74,10 @@ pub fn inclusion(
         (None, Status::Voting) => None,
         (Some(closed), _) => ClosingRecord::read(archive, &key::number(closed.ordinal.0))?
             .filter(|closing| match counted {
-                Some(_) => closing.is_contestable(Some(frozen)),
-                None => closing.has_run_out(Some(frozen)),
+                None if !frozen.is_standing() => closing.has_run_out(Some(frozen)),
+                _ => closing.is_contestable(Some(frozen)),
             })
+            .filter(|closing| ballot.is_signed_by(frozen.counts_ballots_until(closing.at)))
             .map(|closing| (closed.ordinal, closing)),
         (None, _) => return Ok(Inclusion::NeverCounts),
     };

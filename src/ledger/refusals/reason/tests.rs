@@ -768,6 +768,13 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             "`name` must be the name of a time zone, like Europe/Berlin",
         ),
         (
+            SecretLimit {
+                options: 20,
+                max: 11,
+            },
+            "in a secret vote on 20 options, the limit of choices can be at most 11",
+        ),
+        (
             UnprovedLimit { limit: 3 },
             "the ballot does not prove that it has at most 3 choices; update the program that made it",
         ),

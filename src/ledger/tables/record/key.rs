@@ -3,6 +3,7 @@
 
 use aegis_crypto::{Digest, Kid};
 
+use crate::rules::tiers::TierSet;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name, ProposalNo, SpaceId, TokenNo, VoteId};
 use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
 use crate::types::principal::Principal;
@@ -141,9 +142,18 @@ pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<
     [prefixed(space), rule, (!version).to_be_bytes().to_vec()].concat()
 }
 
-/// The key of a space that accepts only approvals under a rule.
-pub(crate) fn ruled_space(space: Option<&SpaceId>) -> Vec<u8> {
+/// The key of a space in tables that can also have a row for `default`, and the common prefix of its rules.
+pub(crate) fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
     prefixed(space.map_or("", SpaceId::as_str))
+}
+
+/// The key of an author's window. It stays the same if only the tiers of the set or the length of its window change.
+pub(crate) fn tier_window(space: Option<&SpaceId>, set: &TierSet, author: &Principal) -> Vec<u8> {
+    let rule = set.rule.as_ref().map_or("", Name::as_str);
+    let set = [set.name.as_str(), rule, &set.field.0]
+        .map(prefixed)
+        .concat();
+    [of_space(space), set, author.to_string().into_bytes()].concat()
 }
 
 /// Returns the space in the key of a rule. It is empty for `default`.

@@ -227,9 +227,13 @@ impl Record for ProposalRecord {
         let counting = self.frozen.as_ref().map(|frozen| frozen.counting);
         let counting = counting.unwrap_or_default();
         let stored = match (joint_key, self.given_keys) {
-            _ if !counting.is_default() => {
-                StoredProposal::V4(self, joint_key, self.given_keys, counting, self.passing_since)
-            }
+            _ if !counting.is_default() => StoredProposal::V4(
+                self,
+                joint_key,
+                self.given_keys,
+                counting,
+                self.passing_since,
+            ),
             (None, None) => StoredProposal::V1(self),
             (Some(joint_key), None) => StoredProposal::V2(self, joint_key),
             (joint_key, Some(given_keys)) => StoredProposal::V3(self, joint_key, given_keys),
@@ -244,9 +248,15 @@ impl Record for ProposalRecord {
                 StoredProposal::V1(record) => return Ok(record),
                 StoredProposal::V2(record, key) => (record, Some(key), None, usual),
                 StoredProposal::V3(record, key, given) => (record, key, Some(given), usual),
-                StoredProposal::V4(record, key, given, counting, passing_since) => {
-                    (Self { passing_since, ..record }, key, given, counting)
-                }
+                StoredProposal::V4(record, key, given, counting, passing_since) => (
+                    Self {
+                        passing_since,
+                        ..record
+                    },
+                    key,
+                    given,
+                    counting,
+                ),
             };
         if let Some(frozen) = &mut record.frozen {
             (frozen.joint_key, frozen.counting) = (joint_key, counting);

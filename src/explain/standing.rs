@@ -1,0 +1,128 @@
+//! Explains absent electors who count against a proposal, and standing votes.
+
+use aegis_answers::plain;
+use aegis_answers::proposals::Proposal;
+use aegis_answers::results::{Counting, ProposalResults};
+use aegis_ledger::{Ppb, Ratio};
+use jiff::{SignedDuration, Timestamp};
+
+use crate::results::percent;
+use crate::sentence::sentence;
+use crate::time::{duration, left, local};
+
+/// The share with which `for` must be ahead, since a tie rejects.
+const HALF: Ppb = Ppb(500_000_000);
+
+/// Says what the settings `absent` and `hold_s` mean, in a sentence for each one that a vote has.
+#[must_use]
+pub fn rules(counting: Option<&Counting>) -> Vec<String> {
+    let hold = counting.and_then(|counting| counting.hold_s).map(|hold_s| {
+        let hold = duration(hold_s);
+        format!("It is approved as soon as it has been passing for {hold} without a break.")
+    });
+    absent_text(counting).into_iter().chain(hold).collect()
+}
+
+/// Says how absent electors count, if they do.
+#[must_use]
+pub fn absent_text(counting: Option<&Counting>) -> Option<String> {
+    Some(sentence(&absent_rule(counting?.absent.as_ref()?)))
+}
+
+/// Says how absent electors count. `share` is a decimal or a fraction.
+pub(crate) fn absent_rule(share: &str) -> String {
+    let parsed = share.parse::<Ratio>().ok();
+    let parts = (1..=100).find(|parts| parsed.is_some() && Ratio::new(1, *parts).ok() == parsed);
+    let vote = match parts {
+        Some(1) => "a vote".to_owned(),
+        Some(2) => "half a vote".to_owned(),
+        Some(parts) => format!("1/{parts} of a vote"),
+        None => format!("{} of a vote", plain(share)),
+    };
+    format!("everybody who does not vote counts as {vote} against")
+}
+
+/// Says which share `for` needs if absent electors have raised it.
+pub(crate) fn needed_at_turnout(results: &ProposalResults) -> Option<String> {
+    let (lowest, needed) = (results.lowest_threshold?.0, results.threshold.0);
+    let more = if lowest == HALF { "more than " } else { "" };
+    match needed {
+        _ if needed == lowest => None,
+        _ if needed > Ppb::ONE => Some("at this turnout, even all votes are too few".to_owned()),
+        _ => Some(format!(
+            "at this turnout, {more}{} is needed",
+            percent(needed)
+        )),
+    }
+}
+
+/// How far the hold of an open standing vote has come.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HoldProgress {
+    /// `None` while the vote is not passing.
+    pub passing_since: Option<Timestamp>,
+    /// Says when the vote is decided.
+    pub outlook: String,
+}
+
+impl HoldProgress {
+    /// Returns `None` unless the proposal is a standing vote that takes ballots.
+    #[must_use]
+    pub fn of(proposal: &Proposal, now: Timestamp) -> Option<Self> {
+        let state = &proposal.state;
+        let hold_s = state
+            .counting
+            .as_ref()?
+            .hold_s
+            .filter(|_| proposal.takes_ballots())?;
+        let deadline = state.voting_deadline?.timestamp();
+        let passing_since = state.passing_since.map(|since| since.timestamp());
+        let hold = SignedDuration::from_secs(hold_s.try_into().ok()?);
+        let ends = passing_since.unwrap_or(now).checked_add(hold).ok()?;
+        let outlook = match passing_since {
+            None if ends < deadline => format!(
+                "It is approved once it has been passing for {}.",
+                duration(hold_s)
+            ),
+            None => "It is approved if it is passing when voting ends.".to_owned(),
+            Some(_) if ends.min(deadline) <= now => {
+                "It is approved in a moment unless it stops passing.".to_owned()
+            }
+            Some(_) => format!(
+                "It is approved {} unless it stops passing.",
+                left(ends.min(deadline), now)
+            ),
+        };
+        Some(Self {
+            passing_since,
+            outlook,
+        })
+    }
+
+    /// Writes the progress for a terminal.
+    #[must_use]
+    pub fn in_local_time(&self) -> String {
+        match self.passing_since {
+            Some(since) => format!("Passing since {}. {}", local(since), self.outlook),
+            None => format!("Not passing. {}", self.outlook),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_share_for_absent_electors_is_a_part_of_a_vote() {
+        for (share, vote) in [
+            ("1", "a vote"),
+            ("0.5", "half a vote"),
+            ("0.1", "1/10 of a vote"),
+            ("0.75", "0.75 of a vote"),
+        ] {
+            let expected = format!("everybody who does not vote counts as {vote} against");
+            assert_eq!(absent_rule(share), expected);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+//! Owners set the [tiers](crate::TierSet) of their space, and every proposal is checked against them: when it is
+//! submitted, and again when voting opens.
+
+mod windows;
+
+use serde::{Deserialize, Serialize};
+
+use crate::authority::operation::{Caller, Operation, OperationSpec, Seconds, input};
+use crate::authority::permission::PermissionSubject;
+use crate::decisions::proposals::share_needed;
+use crate::documents::document::Document;
+use crate::memory::state::Ledger;
+use crate::refusals::answer::Receipt;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
+use crate::refusals::tier::{TierDemand, TierFault};
+use crate::rules::tiers::{RequiredTier, Tier, TierSet};
+use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::record::{ProposalRecord, Record, key};
+use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::condition::Field;
+use crate::types::ids::{Name, SpaceId};
+use crate::types::kinds::Category;
+use crate::types::level::Level;
+use crate::types::principal::AuthorizedGroup;
+use windows::Window;
+
+pub(crate) use windows::ChangedWindows;
+pub use windows::{WINDOW_PROPOSALS_MAX, WindowRecord, earlier_amount};
+
+/// The maximum number of sets of tiers in a space.
+pub const TIER_SETS_MAX: usize = 16;
+
+/// The sets of tiers of a space, sorted by name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TiersRecord(Vec<TierSet>);
+
+impl Record for TiersRecord {
+    const TABLE: Table = Table::Tiers;
+    const NAME: &'static str = "tiers";
+}
+
+/// Returns the sets of tiers of a space, sorted by name. `None` stands for `default`.
+pub fn tiers(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Vec<TierSet>, ArchiveError> {
+    let record = TiersRecord::read(archive, &key::of_space(space))?;
+    Ok(record.map_or_else(Vec::new, |TiersRecord(sets)| sets))
+}
+
+input! {
+    /// Ask for more votes or approvals if a proposal has a large amount
+    ///
+    /// The tiers apply in your own space, to proposals on which voting has not opened. Tiers that have the same name
+    /// are replaced.
+    SetTiers {
+        /// A name for this set of tiers.
+        name: Name,
+        /// The field with the amount, like content.amount, or content.action.amount with a rule.
+        field: Field,
+        /// The tiers, from the lowest amount up.
+        over: Vec<Tier>,
+        /// The rule for approvals to whose requests the tiers apply. Without it, they apply to all other proposals.
+        rule: Option<Name>,
+        /// Add up the amounts of an author's open proposals, and of those that were approved within this time.
+        window_s: Option<Seconds>,
+    }
+}
+
+impl Operation for SetTiers {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>("set_tiers", "POST /tiers", AuthorizedGroup::Owner)
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
+        let set = TierSet {
+            name: self.name,
+            field: self.field,
+            rule: self.rule,
+            tiers: self.over,
+            window_s: self.window_s.map(|Seconds(seconds)| seconds),
+            set_by: caller.by.clone(),
+            set_at: tx.time,
+        };
+        set.check()?;
+        if let Some((rule, need)) = set
+            .rule
+            .as_ref()
+            .zip(set.tiers.last().and_then(|it| it.need))
+        {
+            ledger.check_rule_can_reach(space.as_ref(), rule, need)?;
+        }
+        let mut sets = tiers(tx.archive, space.as_ref())?;
+        sets.retain(|other| other.name != set.name);
+        if sets.len() >= TIER_SETS_MAX {
+            return Err(violation(TierFault::TooManySets).into());
+        }
+        sets.insert(sets.partition_point(|other| other.name < set.name), set);
+        tx.put(key::of_space(space.as_ref()), &TiersRecord(sets));
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Delete a set of tiers
+    ///
+    /// The tiers are those of your own space. Open votes do not change.
+    EndTiers {
+        /// The name of the set.
+        name: Name,
+    }
+}
+
+impl Operation for EndTiers {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>("end_tiers", "POST /tiers/end", AuthorizedGroup::Owner)
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
+        let mut sets = tiers(tx.archive, space.as_ref())?;
+        let Some(position) = sets.iter().position(|set| set.name == self.name) else {
+            return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
+        };
+        sets.remove(position);
+        tx.put(key::of_space(space.as_ref()), &TiersRecord(sets));
+        Ok(Receipt::Done)
+    }
+}
+
+/// Returns the sets of tiers that apply to a document.
+pub(crate) fn tiers_for(
+    archive: &dyn Archive,
+    document: &Document,
+) -> Result<Vec<TierSet>, ArchiveError> {
+    let mut sets = tiers(archive, document.space.as_ref())?;
+    sets.retain(|set| set.applies_to(document));
+    Ok(sets)
+}
+
+impl Ledger {
+    /// Fails if a proposal asks for less than its tier. Returns the windows with its amounts, which the caller stores
+    /// when voting opens. `text` is the text of the document.
+    pub(crate) fn check_tiers(
+        &self,
+        tx: &Transaction<'_>,
+        record: &ProposalRecord,
+        document: &Document,
+        text: &str,
+    ) -> Result<ChangedWindows, CommandError> {
+        let (mut required, mut windows) = (Vec::new(), ChangedWindows::default());
+        let sets = tiers_for(tx.archive, document)?;
+        // Otherwise the owners of `default` could block the decisions of the cluster's deciders.
+        if sets.is_empty() || self.is_for_deciders(tx, document, record.effect.as_ref())? {
+            return Ok(windows);
+        }
+        for set in &sets {
+            let amount = set.amount_in(text)?;
+            let window = Window::read(tx, document.space.as_ref(), set, &record.author, tx.time)?;
+            required.extend(set.tier_of(amount, window.as_ref().map_or(0, Window::sum)));
+            if let Some((mut window, amount)) = window.zip(amount.filter(|amount| *amount > 0)) {
+                if !window.add(record.no, amount) {
+                    return Err(violation(TierFault::FullWindow(set.name.clone())).into());
+                }
+                windows.push(window);
+            }
+        }
+        if let Some(required) = RequiredTier::strictest(&required)
+            && let Some(demand) = self.unmet_demand(&required.tier, document)
+        {
+            return Err(violation(TierFault::Unmet { required, demand }).into());
+        }
+        Ok(windows)
+    }
+
+    fn unmet_demand(&self, tier: &Tier, document: &Document) -> Option<TierDemand> {
+        if let Some((need, (asked, of))) = tier.need.zip(document.approvals_needed()) {
+            return match u64::from(need) {
+                needed if needed > of => Some(TierDemand::Approvers { need, of }),
+                needed => (needed > asked).then_some(TierDemand::Approvals(need)),
+            };
+        }
+        let category = tier.category?;
+        let policy = |category| self.policy_in(document.space.as_ref(), category);
+        let own = policy(document.category);
+        let chooses = document.method.is_some_and(|method| method != own.method)
+            || document.threshold.is_some()
+            || !document.options.is_empty()
+            || document.electorate.is_some();
+        if document.category == Category::Emergency {
+            Some(TierDemand::NoEmergency)
+        } else if chooses {
+            Some(TierDemand::UsualVote)
+        } else if document.category < category || share_needed(own) < share_needed(policy(category))
+        {
+            Some(TierDemand::Category(category))
+        } else {
+            let is_missed = |least: &_| document.counting().absent < Some(*least);
+            tier.absent.filter(is_missed).map(TierDemand::Absent)
+        }
+    }
+}
+
+fn violation(fault: TierFault) -> Refusal {
+    Refusal::violation("tiers", fault.into())
+}
