@@ -114,7 +114,13 @@ impl Service {
         let cores = available_parallelism().map_or(1, usize::from);
         let per_core = |(all, per_caller)| FairQueue::new(all * cores, per_caller * cores);
         Ok(Self {
-            ballot_groups: BallotGroups::new(Arc::clone(&backend)),
+            ballot_groups: BallotGroups::new({
+                let backend = Arc::clone(&backend);
+                move |ballots| {
+                    let backend = Arc::clone(&backend);
+                    Box::pin(async move { backend.cast(ballots).await })
+                }
+            }),
             directories: Arc::new(Directories::new(backend.agent_changes())),
             backend,
             read_queue: per_core(SCANS_PER_CORE),

@@ -8,14 +8,17 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use aegis_ledger::{BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
+use aegis_ledger::{
+    Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId,
+};
+use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
-use crate::backend::{Backend, SubmitError};
+use crate::backend::SubmitError;
 use crate::problem::Problem;
 
 /// The number of entries with ballots of one space that are in progress at the same time.
@@ -33,6 +36,8 @@ const GROUP_BYTES: usize = 256 << 10;
 
 /// The space that a voter's id names.
 type VoterSpace = Option<SpaceId>;
+
+type SubmittedEntry = BoxFuture<'static, Result<Answer, SubmitError>>;
 
 /// The result of one ballot: the index of its log entry, and whether the ledger has accepted it.
 type Cast = Result<(LogIndex, Result<CastReceipt, Refusal>), CastError>;
@@ -71,7 +76,7 @@ struct Group {
 }
 
 pub(super) struct BallotGroups {
-    backend: Arc<dyn Backend>,
+    submit_entry: Box<dyn Fn(Vec<ReceivedBallot>) -> SubmittedEntry + Send + Sync>,
     by_space: Mutex<BTreeMap<VoterSpace, Group>>,
 }
 
@@ -89,9 +94,11 @@ enum Joined {
 }
 
 impl BallotGroups {
-    pub(super) fn new(backend: Arc<dyn Backend>) -> Arc<Self> {
+    pub(super) fn new(
+        submit_entry: impl Fn(Vec<ReceivedBallot>) -> SubmittedEntry + Send + Sync + 'static,
+    ) -> Arc<Self> {
         Arc::new(Self {
-            backend,
+            submit_entry: Box::new(submit_entry),
             by_space: Mutex::default(),
         })
     }
@@ -161,7 +168,7 @@ impl BallotGroups {
     async fn submit(&self, ballots: Vec<ReceivedBallot>) -> Vec<Cast> {
         let count = ballots.len();
         let failed = |error: CastError| vec![Err(error); count];
-        let answer = match self.backend.cast(ballots).await {
+        let answer = match (self.submit_entry)(ballots).await {
             Ok(answer) => answer,
             Err(error) => return failed(CastError::Submit(error)),
         };
@@ -248,3 +255,6 @@ fn take_next(waiting: &mut Vec<WaitingBallot>) -> Vec<WaitingBallot> {
     let rest = waiting.split_off(count);
     mem::replace(waiting, rest)
 }
+
+#[cfg(test)]
+mod tests;

@@ -69,15 +69,13 @@ async fn the_ballot_in_the_api_document_is_valid() {
 }
 
 #[tokio::test]
-async fn ballots_that_arrive_together_share_an_entry() {
+async fn ballots_that_wait_for_an_entry_count_as_writes_in_progress() {
     const VOTERS: u32 = 21;
     let world = ApiWorld::with_settings(|settings| settings.writes_max = 21).await;
     world.register(VOTERS + 1);
     let proposals = [world.propose().await, world.propose().await];
     let permits = world.node.gate.available_permits();
     world.node.gate.forget_permits(permits);
-    let submitted = || world.node.submitted.load(Ordering::SeqCst);
-    let before = submitted();
     let mut requests = FuturesUnordered::new();
     for voter in 1..=VOTERS + 1 {
         let proposal = &proposals[usize::from(voter % 2 == 0)];
@@ -91,7 +89,6 @@ async fn ballots_that_arrive_together_share_an_entry() {
     while let Some(answer) = requests.next().await {
         answer.ok(201);
     }
-    assert!(submitted() - before < VOTERS.into());
 }
 
 #[tokio::test]
