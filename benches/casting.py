@@ -12,7 +12,7 @@ PORT = 25003
 BASE = "/api/v1/consensus"
 
 
-def aegis(cluster: Cluster, *words: object) -> None:
+def aegis(cluster: Cluster, *words: object) -> str:
     operator = cluster.data / "operator"
     env = {**os.environ, "AEGIS_ENDPOINT": ",".join(cluster.urls),
            "AEGIS_TOKEN_FILE": str(operator / "admin.token"),
@@ -21,6 +21,7 @@ def aegis(cluster: Cluster, *words: object) -> None:
                          stdin=subprocess.DEVNULL)
     if run.returncode:
         sys.exit(f"aegis {' '.join(map(str, words))}: {run.stderr}")
+    return run.stdout.strip()
 
 
 def request(connection: http.client.HTTPConnection, path: str, body: bytes | None = None) -> tuple[int, bytes]:

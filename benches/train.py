@@ -13,6 +13,18 @@ READS = ["/status", "/agents", "/proposals", "/proposals/prop_1", "/proposals/pr
          "/search?q=nowhere", "/search?q=park"]
 
 
+def give_reasons(cluster: Cluster) -> None:
+    # The vote stays open, since one of its electors does not vote.
+    for agent in ("absent", "voter"):
+        key = cluster.data / f"{agent}.pem"
+        aegis(cluster, "keygen", key)
+        aegis(cluster, "agent", "register", agent, "--key", key)
+    proposal = aegis(cluster, "propose", "--quiet", "--open", "--title", "Benches")
+    for number in range(200):
+        reason = TEXT[number:2 * number + 50].strip()
+        aegis(cluster, "vote", "--agent", "voter", "--key", key, "--reason", reason, proposal, "for")
+
+
 def train(cluster: Cluster, has_committee: bool) -> None:
     if has_committee:
         aegis(cluster, "act", "allow-secret-votes")
@@ -22,8 +34,10 @@ def train(cluster: Cluster, has_committee: bool) -> None:
     aegis(cluster, "bench", "--target", "spread", "--batch", 16, "--duration", 2, "--ballots", 5_000)
     for _ in range(20):
         aegis(cluster, "propose", "--title", "Trees", "--description", TEXT)
+    if not has_committee:
+        give_reasons(cluster)
     connection = connect()
-    for path in READS * 20:
+    for path in READS * 100:
         status, answer = request(connection, path)
         if status != 200:
             sys.exit(f"{path}: {answer.decode()}")
