@@ -90,9 +90,15 @@ class Ballot(NamedTuple):
     key: bytes
     options: int
     exactly_one: bool
+    # The limit of choices, or 0 if there is none.
+    limit: int
+
+    def sums(self) -> list[int]:
+        """Returns the numbers of choices that the ballot proves to be among."""
+        return [1] if self.exactly_one else list(range(self.limit + 1)) if self.limit else []
 
     def words(self) -> list[bytes]:
-        size = 32 * (5 * self.options + 1 + self.exactly_one)
+        size = 32 * (5 * self.options + max(1, 2 * len(self.sums())))
         require(len(self.data) == size, f"an encrypted ballot has {len(self.data)} bytes, not {size}")
         return [self.data[start:start + 32] for start in range(0, size, 32)]
 
@@ -122,11 +128,14 @@ def is_proved(ballot: Ballot) -> bool:
         c1 = c - c0
         points += [combine((z0, G), (-c0, a)), combine((z0, key), (-c0, b))]
         points += [combine((z1, G), (-c1, a)), combine((z1, key), (-c1, b), (c1, G))]
-    if ballot.exactly_one:
-        (a, b), z = sum_of(ciphertexts), responses[-1]
-        points += [combine((z, G), (-c, a)), combine((z, key), (-c, b), (c, G))]
+    if sums := ballot.sums():
+        a, b = sum_of(ciphertexts)
+        written = responses[3 * ballot.options:-len(sums)]
+        for j, cj, zj in zip(sums, [*written, c - sum(written)], responses[-len(sums):]):
+            points += [combine((zj, G), (-cj, a)), combine((zj, key), (-cj, b), (cj * j, G))]
+    rule = bytes([2, ballot.limit] if ballot.limit else [ballot.exactly_one])
     lists = listed(words[:2 * ballot.options]), listed([encode(point) for point in points])
-    return c == challenge("aegis/secret-ballot/proof/1", ballot.context, bytes([ballot.exactly_one]), *lists)
+    return c == challenge("aegis/secret-ballot/proof/1", ballot.context, rule, *lists)
 
 
 def read_partial(partial: dict[str, Any], shares: Shares, sums: list[Ciphertext], context: bytes) -> list[Point]:

@@ -5,6 +5,7 @@ from typing import Any
 
 import verify_count as counting
 from verify_certificate import as_canonical, base64url, number, require
+from verify_options import Marks, Weight
 from verify_proofs import (
     KEY_CERTIFICATE, PARTIAL_DECRYPTION, SHARES, Ballot, context_of, decrypt, is_proved, read_shares, sums_of,
 )  # fmt: skip
@@ -24,7 +25,7 @@ DECRYPTION = {
 class SecretRound(Round):
     """A round whose ballots are encrypted."""
 
-    tally_versions = (3,)
+    tally_versions = (3, 5)
     ballot_form = {claim: form for claim, form in VOTE.items() if claim.removesuffix("?") not in ANSWERS}
     ballot_form |= {"encrypted": str}
 
@@ -32,11 +33,12 @@ class SecretRound(Round):
         super().__init__(bundle, cluster, statement)
         self.key = unhex(self.terms["joint_key"])
         self.exactly_one = self.terms["method"] != "approval"
+        self.limit = self.rules().choose or 0
         # These are the answers for which a ballot has a ciphertext, in their order.
-        self.answers = [counting.Marks(groups=((option,),)) for option in range(len(self.options))]
+        self.answers = [Marks(groups=((option,),)) for option in range(len(self.options))]
         if self.exactly_one:
             sides = ["abstain"] if self.options else ["for", "against", "abstain"]
-            self.answers += [counting.Marks(side=side) for side in sides]
+            self.answers += [Marks(side=side) for side in sides]
         self.unproved: list[tuple[str, Ballot]] = []
 
     # Terms
@@ -81,13 +83,13 @@ class SecretRound(Round):
         proposal = number(self.statement["proposal"].removeprefix("prop_"))
         context = context_of(self.cluster.id, proposal, self.terms["voting_digest"], self.round, voter, self.key)
         data = base64url(claims["encrypted"])
-        claims["ballot"] = Ballot(data, context, self.key, len(self.answers), self.exactly_one)
+        claims["ballot"] = Ballot(data, context, self.key, len(self.answers), self.exactly_one, self.limit)
         self.unproved.append((voter, claims["ballot"]))
         return claims
 
-    def marks(self, claims: dict[str, Any]) -> counting.Marks:
+    def marks(self, claims: dict[str, Any]) -> Marks:
         """Before the decryption, a ballot counts like one that approves of no option."""
-        return counting.Marks()
+        return Marks()
 
     def take_ballots(self) -> None:
         super().take_ballots()
@@ -110,7 +112,7 @@ class SecretRound(Round):
         """Returns the result before the decryption."""
         tally = counting.tally_of(self.electors, self.rules())
         has_quorum = tally.cast >= int(self.terms["quorum_required"])
-        return counting.Counted(tally, "sealed" if has_quorum else "no_quorum", None, None)
+        return counting.Counted(tally, "sealed" if has_quorum else "no_quorum")
 
     def count_decrypted(self, decryption: dict[str, Any], sealed: dict[str, Any]) -> counting.Counted:
         """Verifies the decryption of the ballots that the sealed statement names, and counts the votes."""
@@ -124,5 +126,5 @@ class SecretRound(Round):
         counted = counting.count([counting.Elector("", ONE, 1, None, answer) for answer in marks], rules)
         counted.tally.cast = voters
         if not self.exactly_one:
-            counted.tally.options = counting.Weight(voters, voters * ONE)
+            counted.tally.options = Weight(voters, voters * ONE)
         return counted

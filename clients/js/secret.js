@@ -15,8 +15,9 @@ import { quorumOf } from './verifying.js';
  */
 
 /**
- * How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
- * @typedef {'exactly_one' | 'any'} ChoiceRule
+ * How many options a voter may choose: exactly one, where abstaining is an option too, any number, or any number up to a
+ * limit.
+ * @typedef {'exactly_one' | 'any' | { at_most: number }} ChoiceRule
  */
 
 /**
@@ -80,14 +81,14 @@ export async function checkJointKey({ id, record, confirmations }, key, cluster,
 }
 
 /**
- * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, which the ballot's digest
- * covers, so a node cannot exchange them.
+ * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, and the limit of choices
+ * from the document. The ballot's digest covers both, so a node cannot exchange them.
  * @param {import('./client.js').Proposal} proposal
  * @param {string} voter
  * @param {import('./client.js').Answer} answer
  * @returns {Promise<EncryptedAnswer>}
  */
-export async function encryptAnswer({ id, terms, ballot }, voter, answer) {
+export async function encryptAnswer({ id, document, terms, ballot }, voter, answer) {
   const isApproval = terms.method === 'approval';
   const ids = terms.options.map((/** @type {{ id: string }} */ option) => option.id);
   const sides = ids.length ? ['abstain'] : ['for', 'against', 'abstain'];
@@ -107,7 +108,9 @@ export async function encryptAnswer({ id, terms, ballot }, voter, answer) {
   };
   const choices = options.map((/** @type {string} */ option) => chosen.includes(option));
   const seed = crypto.getRandomValues(new Uint8Array(SEED_BYTES));
-  const encrypted = await encryptBallot(context, isApproval ? 'any' : 'exactly_one', choices, seed);
+  const limit = document.metadata?.aegis?.choose;
+  const approvalRule = limit ? { at_most: limit } : 'any';
+  const encrypted = await encryptBallot(context, isApproval ? approvalRule : 'exactly_one', choices, seed);
   return { encrypted: toBase64url(encrypted), code: await ballotCode(encrypted), seed: inGroups(toHex(seed)) };
 }
 
@@ -134,9 +137,9 @@ export const ballotCode = async (ballot) => inGroups((await sha256(ballot)).slic
  */
 export async function encryptBallot(context, rule, choices, seed) {
   const record = hashedText('aegis/secret-ballot/seed/1') + await contextDigest(context) + hashedList(toHex(seed));
-  const scalars = await Promise.all(
-    Array.from({ length: 4 * choices.length + 1 }, (_, number) => hashToScalar(record + hashedByte(number))),
-  );
+  checkChoices(rule, choices);
+  const length = 4 * choices.length + 2 * allowedSums(rule).length;
+  const scalars = await Promise.all(Array.from({ length }, (_, number) => hashToScalar(record + hashedByte(number))));
   return encryptWithScalars(context, rule, choices, () => /** @type {bigint} */ (scalars.shift()));
 }
 
@@ -148,20 +151,23 @@ export async function encryptBallot(context, rule, choices, seed) {
  * @param {() => bigint} random
  */
 export async function encryptWithScalars(context, rule, choices, random) {
-  const count = choices.filter(Boolean).length;
-  if (choices.length < 1 || choices.length > OPTIONS_MAX) {
-    throw new RangeError(`a ballot has 1 to ${OPTIONS_MAX} options, not ${choices.length}`);
-  }
-  if (rule === 'exactly_one' && count !== 1) {
-    throw new RangeError(`exactly one option must be chosen, not ${count}`);
-  }
+  checkChoices(rule, choices);
   const { g, k } = multipliers(context);
   const options = choices.map((chosen) => ({
     chosen, blinding: random(), nonce: random(), challenge: random(), response: random(),
   }));
-  const sums = rule === 'exactly_one' ? [{
-    blinding: options.reduce((sum, { blinding }) => sum + blinding, 0n), nonce: random(),
-  }] : [];
+  const count = choices.filter(Boolean).length;
+  const blindings = options.reduce((sum, { blinding }) => sum + blinding, 0n);
+  // The statements about the sum are all simulated at first. The true one has the challenge 0 then.
+  const sums = allowedSums(rule).map((sum) => {
+    const drawn = rule === 'exactly_one' ? 0n : random();
+    return { sum, challenge: sum === count ? 0n : drawn, response: random() };
+  });
+  /** @type {(error: number, blinding: bigint, challenge: bigint, response: bigint) => Point[]} */
+  const simulate = (error, blinding, challenge, response) => {
+    const scalar = response - challenge * blinding;
+    return [g.times(scalar), k.times(scalar).plus(g.times(challenge * BigInt(error)))];
+  };
 
   const ciphertexts = encode(options.flatMap(({ chosen, blinding }) => {
     const data = k.times(blinding);
@@ -170,11 +176,10 @@ export async function encryptWithScalars(context, rule, choices, random) {
   const commitments = options.flatMap(({ chosen, blinding, nonce, challenge, response }) => {
     const proved = [g.times(nonce), k.times(nonce)];
     // The proof of the false statement is simulated: its challenge and its response were chosen first.
-    const scalar = response - challenge * blinding;
-    const simulated = [g.times(scalar), k.times(scalar).plus(g.times(chosen ? -challenge : challenge))];
+    const simulated = simulate(chosen ? -1 : 1, blinding, challenge, response);
     return chosen ? [...simulated, ...proved] : [...proved, ...simulated];
   });
-  commitments.push(...sums.flatMap(({ nonce }) => [g.times(nonce), k.times(nonce)]));
+  commitments.push(...sums.flatMap(({ sum, challenge, response }) => simulate(sum - count, blindings, challenge, response)));
 
   const challenge = await challengeOf(context, rule, ciphertexts, commitments);
   const responses = options.flatMap((option) => {
@@ -182,8 +187,41 @@ export async function encryptWithScalars(context, rule, choices, random) {
     const response = option.nonce + rest * option.blinding;
     return option.chosen ? [option.challenge, option.response, response] : [rest, response, option.response];
   });
-  const last = sums.map(({ blinding, nonce }) => nonce + challenge * blinding);
-  return fromHex(ciphertexts + [challenge, ...responses, ...last].map(scalarToHex).join(''));
+  const rest = sums.reduce((left, simulated) => left - simulated.challenge, challenge);
+  const ofSum = [
+    ...sums.slice(0, -1).map((it) => (it.sum === count ? rest : it.challenge)),
+    ...sums.map((it) => it.response + (it.sum === count ? rest * blindings : 0n)),
+  ];
+  return fromHex(ciphertexts + [challenge, ...responses, ...ofSum].map(scalarToHex).join(''));
+}
+
+/**
+ * @param {ChoiceRule} rule
+ * @param {boolean[]} choices
+ */
+function checkChoices(rule, choices) {
+  const count = choices.filter(Boolean).length;
+  if (choices.length < 1 || choices.length > OPTIONS_MAX) {
+    throw new RangeError(`a ballot has 1 to ${OPTIONS_MAX} options, not ${choices.length}`);
+  }
+  if (rule === 'exactly_one' && count !== 1) {
+    throw new RangeError(`exactly one option must be chosen, not ${count}`);
+  }
+  const limit = typeof rule === 'object' ? rule.at_most : choices.length;
+  if (!Number.isInteger(limit) || limit > choices.length) {
+    throw new RangeError(`the limit of choices is ${limit}, but the number of options is ${choices.length}`);
+  }
+  if (count > limit) {
+    throw new RangeError(`choose at most ${limit} of the options, not ${count}`);
+  }
+}
+
+/**
+ * Returns the numbers of chosen options that the proof of the sum allows. With `any`, a ballot has no such proof.
+ * @param {ChoiceRule} rule
+ */
+function allowedSums(rule) {
+  return typeof rule === 'object' ? [...Array(rule.at_most + 1).keys()] : { exactly_one: [1], any: [] }[rule];
 }
 
 /**
@@ -194,33 +232,36 @@ export async function encryptWithScalars(context, rule, choices, random) {
  * @param {number} options
  */
 export async function verifyBallot(ballot, context, rule, options) {
-  const length = 32 * (5 * options + (rule === 'exactly_one' ? 2 : 1));
+  const sums = allowedSums(rule);
+  const length = 32 * (5 * options + (2 * sums.length || 1));
   if (options < 1 || options > OPTIONS_MAX || ballot.length !== length) {
     throw new Invalid(`the encrypted ballot has ${ballot.length} bytes, which is wrong for ${options} options`);
   }
   const fields = toHex(ballot).match(/.{64}/g) ?? [];
   const { g, k } = multipliers(context);
-  /** @type {(pad: Point, data: Point, challenge: bigint, response: bigint) => Point[]} */
-  const recompute = (pad, data, challenge, response) => [
-    g.times(response).minus(pad.times(challenge)), k.times(response).minus(data.times(challenge)),
-  ];
+  const [challenge = 0n, ...scalars] = fields.slice(2 * options).map(readScalar);
+  /**
+   * Takes the next scalars, which prove that a ciphertext encrypts one of `numbers`, and returns their commitments.
+   * @type {(pad: Point, data: Point, numbers: number[]) => Point[]}
+   */
+  const recompute = (pad, data, numbers) => {
+    const written = scalars.splice(0, numbers.length - 1);
+    const last = written.reduce((left, part) => left - part, challenge);
+    return numbers.flatMap((number, place) => {
+      const [part, response] = [written[place] ?? last, scalars.shift() ?? 0n];
+      const rest = data.minus(g.times(BigInt(number)));
+      return [g.times(response).minus(pad.times(part)), k.times(response).minus(rest.times(part))];
+    });
+  };
 
-  const challenge = readScalar(fields[2 * options]);
   const commitments = [];
   let [padSum, dataSum] = [IDENTITY_POINT, IDENTITY_POINT];
   for (let option = 0; option < options; option += 1) {
     const [pad, data] = [readPoint(fields[2 * option]), readPoint(fields[2 * option + 1])];
     [padSum, dataSum] = [padSum.plus(pad), dataSum.plus(data)];
-    const place = 2 * options + 3 * option;
-    const first = readScalar(fields[place + 1]);
-    commitments.push(
-      ...recompute(pad, data, first, readScalar(fields[place + 2])),
-      ...recompute(pad, data.minus(GENERATOR), challenge - first, readScalar(fields[place + 3])),
-    );
+    commitments.push(...recompute(pad, data, [0, 1]));
   }
-  if (rule === 'exactly_one') {
-    commitments.push(...recompute(padSum, dataSum.minus(GENERATOR), challenge, readScalar(fields.at(-1))));
-  }
+  commitments.push(...recompute(padSum, dataSum, sums));
   const ciphertexts = fields.slice(0, 2 * options).join('');
   if (await challengeOf(context, rule, ciphertexts, commitments) !== challenge) {
     throw new Invalid('the proof of the encrypted ballot is not valid for this voter and vote');
@@ -265,8 +306,9 @@ function readScalar(hex = '') {
  * @param {Point[]} commitments
  */
 async function challengeOf(context, rule, ciphertexts, commitments) {
+  const code = typeof rule === 'object' ? `02${hashedByte(rule.at_most)}` : { any: '00', exactly_one: '01' }[rule];
   const parts = [
-    hashedText('aegis/secret-ballot/proof/1'), await contextDigest(context), rule === 'exactly_one' ? '01' : '00',
+    hashedText('aegis/secret-ballot/proof/1'), await contextDigest(context), code,
     hashedList(ciphertexts), hashedList(encode(commitments)),
   ];
   return hashToScalar(parts.join(''));

@@ -38,6 +38,8 @@ pub struct CheckedBallotForm {
     pub terms: Terms,
     /// Whether reasons are salted, so that nobody can guess them after they were erased.
     salts_reasons: bool,
+    /// The number of options that a ballot may choose, if the document limits it.
+    choice_limit: Option<u32>,
     /// The proposal's document.
     pub document: NodeAnswer,
     /// The committee's signatures under the key to which ballots are encrypted, if the vote is secret.
@@ -56,6 +58,10 @@ impl ShownDocument {
     /// Whether the author has asked for encrypted ballots.
     fn is_secret(&self) -> bool {
         self.metadata["aegis"]["results"] == "secret"
+    }
+
+    fn choice_limit(&self) -> Option<u32> {
+        self.metadata["aegis"]["choose"].as_u64()?.try_into().ok()
     }
 }
 
@@ -161,6 +167,7 @@ impl CheckedBallotForm {
             )
         } else {
             return Ok(Self {
+                choice_limit: shown.choice_limit(),
                 title: shown.title,
                 document,
                 form,
@@ -194,7 +201,8 @@ impl CheckedBallotForm {
         said: &BallotAnswer,
         seed: &BallotSeed,
     ) -> Result<EncryptedBallot, EncryptionError> {
-        let secret = self.key_certificate.as_ref().zip(self.terms.ballot_form());
+        let form = self.terms.ballot_form(self.choice_limit);
+        let secret = self.key_certificate.as_ref().zip(form);
         let (certificate, form) = secret.ok_or(EncryptionError::NotSecret)?;
         encrypt(&self.form, &form, certificate, committee, voter, said, seed)
     }

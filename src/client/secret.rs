@@ -73,7 +73,8 @@ fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, Encrypti
     let chosen = match said {
         // A ballot that approves nothing abstains.
         BallotAnswer::Choice(choice)
-            if form.rule == ChoiceRule::Any && Choice::parse(choice) == Some(Choice::Abstain) =>
+            if form.rule != ChoiceRule::ExactlyOne
+                && Choice::parse(choice) == Some(Choice::Abstain) =>
         {
             Vec::new()
         }
@@ -122,6 +123,7 @@ mod tests {
         let sides = form(ChoiceRule::ExactlyOne, &["for", "against", "abstain"]);
         let drinks = form(ChoiceRule::ExactlyOne, &["milk", "tea", "abstain"]);
         let approved = form(ChoiceRule::Any, &["milk", "tea"]);
+        let limited = form(ChoiceRule::AtMost(1), &["milk", "tea"]);
         let several = |options: &[&str]| {
             BallotAnswer::Approvals(options.iter().map(|&option| option.to_owned()).collect())
         };
@@ -131,6 +133,7 @@ mod tests {
             (&drinks, "tea".into(), vec![false, true, false]),
             (&drinks, "abstain".into(), vec![false, false, true]),
             (&approved, "abstain".into(), vec![false, false]),
+            (&limited, "abstain".into(), vec![false, false]),
             (&approved, several(&["tea", "milk"]), vec![true, true]),
         ] {
             assert_eq!(choices(form, &said).unwrap(), expected, "{said:?}");

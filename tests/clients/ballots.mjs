@@ -8,6 +8,7 @@ import { ballotCode, contextDigest, encryptBallot, encryptWithScalars, verifyBal
 
 const SEED = Uint8Array.from(Array(16).keys());
 const vectors = JSON.parse(readFileSync(new URL('../data/secret-ballots.json', import.meta.url), 'utf8'));
+const [validBallots, invalidBallots] = ['ballots', 'invalid_ballots'].map((name) => [...vectors[name], ...vectors.with_limit[name]]);
 const bytes = (hex) => Uint8Array.from(Buffer.from(hex, 'hex'));
 const contextOf = ({ context: { voting_digest: votingDigest, ...context } }) => ({ votingDigest, ...context });
 
@@ -16,7 +17,7 @@ for (const { encoding, valid } of vectors.points) {
   assert.equal(point?.toHex(), valid ? encoding : undefined);
 }
 
-for (const vector of vectors.ballots) {
+for (const vector of validBallots) {
   const { rule, choices, ballot } = vector;
   const context = contextOf(vector);
   assert.equal(await contextDigest(context), vector.context_digest);
@@ -28,7 +29,7 @@ for (const vector of vectors.ballots) {
   await verifyBallot(await encryptBallot(context, rule, choices, SEED), context, rule, choices.length);
 }
 
-for (const vector of vectors.invalid_ballots) {
+for (const vector of invalidBallots) {
   const { ballot, rule, options, reason } = vector;
   await assert.rejects(verifyBallot(bytes(ballot), contextOf(vector), rule, options), Invalid, reason);
 }
@@ -37,12 +38,16 @@ const context = contextOf(vectors.ballots[0]);
 for (const choices of [[], [false, false], [true, true], Array(22).fill(false)]) {
   await assert.rejects(encryptBallot(context, 'exactly_one', choices, SEED), RangeError);
 }
+for (const limit of [-1, 1, 3, 1_000_000]) {
+  await assert.rejects(encryptBallot(context, { at_most: limit }, [true, true], SEED), RangeError);
+}
 for (const key of ['00'.repeat(32), '01'.repeat(32), `${context.key}00`, context.key.toUpperCase()]) {
   await assert.rejects(encryptBallot({ ...context, key }, 'any', [true], SEED), Invalid);
 }
 
-const { seeded } = vectors;
-const made = await encryptBallot(contextOf(seeded), seeded.rule, seeded.choices, bytes(seeded.seed.replaceAll('-', '')));
-assert.deepEqual([Buffer.from(made).toString('hex'), await ballotCode(made)], [seeded.ballot, seeded.code]);
+for (const { seeded } of [vectors, vectors.with_limit]) {
+  const made = await encryptBallot(contextOf(seeded), seeded.rule, seeded.choices, bytes(seeded.seed.replaceAll('-', '')));
+  assert.deepEqual([Buffer.from(made).toString('hex'), await ballotCode(made)], [seeded.ballot, seeded.code]);
+}
 
-console.log(vectors.ballots.length, 'ballots are valid, and', vectors.invalid_ballots.length, 'are not');
+console.log(validBallots.length, 'ballots are valid, and', invalidBallots.length, 'are not');

@@ -27,7 +27,9 @@ def ballot_of(vector: dict[str, Any]) -> Ballot:
     key, proposal, round_ = bytes.fromhex(named["key"]), int(named["proposal"]), int(named["round"])
     context = context_of(named["cluster"], proposal, named["voting_digest"], round_, named["voter"], key)
     options = len(vector["choices"]) if "choices" in vector else int(vector["options"])
-    return Ballot(bytes.fromhex(vector["ballot"]), context, key, options, vector["rule"] == "exactly_one")
+    rule = vector["rule"]
+    limit = 0 if isinstance(rule, str) else int(rule["at_most"])
+    return Ballot(bytes.fromhex(vector["ballot"]), context, key, options, rule == "exactly_one", limit)
 
 
 def check_points() -> None:
@@ -38,10 +40,10 @@ def check_points() -> None:
 
 
 def check_ballots() -> None:
-    for vector in VECTORS["ballots"]:
+    for vector in VECTORS["ballots"] + VECTORS["with_limit"]["ballots"]:
         assert ballot_of(vector).context.hex() == vector["context_digest"]
         assert is_proved(ballot_of(vector)), vector["choices"]
-    for vector in VECTORS["invalid_ballots"]:
+    for vector in VECTORS["invalid_ballots"] + VECTORS["with_limit"]["invalid_ballots"]:
         assert not is_accepted(lambda: is_proved(ballot_of(vector))), vector["reason"]
 
 

@@ -75,14 +75,15 @@ fn after<'t>(text: &'t str, marker: &str) -> Vec<&'t str> {
 }
 
 /// Checks a revealed ballot as another device does, and finds the ballot that was cast on every node.
-async fn check_and_find(cluster: &Cluster, command: &str, [checked, cast]: [&str; 2]) {
+/// `other` is an answer that the voter has not given.
+async fn check_and_find(cluster: &Cluster, command: &str, other: &str, [checked, cast]: [&str; 2]) {
     let mut words: Vec<&str> = command.split(' ').collect();
     assert_eq!(words[7..9], ["--code", checked]);
     let ballot = |words: &[&str]| cluster.cli(&[&["ballot"], words].concat());
     assert!(ballot(&words).status.success(), "{words:?}");
     let (proposal, agent) = (words[1], words[4]);
     // The other device has encrypted another answer than the voter believes.
-    words[2] = "for";
+    words[2] = other;
     assert_eq!(ballot(&words).status.code(), Some(5));
     let find = |code| ballot(&["find", proposal, "--agent", agent, "--code", code]);
     let found = eventually("every node has the ballot", async || {
@@ -105,6 +106,75 @@ fn run_client(interpreter: &str, program: &str, cluster: &Cluster, n: u32, propo
     assert_eq!(told.trim(), proposal.replace("prop", "vote"), "{program}");
 }
 
+/// Lets agent `a5` check its browser, and then vote with it.
+async fn vote_in_a_browser(cluster: &Cluster, proposal: &str, [label, other]: [&str; 2]) {
+    let page = format!("{}/{proposal}", cluster.root(1));
+    let key = path(&key(cluster, 5));
+    let told = run(&mut journey("secret.mjs", &[&page, "a5", &key, label]));
+    let expected = "\nvoted: Your answer is encrypted.\nsent: proposal_id\n\
+                    signed: aud,confidence,digest,encrypted,iat,jti,proposal,round,seq,sub\n";
+    assert!(told.contains(expected), "{told}");
+    let codes = [after(&told, "checked: ")[0], after(&told, "code: ")[0]];
+    let check = after(&told, "check: aegis ballot ")[0];
+    check_and_find(cluster, check, other, codes).await;
+}
+
+/// Opens a secret vote as soon as a joint key is ready.
+async fn propose(cluster: &Cluster, flags: &str) -> String {
+    let words = format!("propose --quiet --open --secret {flags}");
+    eventually("a joint key is ready", async || {
+        let output = cluster.cli(&words.split(' ').collect::<Vec<_>>());
+        let text = String::from_utf8(output.stdout).unwrap();
+        output.status.success().then(|| text.trim().to_owned())
+    })
+    .await
+}
+
+/// Every kind of program proves the limit of choices, and both verifiers count the election again.
+async fn elect_two_of_four(cluster: &Cluster) {
+    let flags = "--title Board --method approval --options ann,ben,cem,dan --seats 2 --choose 2 --tie undecided";
+    let proposal = propose(cluster, flags).await;
+    let key = path(&key(cluster, 1));
+    let refused = cluster.cli(&[
+        "vote",
+        "--agent",
+        "a1",
+        "--key",
+        &key,
+        &proposal,
+        "ann,ben,cem",
+    ]);
+    let told = String::from_utf8(refused.stderr).unwrap();
+    assert!(
+        !refused.status.success() && told.contains("at most 2"),
+        "{told}"
+    );
+    vote(cluster, 1, &[&proposal, "ann,ben"]);
+    vote(cluster, 2, &[&proposal, "abstain"]);
+    run_client("/usr/bin/python3", "limited.py", cluster, 3, &proposal);
+    vote_in_a_browser(cluster, &proposal, ["ben", "dan"]).await;
+    run_client("node", "limited.mjs", cluster, 4, &proposal);
+
+    let results = eventually("the result is certified", async || {
+        let results = cluster.results(1, &proposal).await;
+        (results["hidden"] == false && results["certified"] == true).then_some(results)
+    })
+    .await;
+    let found = json!([
+        results["results"]["status"],
+        results["elected"],
+        results["tied"]
+    ]);
+    assert_eq!(found, json!(["no_consensus", ["ann"], ["ben", "cem"]]));
+    let genesis = path(&cluster.data().join("genesis.json"));
+    let bundle = path(&cluster.dir.path().join("board.bundle"));
+    cluster.cli_ok(&["proposals", "bundle", &proposal, "--out", &bundle]);
+    cluster.cli_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
+    run(Command::new("/usr/bin/python3")
+        .arg(project("examples/verify_bundle.py"))
+        .args([&genesis, &bundle]));
+}
+
 fn path(path: &Path) -> String {
     path.display().to_string()
 }
@@ -112,15 +182,7 @@ fn path(path: &Path) -> String {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     let cluster = with_secret_votes().await;
-    let proposal = eventually("a joint key is ready", async || {
-        let words = [
-            "propose", "--quiet", "--open", "--title", "Chair", "--secret",
-        ];
-        let output = cluster.cli(&words);
-        let text = String::from_utf8(output.stdout).unwrap();
-        output.status.success().then(|| text.trim().to_owned())
-    })
-    .await;
+    let proposal = propose(&cluster, "--title Chair").await;
 
     let genesis = path(&cluster.data().join("genesis.json"));
     let told = vote(&cluster, 1, &["--genesis", &genesis, &proposal, "for"]);
@@ -134,16 +196,9 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     assert!(told.contains("add --genesis"), "{told}");
     let codes = after(&told, "encrypted ballot: ").try_into().unwrap();
     let check = after(&told, "  aegis ballot ")[0].to_owned();
-    check_and_find(&cluster, &check, codes).await;
+    check_and_find(&cluster, &check, "for", codes).await;
     run_client("/usr/bin/python3", "secret.py", &cluster, 3, &proposal);
-    let page = format!("{}/{proposal}", cluster.root(1));
-    let mut browser = journey("secret.mjs", &[&page, "a5", &path(&key(&cluster, 5))]);
-    let told = run(&mut browser);
-    let expected = "\nvoted: Your answer is encrypted.\nsent: proposal_id\n\
-                    signed: aud,confidence,digest,encrypted,iat,jti,proposal,round,seq,sub\n";
-    assert!(told.contains(expected), "{told}");
-    let codes = [after(&told, "checked: ")[0], after(&told, "code: ")[0]];
-    check_and_find(&cluster, after(&told, "check: aegis ballot ")[0], codes).await;
+    vote_in_a_browser(&cluster, &proposal, ["Abstain", "for"]).await;
     let shown = cluster.cli_ok(&["proposals", "show", &proposal]);
     assert!(
         shown.contains("4 of 5") && shown.contains(UNREVIEWED),
@@ -163,6 +218,8 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     cluster.cli_ok(&late);
     let told = cluster.cli_ok(&["results", &proposal]);
     assert!(told.contains(UNREVIEWED), "{told}");
+
+    elect_two_of_four(&cluster).await;
 
     // A lying node could show the secret vote like this one.
     let open = cluster.propose(1, "Chair").await.proposal;

@@ -6,7 +6,7 @@ from __future__ import annotations
 import hashlib
 import secrets
 from functools import lru_cache, reduce
-from typing import Any, Callable, Iterable, Literal, Mapping, NamedTuple, Sequence
+from typing import Any, Callable, Iterable, Literal, Mapping, NamedTuple, Sequence, Union
 
 from .errors import Invalid
 from .ristretto import GENERATOR, IDENTITY_POINT, ORDER, Multiplier, Point
@@ -17,8 +17,15 @@ OPTIONS_MAX = 21
 SEED_BYTES = 16
 CODE_BYTES = 20
 
-# How many options a voter may choose: exactly one, where abstaining is an option too, or any number.
-ChoiceRule = Literal["exactly_one", "any"]
+
+class AtMost(NamedTuple):
+    """The rule that a voter chooses any number of options up to a limit."""
+
+    at_most: int
+
+
+# How many options a voter may choose. With `exactly_one`, abstaining is an option too.
+ChoiceRule = Union[Literal["exactly_one", "any"], AtMost]
 
 
 class BallotContext(NamedTuple):
@@ -81,11 +88,13 @@ def check_joint_key(
 
 
 def encrypt_answer(
-    claims: Mapping[str, Any], terms: Mapping[str, Any], voter: str, answer: Iterable[Any]
-) -> EncryptedAnswer:
+    claims: Mapping[str, Any], terms: Mapping[str, Any], voter: str, answer: Iterable[Any],
+    limit: int | None = None,
+) -> EncryptedAnswer:  # fmt: skip
     """Encrypts an answer to a secret vote, with a new seed.
 
-    The options follow from the terms, which the digest in the claims covers, so a node cannot exchange them.
+    The options follow from the terms, and `limit` is the setting `choose` of the document. The digest in the
+    claims covers both, so a node cannot exchange them.
     """
     is_approval = terms["method"] == "approval"
     options = [option["id"] for option in terms["options"]]
@@ -103,7 +112,7 @@ def encrypt_answer(
     proposal = int(claims["proposal"].removeprefix("prop_"))
     context = BallotContext(claims["aud"], proposal, claims["digest"], claims["round"], voter, terms["joint_key"])
     choices = [option in chosen for option in options]
-    rule: ChoiceRule = "any" if is_approval else "exactly_one"
+    rule: ChoiceRule = "exactly_one" if not is_approval else AtMost(limit) if limit else "any"
     ballot = encrypt_ballot(context, rule, choices, secrets.token_bytes(SEED_BYTES))
     return EncryptedAnswer(to_base64url(ballot), ballot_code(ballot))
 
@@ -137,14 +146,19 @@ def encrypt_with_scalars(
     context: BallotContext, rule: ChoiceRule, choices: Sequence[bool], random: Callable[[], int]
 ) -> bytes:
     """Encrypts like `encrypt_ballot`, with the scalars that `random` returns."""
-    count = sum(choices)
-    if not 1 <= len(choices) <= OPTIONS_MAX:
-        raise ValueError(f"a ballot has 1 to {OPTIONS_MAX} options, not {len(choices)}")
-    if rule == "exactly_one" and count != 1:
-        raise ValueError(f"exactly one option must be chosen, not {count}")
+    _check_choices(rule, choices)
     g, k = _generator(), Multiplier(_read_key(context.key))
     options = [_Option(chosen, random(), random(), random(), random()) for chosen in choices]
-    last_nonces = [random()] if rule == "exactly_one" else []
+    count, blindings = sum(choices), sum(option.blinding for option in options)
+    # The statements about the sum are all simulated at first. The true one has the challenge 0 then.
+    sums: dict[int, tuple[int, int]] = {}
+    for number in _allowed_sums(rule):
+        drawn = 0 if rule == "exactly_one" else random()
+        sums[number] = (0 if number == count else drawn, random())
+
+    def simulate(error: int, blinding: int, challenge: int, response: int) -> list[Point]:
+        scalar = response - challenge * blinding
+        return [g.times(scalar), k.times(scalar).plus(g.times(challenge * error))]
 
     ciphertexts: list[Point] = []
     commitments: list[Point] = []
@@ -153,12 +167,10 @@ def encrypt_with_scalars(
         ciphertexts += [g.times(blinding), data.plus(GENERATOR) if chosen else data]
         proved = [g.times(nonce), k.times(nonce)]
         # The proof of the false statement is simulated: its challenge and its response were chosen first.
-        scalar = simulated_response - simulated_challenge * blinding
-        error = g.times(-simulated_challenge if chosen else simulated_challenge)
-        simulated = [g.times(scalar), k.times(scalar).plus(error)]
+        simulated = simulate(-1 if chosen else 1, blinding, simulated_challenge, simulated_response)
         commitments += simulated + proved if chosen else proved + simulated
-    for nonce in last_nonces:
-        commitments += [g.times(nonce), k.times(nonce)]
+    for number, (part, response) in sums.items():
+        commitments += simulate(number - count, blindings, part, response)
 
     encoded = _encode(ciphertexts)
     challenge = _ballot_challenge(context, rule, encoded, commitments)
@@ -169,33 +181,58 @@ def encrypt_with_scalars(
         scalars += (
             [simulated_challenge, simulated_response, response] if chosen else [rest, response, simulated_response]
         )
-    scalars += [nonce + challenge * sum(option.blinding for option in options) for nonce in last_nonces]
+    if sums:
+        rest = challenge - sum(part for part, _ in sums.values())
+        sums[count] = (rest, sums[count][1] + rest * blindings)
+        parts, responses = zip(*sums.values())
+        scalars += [*parts[:-1], *responses]
     return encoded + b"".join((scalar % ORDER).to_bytes(32, "little") for scalar in scalars)
+
+
+def _check_choices(rule: ChoiceRule, choices: Sequence[bool]) -> None:
+    count = sum(choices)
+    if not 1 <= len(choices) <= OPTIONS_MAX:
+        raise ValueError(f"a ballot has 1 to {OPTIONS_MAX} options, not {len(choices)}")
+    if rule == "exactly_one" and count != 1:
+        raise ValueError(f"exactly one option must be chosen, not {count}")
+    limit = rule.at_most if isinstance(rule, AtMost) else len(choices)
+    if not isinstance(limit, int) or limit > len(choices):
+        raise ValueError(f"the limit of choices is {limit!r}, but the number of options is {len(choices)}")
+    if count > limit:
+        raise ValueError(f"choose at most {limit} of the options, not {count}")
+
+
+def _allowed_sums(rule: ChoiceRule) -> Sequence[int]:
+    """The numbers of chosen options that the proof of the sum allows. With `any`, a ballot has no such proof."""
+    if isinstance(rule, AtMost):
+        return range(rule.at_most + 1)
+    return [1] if rule == "exactly_one" else []
 
 
 def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, options: int) -> None:
     """Checks that an encrypted ballot was made for this context, and that its choices follow the rule."""
-    length = 32 * (5 * options + (2 if rule == "exactly_one" else 1))
+    sums = _allowed_sums(rule)
+    length = 32 * (5 * options + (2 * len(sums) or 1))
     if not 1 <= options <= OPTIONS_MAX or len(ballot) != length:
         raise Invalid(f"the encrypted ballot has {len(ballot)} bytes, which is wrong for {options} options")
     fields = [ballot[start:start + 32] for start in range(0, length, 32)]
     end = 2 * options
     points = [_read_point(field) for field in fields[:end]]
-    ciphertexts = zip(points[::2], points[1::2])
-    challenge, *responses = [_read_scalar(field) for field in fields[end:]]
+    pads, data = points[::2], points[1::2]
+    scalars = map(_read_scalar, fields[end:])
+    challenge = next(scalars)
     g, k = _generator(), Multiplier(_read_key(context.key))
 
-    def recompute(pad: Point, data: Point, challenge: int, response: int) -> list[Point]:
-        return [g.times(response).minus(pad.times(challenge)), k.times(response).minus(data.times(challenge))]
+    def recompute(pad: Point, data: Point, numbers: Sequence[int]) -> Iterable[Point]:
+        """Takes the next scalars, which prove that a ciphertext encrypts one of `numbers`."""
+        written = [next(scalars) for _ in numbers[1:]]
+        for number, part in zip(numbers, [*written, challenge - sum(written)]):
+            response = next(scalars)
+            yield g.times(response).minus(pad.times(part))
+            yield k.times(response).minus(data.minus(g.times(number)).times(part))
 
-    commitments: list[Point] = []
-    for (pad, data), place in zip(ciphertexts, range(0, 3 * options, 3)):
-        first, response_0, response_1 = responses[place:place + 3]
-        commitments += recompute(pad, data, first, response_0)
-        commitments += recompute(pad, data.minus(GENERATOR), challenge - first, response_1)
-    if rule == "exactly_one":
-        pad, data = _sum(points[::2]), _sum(points[1::2])
-        commitments += recompute(pad, data.minus(GENERATOR), challenge, responses[-1])
+    commitments = [point for ciphertext in zip(pads, data) for point in recompute(*ciphertext, (0, 1))]
+    commitments += recompute(_sum(pads), _sum(data), sums)
     if _ballot_challenge(context, rule, b"".join(fields[:end]), commitments) != challenge:
         raise Invalid("the proof of the encrypted ballot is not valid for this voter and vote")
 
@@ -237,8 +274,9 @@ def _ballot_challenge(
     context: BallotContext, rule: ChoiceRule, ciphertexts: bytes, commitments: Iterable[Point]
 ) -> int:
     """Returns the challenge of a ballot's proof: a hash of everything that the proof is about."""
+    code = [2, rule.at_most] if isinstance(rule, AtMost) else [rule == "exactly_one"]
     hashed = [
-        hashed_bytes(b"aegis/secret-ballot/proof/1"), context.digest(), bytes([rule == "exactly_one"]),
+        hashed_bytes(b"aegis/secret-ballot/proof/1"), context.digest(), bytes(code),
         hashed_bytes(ciphertexts), hashed_bytes(_encode(commitments)),
     ]  # fmt: skip
     return _challenge(hashed)

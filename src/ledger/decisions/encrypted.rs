@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, btree_map};
 
 use aegis_crypto::claims::BallotAnswer;
-use aegis_crypto::secret::{BallotProofError, Ciphertexts, EncryptedBallot, ProofHint};
+use aegis_crypto::secret::{BallotProofError, ChoiceRule, Ciphertexts, EncryptedBallot, ProofHint};
 use aegis_crypto::{Digest, Signatures};
 
 use crate::documents::ballot::CheckedBallot;
@@ -57,7 +57,13 @@ impl FrozenTerms {
         let (rule, options, none) = (form.rule, form.options.len(), ProofHint::default());
         let verified =
             signatures.verify_ballot(encrypted, &context, rule, options, hint.unwrap_or(&none));
-        let verified = verified.map_err(invalid)?;
+        let verified = verified.map_err(|error| match (rule, error) {
+            // Released programs know nothing of limits.
+            (ChoiceRule::AtMost(limit), BallotProofError::Length { .. }) => {
+                Refusal::invalid("encrypted", Reason::UnprovedLimit { limit })
+            }
+            _ => invalid(error),
+        })?;
         let ciphertexts = verified.ciphertexts.clone();
         signed.proof.get_or_init(|| (digest, verified));
         Ok(Some(ciphertexts))

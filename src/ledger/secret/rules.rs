@@ -19,6 +19,9 @@ use crate::types::principal::AuthorizedGroup;
 
 /// The maximum number of options in a secret vote. An abstention needs another ciphertext.
 const OPTIONS_MAX: usize = aegis_crypto::secret::OPTIONS_MAX - 1;
+/// An encrypted ballot has five numbers for each option, and two for each choice that a limit allows. With more numbers
+/// than this, it might not fit into a [signed statement](crate::STATEMENT_BYTES_MAX).
+const BALLOT_NUMBERS_MAX: usize = 122;
 
 input! {
     /// Allow secret votes, whose proofs are not yet reviewed
@@ -91,8 +94,19 @@ impl Ledger {
         } else {
             None
         };
-        reason.map_or_else(|| check_secret_rules(&rules, document, policy), refuse)
+        reason.map_or_else(|| check_secret_rules(&rules, document, policy), refuse)?;
+        check_limit(settings.counting.choose, document.options.len())
     }
+}
+
+/// Checks that a ballot has room for the proof of its limit of choices.
+fn check_limit(choose: Option<u32>, options: usize) -> Result<(), Refusal> {
+    let max = BALLOT_NUMBERS_MAX.saturating_sub(options.saturating_mul(5)) / 2;
+    if choose.is_none_or(|limit| usize::try_from(limit).is_ok_and(|limit| limit <= max)) {
+        return Ok(());
+    }
+    let reason = Reason::SecretLimit { options, max };
+    Err(Refusal::invalid("metadata.aegis.choose", reason))
 }
 
 /// Checks that the outcome of a vote follows from the sums of its ballots alone.

@@ -20,10 +20,16 @@ pub struct BallotForm {
 }
 
 impl BallotForm {
-    fn new(key: JointKey, is_approval: bool, mut options: Vec<String>) -> Self {
-        let rule = match is_approval {
-            true => ChoiceRule::Any,
-            false => ChoiceRule::ExactlyOne,
+    fn new(
+        key: JointKey,
+        is_approval: bool,
+        choose: Option<u32>,
+        mut options: Vec<String>,
+    ) -> Self {
+        let rule = match (is_approval, choose) {
+            (true, None) => ChoiceRule::Any,
+            (true, Some(limit)) => ChoiceRule::AtMost(u8::try_from(limit).unwrap_or(u8::MAX)),
+            (false, _) => ChoiceRule::ExactlyOne,
         };
         if options.is_empty() {
             options = Choice::ALL.map(|side| side.as_str().to_owned()).into();
@@ -35,15 +41,16 @@ impl BallotForm {
 }
 
 impl Terms {
-    /// Returns the form of the ballots, or `None` if the vote is not secret. The voting digest covers the terms, so a
-    /// node cannot show a voter another form.
+    /// Returns the form of the ballots, or `None` if the vote is not secret. `choose` is the limit of choices in the
+    /// document. The voting digest covers the terms and the document, so a node cannot show a voter another form.
     #[must_use]
-    pub fn ballot_form(&self) -> Option<BallotForm> {
+    pub fn ballot_form(&self, choose: Option<u32>) -> Option<BallotForm> {
         let is_approval = self.method == Method::Approval.as_str();
         let options = self.options.iter().map(|option| option.id.clone());
         Some(BallotForm::new(
             self.joint_key?,
             is_approval,
+            choose,
             options.collect(),
         ))
     }
@@ -56,7 +63,12 @@ impl FrozenTerms {
         let key = self.joint_key?;
         let is_approval = self.method == Method::Approval;
         let options = self.options.iter().map(|option| option.id.to_string());
-        Some(BallotForm::new(key, is_approval, options.collect()))
+        Some(BallotForm::new(
+            key,
+            is_approval,
+            self.counting.choose,
+            options.collect(),
+        ))
     }
 
     /// Returns what the proof of a ballot is bound to, or `None` if the vote is not secret.

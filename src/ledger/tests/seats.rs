@@ -180,7 +180,7 @@ impl World {
     }
 
     pub fn propose_secret(&mut self, mut extra: serde_json::Value) -> Result<ProposalNo, Refusal> {
-        extra["metadata"] = json!({"aegis": {"results": "secret"}});
+        extra["metadata"]["aegis"]["results"] = json!("secret");
         self.propose_with(extra)
     }
 

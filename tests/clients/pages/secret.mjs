@@ -1,9 +1,9 @@
-// A member checks the device once, and then abstains in a secret vote. The page encrypts the answer, and sends nothing
-// that tells it.
+// A member checks the device once, and then votes in a secret vote. The page encrypts the answer, and sends nothing that
+// tells it.
 //
-// usage: node secret.mjs PAGE AGENT KEY
+// usage: node secret.mjs PAGE AGENT KEY ANSWER
 //
-// PAGE is the address of the proposal, and KEY the file with the agent's private key.
+// PAGE is the address of the proposal, and KEY the file with the agent's private key. ANSWER is the label to choose.
 
 import assert from 'node:assert';
 import { readFileSync } from 'node:fs';
@@ -11,12 +11,12 @@ import { ballotCode } from '../../../clients/js/secret.js';
 import { Key } from '../../../clients/js/signing.js';
 import { examine, finish, openWindow } from './browser.mjs';
 
-const [address, agent, file] = process.argv.slice(2);
+const [address, agent, file, answer] = process.argv.slice(2);
 const pem = readFileSync(file, 'utf8');
 const { jwk } = await Key.fromPem(pem);
 const pkcs8 = [...Buffer.from(pem.split('-----')[2], 'base64')];
 // Only the page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 95_000 });
+const page = await openWindow({ bytesMax: 100_000 });
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
 
@@ -50,7 +50,7 @@ const part = (name) => page.locator(`[data-challenge=${name}]`);
 const shownCode = () => part('code').filter({ hasText: /^[0-9a-f]{4}(-[0-9a-f]{4}){9}$/ }).innerText();
 const check = page.getByRole('button', { name: 'Check this device' });
 assert(await check.isHidden());
-await page.getByLabel('Abstain').check();
+await page.getByLabel(answer, { exact: true }).check();
 const checked = await shownCode();
 await examine(page, 'secret');
 
