@@ -132,8 +132,13 @@ impl Script {
                 "scripts/keys.js"
             ])
         });
-        static WRITING: LazyLock<Module> =
-            LazyLock::new(|| join(&sources!["scripts/picker.js", "scripts/writing.js"]));
+        static WRITING: LazyLock<Module> = LazyLock::new(|| {
+            join(&sources![
+                "../../clients/js/zones.js",
+                "scripts/picker.js",
+                "scripts/writing.js"
+            ])
+        });
         static STEPPING: LazyLock<Module> = LazyLock::new(|| {
             join(&sources![
                 "../../clients/js/client.js",
@@ -156,6 +161,7 @@ impl Script {
                 "scripts/sending.js",
                 "scripts/markdown.js",
                 "scripts/shown.js",
+                "../../clients/js/zones.js",
                 "scripts/settings.js",
                 "scripts/writing.js",
                 "scripts/proposing.js"

@@ -23,6 +23,8 @@ pub(crate) struct Shell {
     pub(crate) has_committee: bool,
     /// Whether the cluster's level allows to erase texts.
     pub(crate) erases_texts: bool,
+    /// Whether recurring votes can keep their local time at the cluster's level.
+    pub(crate) has_time_zones: bool,
     /// Whether the cluster's level allows looks.
     pub(crate) has_looks: bool,
     /// The agent that reads, if it is known.
@@ -63,6 +65,7 @@ impl Shell {
             has_committee: status.is_some_and(|status| status.committee.is_some()),
             look: PageLook::default(),
             erases_texts: has_level(Level::Four),
+            has_time_zones: has_level(Level::Six),
             has_looks: has_level(Level::Six),
             reader: request.reader.map(str::to_owned),
             member: None,

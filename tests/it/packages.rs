@@ -121,6 +121,44 @@ fn the_clients_reproduce_the_vectors_of_secret_ballots() {
     assert_eq!(output[0], output[1]);
 }
 
+/// The years are in the past, on which all versions of the data on time zones agree.
+#[test]
+fn the_clients_list_the_same_offsets_of_a_time_zone_as_the_command_line() {
+    use aegis_ledger::{Level, ProposalSettings};
+    use serde_json::{Value, json};
+
+    let read = |text: &str| ProposalSettings::read(Some(text), Level::LATEST).unwrap();
+    let (mut named, mut expected) = (Vec::new(), Vec::new());
+    for (zone, end, changes) in [
+        ("Europe/Berlin", "--times=52", 2),
+        ("America/St_Johns", "--until=2021-03-15T00:00Z", 3),
+        ("Australia/Lord_Howe", "--times=104", 4),
+        ("Asia/Kolkata", "--times=52", 0),
+    ] {
+        let mut propose = Command::new(crate::cluster::BIN);
+        propose.args([
+            "propose",
+            "--print",
+            "--title=Tea",
+            "--period=1d",
+            "--every=1w",
+            end,
+        ]);
+        propose.arg(format!("--opens=2020-01-06T09:00[{zone}]"));
+        let document: Value = serde_json::from_str(&run(&mut propose)).unwrap();
+        let mut settings = document["metadata"]["aegis"].clone();
+        let listed = read(&settings.to_string());
+        assert_eq!(listed.time_zone.as_ref().unwrap().changes.len(), changes);
+        expected.push(listed);
+        settings["time_zone"] = json!(zone);
+        named.push(settings.to_string());
+    }
+    for mut program in [python("zones.py"), node("zones.mjs")] {
+        let found: Vec<_> = run(program.args(&named)).lines().map(read).collect();
+        assert_eq!(found, expected, "{program:?}");
+    }
+}
+
 #[test]
 fn the_independent_verifier_reproduces_the_vectors_of_secret_ballots() {
     run(&mut python("verifier.py"));

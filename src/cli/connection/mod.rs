@@ -12,6 +12,7 @@ pub(crate) mod home;
 pub(crate) mod orders;
 pub(crate) mod readings;
 pub(crate) mod register;
+pub(crate) mod schedule;
 pub(crate) mod settings;
 pub(crate) mod steps;
 pub(crate) mod waiting;

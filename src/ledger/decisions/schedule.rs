@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::decisions::proposals::check_ethics;
 use crate::documents::document::read_document_text;
-use crate::documents::repeats::Repeats;
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
@@ -68,6 +67,19 @@ impl ProposalRecord {
     pub fn opens_at(&self) -> Option<LedgerTime> {
         let is_waiting = matches!(self.status, Status::Draft | Status::Review);
         self.next_at.filter(|_| is_waiting)
+    }
+}
+
+impl ProposalSettings {
+    /// Returns the number and the time of the vote that follows number `previous`, or `None` if none does.
+    fn next_vote(
+        &self,
+        first: LedgerTime,
+        previous: u32,
+        now: LedgerTime,
+    ) -> Option<(u32, LedgerTime)> {
+        let repeats = self.repeats.as_ref()?;
+        repeats.next(self.time_zone.as_ref(), first, previous, now)
     }
 }
 
@@ -185,9 +197,8 @@ impl Ledger {
         series: &Series,
         settings: &ProposalSettings,
     ) -> Result<Option<ProposalNo>, CommandError> {
-        let repeats: Option<&Repeats> = settings.repeats.as_ref();
-        let next = repeats.and_then(|all| all.next(series.since, series.place, tx.time));
-        let Some((place, opens_at)) = next else {
+        let Some((place, opens_at)) = settings.next_vote(series.since, series.place, tx.time)
+        else {
             return Ok(None);
         };
         let before = self.agenda.get(no).map(|open| open.record.clone());
@@ -198,7 +209,7 @@ impl Ledger {
         let policy = self.policy_in(document.space.as_ref(), before.category);
         check_ethics(policy, &document, &text, self.core.level)?;
         self.check_threshold(&document, policy)?;
-        if let Some(repeats) = repeats {
+        if let Some(repeats) = &settings.repeats {
             // A new policy may have a voting period that is longer than the interval.
             repeats.check(&document, policy, series.since)?;
         }
@@ -281,10 +292,10 @@ impl Ledger {
             None => None,
         };
         let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
-        let repeats = settings.and_then(|settings| settings.repeats);
         series.since = series.since.min(tx.time);
-        let next = before.zip(repeats);
-        let next = next.and_then(|(before, all)| all.next(series.since, before.place, tx.time));
+        let next = before.zip(settings);
+        let next = next
+            .and_then(|(before, settings)| settings.next_vote(series.since, before.place, tx.time));
         if let Some((place, opens_at)) = next {
             series.place = place;
             record.next_at = Some(opens_at);

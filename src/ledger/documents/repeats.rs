@@ -1,11 +1,12 @@
 //! The times of recurring votes.
 //!
 //! All times are counted from the first vote, so they do not drift: one month after 31 January is 28 February, and two
-//! months after 31 January is 31 March. Days and months are in UTC.
+//! months after 31 January is 31 March. Days and months are those of the series' time zone, or of UTC.
 
 use jiff::{Span, Timestamp, tz::TimeZone};
 use serde::{Deserialize, Serialize};
 
+use crate::documents::zone::{LocalTime, ZoneOffsets};
 use crate::types::ids::LedgerTime;
 
 /// The maximum number of votes in a series.
@@ -68,18 +69,38 @@ impl Interval {
         unit_s.saturating_mul(self.count().into())
     }
 
-    /// The time that is `intervals` intervals after the first vote. `None` if the calendar does not have it.
-    pub(crate) fn after(self, first: LedgerTime, intervals: u32) -> Option<LedgerTime> {
-        let Self::Months(count) = self else {
-            return Some(first.plus_s(self.least_s().saturating_mul(intervals.into())));
-        };
-        let months = i64::from(count).checked_mul(intervals.into())?;
-        let span = Span::new().try_months(months).ok()?;
-        let first = Timestamp::from_millisecond(i64::try_from(first.0).ok()?).ok()?;
-        let then = first.to_zoned(TimeZone::UTC).checked_add(span).ok()?;
-        let then_ms = then.timestamp().as_millisecond();
-        u64::try_from(then_ms).ok().map(LedgerTime)
+    /// Returns true for days, weeks and months, which end at the same time of day as they begin.
+    #[must_use]
+    pub const fn is_of_calendar(self) -> bool {
+        !matches!(self, Self::Minutes(_) | Self::Hours(_))
     }
+
+    /// The time that is `intervals` intervals after the first vote. `None` if the calendar does not have it.
+    #[must_use]
+    pub fn after(
+        self,
+        first: LedgerTime,
+        intervals: u32,
+        zone: Option<&ZoneOffsets>,
+    ) -> Option<LedgerTime> {
+        let zone = zone.unwrap_or(ZoneOffsets::UTC);
+        let LocalTime(first_ms) = zone.local_time(first);
+        let then_ms = match self {
+            Self::Months(count) => months_later(first_ms, count.checked_mul(intervals)?)?,
+            _ => {
+                let length_s = self.least_s().checked_mul(intervals.into())?;
+                first_ms.checked_add_unsigned(length_s.checked_mul(1_000)?)?
+            }
+        };
+        zone.instant(LocalTime(then_ms))
+    }
+}
+
+fn months_later(time_ms: i64, months: u32) -> Option<i64> {
+    let span = Span::new().try_months(months).ok()?;
+    let time = Timestamp::from_millisecond(time_ms).ok()?;
+    let later = time.to_zoned(TimeZone::UTC).checked_add(span).ok()?;
+    Some(later.timestamp().as_millisecond())
 }
 
 impl Repeats {
@@ -88,6 +109,7 @@ impl Repeats {
     /// down, are skipped.
     pub(crate) fn next(
         &self,
+        zone: Option<&ZoneOffsets>,
         first: LedgerTime,
         previous: u32,
         now: LedgerTime,
@@ -95,7 +117,7 @@ impl Repeats {
         let last = self.times.unwrap_or(REPEATS_MAX).min(REPEATS_MAX);
         let later = previous.saturating_add(1)..=last;
         let mut votes = later.map(|number| {
-            let opens_at = self.every.after(first, number.saturating_sub(1))?;
+            let opens_at = self.every.after(first, number.saturating_sub(1), zone)?;
             Some((number, opens_at))
         });
         let next = votes.find(|vote| vote.is_none_or(|(_, opens_at)| opens_at > now));
@@ -109,10 +131,10 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::documents::zone::OffsetChange;
 
     fn time(text: &str) -> LedgerTime {
-        let time: Timestamp = text.parse().unwrap();
-        LedgerTime(time.as_millisecond().try_into().unwrap())
+        ledger_time(text.parse().unwrap())
     }
 
     fn repeats(every: Interval, times: Option<u32>, until: Option<LedgerTime>) -> Repeats {
@@ -132,11 +154,11 @@ mod tests {
             (13, "2028-02-29T09:00:00Z"),
         ] {
             assert_eq!(
-                Interval::Months(1).after(first, months),
+                Interval::Months(1).after(first, months, None),
                 Some(time(expected))
             );
         }
-        assert_eq!(Interval::Months(1_000).after(first, u32::MAX), None);
+        assert_eq!(Interval::Months(1_000).after(first, u32::MAX, None), None);
     }
 
     #[test]
@@ -144,19 +166,86 @@ mod tests {
         let (first, day) = (LedgerTime(0), Interval::Days(1));
         let at = |days: u64| LedgerTime(days * DAY_S * 1_000);
         let three = repeats(day, Some(3), None);
-        assert_eq!(three.next(first, 1, at(0)), Some((2, at(1))));
+        assert_eq!(three.next(None, first, 1, at(0)), Some((2, at(1))));
         assert_eq!(
-            three.next(first, 1, at(1)),
+            three.next(None, first, 1, at(1)),
             Some((3, at(2))),
             "the series did not continue after a missed vote"
         );
-        assert_eq!(three.next(first, 3, at(2)), None);
+        assert_eq!(three.next(None, first, 3, at(2)), None);
         let until = repeats(day, None, Some(at(2)));
-        assert_eq!(until.next(first, 2, at(1)), Some((3, at(2))));
-        assert_eq!(until.next(first, 3, at(2)), None);
+        assert_eq!(until.next(None, first, 2, at(1)), Some((3, at(2))));
+        assert_eq!(until.next(None, first, 3, at(2)), None);
+    }
+
+    /// Berlin, New York, and Lord Howe Island, whose clocks change by half an hour.
+    const ZONES: [&str; 3] = [
+        "CET-1CEST,M3.5.0,M10.5.0/3",
+        "EST5EDT,M3.2.0,M11.1.0",
+        "<+1030>-10:30<+11>-11,M10.1.0,M4.1.0",
+    ];
+
+    fn ledger_time(time: Timestamp) -> LedgerTime {
+        LedgerTime(time.as_millisecond().try_into().unwrap())
+    }
+
+    /// The offsets from 2027 to 2046.
+    fn offsets(zone: &TimeZone) -> ZoneOffsets {
+        let start: Timestamp = "2027-01-01T00:00:00Z".parse().unwrap();
+        let minutes = |time| i16::try_from(zone.to_offset(time).seconds() / 60).unwrap();
+        let changes = zone.following(start).take(40).map(|change| OffsetChange {
+            at: ledger_time(change.timestamp()),
+            offset_minutes: minutes(change.timestamp()),
+        });
+        ZoneOffsets {
+            name: String::new(),
+            offset_minutes: minutes(start),
+            changes: changes.collect(),
+        }
+    }
+
+    #[test]
+    fn a_series_keeps_its_local_time_when_the_clocks_change() {
+        use Interval::*;
+        let berlin = offsets(&TimeZone::posix(ZONES[0]).unwrap());
+        for (first, every, intervals, expected) in [
+            ("2027-03-22T09:00+01", Weeks(1), 1, "2027-03-29T09:00+02"),
+            // It is still 30 January in UTC.
+            ("2027-01-31T00:30+01", Months(1), 1, "2027-02-28T00:30+01"),
+            // The clocks skip 02:30 on 28 March, and show it twice on 31 October.
+            ("2027-03-27T02:30+01", Days(1), 1, "2027-03-28T03:30+02"),
+            ("2027-03-27T02:30+01", Days(1), 2, "2027-03-29T02:30+02"),
+            ("2027-10-30T02:30+02", Days(1), 1, "2027-10-31T02:30+02"),
+            ("2027-10-30T03:00+02", Days(1), 1, "2027-10-31T03:00+01"),
+        ] {
+            let found = every.after(time(first), intervals, Some(&berlin));
+            assert_eq!(found, Some(time(expected)), "{first}");
+        }
     }
 
     proptest! {
+        #[test]
+        fn local_times_are_those_of_a_calendar_library(
+            rule in prop::sample::select(&ZONES[..]),
+            quarter_hour in 0_i64..35_040,
+            unit in 0_usize..3,
+        ) {
+            let zone = TimeZone::posix(rule).unwrap();
+            let (offsets, first) = (offsets(&zone), 1_798_761_600 + 900 * quarter_hour);
+            let first = Timestamp::from_second(first).unwrap().to_zoned(zone);
+            let units = [
+                (Interval::Days(1), Span::new().days(1)),
+                (Interval::Weeks(2), Span::new().weeks(2)),
+                (Interval::Months(1), Span::new().months(1)),
+            ];
+            let (every, span) = units[unit];
+            for intervals in 1..200 {
+                let expected = first.checked_add(span * i64::from(intervals)).unwrap();
+                let found = every.after(ledger_time(first.timestamp()), intervals, Some(&offsets));
+                prop_assert_eq!(found, Some(ledger_time(expected.timestamp())));
+            }
+        }
+
         /// Compares with a simple loop that goes from one vote to the next.
         #[test]
         fn fixed_intervals_equal_a_simple_loop(count in 1_u32..50, previous in 1_u32..50, now in 0_u64..10_000_000) {
@@ -167,7 +256,7 @@ mod tests {
                 at += u64::from(count) * 3_600_000;
                 expected += 1;
             }
-            let next = series.next(LedgerTime(0), previous, LedgerTime(now * 1_000));
+            let next = series.next(None, LedgerTime(0), previous, LedgerTime(now * 1_000));
             prop_assert_eq!(next, Some((expected, LedgerTime(at))).filter(|_| expected <= REPEATS_MAX));
         }
     }

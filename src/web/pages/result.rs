@@ -2,8 +2,8 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_explain::results::series_text;
 use aegis_explain::sentence;
+use aegis_explain::series::series_text;
 use aegis_ledger::Status;
 use askama::Template;
 
@@ -75,7 +75,7 @@ pub(super) async fn page(
         (None, Some(reader)) if has_delegated => OwnVote::delegated(api, reader, &proposal).await?,
         (None, _) => None,
     };
-    let series = proposal.state.series.as_ref();
+    let series = series_text(&proposal);
     let page = ResultPage {
         id: proposal.proposal_id.to_string(),
         title: proposal.title.clone(),
@@ -91,7 +91,7 @@ pub(super) async fn page(
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,
         voters,
-        series: series.map(|series| sentence(&series_text(series))),
+        series: series.map(|series| sentence(&series)),
         live: live(&shell, &proposal, &proof),
         proof,
         shell,

@@ -58,12 +58,13 @@ pub(super) async fn page(
     let proposal = read(api, proposals::READ.of(id)).await?;
     shell.visit(api, proposal.core.space.as_ref()).await?;
     let series = proposal.state.series.as_ref();
+    let goes_on = series.is_some_and(|series| series.next.is_some());
     let page = StepPage {
         id: *proposal.proposal_id,
         is_possible: can_take(step, &shell, &proposal),
         can_be_copied: can_copy(&shell, &proposal),
         voters: proposal.state.votes.total,
-        series_goes_on: series.map(|series| series.next.is_some()),
+        series_goes_on: proposal.state.repeats.as_ref().map(|_| goes_on),
         refusal: refusal(request),
         title: proposal.core.title,
         step,

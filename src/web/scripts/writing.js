@@ -3,6 +3,8 @@
 // The fields are kept in the browser's history, with the page. So they are still there after Back, after a reload, and
 // after the browser has signed in again. They are gone when the tab is closed.
 
+import { zoneOffsets } from '../../../clients/js/zones.js';
+
 // The fields are kept after a pause in typing of this length. Browsers limit how often a page may change its history.
 const KEEP_AFTER_MS = 400;
 
@@ -43,6 +45,21 @@ function enableLocalTime(local) {
   });
 }
 
+/**
+ * Sends the offsets of the browser's time zone with a vote that repeats.
+ * @param {HTMLFormElement} form
+ */
+function sendTimeZone(form) {
+  const field = /** @type {HTMLInputElement | null} */ (form.querySelector('[name=time-zone]'));
+  const typed = Object.fromEntries(new FormData(form));
+  if (field && typed.every) {
+    const repeats = { every: { [`${typed.unit}`]: Number(typed.every) }, times: Number(typed.times), until: typed['until-instant'] };
+    const opens = typed.start === 'later' && typed['opens-instant'];
+    field.value = JSON.stringify(zoneOffsets(Intl.DateTimeFormat().resolvedOptions().timeZone, { opens_at: opens || undefined, repeats }));
+    field.disabled = false;
+  }
+}
+
 /** @param {HTMLFormElement} form */
 function enableWriting(form) {
   let { resumes } = form.dataset;
@@ -60,6 +77,7 @@ function enableWriting(form) {
     timer = setTimeout(keep, KEEP_AFTER_MS);
   });
   form.addEventListener('focusout', () => resumes && keep());
+  form.addEventListener('submit', () => sendTimeZone(form));
   form.addEventListener('submit', keep);
   // Following a link to a field would add a page to the history.
   form.querySelectorAll('[href^="#"]').forEach((link) => link.addEventListener('click', (event) => {

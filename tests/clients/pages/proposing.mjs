@@ -123,6 +123,35 @@ await checked();
 assert.equal(await page.locator('#settings').innerText(), settings);
 assert.equal(JSON.parse(await aegis('proposals', 'show', yard.id, '--output', 'json')).status, 'cancelled');
 
+// A weekly vote keeps its time of day in the author's zone. A page that has other offsets than this zone is not signed.
+const repeating = await page.context().newPage();
+await repeating.goto(`${site}/propose`);
+await repeating.getByLabel('Title').fill('Shifts');
+await repeating.getByText('More settings').click();
+await repeating.getByLabel('When does voting open?').selectOption('At a time that I choose');
+await repeating.getByLabel('Voting opens', { exact: true }).fill(`${saturday}T20:00`);
+await repeating.getByLabel('Repeat every').fill('1');
+await repeating.getByLabel('Unit').selectOption('weeks');
+await repeating.getByLabel('Number of votes in all').fill('3');
+await press('Check before you open it', repeating);
+await repeating.getByText('It follows the clocks in').waitFor();
+const replaceInDocument = (...pair) => repeating.locator('button[name=document]').evaluate((signing, [before, after]) => {
+  signing.value = signing.value.replace(before, after);
+}, pair);
+await replaceInDocument('"offset_minutes":60', '"offset_minutes":61');
+await press('Schedule voting', repeating);
+await repeating.getByText('does not show what you would sign').waitFor();
+await replaceInDocument('"offset_minutes":61', '"offset_minutes":60');
+await press('Schedule voting', repeating);
+await repeating.getByText('This is vote 1 of 3, weekly in Europe/Berlin time').waitFor();
+await aegis('proposals', 'open', new URL(repeating.url()).pathname.slice(1));
+await repeating.reload();
+const [second] = /prop_\d+(?= follows)/.exec(await repeating.locator('main').innerText());
+const { opens_at: secondOpens } = JSON.parse(await aegis('proposals', 'show', second, '--output', 'json'));
+assert.equal(Date.parse(secondOpens), Date.parse(`${saturday}T${closesUtc}:00Z`) + 7 * 86_400_000);
+assert.match(await aegis('proposals', 'show', second), /vote 2 of 3, weekly in Europe\/Berlin time, since prop_\d+; cancelling it/);
+await repeating.close();
+
 // The rules refuse a second round. The author corrects that, and publishes a draft.
 await press('Change it');
 await field('For or against').check();

@@ -5,6 +5,7 @@ use crate::documents::repeats::{INTERVAL_MAX, REPEATS_MAX, Repeats};
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::refusals::zone::ZoneFault;
 use crate::rules::policy::Policy;
 use crate::types::ids::LedgerTime;
 use crate::types::kinds::ProposalType;
@@ -27,6 +28,9 @@ impl ProposalSettings {
                 return Err(Refusal::invalid("metadata.aegis.use_until", reason));
             }
         }
+        self.check_time_zone().map_err(|fault| {
+            Refusal::invalid("metadata.aegis.time_zone", Reason::TimeZone(fault))
+        })?;
         if self.results != AnswerVisibility::Always && document.is_approval() {
             let reason = Reason::ApproversAreShown;
             return Err(Refusal::invalid("metadata.aegis.results", reason));
@@ -50,6 +54,14 @@ impl ProposalSettings {
         };
         Err(Refusal::invalid("metadata.aegis.opens_at", reason))
     }
+
+    fn check_time_zone(&self) -> Result<(), ZoneFault> {
+        match (&self.time_zone, &self.repeats) {
+            (None, _) => Ok(()),
+            (Some(zone), Some(repeats)) if repeats.every.is_of_calendar() => zone.check(),
+            (Some(_), _) => Err(ZoneFault::Unused),
+        }
+    }
 }
 
 impl Repeats {
@@ -66,7 +78,7 @@ impl Repeats {
             Deadline::Policy => Some(policy.voting_period_s),
         };
         let is_free = document.kind == ProposalType::Decision && document.action.is_none();
-        let most = self.every.after(first, REPEATS_MAX);
+        let most = self.every.after(first, REPEATS_MAX, None);
         let is_bounded = match (self.times, self.until) {
             (Some(times), None) => (2..=REPEATS_MAX).contains(&times),
             (None, Some(until)) => until > first && most.is_none_or(|most| until < most),

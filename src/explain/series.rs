@@ -1,0 +1,125 @@
+//! Explains recurring votes.
+
+use aegis_answers::proposals::{Proposal, SeriesPlan, SeriesPosition};
+use aegis_ledger::{Interval, Status};
+
+use crate::time::local;
+
+/// Says which vote of a series a proposal is, and how the series continues. Returns `None` if the vote does not recur.
+#[must_use]
+pub fn series_text(proposal: &Proposal) -> Option<String> {
+    let is_waiting = proposal.status == Status::Draft || proposal.status == Status::Review;
+    let state = &proposal.state;
+    describe(state.series.as_ref(), state.repeats.as_ref(), is_waiting)
+}
+
+/// The first vote has no position until it opens, and older nodes send no plan.
+fn describe(
+    position: Option<&SeriesPosition>,
+    plan: Option<&SeriesPlan>,
+    is_waiting: bool,
+) -> Option<String> {
+    let place = position.map(|position| position.place);
+    let place = place.or(plan.map(|_| 1))?;
+    let times = plan.and_then(|plan| plan.times);
+    let of = times.map_or_else(String::new, |times| format!(" of {times}"));
+    let how_often = plan.map_or_else(String::new, |plan| format!(", {}", plan_text(plan)));
+    let first = position
+        .map(|position| position.first)
+        .filter(|_| place > 1);
+    let since = first.map_or_else(String::new, |first| format!(", since {first}"));
+    let next = match position.map(|position| (&position.next, &position.ended)) {
+        Some((Some(next), _)) => format!("{next} follows; cancelling it ends the series"),
+        Some((None, Some(reason))) => format!("no other vote follows: {reason}"),
+        _ if times == Some(place) => "it is the last one".to_owned(),
+        _ if is_waiting => "cancelling it ends the series".to_owned(),
+        _ => "no other vote is planned".to_owned(),
+    };
+    Some(format!("vote {place}{of}{how_often}{since}; {next}"))
+}
+
+fn plan_text(plan: &SeriesPlan) -> String {
+    let every = match plan.every {
+        Interval::Minutes(1) => "every minute".to_owned(),
+        Interval::Hours(1) => "hourly".to_owned(),
+        Interval::Days(1) => "daily".to_owned(),
+        Interval::Weeks(1) => "weekly".to_owned(),
+        Interval::Months(1) => "monthly".to_owned(),
+        Interval::Months(12) => "yearly".to_owned(),
+        Interval::Minutes(count) => format!("every {count} minutes"),
+        Interval::Hours(count) => format!("every {count} hours"),
+        Interval::Days(count) => format!("every {count} days"),
+        Interval::Weeks(count) => format!("every {count} weeks"),
+        Interval::Months(count) => format!("every {count} months"),
+    };
+    let zone = plan.time_zone.as_ref();
+    let zone = zone.map_or_else(String::new, |zone| format!(" in {zone} time"));
+    let until = plan.until.map(|until| local(until.timestamp()));
+    let until = until.map_or_else(String::new, |until| format!(" until {until}"));
+    format!("{every}{zone}{until}")
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn told(position: &Value, plan: &Value, is_waiting: bool) -> Option<String> {
+        let position: Option<_> = serde_json::from_str(&position.to_string()).unwrap();
+        let plan: Option<_> = serde_json::from_str(&plan.to_string()).unwrap();
+        describe(position.as_ref(), plan.as_ref(), is_waiting)
+    }
+
+    #[test]
+    fn every_vote_of_a_series_says_which_one_it_is() {
+        let monthly = json!({"every": {"months": 1}, "times": 5});
+        let at = |place: u32| json!({"first": "prop_3", "place": place});
+        let followed = json!({"first": "prop_3", "place": 1, "next": "prop_9"});
+        let ended = json!({"first": "prop_3", "place": 1, "ended": "no room"});
+        for (position, is_waiting, expected) in [
+            (
+                Value::Null,
+                true,
+                "vote 1 of 5, monthly; cancelling it ends the series",
+            ),
+            (
+                Value::Null,
+                false,
+                "vote 1 of 5, monthly; no other vote is planned",
+            ),
+            (
+                followed,
+                false,
+                "vote 1 of 5, monthly; prop_9 follows; cancelling it ends the series",
+            ),
+            (
+                ended,
+                false,
+                "vote 1 of 5, monthly; no other vote follows: no room",
+            ),
+            (
+                at(2),
+                true,
+                "vote 2 of 5, monthly, since prop_3; cancelling it ends the series",
+            ),
+            (
+                at(5),
+                true,
+                "vote 5 of 5, monthly, since prop_3; it is the last one",
+            ),
+        ] {
+            assert_eq!(told(&position, &monthly, is_waiting).unwrap(), expected);
+        }
+        assert_eq!(told(&Value::Null, &Value::Null, true), None);
+        let of_older_node = told(&at(2), &Value::Null, false).unwrap();
+        assert_eq!(
+            of_older_node,
+            "vote 2, since prop_3; no other vote is planned"
+        );
+        let plan = json!({"every": {"weeks": 2}, "until": "2027-06-15T12:00:00Z", "time_zone": "Europe/Berlin"});
+        let text = told(&at(2), &plan, true).unwrap();
+        let expected = "vote 2, every 2 weeks in Europe/Berlin time until 2027-06-1";
+        assert!(text.starts_with(expected), "{text}");
+    }
+}
