@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
 use aegis_ledger::query::CountedBallot;
-use aegis_ledger::{AgentId, BallotAnswer, BallotRecord, CastReceipt, ProposalNo, Rank, VoteId};
+use aegis_ledger::{
+    AgentId, BallotAnswer, BallotRecord, CastReceipt, ProposalNo, ProposalType, Rank, VoteId,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -271,6 +273,13 @@ pub struct OpenVote {
 }
 
 impl OpenVote {
+    /// Returns true if this is no approval, and the agent counts for its quorum only if it still votes itself.
+    #[must_use]
+    pub fn depends_on_agent(&self) -> bool {
+        let is_approval = self.proposal.r#type == ProposalType::Approval;
+        self.vote.is_none() && self.delegate.is_none() && !is_approval
+    }
+
     /// An open vote, as a reader sees it who does not take part.
     #[must_use]
     pub const fn without_reader(proposal: Proposal) -> Self {

@@ -4,10 +4,13 @@ use std::collections::BTreeSet;
 
 use aegis_answers::governance::ProposalElector;
 use aegis_answers::proposals::Proposal;
-use aegis_client::Client;
+use aegis_answers::votes::OpenVote;
+use aegis_client::{Client, ClientError};
+use aegis_explain::results::quorum_after_removal;
 use aegis_ledger::{AgentId, Standing, Status};
 
-use crate::terminal::failure::Failure;
+use crate::terminal::console::{Console, plain};
+use crate::terminal::failure::{Exit, Failure};
 
 /// The electors of a larger electorate are not fetched.
 const ELECTORS_MAX: u64 = 10_000;
@@ -47,10 +50,7 @@ impl Electors {
     /// Lists the electors who can still vote, each with its delegate.
     pub(crate) fn awaited(&self) -> Option<String> {
         let votes = |elector: &&ProposalElector| {
-            let status = elector.status.as_ref();
-            let may =
-                status.is_none_or(|it| *it == Standing::Active || *it == Standing::Restricted);
-            may && !self.voters.contains(&elector.agent_id)
+            may_vote(elector) && !self.voters.contains(&elector.agent_id)
         };
         let names = self.all.iter().filter(votes).map(|elector| {
             let id = &elector.agent_id;
@@ -61,6 +61,64 @@ impl Electors {
         });
         shown(names)
     }
+
+    /// Lists the electors who were removed or suspended before they voted.
+    pub(crate) fn departed(&self) -> Option<String> {
+        let departed = self.all.iter().filter(|elector| !may_vote(elector));
+        let ids = departed.map(|elector| &elector.agent_id);
+        shown(
+            ids.filter(|id| !self.voters.contains(id))
+                .map(ToString::to_string),
+        )
+    }
+}
+
+fn may_vote(elector: &ProposalElector) -> bool {
+    let status = elector.status.as_ref();
+    status.is_none_or(|it| *it == Standing::Active || *it == Standing::Restricted)
+}
+
+/// Warns of the open votes whose quorum counts on an agent that is about to be removed. On a terminal, it asks whether to
+/// go on.
+pub(crate) async fn confirm_departure(
+    console: &mut Console,
+    client: &Client,
+    agent: &AgentId,
+) -> Result<(), Failure> {
+    let lines = match awaiting_votes(client, agent).await {
+        Ok(lines) if lines.is_empty() => return Ok(()),
+        Ok(lines) => lines,
+        // Older nodes lack the route, and the removal itself reports an unknown agent.
+        Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
+        // The user may be allowed to remove an agent, but not to read votes.
+        Err(error) => return console.note(format_args!("cannot list the open votes: {error}")),
+    };
+    let doubt = format!(
+        "{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum"
+    );
+    match console.goes_on(&doubt)? {
+        true => Ok(()),
+        false => Err(Failure::say(
+            Exit::Failed,
+            "not confirmed; nothing was changed",
+        )),
+    }
+}
+
+/// Returns a line for each open vote in which neither the agent nor a delegate would be counted.
+async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<String, ClientError> {
+    let mut open = client.open_votes(agent).await?;
+    open.retain(OpenVote::depends_on_agent);
+    let mut lines = Vec::new();
+    for OpenVote { proposal, .. } in open.iter().take(NAMES_SHOWN) {
+        let (id, title) = (*proposal.proposal_id, plain(&proposal.title));
+        let quorum = quorum_after_removal(&client.results(id).await?.value);
+        lines.push(format!("  {id} ({title}): {quorum}\n"));
+    }
+    if let more @ 1.. = open.len().saturating_sub(NAMES_SHOWN) {
+        lines.push(format!("  and {more} more\n"));
+    }
+    Ok(lines.concat())
 }
 
 /// Joins the first names, and adds the number of the others.
@@ -101,6 +159,7 @@ pub(crate) mod tests {
             electors.awaited().as_deref(),
             Some("ann (delegates to ben), cem")
         );
+        assert_eq!(electors.departed().as_deref(), Some("dan"));
         assert_eq!(Electors::default().awaited(), None);
     }
 

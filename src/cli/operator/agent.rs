@@ -18,6 +18,7 @@ use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_list};
+use crate::connection::electors::confirm_departure;
 use crate::connection::home;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::operator::token;
@@ -192,6 +193,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         AgentCommand::Remove { id, guests, by } => {
             let id = &home::agent(&client, id).await?;
             confirm_touched(context, &client, id).await?;
+            confirm_departure(&mut context.console, &client, id).await?;
             if *guests {
                 for guest in guests_of(&client, id).await? {
                     remove(context, &client, by, &guest).await?;

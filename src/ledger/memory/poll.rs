@@ -316,6 +316,13 @@ impl Poll {
         self.outstanding
     }
 
+    /// The number of electors who can no longer vote, and for whom no ballot counts.
+    pub(crate) fn departed(&self) -> u64 {
+        let states = self.states.values();
+        let departed = states.filter(|state| state.cannot_vote && state.through.is_none());
+        u64::try_from(departed.count()).unwrap_or(u64::MAX)
+    }
+
     /// Returns true if no further ballot can change the outcome. Ballots that count through a delegate are treated as
     /// open, since their electors can still vote themselves.
     pub(crate) fn is_settled(&self, rules: &TallyRules<'_>) -> bool {

@@ -329,6 +329,7 @@ impl<T> Refused<T> {
                 round,
             },
             Self::SecretVote => Refused::SecretVote,
+            Self::DelegationCircle { to, hops } => Refused::DelegationCircle { to, hops },
             Self::ApprovalUsed { proposal } => Refused::ApprovalUsed { proposal },
         }
     }

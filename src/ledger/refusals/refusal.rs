@@ -385,6 +385,13 @@ pub enum Refused<T> {
     SecretVote,
     #[error("{proposal} has already been used")]
     ApprovalUsed { proposal: ProposalNo },
+    #[error("{}", circle(.to, *.hops))]
+    DelegationCircle {
+        /// The agent that would vote instead.
+        to: AgentId,
+        /// The number of delegations that lead from this agent to the one that delegates.
+        hops: usize,
+    },
 }
 
 impl Refusal {
@@ -466,6 +473,16 @@ fn time_difference(signed: i64, now_s: u64) -> String {
     }
 }
 
+fn circle(to: &AgentId, hops: usize) -> String {
+    let through = match hops.checked_sub(1) {
+        None => return "you cannot delegate to yourself".to_owned(),
+        Some(0) => String::new(),
+        Some(1) => " through somebody else".to_owned(),
+        Some(others) => format!(" through {others} others"),
+    };
+    format!("{to} has delegated to you{through}; this would be a circle")
+}
+
 /// Explains what a new ballot needs in order to replace the one that counts.
 fn how_to_replace(seq: Option<u64>, iat: i64) -> String {
     match seq {
@@ -535,7 +552,7 @@ impl<T> Refused<T> {
             Self::Unsigned { .. } => "signature_required",
             Self::StaleSeq { .. } => "stale_seq",
             Self::UnknownPolicy { .. } => "unknown_policy",
-            Self::DelegationCycle { .. } => "delegation_cycle",
+            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => "delegation_cycle",
             Self::TooLate { .. } => "too_late",
             Self::AlreadyAppealed { .. } => "already_appealed",
             Self::AlreadyJudged { .. } => "already_judged",
@@ -581,6 +598,7 @@ impl<T> Refused<T> {
             | Self::NotCertified { .. }
             | Self::StaleSeq { .. }
             | Self::DelegationCycle { .. }
+            | Self::DelegationCircle { .. }
             | Self::TooLate { .. }
             | Self::AlreadyAppealed { .. }
             | Self::AlreadyJudged { .. }

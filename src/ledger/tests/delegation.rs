@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 
-use crate::requests::at_newest_level;
+use crate::requests::{at_level, at_newest_level};
 use crate::rules::*;
 use crate::world::*;
 
@@ -224,6 +224,55 @@ fn delegations_that_form_a_cycle_are_refused() {
     let no = world.propose();
     world.cast(3, no, Choice::For).unwrap();
     assert_eq!(world.view(no).tally.heads, [3, 0, 0]);
+}
+
+#[test]
+fn from_level_6_on_a_circle_is_called_a_circle() {
+    let mut world = at_level(Level::Five, World::with_agents(17));
+    chain(&mut world, 1..17);
+    let refusal = world.act(agent(2), delegate("all", 1)).unwrap_err();
+    assert!(refusal.to_string().contains("more than 16 times"));
+    let mut world = at_newest_level(world);
+    let circle = |through| {
+        format!(
+            "{} has delegated to you{through}; this would be a circle",
+            id(1)
+        )
+    };
+    for (from, expected) in [
+        (1, "you cannot delegate to yourself".to_owned()),
+        (2, circle("")),
+        (3, circle(" through somebody else")),
+        (17, circle(" through 15 others")),
+    ] {
+        let act = delegate("category:emergency", 1);
+        let refusal = world.act(agent(from), act).unwrap_err();
+        assert_eq!(
+            (refusal.code(), refusal.to_string()),
+            ("delegation_cycle", expected)
+        );
+    }
+}
+
+#[test]
+fn from_level_6_on_a_round_records_the_electors_who_left_without_a_vote() {
+    for (level, expected) in [(Level::Five, 0), (Level::Six, 1)] {
+        let mut world = at_level(level, World::with_agents(5));
+        world.act(agent(2), delegate("all", 1)).unwrap();
+        let no = world.propose_with(json!({"quorum": 1})).unwrap();
+        world.cast(3, no, Choice::For).unwrap();
+        // The first of these counts through its delegate, and the second has voted.
+        for n in 2..=4 {
+            world.admin(Command::RemoveAgent { agent: id(n) }).unwrap();
+        }
+        world.restart();
+        for n in [1, 5] {
+            world.cast(n, no, Choice::For).unwrap();
+        }
+        assert_eq!(world.status(no), Status::NoQuorum);
+        let round = query::round(&world.tables, no, 1).unwrap().unwrap();
+        assert_eq!(round.departed, expected);
+    }
 }
 
 /// An agent can always revoke a delegation, even if its other delegations then form a cycle.

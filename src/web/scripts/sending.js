@@ -41,8 +41,10 @@ export async function untilAnswered(form, client, send) {
         console.error(error);
         const detail = form.querySelector('[data-fill=refusal]');
         if (detail && error instanceof Refused) {
-          // People do not know the names of the API's fields.
-          detail.textContent = error.detail.replace(/^`\w+`: /, '').replaceAll('`', '');
+          // People know neither the names of the API's fields nor the ids of members.
+          const member = /** @type {HTMLInputElement | null} */ (form.querySelector('input[data-name]'));
+          const words = error.detail.replace(/^`\w+`: /, '').replaceAll('`', '').split(' ');
+          detail.textContent = words.map((word, place) => (!place && word === member?.value ? member.dataset.name : word)).join(' ');
         }
         const state = error instanceof Refused ? 'refused' : 'failed';
         showState(form, error instanceof Mismatch ? 'different' : state);

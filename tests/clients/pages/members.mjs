@@ -106,6 +106,9 @@ await button(ann, 'Let them vote for me').click();
 await shown(ann, 'Åsa Berg votes for you on everything');
 await ann.getByRole('link', { name: 'A new roof' }).waitFor();
 await examine(ann, 'members');
+await owner.goto(`${site}/delegate?scope=all&to=${await ann.locator('html').getAttribute('data-reader')}`);
+await button(owner, 'Let them vote for me').click();
+await shown(owner, /accepted: Ann Lee.* has delegated to you; this would be a circle/);
 await button(ann, 'End this').click();
 await ann.getByText('votes for you on everything').waitFor({ state: 'detached' });
 
@@ -141,6 +144,7 @@ assert.equal(await ann.locator('main form').count(), 0);
 
 await owner.goto(page);
 await owner.getByRole('link', { name: 'Remove this member' }).click();
+await shown(owner, /A new roof: its quorum stays at \d of \d/);
 await examine(owner, 'removal-question');
 await button(owner, 'Remove').click();
 await owner.getByRole('heading', { name: '李安 (former member)' }).waitFor();

@@ -196,3 +196,12 @@ fn imported_options_are_shown_with_their_names() {
     }
     assert!(!shown.contains("against"), "{shown}");
 }
+
+#[test]
+fn electors_who_have_left_still_count_for_the_quorum() {
+    let counts = json!({"total_votes": 2, "quorum_required": 3});
+    let left = results(&json!({"electorate_size": 3, "departed": 1, "results": counts}));
+    let expected = "2 of 3 voted. The quorum of 3 is not reached. 1 of the 3 was removed or suspended before voting, \
+                    which does not lower the quorum.";
+    assert_eq!(quorum(&left), expected);
+}

@@ -1,6 +1,7 @@
 //! Delegations: which agent votes for another.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter;
 
 use serde::{Deserialize, Serialize};
 
@@ -216,6 +217,9 @@ impl Delegations {
 
     /// Checks that no delegation of `from` leads back to it, and that no chain of delegations is too long.
     fn check(&self, from: &AgentId, now: LedgerTime, level: Level) -> Result<(), Refusal> {
+        if level.names_delegation_circles() {
+            self.check_circles(from, now)?;
+        }
         let checks_both_ends = level.limits_whole_delegation_chains();
         let incoming = if checks_both_ends {
             self.longest_to(from, now)
@@ -242,6 +246,22 @@ impl Delegations {
                     return Err(Refusal::violation("delegation_hops", reason));
                 }
                 at = next;
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks that no delegation of `from` leads back to it. Otherwise a circle would be taken for an endless chain.
+    fn check_circles(&self, from: &AgentId, now: LedgerTime) -> Result<(), Refusal> {
+        for (kind, category) in types_and_categories() {
+            let delegate_of = |agent: &&AgentId| self.delegate_of(agent, kind, category, now);
+            let Some(to) = delegate_of(&from) else {
+                continue;
+            };
+            let mut chain = (0..=HOPS_MAX).zip(iter::successors(Some(to), delegate_of));
+            if let Some((hops, _)) = chain.find(|(_, agent)| *agent == from) {
+                let to = to.clone();
+                return Err(Refusal::DelegationCircle { to, hops });
             }
         }
         Ok(())

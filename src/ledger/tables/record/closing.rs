@@ -116,13 +116,17 @@ pub struct RoundRecord {
     /// The joint key to which the ballots are encrypted, if the vote is secret.
     #[serde(skip)]
     pub joint_key: Option<JointKey>,
+    /// The number of electors who were removed or suspended during the round, and for whom no ballot counts.
+    #[serde(skip)]
+    pub departed: u64,
 }
 
-/// The stored form. Only secret votes have the second one.
+/// The stored form. Newer versions are used only if the round has data that older ones lack.
 #[derive(Serialize, Deserialize)]
 enum StoredRound<R> {
     V1(R),
     V2(R, JointKey),
+    V3(R, Option<JointKey>, u64),
 }
 
 impl Record for RoundRecord {
@@ -130,23 +134,25 @@ impl Record for RoundRecord {
     const NAME: &'static str = "round";
 
     fn encode(&self) -> Vec<u8> {
-        let stored = match self.joint_key {
-            None => StoredRound::V1(self),
-            Some(joint_key) => StoredRound::V2(self, joint_key),
+        let stored = match (self.joint_key, self.departed) {
+            (None, 0) => StoredRound::V1(self),
+            (Some(joint_key), 0) => StoredRound::V2(self, joint_key),
+            (joint_key, departed) => StoredRound::V3(self, joint_key, departed),
         };
         codec::encode(&stored, self.usual_bytes())
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        Ok(
-            match codec::decode::<StoredRound<Self>>(bytes, Self::NAME)? {
-                StoredRound::V1(round) => round,
-                StoredRound::V2(round, joint_key) => Self {
-                    joint_key: Some(joint_key),
-                    ..round
-                },
-            },
-        )
+        let (round, joint_key, departed) = match codec::decode(bytes, Self::NAME)? {
+            StoredRound::V1(round) => return Ok(round),
+            StoredRound::V2(round, joint_key) => (round, Some(joint_key), 0),
+            StoredRound::V3(round, joint_key, departed) => (round, joint_key, departed),
+        };
+        Ok(Self {
+            joint_key,
+            departed,
+            ..round
+        })
     }
 }
 

@@ -17,7 +17,7 @@ use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
-const OPEN_VOTES_SHOWN: usize = 30;
+pub(super) const OPEN_VOTES_SHOWN: usize = 30;
 const DELEGATE: PickerField = PickerField {
     name: "to",
     legend: "Who votes for you?",

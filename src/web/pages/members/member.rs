@@ -2,12 +2,13 @@
 
 use aegis_answers::erasures::{self, Erasure, ErasureStatus};
 use aegis_answers::people::{self, Group, NamedAgent};
-use aegis_answers::{agents, governance, spaces};
-use aegis_explain::results::percent;
-use aegis_ledger::{Name, PowerSource, Role, Standing};
+use aegis_answers::votes::{self, OpenVote};
+use aegis_answers::{agents, governance, results, spaces};
+use aegis_explain::results::{percent, quorum_after_removal};
+use aegis_ledger::{Name, PowerSource, ProposalNo, Role, Standing};
 use askama::Template;
 
-use super::delegating::GivenDelegation;
+use super::delegating::{GivenDelegation, OPEN_VOTES_SHOWN};
 use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_visible};
@@ -195,6 +196,36 @@ pub(super) async fn ask_about_role(
 struct RemovalQuestion {
     shell: Shell,
     member: ShownMember,
+    awaiting: Vec<AwaitingVote>,
+}
+
+/// An open vote in which a member has not voted.
+struct AwaitingVote {
+    id: ProposalNo,
+    title: String,
+    /// What the member's removal means for the quorum.
+    quorum: String,
+}
+
+impl AwaitingVote {
+    async fn read_newest(api: &dyn Api, member: &str) -> Result<Vec<Self>, ApiError> {
+        let list = votes::OPEN_OF_AGENT.of(member);
+        let open = read(api, list.with("limit", OPEN_VOTES_SHOWN)).await?;
+        let open = open
+            .open_votes
+            .into_iter()
+            .filter(OpenVote::depends_on_agent);
+        let awaiting = open.map(|OpenVote { proposal, .. }| async move {
+            let id = *proposal.proposal_id;
+            let results = read(api, results::OF_PROPOSAL.of(id)).await?;
+            Ok(Self {
+                id,
+                title: proposal.core.title,
+                quorum: quorum_after_removal(&results),
+            })
+        });
+        futures::future::try_join_all(awaiting).await
+    }
 }
 
 pub(super) async fn ask_about_removal(
@@ -207,7 +238,11 @@ pub(super) async fn ask_about_removal(
     if !member.allows(Role::Owner) || member.is_reader {
         return page(api, shell, id).await;
     }
-    let page = RemovalQuestion { shell, member };
+    let page = RemovalQuestion {
+        awaiting: AwaitingVote::read_newest(api, id).await?,
+        shell,
+        member,
+    };
     Ok(HtmlPage::render(
         200,
         &page,
