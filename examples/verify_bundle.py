@@ -20,6 +20,7 @@ from verify_count import Counted, Tally
 from verify_proofs import check_key
 from verify_round import GRACE_MS, LEEWAY_S, Round, instant, result_of
 from verify_secret import DECRYPTION, SecretRound
+from verify_settings import settings_of
 from verify_signed import (
     KEY, Cluster, Written, checkpoint, digest, holder, included, integer, root_of, signed,
     tagged, unhex,
@@ -93,14 +94,18 @@ class Closing:
         if "voting" in statement:
             require("terms" in bundle, "voting opened, and the bundle has no terms")
             vote = (SecretRound if is_secret else Round)(bundle, self.cluster, statement)
-            tally, outcome, winner, followed = self.check_voting(vote)
+            counted, outcome, followed = self.check_voting(vote)
         else:
-            tally, outcome, winner, followed = self.check_nothing()
+            counted, outcome, followed = self.check_nothing()
         self.check_successors()
-        self.check_audit_entry(self.payload(tally, outcome, followed), outcome)
+        self.check_audit_entry(self.payload(counted.tally, outcome, followed), outcome)
         self.check_log()
-        chosen = f", {winner}" if winner and statement["outcome"] == "approved" else ""
-        proved = f"{statement['proposal']} is {statement['outcome']}{chosen}"
+        proved = f"{statement['proposal']} is {statement['outcome']}"
+        if statement["outcome"] == counted.outcome:
+            proved = ", ".join([proved, *counted.elected])
+            proved += f" (a tie between {' and '.join(counted.tied)})" if counted.tied else ""
+        if vote is not None and not vote.settings and settings_of(self.document):
+            proved += " (counted without the settings in its metadata)"
         if isinstance(vote, SecretRound):
             vote.check_proofs()
             return f"{proved} (a secret vote, whose proofs are not yet reviewed)"
@@ -108,7 +113,7 @@ class Closing:
 
     # Voting that never opened
 
-    def check_nothing(self) -> tuple[Tally, str, Optional[str], bool]:
+    def check_nothing(self) -> tuple[Counted, str, bool]:
         for part in ("electorate", "ballots", "evidence", "omitted"):
             require(not self.bundle[part], f"voting never opened, and the bundle has {part}")
         require("terms" not in self.bundle and "ruling" not in self.bundle, "voting never opened")
@@ -126,11 +131,11 @@ class Closing:
         self.same("final_after", self.statement["closed_at"])
         for member in ("next_round", "supersedes", "ruling", "objections"):
             self.same(member, None)
-        return tally, outcome, None, False
+        return Counted(tally, outcome), outcome, False
 
     # Voting
 
-    def check_voting(self, vote: Round) -> tuple[Tally, str, Optional[str], bool]:
+    def check_voting(self, vote: Round) -> tuple[Counted, str, bool]:
         # The voters have signed this digest, which includes the whole policy.
         require(vote.voting_digest() == vote.terms["voting_digest"], "the terms have another voting_digest")
         self.check_round(vote)
@@ -144,9 +149,10 @@ class Closing:
             self.check_result(vote, counted)
             by_hand = self.check_outcome(vote, counted)
             self.check_time(vote, by_hand)
+            self.check_hold(vote, counted)
         self.check_omitted(vote)
         closed = counted.outcome if self.statement["outcome"] == "contested" else self.statement["outcome"]
-        return counted.tally, closed, counted.winner, self.check_what_follows(vote, closed)
+        return counted, closed, self.check_what_follows(vote, closed)
 
     def check_round(self, vote: Round) -> None:
         terms = vote.terms
@@ -232,6 +238,14 @@ class Closing:
         early &= self.statement["outcome"] != "contested" or vote.last_counts()
         in_time = by_hand or early or closed_at > vote.deadline_ms + GRACE_MS
         require(in_time, "it closed before its time")
+
+    def check_hold(self, vote: Round, counted: Counted) -> None:
+        """Before its deadline, a standing vote can only be approved, and only after the time of its hold."""
+        closed_at = number(self.statement["closed_at"])
+        is_held = "hold_s" in vote.settings and closed_at <= vote.deadline_ms + GRACE_MS
+        if is_held and self.statement["outcome"] != "cancelled":
+            held_at = number(vote.terms["opened_at_ms"]) + int(vote.settings["hold_s"]) * 1_000
+            require(counted.outcome == "approved" and closed_at > held_at + GRACE_MS, "it closed before its hold")
 
     # The decryption of a secret vote
 

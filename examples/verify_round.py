@@ -6,7 +6,9 @@ from fractions import Fraction
 from typing import Any, Iterable, Optional
 
 import verify_count as counting
+import verify_settings
 from verify_certificate import key_of, number, read_json, refuse, require
+from verify_options import Marks, Rules
 from verify_signed import (
     ONE, Cluster, Written, as_written, digest, holder, integer, ppb, root_of, signed, tagged, u64, unhex,
     written_field,
@@ -44,7 +46,7 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
-    tally_versions: tuple[int, ...] = (1, 2)
+    tally_versions: tuple[int, ...] = (1, 2, 4)
     ballot_form = VOTE
 
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:
@@ -57,6 +59,8 @@ class Round:
         self.deadline_ms = number(self.terms["deadline_ms"])
         self.tally_version = number(self.terms["tally_version"])
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
+        self.settings = verify_settings.settings_of(self.document) if self.tally_version >= 4 else {}
+        require(self.tally_version < 4 or bool(self.settings), "its tally version needs settings")
         self.options = [option["id"] for option in self.terms["options"]]
         self.electors = [self.elector(elector) for elector in bundle["electorate"]]
         self.places = {elector.id: place for place, elector in enumerate(self.electors)}
@@ -96,6 +100,9 @@ class Round:
             threshold = Fraction(document.get("consensus_threshold", threshold))
         elif method != own and self.tally_version >= 2:
             threshold = max(threshold, Fraction(THRESHOLDS.get(method, 0)))
+        counted_by = self.rules()
+        verify_settings.check(self.settings, counted_by, document, threshold)
+        threshold = counted_by.raised_threshold or threshold
         most = 5 if brings_rules else int(policy["max_rounds"])
         options = [
             {"id": option, "cost": "0"} if isinstance(option, str) else dict(option)
@@ -214,20 +221,20 @@ class Round:
     def elector_of(self, agent: str) -> counting.Elector:
         return self.electors[self.places[agent]]
 
-    def marks(self, claims: dict[str, Any]) -> counting.Marks:
+    def marks(self, claims: dict[str, Any]) -> Marks:
         """Returns the content of a ballot, if it is valid for the method."""
         given = [claim for claim in ANSWERS if claim in claims]
         require(len(given) == 1, "a ballot says several things, or nothing")
         claim, said, method = given[0], claims[given[0]], self.terms["method"]
         if said == "abstain":
-            return counting.Marks(side="abstain")
+            return Marks(side="abstain")
         taken = CLAIMS.get(method, "choice")
         require(claim == taken, f"a ballot has {claim}, and {method} takes {taken}")
         if claim == "allocation":
             return self.allocation(said, self.elector_of(claims["sub"]).credits)
         if not self.options:
             require(said in SIDES, "a ballot takes no side")
-            return counting.Marks(side=SIDES[said])
+            return Marks(side=SIDES[said])
         if claim == "ranking":
             groups = [self.together(rank) for rank in said]
         else:
@@ -235,17 +242,18 @@ class Round:
         marked = [option for group in groups for option in group]
         marks_each_once = 0 < len(marked) == len(set(marked))
         require(marks_each_once, "a ballot marks nothing, or an option twice")
-        return counting.Marks(groups=tuple(groups))
+        require(len(marked) <= int(self.settings.get("choose", len(marked))), "a ballot marks too many options")
+        return Marks(groups=tuple(groups))
 
-    def allocation(self, said: dict[str, Any], credits: int) -> counting.Marks:
+    def allocation(self, said: dict[str, Any], credits: int) -> Marks:
         spent = {name: integer(credits) for name, credits in said.items()}
         fits = 0 < min(spent.values(), default=0) and sum(spent.values()) <= credits
         require(fits, "a ballot spends more credits than there are, or none")
         if self.options:
-            return counting.Marks(spent={self.option(name): spent[name] for name in sorted(spent)})
+            return Marks(spent={self.option(name): spent[name] for name in sorted(spent)})
         require(len(spent) == 1 and set(spent) <= set(SIDES), "a ballot spends on no side")
         ((side, credits),) = spent.items()
-        return counting.Marks(side=SIDES[side], credits=credits)
+        return Marks(side=SIDES[side], credits=credits)
 
     def together(self, rank: Any) -> tuple[int, ...]:
         """Returns the options at a rank."""
@@ -299,11 +307,13 @@ class Round:
         claims, closed_s = self.read_ballot(ballot), closed_at // 1_000
         voter, before = claims["sub"], self.last.get(claims["sub"])
         self.check_turn(claims, before)
-        in_time = integer(claims["iat"]) * 1_000 <= self.deadline_ms
+        is_standing = "hold_s" in self.settings
+        deadline_ms = min(self.deadline_ms, closed_at - GRACE_MS) if is_standing else self.deadline_ms
+        in_time = integer(claims["iat"]) * 1_000 <= deadline_ms
         in_time &= integer(claims.get("exp", str(closed_s))) + LEEWAY_S >= closed_s
         require(in_time, f"the omitted ballot of {voter} was not signed in time")
         if before is None:
-            waited = closed_at > self.deadline_ms + GRACE_MS
+            waited = is_standing or closed_at > self.deadline_ms + GRACE_MS
             require(waited, f"nobody waited for the omitted ballot of {voter}")
         else:
             is_later = claims["kid"] == before["kid"] and rank(claims) != rank(before)
@@ -376,8 +386,8 @@ class Round:
 
     # The outcome
 
-    def rules(self) -> counting.Rules:
-        return counting.Rules(
+    def rules(self) -> Rules:
+        rules = Rules(
             method=self.terms["method"],
             threshold=Fraction(self.terms["threshold"]),
             max_rounds=int(self.terms["max_rounds"]),
@@ -390,6 +400,8 @@ class Round:
             tally_version=self.tally_version,
             policy=self.policy,
         )
+        verify_settings.apply(self.settings, rules)
+        return rules
 
     def count(self) -> counting.Counted:
         return counting.count(self.electors, self.rules())
@@ -400,11 +412,16 @@ class Round:
         rules = {term: terms[term] for term in same + ("tally_version", "threshold")}
         rules["policy"] = {"name": policy["name"], "version": str(policy["version"])}
         rules["power_total"] = terms["power_total_ppb"]
+        rules |= verify_settings.told(self.settings, self.rules())
         result = result_of(counted.tally) | {"rules": rules}
-        if counted.found is not None:
-            result["count"] = with_texts(counted.found)
-        if counted.winner is not None and self.tally_version >= 2:
-            result["winner"] = counted.winner
+        if counted.details is not None:
+            result["count"] = with_texts(counted.details)
+        if counted.elected and "seats" in self.settings:
+            result["elected"] = list(counted.elected)
+        elif counted.elected and self.tally_version >= 2:
+            result["winner"] = counted.elected[0]
+        if counted.tied and self.tally_version >= 4:
+            result["tied"] = list(counted.tied)
         return result
 
 

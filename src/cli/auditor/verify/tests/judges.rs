@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use aegis_answers::bundle::Bundle;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::Value;
@@ -202,9 +203,24 @@ fn both_verifiers_accept_every_kind_of_bundle() {
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let others = [contested(), cancelled()];
-    let bundles = (0..200).map(|seed| made(seed, Lie::None)).chain(others);
-    let files = (0_u8..).zip(bundles);
-    let files = files.map(|(place, bundle)| folder.put(&place.to_string(), text(&bundle)));
+    let bundles: Vec<_> = (0..400)
+        .map(|seed| made(seed, Lie::None))
+        .chain(others)
+        .collect();
+    for setting in [
+        "seats",
+        "choose",
+        "complete",
+        "tie",
+        "threshold",
+        "absent",
+        "hold_s",
+    ] {
+        let has_it = |bundle: &&Bundle| bundle.document.contains(&format!("\"{setting}\":"));
+        assert!(bundles.iter().filter(has_it).count() >= 5, "{setting}");
+    }
+    let files = (0_u16..).zip(&bundles);
+    let files = files.map(|(place, bundle)| folder.put(&place.to_string(), text(bundle)));
     let files: Vec<_> = files.collect();
     let others = other_judge(&genesis, &files);
     for file in &files {

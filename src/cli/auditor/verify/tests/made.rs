@@ -1,4 +1,4 @@
-//! Generates bundles of every kind from a seed: each method, with delegations, changed votes, evidence, rounds, rulings
+//! Generates bundles of every kind from a seed: each method, with settings, delegations, changed votes, evidence, rounds, rulings
 //! and contests. On request, a bundle contains a lie that the whole committee has signed.
 //!
 //! The product's own code computes the results. `examples/verify_bundle.py`, which shares no code with it, checks
@@ -6,14 +6,15 @@
 
 mod closing;
 mod encrypted;
+mod settings;
 
 use aegis_answers::bundle::{Bundle, BundleBallot, BundleElector, BundleEvidence, BundleKey};
 use aegis_crypto::claims::{BallotAnswer, Rank, VoteClaims};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::{
-    Category, CheckedBallot, EarlyClose, ElectorateRecord, EvidenceKind, FrozenTerms, Genesis,
-    LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio, RecountTerms, TakesOptions,
-    Tie,
+    Category, CheckedBallot, CountingSettings, EarlyClose, ElectorateRecord, EvidenceKind,
+    FrozenTerms, Genesis, LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio,
+    RecountTerms, SETTINGS_TALLY_VERSION, TakesOptions, Tie,
 };
 use proptest::strategy::{Strategy, ValueTree as _};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -22,6 +23,7 @@ use super::{NO, genesis, key_weighing, secret, voter};
 pub(super) use closing::bundle_terms;
 use encrypted::SecretVote;
 pub(super) use encrypted::{SecretLie, made_secret};
+use settings::{HOLD_S, random_settings};
 
 const OPENED_AT: LedgerTime = LedgerTime(1_800_000_000_000);
 const PERIOD_S: u64 = 6_000;
@@ -79,10 +81,11 @@ pub(super) enum Lie {
     Committee,
     Supersedes,
     Result,
+    Settings,
 }
 
 impl Lie {
-    pub(super) const ALL: [Self; 18] = [
+    pub(super) const ALL: [Self; 19] = [
         Self::None,
         Self::Power,
         Self::Credits,
@@ -101,6 +104,7 @@ impl Lie {
         Self::Committee,
         Self::Supersedes,
         Self::Result,
+        Self::Settings,
     ];
 }
 
@@ -194,7 +198,16 @@ impl VoteGenerator {
         } else {
             method
         };
-        let policy = policy(&mut draw, own, count);
+        let mut policy = policy(&mut draw, own, count);
+        let level = match draw.one_in(2) {
+            true => Level::LATEST,
+            false => draw.one_of(&Level::ALL),
+        };
+        let options = if has_options { OPTIONS.len() } else { 0 };
+        let counting = match level.has_counting_settings() && !draw.one_in(4) {
+            true => random_settings(&mut draw, method, options, &mut policy, false),
+            false => CountingSettings::default(),
+        };
         let mut document = serde_json::json!({
             "title": "Lunch", "description": "", "type": "decision", "content": {},
         });
@@ -209,6 +222,9 @@ impl VoteGenerator {
         }
         if method == Method::Budget {
             document["budget"] = 20.into();
+        }
+        if !counting.is_default() {
+            document["metadata"] = serde_json::json!({"aegis": counting.to_json()});
         }
         if draw.one_in(4) {
             document["category"] = "critical".into();
@@ -242,16 +258,16 @@ impl VoteGenerator {
         } else {
             draw.one_of(&[1, 4, 5])
         };
-        let level = draw.one_of(&Level::ALL);
         // A method that the proposal chooses brings its own threshold from level 2 on.
         let brought = method
             .own_threshold()
             .filter(|_| has_options && level > Level::One);
+        let usual = brought.map_or(policy.threshold, |own| policy.threshold.max(own));
         let frozen = FrozenTerms {
             opened_at: OPENED_AT,
             deadline: OPENED_AT.plus_ms(PERIOD_S * 1_000 / rounds),
             method,
-            threshold: brought.map_or(policy.threshold, |own| policy.threshold.max(own)),
+            threshold: counting.threshold.unwrap_or(usual),
             power: policy.power,
             max_rounds: policy.max_rounds,
             critical: parsed.category == Category::Critical,
@@ -262,7 +278,11 @@ impl VoteGenerator {
             electorate_root: Digest::ZERO,
             voting_digest: Digest::ZERO,
             quorum_required: 0,
-            tally_version: level.tally_version(),
+            tally_version: match counting.is_default() {
+                true => level.tally_version(),
+                false => SETTINGS_TALLY_VERSION,
+            },
+            counting,
             joint_key: None,
             policy,
         };
@@ -303,6 +323,7 @@ impl VoteGenerator {
             Lie::Rounds => frozen.max_rounds += 1,
             Lie::Opening => frozen.opened_at.0 += 1,
             Lie::Deadline => frozen.deadline.0 += 1_000,
+            Lie::Settings => self.lie_about_settings(),
             _ => {}
         }
     }
@@ -327,6 +348,9 @@ impl VoteGenerator {
         }
         if draw.one_in(2) {
             some.reverse();
+        }
+        if let Some(most) = frozen.counting.choose {
+            some.truncate(most as usize);
         }
         match method {
             Method::Quadratic if ids.is_empty() => {

@@ -43,13 +43,18 @@ impl VoteGenerator {
         let frozen = &self.terms.frozen;
         let tally_closes = frozen.policy.tally_closes && self.secret_vote.is_none();
         let early = frozen.policy.early_close != EarlyClose::Never || tally_closes;
+        let is_standing = frozen.counting.hold_s.is_some();
+        let early = early && (!is_standing || recounted.outcome() == Outcome::Approved);
         let closes_early = self.lie == Lie::Closing || (early && self.draw.one_in(2));
-        let after_ms = if closes_early {
-            0
-        } else {
-            INCLUSION_GRACE_MS + 1
+        let closed_at = match (closes_early, is_standing) {
+            (false, _) => frozen.deadline.plus_ms(INCLUSION_GRACE_MS + 1),
+            (true, false) => frozen.deadline,
+            (true, true) => {
+                let is_held = self.lie != Lie::Closing || self.draw.one_in(2);
+                let grace_ms = INCLUSION_GRACE_MS + u64::from(is_held);
+                frozen.opened_at.plus_s(HOLD_S).plus_ms(grace_ms)
+            }
         };
-        let closed_at = frozen.deadline.plus_ms(after_ms);
         let (recounted, decryption) = self.decrypt(recounted, closed_at);
         let frozen = &self.terms.frozen;
         let mut outcome = recounted.outcome();

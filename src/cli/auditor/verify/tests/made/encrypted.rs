@@ -8,8 +8,8 @@ use aegis_crypto::secret::{
 };
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_ledger::{
-    Decryption, JointKeyId, KeyCertificate, Outcome, Recounted, SECRET_TALLY_VERSION,
-    SeatSignature, Statement,
+    Decryption, JointKeyId, KeyCertificate, Outcome, Recounted, SECRET_SETTINGS_TALLY_VERSION,
+    SECRET_TALLY_VERSION, SeatSignature, Statement,
 };
 
 use super::super::{SEATS, certify};
@@ -145,7 +145,7 @@ impl VoteGenerator {
         );
         let own = draw.one_of(&[Method::SimpleMajority, Method::SuperMajority]);
         let method = draw.one_of(&[own, own, Method::Plurality, Method::Approval]);
-        let policy = Policy {
+        let mut policy = Policy {
             abstain_counts_quorum: secret_lie != SecretLie::Abstentions,
             power: PowerSource::Equal,
             reputation_threshold: Ppb(0),
@@ -156,9 +156,16 @@ impl VoteGenerator {
             "title": "Chair", "description": "", "type": "decision", "content": {},
             "metadata": {"aegis": {"results": "secret"}},
         });
-        if method != own {
+        let options = if method == own { 0 } else { 2 };
+        let counting = match draw.one_in(2) {
+            true => random_settings(&mut draw, method, options, &mut policy, true),
+            false => CountingSettings::default(),
+        };
+        let settings = document["metadata"]["aegis"].as_object_mut().unwrap();
+        settings.extend(counting.to_json());
+        if options > 0 {
             document["method"] = method.as_str().into();
-            document["options"] = OPTIONS[..2].into();
+            document["options"] = OPTIONS[..options].into();
         }
         let document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
         let elector = |number| BundleElector {
@@ -173,7 +180,7 @@ impl VoteGenerator {
             opened_at: OPENED_AT,
             deadline: OPENED_AT.plus_s(PERIOD_S),
             method,
-            threshold: policy.threshold,
+            threshold: counting.threshold.unwrap_or(policy.threshold),
             power: policy.power,
             max_rounds: 1,
             critical: false,
@@ -184,7 +191,11 @@ impl VoteGenerator {
             electorate_root: Digest::ZERO,
             voting_digest: Digest::ZERO,
             quorum_required: 0,
-            tally_version: SECRET_TALLY_VERSION,
+            tally_version: match counting.is_default() {
+                true => SECRET_TALLY_VERSION,
+                false => SECRET_SETTINGS_TALLY_VERSION,
+            },
+            counting,
             joint_key: Some(key.record.key()),
             policy,
         };
@@ -235,7 +246,10 @@ impl VoteGenerator {
                     Method::Approval => self.draw.one_in(2),
                     _ => option == chosen,
                 };
-                let choices: Vec<bool> = (0..options).map(choose).collect();
+                let mut choices: Vec<bool> = (0..options).map(choose).collect();
+                let most = frozen.counting.choose.map_or(options, |most| most as usize);
+                let excess = choices.iter_mut().filter(|chosen| **chosen).skip(most);
+                excess.for_each(|chosen| *chosen = false);
                 let maker = voter(if vote.lie == SecretLie::CopiedBallot {
                     1
                 } else {
