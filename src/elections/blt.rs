@@ -110,7 +110,7 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
     let (names, title) = names(lines, candidates).map_err(|fault| fault.at(last + 1))?;
     let election = ballots.into_election(title, names);
     Ok(Election {
-        seats: (seats > 0).then_some(seats),
+        seats: u32::try_from(seats).ok().filter(|seats| *seats > 0),
         ..election.map_err(|fault| fault.at(last + 1))?
     })
 }

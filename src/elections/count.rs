@@ -1,8 +1,11 @@
 //! Counts the ballots of a file with the ledger's code. Each method takes the part of a ranking that it can use.
 
-use aegis_ledger::count::{self, FundedOptions, OptionNo, Runoff, Schulze, Totals, Weight};
+use aegis_ledger::Winners;
+use aegis_ledger::count::{
+    self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, Stv, Totals, Weight,
+};
 
-use super::{Election, ElectionBudget, FileRanking};
+use super::{Election, ElectionBudget};
 
 impl Election {
     /// Counts the first choices. A ballot with several is not counted.
@@ -30,37 +33,48 @@ impl Election {
         count::approval(self.candidates.len(), ballots)
     }
 
-    pub fn runoff(&self) -> Runoff {
-        count::runoff(self.candidates.len(), self.strict_rankings())
+    pub fn runoff(&self) -> (Runoff, Winners) {
+        count::runoff_winners(self.candidates.len(), self.strict_rankings())
+    }
+
+    pub fn stv(&self, seats: usize) -> (Stv, Winners) {
+        count::stv(self.candidates.len(), seats, self.strict_rankings())
     }
 
     pub fn schulze(&self) -> Schulze {
-        let all: Vec<(Vec<Vec<OptionNo>>, Weight)> = self
-            .ballots
-            .iter()
-            .map(|(ranking, voters)| {
-                (
-                    FileRanking::ranks(ranking).map(<[_]>::to_vec).collect(),
-                    voters,
-                )
-            })
-            .collect();
-        count::schulze(
-            self.candidates.len(),
-            all.iter().map(|(r, w)| (r.as_slice(), *w)),
-        )
+        count::schulze(self.candidates.len(), self.rankings())
     }
 
-    /// Funds projects. A ballot supports all projects that it ranks.
-    pub fn equal_shares(&self, budget: &ElectionBudget) -> FundedOptions {
+    pub fn schulze_seats(&self, seats: usize) -> (SchulzeOrder, Winners) {
+        count::schulze_seats(self.candidates.len(), seats, self.rankings())
+    }
+
+    /// Funds projects. A ballot supports all projects that it ranks, as far as they fit into the limit of choices.
+    pub fn equal_shares(
+        &self,
+        budget: &ElectionBudget,
+        choose: Option<usize>,
+        complete: bool,
+    ) -> FundedOptions {
+        let most = choose.unwrap_or(usize::MAX);
         let ballots = self
             .ballots
             .iter()
-            .map(|(ranking, voters)| (ranking.named(), voters));
-        count::shares(&budget.costs, budget.amount, ballots)
+            .map(|(ranking, voters)| (ranking.best(most), voters));
+        // A ballot that is over the limit is invalid, and gets no share of the budget.
+        let ballots = ballots.filter(|(supported, _)| !supported.is_empty());
+        match complete {
+            true => count::shares_completed(&budget.costs, budget.amount, ballots),
+            false => count::shares(&budget.costs, budget.amount, ballots),
+        }
     }
 
-    fn strict_rankings(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> + Clone {
+    fn rankings(&self) -> impl Iterator<Item = (impl Iterator<Item = &[OptionNo]>, Weight)> {
+        let ballots = self.ballots.iter();
+        ballots.map(|(ranking, voters)| (ranking.ranks(), voters))
+    }
+
+    fn strict_rankings(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> {
         let ballots = self.ballots.iter();
         ballots.map(|(ranking, voters)| (ranking.until_overvote(), voters))
     }

@@ -78,7 +78,7 @@ pub struct Election {
     /// Whether the ranks are categories, of which only the first means approval.
     pub has_categories: bool,
     /// The number of seats, if the file states it.
-    pub seats: Option<u64>,
+    pub seats: Option<u32>,
     /// The money to spend, if the candidates are projects.
     pub budget: Option<ElectionBudget>,
     pub remarks: FileRemarks,

@@ -61,7 +61,7 @@ pub(super) fn parse(sheet: Sheet<'_>, ballots: Ballots) -> Result<Election, Unco
     }
     let election = file.ballots.into_election(file.title, file.names);
     Ok(Election {
-        seats: (seats > 0).then_some(seats),
+        seats: u32::try_from(seats).ok().filter(|seats| *seats > 0),
         ..election.map_err(|fault| fault.at(last))?
     })
 }

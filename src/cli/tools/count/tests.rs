@@ -1,7 +1,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use clap::Parser;
 use proptest::prelude::*;
+use serde_json::{Map, Value, json};
 
 use super::*;
 
@@ -9,8 +11,19 @@ fn read(text: &str) -> Election {
     aegis_elections::parse(text.into(), &ReadOptions::default()).unwrap()
 }
 
-fn counted(election: &Election, method: CountMethod) -> Value {
-    report(election, &method.count(election).unwrap())
+#[derive(Parser)]
+struct RuleParser {
+    #[command(flatten)]
+    rules: CountRuleArgs,
+}
+
+fn count(election: &Election, flags: &str) -> Result<FileCount, Failure> {
+    let parser = RuleParser::parse_from(["count"].into_iter().chain(flags.split_whitespace()));
+    parser.rules.count(election)
+}
+
+fn counted(election: &Election, flags: &str) -> Value {
+    report::report(election, &count(election, flags).unwrap())
 }
 
 /// Thirteen ballots, one of which gives two candidates the first rank.
@@ -26,7 +39,7 @@ Zoë Þórsdóttir,山田 花子,Οδυσσέας,count
 #[test]
 fn all_methods_are_shown_side_by_side() {
     let election = read(SMALL);
-    let counts = CountMethod::All.count(&election).unwrap();
+    let counts = count(&election, "").unwrap();
     let expected = "\
 13 ballots, 3 candidates
 
@@ -38,14 +51,14 @@ condorcet      山田 花子       is preferred to each of the others
 
 Ballots with several first choices: 1. Plurality does not count them.
 Ballots that give several candidates the same rank: 1. The run-off counts them up to that rank.";
-    assert_eq!(sheet(&election, &counts), expected);
-    let winners = counted(&election, CountMethod::All)["results"].clone();
+    assert_eq!(render(&election, &counts), expected);
+    let winners = counted(&election, "")["results"].clone();
     assert_eq!(winners[2]["winner"], "山田 花子");
 }
 
 #[test]
 fn json_output_has_the_winner_and_the_rounds_by_name() {
-    let report = counted(&read(SMALL), CountMethod::RankedChoice);
+    let report = counted(&read(SMALL), "--method ranked-choice");
     assert_eq!(report["winner"], "山田 花子");
     let first = json!({
         "votes": {"Zoë Þórsdóttir": 5, "山田 花子": 4, "Οδυσσέας": 3},
@@ -67,18 +80,18 @@ fn three_methods_elect_three_different_mayors_of_burlington() {
     ));
     let election = read(text);
     for (method, winner) in [
-        (CountMethod::Plurality, "Kurt Wright"),
-        (CountMethod::RankedChoice, "Bob Kiss"),
-        (CountMethod::Condorcet, "Andy Montroll"),
+        ("--method plurality", "Kurt Wright"),
+        ("--method ranked-choice", "Bob Kiss"),
+        ("--method condorcet", "Andy Montroll"),
     ] {
         assert_eq!(counted(&election, method)["winner"], winner);
     }
-    let rounds = &counted(&election, CountMethod::RankedChoice)["rounds"];
+    let rounds = &counted(&election, "--method ranked-choice")["rounds"];
     assert_eq!(
         rounds[1]["votes"],
         json!({"Bob Kiss": 4314, "Kurt Wright": 4064})
     );
-    let pairs = &counted(&election, CountMethod::Condorcet)["pairwise"];
+    let pairs = &counted(&election, "--method condorcet")["pairwise"];
     assert_eq!(pairs["Andy Montroll"]["Bob Kiss"], 4067);
     assert_eq!(pairs["Kurt Wright"]["Andy Montroll"], 3668);
 }
@@ -87,7 +100,7 @@ fn three_methods_elect_three_different_mayors_of_burlington() {
 fn all_columns_of_a_tabulator_decide_the_run_off() {
     let rows = ["A,B\n".repeat(4), "B,C\n".repeat(3), "C,B\n".repeat(2)].concat();
     let election = read(&format!("Mayor Choice 1 (45),Mayor Choice 2 (50)\n{rows}"));
-    let report = counted(&election, CountMethod::RankedChoice);
+    let report = counted(&election, "--method ranked-choice");
     assert_eq!(report["winner"], "B");
     assert_eq!(report["rounds"][1]["votes"], json!({"A": 4, "B": 5}));
     assert_eq!(report.get("weighted"), None);
@@ -96,7 +109,7 @@ fn all_columns_of_a_tabulator_decide_the_run_off() {
 #[test]
 fn weights_decide_in_every_method() {
     let election = read("votingPower,choice1,choice2\n2.5,Ann,Bob\n1,Bob,Ann\n1,Bob,\n");
-    let report = counted(&election, CountMethod::All);
+    let report = counted(&election, "");
     assert_eq!(
         (&report["ballots"], &report["weighted"]),
         (&json!(3), &json!(true))
@@ -120,9 +133,128 @@ fn a_budget_is_spent_by_equal_shares() {
         "method": "budget", "left": 39.5,
         "funded": [{"name": "Park", "paid": 40.5, "supporters": 2}, {"name": "Bench", "paid": 20, "supporters": 1}],
     });
-    assert_eq!(counted(&election, CountMethod::All), expected);
-    assert_eq!(counted(&election, CountMethod::Approval)["winner"], "Pool");
-    assert!(CountMethod::Budget.count(&read(SMALL)).is_err());
+    assert_eq!(counted(&election, ""), expected);
+    assert_eq!(counted(&election, "--method approval")["winner"], "Pool");
+    assert!(count(&read(SMALL), "--method budget").is_err());
+}
+
+const TOWN: &str = "META\nbudget;100\nvote_type;approval\nPROJECTS\nproject_id;cost;name\n1;60.5;Pool\n2;30;Park\n3;90;Hall\n\
+                    VOTES\nvoter_id;vote\na;1\nb;2,3\n";
+
+#[test]
+fn a_budget_is_completed_if_the_user_or_the_file_says_so() {
+    let stated = read(&TOWN.replace("PROJECTS", "rule;equalshares/add1\nPROJECTS"));
+    let completed = counted(&stated, "");
+    assert_eq!(completed["left"], 9.5);
+    assert_eq!(
+        completed["completion"],
+        json!({"added": 10.5, "budget": 121})
+    );
+    assert_eq!(counted(&read(TOWN), "--complete"), completed);
+    assert_eq!(counted(&read(TOWN), "")["left"], 70);
+    assert_eq!(counted(&stated, "--complete=false")["left"], 70);
+    // The second ballot is over the limit, so the first one has the whole budget.
+    assert_eq!(
+        counted(&read(TOWN), "--choose 1")["funded"][0]["name"],
+        "Pool"
+    );
+}
+
+/// Ann's surplus elects Cyd, although Bob has more first preferences.
+const COUNCIL: &str = "3 2\n7 1 3 0\n3 2 0\n1 3 0\n0\nAnn\nBob\nCyd\n";
+
+#[test]
+fn the_seats_of_a_file_are_filled_by_the_single_transferable_vote() {
+    let election = read(COUNCIL);
+    let report = counted(&election, "--method ranked-choice");
+    assert_eq!((&report["seats"], &report["quota"]), (&json!(2), &json!(4)));
+    assert_eq!(report["elected"], json!(["Ann", "Cyd"]));
+    let surplus = json!({
+        "transfer": {
+            "kind": "surplus", "from": "Ann", "votes": 3, "to": {"Cyd": 2.99999}, "exhausted": 0, "tied": [],
+        },
+        "votes": {"Ann": 4, "Bob": 3, "Cyd": 3.99999}, "exhausted": 0, "lost": 0.00001, "elected": [],
+    });
+    assert_eq!(report["stages"][1], surplus);
+    for result in counted(&election, "")["results"].as_array().unwrap() {
+        assert_eq!((result.get("winner"), result.get("rounds")), (None, None));
+    }
+    assert_eq!(
+        counted(&election, "--method ranked-choice --seats 1")["winner"],
+        "Ann"
+    );
+    let text = render(&election, &count(&election, "").unwrap());
+    assert!(
+        text.starts_with("11 ballots, 3 candidates, 2 seats\n\nMETHOD         ELECTED"),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_limit_of_choices_counts_the_best_ranks_that_fit() {
+    let ballots = "4:A>B>C\n3:D>C=B\n2:C=D\n9:A=B=C\n";
+    let report = counted(&read(ballots), "--method approval --seats 2 --choose 2");
+    assert_eq!(report["votes"], json!({"A": 4, "B": 4, "C": 2, "D": 5}));
+    assert_eq!(
+        (&report["elected"], &report["tied"]),
+        (&json!(["D", "A"]), &json!(["A", "B"]))
+    );
+    let remarks = json!([
+        "Ballots with more first choices than --choose allows: 9. They approve nobody.",
+        "Ballots that rank more candidates than --choose allows: 7. They approve the best ranks that fit.",
+    ]);
+    assert_eq!(report["remarks"], remarks);
+    // The second category means "no".
+    let categories = "# NUMBER CATEGORIES: 2\n# ALTERNATIVE NAME 1: A\n# ALTERNATIVE NAME 2: B\n3: 1,2\n2: {},2\n";
+    let report = counted(&read(categories), "--method approval --choose 2");
+    assert_eq!(report["votes"], json!({"A": 3, "B": 0}));
+}
+
+#[test]
+fn every_method_names_a_tie_and_can_leave_it_undecided() {
+    let election = read("1:Zoe>Adam\n1:Adam>Zoe\n");
+    for (flags, winner) in [("", json!("Adam")), ("--tie undecided", Value::Null)] {
+        for result in counted(&election, flags)["results"].as_array().unwrap() {
+            assert_eq!(
+                (&result["winner"], &result["tied"]),
+                (&winner, &json!(["Adam", "Zoe"]))
+            );
+        }
+        let text = render(&election, &count(&election, flags).unwrap());
+        assert!(
+            text.lines().skip(3).all(|line| line.contains("Zoe")),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn impossible_options_are_refused() {
+    let crowded = COUNCIL.replacen("3 2", "3 4", 1);
+    for (text, flags, expected) in [
+        (
+            COUNCIL,
+            "--seats 4",
+            "--seats is 4, but the file has only 3 candidates",
+        ),
+        (COUNCIL, "--choose 4", "--choose is 4, but"),
+        (
+            &crowded,
+            "",
+            "the file is for 4 seats, but has only 3 candidates",
+        ),
+        (
+            COUNCIL,
+            "--method condorcet --choose 2",
+            "--choose applies only",
+        ),
+        (COUNCIL, "--complete", "--complete applies only"),
+        (TOWN, "--seats 2", "--seats does not apply"),
+        (TOWN, "--tie undecided", "--tie does not apply"),
+    ] {
+        let refused = format!("{:?}", count(&read(text), flags).err());
+        assert!(refused.contains(expected), "{refused}");
+    }
 }
 
 /// A voter's ranks, by the candidates' letters; 0 is none.
@@ -167,7 +299,7 @@ proptest! {
         let options = ReadOptions { candidates, ..ReadOptions::default() };
         let election = aegis_elections::parse(text.clone().into(), &options).unwrap();
 
-        let rounds = counted(&election, CountMethod::RankedChoice)["rounds"].clone();
+        let rounds = counted(&election, "--method ranked-choice")["rounds"].clone();
         for round in rounds.as_array().unwrap() {
             let votes = round["votes"].as_object().unwrap();
             for (name, count) in votes {
@@ -184,9 +316,9 @@ proptest! {
             let first = voter.iter().filter(|(_, rank)| Some(**rank) == best);
             first.map(|(name, _)| name.clone()).collect()
         };
-        let plurality = counted(&election, CountMethod::Plurality);
-        let approval = counted(&election, CountMethod::Approval);
-        let pairs = counted(&election, CountMethod::Condorcet)["pairwise"].clone();
+        let plurality = counted(&election, "--method plurality");
+        let approval = counted(&election, "--method approval");
+        let pairs = counted(&election, "--method condorcet")["pairwise"].clone();
         for name in names {
             let alone = voters.iter().filter(|voter| firsts(voter) == [name.clone()]).count();
             prop_assert_eq!(&plurality["votes"][name], alone);
