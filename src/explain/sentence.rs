@@ -27,17 +27,18 @@ pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
     }
 }
 
-/// Joins names, like `ann, ben and cem`.
+/// Joins names, like `ann, ben and cem`. If there are several and one has a comma, all are put in quotes.
 #[must_use]
 pub fn joined<T: AsRef<str>>(names: &[T]) -> String {
-    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
-    match (names.as_slice(), separator(&names)) {
-        ([first, last], _) => format!("{first} and {last}"),
-        ([rest @ .., last], between) if !rest.is_empty() => {
-            let before_last = if between == ", " { " " } else { between };
-            format!("{}{before_last}and {last}", rest.join(between))
-        }
-        _ => names.concat(),
+    let names = names.iter().map(AsRef::as_ref);
+    let needs_quotes = names.len() > 1 && names.clone().any(|name| name.contains(','));
+    let names = names.map(|name| match needs_quotes {
+        true => format!("“{name}”"),
+        false => name.to_owned(),
+    });
+    match names.collect::<Vec<_>>().as_slice() {
+        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        names => names.concat(),
     }
 }
 
@@ -49,7 +50,7 @@ mod tests {
     fn the_names_in_a_list_can_be_told_apart() {
         assert_eq!(joined(&["ann"]), "ann");
         assert_eq!(joined(&["ann", "ben", "cem"]), "ann, ben and cem");
-        assert_eq!(joined(&["Arm, Ada", "Bo"]), "Arm, Ada and Bo");
-        assert_eq!(joined(&["Arm, Ada", "Bo", "Cy"]), "Arm, Ada; Bo; and Cy");
+        assert_eq!(joined(&["Arm, Ada"]), "Arm, Ada");
+        assert_eq!(joined(&["Arm, Ada", "Bo"]), "“Arm, Ada” and “Bo”");
     }
 }

@@ -156,7 +156,7 @@ fn a_verified_result_names_its_tie_and_uses_labels() {
         )[..3],
         [
             "winner: Arm, Ada",
-            "tie: Arm, Ada and Müller are tied. By the rule for ties, Arm, Ada wins.",
+            "tie: “Arm, Ada” and “Müller” are tied. By the rule for ties, Arm, Ada wins.",
             "votes: Arm, Ada 2; Müller 2; Cyd 1; 0 abstained",
         ]
     );
@@ -165,7 +165,7 @@ fn a_verified_result_names_its_tie_and_uses_labels() {
     let others = json!({"count": count, "elected": ["c"], "tied": ["a", "b"]});
     let shown = rows("5", settings, others, Outcome::NoConsensus);
     assert_eq!(shown[0], "elected: Cyd");
-    assert!(shown[1].starts_with("tie: Arm, Ada and Müller are tied for the last seat."));
+    assert!(shown[1].starts_with("tie: “Arm, Ada” and “Müller” are tied for the last seat."));
     assert_eq!(shown[4], "method: approval, 2 seats, at most 2 on a ballot");
     assert!(shown.last().unwrap().starts_with("ballots: secret"));
 }

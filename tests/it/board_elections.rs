@@ -6,6 +6,7 @@ use std::process::{Command, Output};
 use serde_json::{Value, json};
 
 use crate::approvals::has_line;
+use crate::auditors::other_verifier;
 use crate::clocks::WrongClock;
 use crate::cluster::eventually;
 use crate::four::Four;
@@ -15,7 +16,7 @@ const BO: &str = "Bell, Bo";
 const MIA: &str = "Mia Müller";
 const CANDIDATES: [&str; 6] = ["--option", ADA, "--option", BO, "--option", MIA];
 const TIE: &str =
-    "Bell, Bo and Mia Müller are tied for the last seat. In this vote, a tie decides nothing.";
+    "“Bell, Bo” and “Mia Müller” are tied for the last seat. In this vote, a tie decides nothing.";
 
 /// A private space with four members.
 struct Club {
@@ -94,6 +95,7 @@ impl Club {
                 assert!(has_line(&text, row), "{row}: {text}");
             }
         }
+        other_verifier(&genesis, std::slice::from_ref(&bundle));
         // `make upgrade-test` builds an older version.
         let Some(older) = std::env::var_os("AEGIS_OLDER_BINARY") else {
             return;
@@ -207,13 +209,13 @@ async fn a_club_elects_its_board() {
         &results,
         &[
             "Stage 1: The first choices are counted.",
-            "Elected: Arm, Ada and Mia Müller.",
+            "Elected: “Arm, Ada” and “Mia Müller”.",
         ],
     );
     club.verify(
         &stv,
         &[
-            "elected Arm, Ada and Mia Müller",
+            "elected “Arm, Ada” and “Mia Müller”",
             "method ranked choice, 2 seats",
         ],
     );
@@ -224,7 +226,7 @@ async fn a_club_elects_its_board() {
         &results,
         &["The full order is Mia Müller > Bell, Bo > Arm, Ada."],
     );
-    club.verify(&pairs, &["elected Mia Müller and Bell, Bo"]);
+    club.verify(&pairs, &["elected “Mia Müller” and “Bell, Bo”"]);
 
     // Nobody's own share of 25 pays for an option.
     let flags = "--method budget --budget 100 --complete --options Bänke=30,Bäume=40,Teich=90";
@@ -258,7 +260,7 @@ async fn a_club_elects_its_board() {
     club.verify(&chair, &["winner adam", tie]);
 
     // An erasure removes the labels, and leaves the result.
-    club.ok_as(0, &["act", "erase-proposal", &board]);
+    club.four.ok(&["act", "erase-proposal", &board]);
     clock.set("+8d");
     let erased = eventually("the labels are erased", async || {
         let results = String::from_utf8(club.four.run(&["results", &board]).stdout).unwrap();

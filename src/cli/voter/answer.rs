@@ -1,6 +1,6 @@
 //! Reads a voter's answer as it is typed, and writes it back.
 
-use aegis_explain::{OptionLabels, joined, separator};
+use aegis_explain::{OptionLabels, separator};
 use aegis_ledger::{BallotAnswer, Rank};
 
 use crate::terminal::console::plain;
@@ -54,7 +54,7 @@ fn option_id(typed: &str, labels: &OptionLabels) -> Result<String, String> {
             Err(plain(&format!(
                 "“{typed}” is not one of the options, which are {}; put each option that you choose in quotes, as an \
                  argument of its own",
-                joined(&names.collect::<Vec<_>>())
+                names.collect::<Vec<_>>().join(", ")
             )))
         }
     }
@@ -267,7 +267,7 @@ mod tests {
             (
                 &["Arm, Ada,Müller"][..],
                 "approval",
-                "“Arm” is not one of the options, which are “Arm, Ada”; “Müller”;",
+                "“Arm” is not one of the options, which are “Arm, Ada”, “Müller”,",
             ),
             (&["Muller"], "plurality", "“Muller” is not"),
             (&["Arm,", "Ada"], "plurality", "a single answer"),

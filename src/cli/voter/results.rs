@@ -125,12 +125,7 @@ impl ResultSheetData {
 
     /// Names the only winner, and a tie that it has won. The count itself names the winners of other votes.
     fn winner(&self) -> Option<String> {
-        let Some(id) = &self.results.winner else {
-            let is_interim = self.text.takes_ballots()
-                && self.options.is_some()
-                && withheld(&self.results).is_none();
-            return is_interim.then(|| "This is the count so far.".to_owned());
-        };
+        let id = self.results.winner.as_ref()?;
         let name = OptionLabels::of(&self.text).name(id.as_str());
         let tie = ElectionOutcome::of(&self.text).and_then(|outcome| outcome.remark());
         let tie = tie.map_or_else(String::new, |tie| format!("\n{}", plain(&tie)));
@@ -203,6 +198,10 @@ impl ResultSheetData {
 fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Proposal) -> String {
     let options = OptionLabels::of(text).names(full.rules.options.iter().map(|option| &option.id));
     let sheet = match OptionCount::of(results) {
+        Ok(Some(count @ OptionCount::Election(_))) if text.takes_ballots() => {
+            let sheet = sheet::render(&count, &options);
+            format!("If voting ended now, this would be the count:\n{sheet}")
+        }
         Ok(Some(count)) => sheet::render(&count, &options),
         // A node may know a method that this client does not.
         _ => plain(&full.count.to_string()),

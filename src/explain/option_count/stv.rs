@@ -6,7 +6,6 @@ use aegis_ledger::Winners;
 use aegis_ledger::count::{OptionNo, Stage, StageTie, StageTransfer, Stv, TransferKind};
 
 use super::{CountSheet, EXHAUSTED, Figure, FigureColumn, FigureTable, OptionNames, votes};
-use crate::sentence::joined;
 
 pub(super) fn sheet(stv: &Stv, winners: &Winners, names: OptionNames<'_>) -> CountSheet {
     let stages = stv.stages.iter().map(|stage| {
@@ -94,7 +93,7 @@ fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<String> 
         format!("{name} gets {gain} from {}", ballots(weight.heads))
     });
     let gains: Vec<_> = gains.collect();
-    let gains = (!gains.is_empty()).then(|| format!("{}.", joined(&gains)));
+    let gains = (!gains.is_empty()).then(|| format!("{}.", gains.join("; ")));
     let exhausted = (transfer.exhausted.heads > 0).then(|| {
         let (heads, worth) = (transfer.exhausted.heads, counted(transfer.exhausted.power));
         format!(
@@ -118,21 +117,28 @@ fn broken(tie: &StageTie, state: &str, question: &str, names: OptionNames<'_>) -
 
 /// Says who is elected in a stage, and why.
 fn elections(stage: &Stage, quota: u128, winners: &Winners, names: OptionNames<'_>) -> Vec<String> {
-    let elected = stage.elected.iter().map(|option| {
-        // The count goes on after a tie, also if the tie decides nothing.
-        let verb = match winners.elected.contains(option) {
-            true => "is elected",
-            false => "would be elected",
+    // The count goes on after a tie, also if the tie decides nothing.
+    let group_of = |option: &OptionNo| {
+        let has_quota = stage.votes.get(option).is_some_and(|votes| *votes >= quota);
+        (has_quota, winners.elected.contains(option))
+    };
+    let groups = stage.elected.chunk_by(|a, b| group_of(a) == group_of(b));
+    let sentences = groups.filter_map(|group| {
+        let (has_quota, is_elected) = group_of(group.first()?);
+        let (reach, be) = match group.len() {
+            1 => ("reaches", "is"),
+            _ => ("reach", "are"),
         };
-        let name = names.of(*option);
-        match stage.votes.get(option).is_some_and(|votes| *votes >= quota) {
-            true => format!("{name} reaches the quota and {verb}."),
+        let be = if is_elected { be } else { "would be" };
+        let names = names.list(group);
+        Some(match has_quota {
+            true => format!("{names} {reach} the quota and {be} elected."),
             false => format!(
-                "{name} {verb} without the quota, since no more options are left than seats."
+                "{names} {be} elected without the quota, since no more options are left than seats."
             ),
-        }
+        })
     });
-    elected.collect()
+    sentences.collect()
 }
 
 fn counted(ppb: u128) -> String {

@@ -93,12 +93,13 @@ pub(super) fn status_text(status: impl Display) -> String {
 #[template(
     ext = "html",
     source = r#"<p class="outcome">{{ mark }}</p>
-{%- if !options.is_empty() || !why.is_empty() %}<p>{{ options }}{% for sentence in why %} {{ sentence }}{% endfor %}</p>{% endif %}"#
+{%- for sentence in options %}<p>{{ sentence }}</p>{% endfor %}
+{%- if !why.is_empty() %}<p>{% for sentence in why %} {{ sentence }}{% endfor %}</p>{% endif %}"#
 )]
 pub(super) struct Headline {
     mark: StateMark,
-    /// A sentence that names options.
-    options: String,
+    /// Sentences that name options.
+    options: Vec<String>,
     why: Vec<Figures>,
 }
 
@@ -109,7 +110,7 @@ impl Headline {
     /// `count` is `None` if voting never opened.
     pub(super) fn new(proposal: &Proposal, count: Option<&VoteCount>) -> Self {
         let mut mark = StateMark::of(&proposal.status);
-        let mut options = String::new();
+        let mut options = Vec::new();
         let is_appealed = proposal.status == Status::Appealed;
         if let Some((words, more)) = chosen(proposal, count) {
             options = more;
@@ -129,15 +130,14 @@ impl Headline {
 }
 
 /// Says which options a vote has chosen, or left tied: in a few words, and in sentences if there is more to say.
-fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, String)> {
+fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, Vec<String>)> {
     if let Some(election) = ElectionOutcome::of(proposal) {
-        let (words, more) = election.headline();
-        return Some((words, more.join(" ")));
+        return Some(election.headline());
     }
     let funded = count.and_then(VoteCount::funded);
     let funded = funded.filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
     let words = format!("{} of {} funded", funded.len(), proposal.options().len());
-    Some((words, format!("Funded: {}.", joined(&funded))))
+    Some((words, vec![format!("Funded: {}.", joined(&funded))]))
 }
 
 fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
@@ -231,7 +231,7 @@ fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
     let (favour, against) = (votes.heads.r#for, votes.heads.against);
     match chosen(proposal, count) {
         _ if proposal.state.outcome.is_none() || votes.total == 0 => String::new(),
-        Some((_, more)) => more,
+        Some((_, more)) => more.join(" "),
         None if proposal.r#type == ProposalType::Approval => {
             format!("{favour} approved, {against} refused.")
         }

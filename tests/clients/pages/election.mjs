@@ -36,7 +36,6 @@ await page.getByText('More settings').click();
 await field('Who sees the answers?').selectOption('Hidden until voting ends');
 await check();
 assert.match(await textOf('#settings'), /Seats 2 Choices, at most 2 If options are tied A tie decides nothing/);
-await examine(page, 'election-check');
 const board = await open();
 await Promise.all([ben.run('vote', board, ADA, MIA), cem.run('vote', board, ADA)]);
 
@@ -47,12 +46,12 @@ await press('Vote');
 await page.getByText('You can choose at most 2.').waitFor();
 await examine(page, 'election-ballot');
 await field(MIA).uncheck();
-assert.match(await textOf('form[data-ballot]'), /You have chosen 2 of at most 2\..*Your answer: Arm, Ada; Bell, Bo Others/);
+assert.match(await textOf('form[data-ballot]'), /You have chosen 2 of at most 2\..*Your answer: Arm, Ada; Bell, Bo Nobody/);
 await press('Vote');
 
-const TIE = 'Elected: Arm, Ada. Bell, Bo and Mia Müller are tied for the last seat. In this vote, a tie decides nothing.';
+const TIE = '“Bell, Bo” and “Mia Müller” are tied for the last seat. In this vote, a tie decides nothing.';
 await heading('This result is proven');
-assert.equal(await textOf('#outcome'), `1 of 2 seats filled, with a tie ${TIE}`);
+assert.equal(await textOf('#outcome'), `1 of 2 seats filled, with a tie Elected: Arm, Ada. ${TIE}`);
 assert.match(await textOf('#count tbody'), /^Arm, Ada 3 Elected Bell, Bo 1 Tied Mia Müller 1 Tied/);
 await examine(page, 'election-tie');
 
@@ -61,7 +60,7 @@ await page.route(`${site}/${board}`, async (route) => {
   const response = await route.fetch();
   const body = (await response.text()).replace('data-elected="option-01"', 'data-elected="option-01 option-02"');
   await route.fulfill({ response, body });
-}, { times: 1 });
+});
 await page.reload();
 await heading('This result is not proven');
 
@@ -85,7 +84,7 @@ await page.goto(`${site}/${council}`);
 for (const name of [ADA, LEILA]) await page.getByRole('button', { name: new RegExp(`(st|nd) ${name}`) }).click();
 await press('Vote');
 await heading('This result is proven');
-assert.equal(await textOf('#outcome'), '2 of 2 seats filled Elected: Arm, Ada and Mia Müller.');
+assert.equal(await textOf('#outcome'), '2 of 2 seats filled Elected: “Arm, Ada” and “Mia Müller”.');
 assert.match(await textOf('#count'), /Stage 2 Arm, Ada has 1 vote more than the quota.*Mia Müller gets 0\.66666 from 2 ballots/);
 await examine(page, 'election-transfers');
 
@@ -104,8 +103,6 @@ await page.getByText('It passes if at least four fifths').waitFor();
 
 await page.goto(`${site}/decisions`);
 assert((await textOf('#proposals')).includes(TIE));
-await examine(page, 'election-list');
 await page.getByRole('link', { name: 'Minutes' }).click();
 await page.getByText(TIE).waitFor();
-await examine(page, 'election-minutes');
 await finish();

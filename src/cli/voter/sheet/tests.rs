@@ -71,7 +71,7 @@ Dee                        1                  1
 (lost by rounding)         0            0.00003      0.00003            0.00003
 Stage 1: The first choices are counted. The quota for a seat is 5 votes. Ann reaches the quota and is elected.
 Stage 2: Ann has 2 votes more than the quota, so each of these ballots passes on a part of its value. \
-Ben gets 1.14284 from 4 ballots and Cyd gets 0.57142 from 2 ballots. \
+Ben gets 1.14284 from 4 ballots; Cyd gets 0.57142 from 2 ballots. \
 No further choice is left on 1 ballot, worth 0.28571 votes.
 Stage 3: Dee has the fewest votes, 1, and is eliminated. Ben gets 1 from 1 ballot.
 Stage 4: Cyd has the fewest votes, 3.57142, and is eliminated. \
