@@ -100,9 +100,6 @@ class Round:
             threshold = Fraction(document.get("consensus_threshold", threshold))
         elif method != own and self.tally_version >= 2:
             threshold = max(threshold, Fraction(THRESHOLDS.get(method, 0)))
-        counted_by = self.rules()
-        verify_settings.check(self.settings, counted_by, document, threshold)
-        threshold = counted_by.raised_threshold or threshold
         most = 5 if brings_rules else int(policy["max_rounds"])
         options = [
             {"id": option, "cost": "0"} if isinstance(option, str) else dict(option)
@@ -123,6 +120,9 @@ class Round:
         }
         for term, value in expected.items():
             require(terms[term] == value, f"the terms have {terms[term]!r:.70} as {term}, not {value!r:.70}")
+        counted_by = self.rules()
+        verify_settings.check(self.settings, counted_by, document, threshold)
+        threshold = counted_by.raised_threshold or threshold
         require(Fraction(terms["threshold"]) == threshold, "the terms have another threshold")
         require(int(terms["max_rounds"]) <= most, "there are more rounds than the policy allows")
         self.check_deadline()

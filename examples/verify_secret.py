@@ -33,7 +33,6 @@ class SecretRound(Round):
         super().__init__(bundle, cluster, statement)
         self.key = unhex(self.terms["joint_key"])
         self.exactly_one = self.terms["method"] != "approval"
-        self.limit = self.rules().choose or 0
         # These are the answers for which a ballot has a ciphertext, in their order.
         self.answers = [Marks(groups=((option,),)) for option in range(len(self.options))]
         if self.exactly_one:
@@ -83,7 +82,8 @@ class SecretRound(Round):
         proposal = number(self.statement["proposal"].removeprefix("prop_"))
         context = context_of(self.cluster.id, proposal, self.terms["voting_digest"], self.round, voter, self.key)
         data = base64url(claims["encrypted"])
-        claims["ballot"] = Ballot(data, context, self.key, len(self.answers), self.exactly_one, self.limit)
+        limit = self.rules().choose or 0
+        claims["ballot"] = Ballot(data, context, self.key, len(self.answers), self.exactly_one, limit)
         self.unproved.append((voter, claims["ballot"]))
         return claims
 

@@ -15,15 +15,15 @@ use super::fault::{FileFault, UncountableFile, number};
 use super::names::{key, name, title};
 use super::preflib::option;
 
-/// Whether a file is in this format: it begins with two numbers, and its ballots end at the first candidate, not at a 0.
+/// Whether a file is in this format: it begins with two numbers, and its ballots end at a candidate, not at a 0.
 pub(super) fn is_scottish<'t>(first: &str, rest: impl Iterator<Item = &'t str>) -> bool {
     let is_number = |cell: &str| cell.parse::<u32>().is_ok();
     let mut starts = rest.filter_map(|line| cells(line).next());
     cells(first).count() == 2
         && cells(first).all(is_number)
         && starts
-            .find(|cell| *cell == "0" || !is_number(cell))
-            .is_some_and(|cell| key(cell) == "candidate 1")
+            .find(|cell| *cell == "0" || (!is_number(cell) && key(cell).starts_with("candidate ")))
+            .is_some_and(|cell| cell != "0")
 }
 
 fn cells(line: &str) -> impl Iterator<Item = &str> {

@@ -425,6 +425,7 @@ fn the_headings_of_real_tables_are_recognised() {
         "Ann,Bob,#\n1,2,2\n2,1,1\n",
         "Rank them [Ann],Rank them [Bob]\n1st choice,2nd choice\n2nd choice,1st choice\n1st choice,2nd choice\n",
         "Survey of 2026\n\nAnn,Bob\n1,2\n2,1\n  \n1,2\n",
+        "Ann,Bob\n1,2\n2,1\nNo\u{a0}opinion,Ｎ／Ａ\n1,2\n",
         "Ann,Bob\n１,２\n2,1.0\n1.,2nd\n",
         "Report,\n,\nAnn,Bob\n1,2\n2,1\n1,2\n,\n,\n",
         "Rank1,Rank2\nAnn,Bob\nBob,Ann\nAnn,Bob\n",

@@ -145,7 +145,9 @@ pub(super) struct Cell {
 }
 
 fn is_among(cell: &str, words: &[&str]) -> bool {
-    let cell = cell.trim_end_matches('.');
+    // Forms write no-break spaces and full-width letters.
+    let plain = (!cell.is_ascii()).then(|| key(cell));
+    let cell = plain.as_deref().unwrap_or(cell).trim_end_matches('.');
     words.iter().any(|word| cell.eq_ignore_ascii_case(word))
 }
 

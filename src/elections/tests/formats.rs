@@ -133,6 +133,10 @@ fn a_scottish_table_is_read() {
         "line 6: the row `Candidate 2` is missing",
     );
     assert_refused(
+        &SCOTTISH.replace("Candidate 1", "Kandidat 1"),
+        "line 5: the row `Candidate 1` is missing",
+    );
+    assert_refused(
         &SCOTTISH.replace("4,1,3", "4,1,4"),
         "line 2: a candidate is \"4\"",
     );

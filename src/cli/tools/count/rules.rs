@@ -202,7 +202,8 @@ impl FileCounter<'_> {
             return self.of_seats(method, ElectionFigures::Stv(stv), winners);
         }
         let (runoff, winners) = self.election.runoff();
-        match self.has_one_winner(&winners) {
+        // The rounds alone do not show whether a tie has decided who wins.
+        match winners.tied.is_empty() {
             true => MethodCount {
                 method,
                 count: OptionCount::Runoff(runoff),

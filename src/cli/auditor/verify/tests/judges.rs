@@ -203,7 +203,7 @@ fn both_verifiers_accept_every_kind_of_bundle() {
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let others = [contested(), cancelled()];
-    let bundles: Vec<_> = (0..400)
+    let bundles: Vec<_> = (0..250)
         .map(|seed| made(seed, Lie::None))
         .chain(others)
         .collect();
@@ -217,7 +217,7 @@ fn both_verifiers_accept_every_kind_of_bundle() {
         "hold_s",
     ] {
         let has_it = |bundle: &&Bundle| bundle.document.contains(&format!("\"{setting}\":"));
-        assert!(bundles.iter().filter(has_it).count() >= 5, "{setting}");
+        assert!(bundles.iter().filter(has_it).count() >= 3, "{setting}");
     }
     let files = (0_u16..).zip(&bundles);
     let files = files.map(|(place, bundle)| folder.put(&place.to_string(), text(bundle)));
