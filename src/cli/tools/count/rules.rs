@@ -22,11 +22,14 @@ pub(super) struct CountRuleArgs {
     /// The most candidates that a ballot approves, with `approval` or `budget`; a ranking approves its first N
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     choose: Option<u32>,
-    /// Spend what equal shares leave of a budget, by raising the shares; by default as the file's rule says
-    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
-    complete: Option<bool>,
+    /// Spend what equal shares leave of a budget, by raising the shares; the default if the file names this rule
+    #[arg(long)]
+    complete: bool,
+    /// Do not raise the shares, whatever rule the file names
+    #[arg(long, conflicts_with = "complete")]
+    no_complete: bool,
     /// What a tie for the last seat means; by default the candidate's id decides
-    #[arg(long, value_enum)]
+    #[arg(long, value_enum, value_name = "RULE")]
     tie: Option<TieArg>,
 }
 
@@ -96,8 +99,8 @@ impl CountRuleArgs {
             "--seats does not apply to a budget, which funds as many projects as it can"
         } else if is_budget && self.tie.is_some() {
             "--tie does not apply to a budget"
-        } else if !is_budget && self.complete.is_some() {
-            "--complete applies only to a budget"
+        } else if !is_budget && (self.complete || self.no_complete) {
+            "--complete and --no-complete apply only to a budget"
         } else if !has_approvals && self.choose.is_some() {
             "--choose applies only to `approval` and `budget`"
         } else {
@@ -112,12 +115,11 @@ impl CountRuleArgs {
         budget: Option<&ElectionBudget>,
     ) -> Result<CountingSettings, Failure> {
         check_most("--choose", self.choose, election)?;
+        let is_stated = budget.is_some_and(|budget| budget.is_completed);
         Ok(CountingSettings {
             seats: seats(election, self.seats)?,
             choose: self.choose,
-            complete: self
-                .complete
-                .unwrap_or_else(|| budget.is_some_and(|budget| budget.is_completed)),
+            complete: self.complete || (is_stated && !self.no_complete),
             tie: self.tie.map_or(TieRule::ById, Into::into),
             ..CountingSettings::default()
         })

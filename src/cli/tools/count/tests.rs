@@ -152,7 +152,7 @@ fn a_budget_is_completed_if_the_user_or_the_file_says_so() {
     );
     assert_eq!(counted(&read(TOWN), "--complete"), completed);
     assert_eq!(counted(&read(TOWN), "")["left"], 70);
-    assert_eq!(counted(&stated, "--complete=false")["left"], 70);
+    assert_eq!(counted(&stated, "--no-complete")["left"], 70);
     // The second ballot is over the limit, so the first one has the whole budget.
     assert_eq!(
         counted(&read(TOWN), "--choose 1")["funded"][0]["name"],
@@ -248,7 +248,7 @@ fn impossible_options_are_refused() {
             "--method condorcet --choose 2",
             "--choose applies only",
         ),
-        (COUNCIL, "--complete", "--complete applies only"),
+        (COUNCIL, "--complete", "apply only to a budget"),
         (TOWN, "--seats 2", "--seats does not apply"),
         (TOWN, "--tie undecided", "--tie does not apply"),
     ] {
