@@ -90,6 +90,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-answers",
             "aegis-client",
             "aegis-crypto",
+            "aegis-config",
             "aegis-explain",
             "aegis-files",
             "aegis-ledger",
