@@ -675,7 +675,8 @@ export class Client {
           const raised = withTier(document, { category: proposal.category, absent: proposal.counting?.absent });
           const digests = await Promise.all([document, raised].map((text) => sha256(withSaltOf(proposal, text))));
           if (digests.includes(proposal.digest)) {
-            return proposal.proposal_id;
+            // All votes of a series have the same document.
+            return proposal.series?.first ?? proposal.proposal_id;
           }
         }
       }

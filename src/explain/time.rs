@@ -69,7 +69,8 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     let here = here.map_or_else(|_| String::new(), |here| here.strftime("%:z").to_string());
     let written = local.strftime("%Y-%m-%dT%H:%M:%S");
     Err(format!(
-        "the time zone is missing: write {written}Z for UTC, or {written}{here} for local time"
+        "the time zone is missing: write {written}Z for UTC, {written}{here} for local time, or a zone like \
+         '{written}[Europe/Berlin]'"
     ))
 }
 

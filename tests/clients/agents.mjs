@@ -137,6 +137,10 @@ const asked = await first.askApproval('Pay', { pay: 100 }, ['demo-2', 'demo-3'],
 await third.refuse(await third.read(asked.id), { reason: 'Too much' });
 console.log('refused:', await fault(() => first.awaitApproval(asked)));
 assert.equal(await first.step(await first.propose({ ...drinks, title: 'Too late' }), 'cancel'), 'cancelled');
+const series = { time_zone: 'Asia/Tokyo', repeats: { every: { weeks: 1 }, times: 2 } };
+const proposeWeekly = () => first.propose({ ...drinks, metadata: { aegis: series } }, { name: 'weekly.mjs' });
+const weekly = await proposeWeekly();
+assert.deepEqual([await proposeWeekly(), (await first.get(`/proposals/${weekly}`)).repeats.time_zone], [weekly, 'Asia/Tokyo']);
 
 loses = 1;
 await first.act('delegate', 'POST /delegations', { to: 'demo-2', scope: 'all' });

@@ -157,6 +157,9 @@ asked = first.ask_approval("Pay", {"pay": 100}, ["demo-2", "demo-3"], 2, 60)
 third.refuse(third.read(asked.id), reason="Too much")
 print("refused:", fault(lambda: first.await_approval(asked)))
 assert first.step(first.propose({**drinks, "title": "Too late"}), "cancel") == "cancelled"
+series = {"time_zone": "Asia/Tokyo", "repeats": {"every": {"weeks": 1}, "times": 2}}
+weekly, once_more = (first.propose({**drinks, "metadata": {"aegis": series}}, name="weekly.py") for _ in range(2))
+assert (once_more, first.get(f"/proposals/{weekly}")["repeats"]["time_zone"]) == (weekly, "Asia/Tokyo")
 
 Between.loses = 1
 first.act("delegate", "POST /delegations", {"to": "demo-2", "scope": "all"})

@@ -256,8 +256,8 @@ class Client:
         If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
 
         With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold`
-        and the `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this
-        adds the `category` and the setting `absent` that the tier needs, unless the document has them.
+        and the `max_rounds` that the category needs, unless the document has them. If its amount is in a tier,
+        this adds the `category` and the setting `absent` that the tier needs, unless the document has them.
         """
         given = {
             "seats": seats, "choose": choose, "complete": complete, "tie": tie, "threshold": threshold,
@@ -453,7 +453,8 @@ class Client:
                 needs = {"category": proposal["category"], "absent": proposal.get("counting", {}).get("absent")}
                 texts = (document, canonical(_with_tier(json.loads(document), needs)))
                 if any(proposal["digest"] == sha256(_with_salt_of(proposal, text)) for text in texts):
-                    return proposal["proposal_id"]
+                    # All votes of a series have the same document.
+                    return (proposal.get("series") or {}).get("first", proposal["proposal_id"])
             raise
 
     # Verifying

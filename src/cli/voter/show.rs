@@ -194,10 +194,11 @@ fn render(
         put("", "chosen by the author");
     }
     if let Some(quorum) = &text.quorum {
-        put(
-            "quorum",
-            &format!("{} of them", plain(normalized(quorum).trim_matches('"'))),
-        );
+        let share = match normalized(quorum).trim_matches('"') {
+            "1" => "all".to_owned(),
+            share => plain(share),
+        };
+        put("quorum", &format!("{share} of them"));
     }
     if text.status != Status::Voting {
         return out;
