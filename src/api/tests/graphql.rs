@@ -38,6 +38,7 @@ async fn one_query_reads_nested_objects() {
 #[tokio::test]
 async fn an_election_has_its_winners_ties_and_order() {
     let world = named_world(1).await;
+    world.raise_level();
     let extra = json!({
         "method": "condorcet", "options": ["ada", "ben", "cy"], "open": true,
         "metadata": {"aegis": {"seats": 2}},
@@ -50,11 +51,12 @@ async fn an_election_has_its_winners_ties_and_order() {
     body.as_object_mut().unwrap().remove("vote");
     body["ranking"] = ranking;
     world.post("/votes").json(&body).send().await.ok(201);
-    let query = "{ proposals { proposals { winner elected tied counting { seats tie } results { order } } } }";
+    let query = "{ proposals { proposals { winner elected tied counting results { order } } } }";
     let answer = ask(&world, query).await;
     let expected = json!({
         "winner": null, "elected": ["cy", "ada"], "tied": ["ada", "ben"],
-        "counting": {"seats": 2, "tie": "by_id"}, "results": {"order": [["cy"], ["ada", "ben"]]},
+        "counting": {"seats": 2, "complete": false, "tie": "by_id"},
+        "results": {"order": [["cy"], ["ada", "ben"]]},
     });
     let found = &answer["data"]["proposals"]["proposals"][0];
     assert_eq!(*found, expected, "{answer}");
