@@ -10,7 +10,7 @@ use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Ratio, Refusal};
+use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Refusal};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
@@ -183,8 +183,8 @@ struct Flags {
     quorum: Option<Value>,
     /// Count everybody who does not vote as this share of a vote against, like 1/10; a low turnout then needs a larger
     /// majority
-    #[arg(long, value_name = "SHARE", value_parser = parse_ratio, hide_short_help = true)]
-    absent: Option<Ratio>,
+    #[arg(long, value_name = "SHARE", value_parser = parse_share, hide_short_help = true)]
+    absent: Option<Value>,
     /// Make it a standing vote: approve it as soon as it has been passing for this long without a break, like 7d
     #[arg(long, value_name = "DURATION", value_parser = parse_seconds, hide_short_help = true)]
     hold: Option<u64>,
@@ -243,10 +243,6 @@ impl TypedValueParser for NameParser {
 fn parse_share(text: &str) -> Result<Value, String> {
     let advice = "use a share like 0.5, 2/3, 50.1%, '>1/2' or 1; for 12 of 30 people, write 12/30";
     proposals::parse_share(text).ok_or_else(|| advice.to_owned())
-}
-
-pub(crate) fn parse_ratio(text: &str) -> Result<Ratio, String> {
-    serde_json::from_str(&parse_share(text)?.to_string()).map_err(|error| error.to_string())
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Result<(), Failure> {
@@ -434,7 +430,8 @@ impl Flags {
             ..ProposalDraft::default()
         };
         election.add_to(&mut draft)?;
-        (draft.counting.absent, draft.counting.hold_s) = (self.absent, self.hold);
+        draft.counting.absent = self.absent.as_ref().and_then(proposals::ratio_of);
+        draft.counting.hold_s = self.hold;
         Ok(draft.into_document().to_string())
     }
 }

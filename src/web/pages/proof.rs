@@ -217,8 +217,10 @@ mod tests {
             let found = difference(page, &statement, r#"{"winner":"a"}"#);
             assert_eq!(found, expected, "{changes}");
         }
-        let result = json!({"elected": ["a", "b"], "tied": ["b", "c"], "rules": {"seats": "2", "tally_version": "4"}});
-        let honest = json!({"elected": ["a", "b"], "tied": ["b", "c"], "counting": {"seats": 2, "complete": false, "tie": "by_id"}});
+        let rules = json!({"options": [], "seats": "2", "tally_version": "4"});
+        let result = json!({"elected": ["a", "b"], "tied": ["b", "c"], "rules": rules});
+        let counting = json!({"seats": 2, "complete": false, "tie": "by_id"});
+        let honest = json!({"elected": ["a", "b"], "tied": ["b", "c"], "counting": counting});
         for (field, value, expected) in [
             ("winner", Value::Null, None),
             ("winner", json!("a"), Some("outcome")),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share};
+use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share, ratio_of};
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_ledger::{AnswerVisibility, REPEATS_MAX, TieRule};
@@ -332,7 +332,7 @@ impl<'f> Drafter<'f> {
         if self.fields.kind() != "sides" {
             return;
         }
-        let part = |typed: &str| serde_json::from_str(&share(typed)?.to_string()).ok();
+        let part = |typed: &str| ratio_of(&share(typed)?);
         let error = "Write how much a missing vote counts like 1/10 or 10 %.";
         self.draft.counting.absent = self.optional("absent", part, error);
         let days = |typed: &str| {
