@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 pub use self::draft::{DraftSettings, ProposalDraft};
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 pub use self::series::{SeriesPlan, SeriesPosition};
-pub use self::share::parse_share;
+pub use self::share::{parse_share, ratio_of};
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
 use crate::results::{Counting, VoteCounts};

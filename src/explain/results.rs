@@ -4,8 +4,6 @@ use aegis_answers::Extensible;
 use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_ledger::{EvidenceKind, Method, Outcome, Ppb, Status};
 
-use crate::standing::needed_at_turnout;
-
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
 pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> &'static str {
@@ -140,6 +138,21 @@ pub fn support(results: &ProposalResults) -> String {
     }
     let share = percent_beside(shares.favour, results.threshold.0);
     format!("the votes for it have {share} of the voting power{who}; {needed}")
+}
+
+/// Says which share `for` needs if absent electors have raised it.
+fn needed_at_turnout(results: &ProposalResults) -> Option<String> {
+    let (lowest, needed) = (results.lowest_threshold?.0, results.threshold.0);
+    // Since a tie rejects, `for` must exceed one half, and so also the share that follows from it.
+    let more = if lowest == Ppb(500_000_000) {
+        "more than "
+    } else {
+        ""
+    };
+    if needed > Ppb::ONE || (needed == Ppb::ONE && !more.is_empty()) {
+        return Some("at this turnout, even all votes are too few".to_owned());
+    }
+    (needed > lowest).then(|| format!("at this turnout, {more}{} is needed", percent(needed)))
 }
 
 /// Says how many voted, whether that is a quorum, whether the abstentions made the difference, and whether the author

@@ -2,16 +2,12 @@
 
 use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
-use aegis_answers::results::{Counting, ProposalResults};
-use aegis_ledger::{Ppb, Ratio};
+use aegis_answers::results::Counting;
+use aegis_ledger::Ratio;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::results::percent;
 use crate::sentence::sentence;
 use crate::time::{duration, left, local};
-
-/// The share with which `for` must be ahead, since a tie rejects.
-const HALF: Ppb = Ppb(500_000_000);
 
 /// Says what the settings `absent` and `hold_s` mean, in a sentence for each one that a vote has.
 #[must_use]
@@ -21,6 +17,15 @@ pub fn rules(counting: Option<&Counting>) -> Vec<String> {
         format!("It is approved as soon as it has been passing for {hold} without a break.")
     });
     absent_text(counting).into_iter().chain(hold).collect()
+}
+
+/// Warns that a standing vote can end before its deadline.
+#[must_use]
+pub fn early_end(proposal: &Proposal) -> Option<String> {
+    let hold = duration(proposal.state.counting.as_ref()?.hold_s?);
+    Some(format!(
+        "Voting ends earlier if the proposal keeps passing for {hold}."
+    ))
 }
 
 /// Says how absent electors count, if they do.
@@ -40,20 +45,6 @@ pub(crate) fn absent_rule(share: &str) -> String {
         None => format!("{} of a vote", plain(share)),
     };
     format!("everybody who does not vote counts as {vote} against")
-}
-
-/// Says which share `for` needs if absent electors have raised it.
-pub(crate) fn needed_at_turnout(results: &ProposalResults) -> Option<String> {
-    let (lowest, needed) = (results.lowest_threshold?.0, results.threshold.0);
-    let more = if lowest == HALF { "more than " } else { "" };
-    match needed {
-        _ if needed == lowest => None,
-        _ if needed > Ppb::ONE => Some("at this turnout, even all votes are too few".to_owned()),
-        _ => Some(format!(
-            "at this turnout, {more}{} is needed",
-            percent(needed)
-        )),
-    }
 }
 
 /// How far the hold of an open standing vote has come.

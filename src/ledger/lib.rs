@@ -69,16 +69,15 @@ pub use decisions::detection::{
 pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
 pub use decisions::schedule::{ScheduleRecord, Series};
-pub use decisions::tiers::{TIER_SETS_MAX, TiersRecord, WINDOW_PROPOSALS_MAX, WindowRecord};
+pub use decisions::tiers::{TiersRecord, WindowRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
-pub use documents::counting::CountingSettings;
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
-pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
+pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use entry::acts;
 pub use entry::acts::Act;
 pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX};
@@ -122,16 +121,16 @@ pub use recount::{
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
-pub use refusals::zone::ZoneFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
+pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::policy::{
     NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
     initial_policies_digest,
 };
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
-pub use rules::tiers::{RequiredTier, TIER_AMOUNT_MAX, TIERS_MAX, Tier, TierSet};
+pub use rules::tiers::TierSet;
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;
@@ -160,10 +159,11 @@ pub use tables::statement::{
 };
 pub use tables::terms::{OptionTerms, Terms};
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
-pub use types::choice::{Alternative, Choice, Marks};
+pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;
 pub use types::colour::{Colour, ColourError};
 pub use types::condition::{Condition, Field, Scalar};
+pub use types::counting::CountingSettings;
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
     AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
@@ -183,5 +183,7 @@ pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown a
 pub use types::number::{NumberError, Ppb, Ratio};
 pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
-pub use types::ranking::Ranking;
 pub use types::salted::{salted, without_salt};
+pub use types::tier::{
+    RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX,
+};

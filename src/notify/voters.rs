@@ -13,6 +13,7 @@ use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, ClientError, until_answered};
 use aegis_crypto::Hasher;
+use aegis_explain::standing::early_end;
 use aegis_explain::time::local;
 use aegis_explain::{repeated_round, sentence};
 use aegis_files::state;
@@ -66,6 +67,12 @@ impl RemindedVote {
         until - before.min(half)
     }
 
+    /// Says how long people can vote.
+    pub(crate) fn time_to_vote(&self, until: Timestamp) -> String {
+        let earlier = early_end(&self.0).map_or_else(String::new, |text| format!(" {text}"));
+        format!("You can vote until {}.{earlier}", local(until))
+    }
+
     fn notice(&self, until: Timestamp, cluster: &NotifyingCluster) -> Notice {
         let ProposalCore {
             proposal_id: id,
@@ -86,9 +93,9 @@ impl RemindedVote {
         );
         let repeated = self.repeated().map(|why| sentence(&why) + "\n");
         let answer = format!(
-            "{}You can vote until {}.\nRead it, and see how to vote: aegis proposals show {id}",
+            "{}{}\nRead it, and see how to vote: aegis proposals show {id}",
             repeated.unwrap_or_default(),
-            local(until)
+            self.time_to_vote(until)
         );
         Notice::new(&subject, &text, &answer).linked(cluster.page_of(id.0))
     }

@@ -44,6 +44,12 @@ pub fn parse_share(text: &str) -> Option<Value> {
     Some(serde_json::from_str(&share).unwrap_or_else(|_| share.into()))
 }
 
+/// Converts a value from [`parse_share`].
+#[must_use]
+pub fn ratio_of(share: &Value) -> Option<Ratio> {
+    share.to_string().trim_matches('"').parse().ok()
+}
+
 /// Writes a share as a decimal or a fraction. A percentage keeps its digits, so that a page can show it as it was typed.
 fn exact(text: &str) -> Option<String> {
     let named = WORDS

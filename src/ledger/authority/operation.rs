@@ -13,7 +13,6 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
-use crate::rules::tiers::Tier;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::condition::Field;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, ProposalNo};
@@ -21,6 +20,7 @@ use crate::types::kinds::{Category, DelegationScope, ErasureGround, Role};
 use crate::types::level::Level;
 use crate::types::number::Ppb;
 use crate::types::principal::{AuthorizedGroup, Permission, Principal};
+use crate::types::tier::Tier;
 
 /// The deepest nesting of an operation's signed document.
 const DEPTH_MAX: u8 = 16;

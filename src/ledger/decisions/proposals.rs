@@ -38,8 +38,6 @@ use crate::types::number::{Ppb, Ratio};
 use crate::types::principal::{AuthorizedGroup, Principal};
 use prepare::PreparedProposal;
 
-pub(crate) use threshold::share_needed;
-
 /// The terms of confidence-weighted voting if the author chose it and the policy has another method.
 const CONFIDENCE_THRESHOLD: Ratio = Ratio::per_mille(670);
 const CONFIDENCE_ROUNDS: u32 = 5;

@@ -7,14 +7,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, Seconds, input};
 use crate::authority::permission::PermissionSubject;
-use crate::decisions::proposals::share_needed;
 use crate::documents::document::Document;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::tier::{TierDemand, TierFault};
-use crate::rules::tiers::{RequiredTier, Tier, TierSet};
+use crate::rules::tiers::TierSet;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::{ProposalRecord, Record, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -23,13 +22,11 @@ use crate::types::ids::{Name, SpaceId};
 use crate::types::kinds::Category;
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
+use crate::types::tier::{RequiredTier, TIER_SETS_MAX, Tier};
 use windows::Window;
 
 pub(crate) use windows::ChangedWindows;
-pub use windows::{WINDOW_PROPOSALS_MAX, WindowRecord, earlier_amount};
-
-/// The maximum number of sets of tiers in a space.
-pub const TIER_SETS_MAX: usize = 16;
+pub use windows::{WindowRecord, earlier_amount};
 
 /// The sets of tiers of a space, sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -206,7 +203,8 @@ impl Ledger {
             Some(TierDemand::NoEmergency)
         } else if chooses {
             Some(TierDemand::UsualVote)
-        } else if document.category < category || share_needed(own) < share_needed(policy(category))
+        } else if document.category < category
+            || own.share_needed() < policy(category).share_needed()
         {
             Some(TierDemand::Category(category))
         } else {

@@ -7,6 +7,7 @@ pub(crate) mod document;
 pub(crate) mod effects;
 pub(crate) mod policies;
 pub(crate) mod repeats;
-pub(crate) mod zone;
 pub(crate) mod settings;
 pub(crate) mod signed_ballot;
+mod tiers;
+pub(crate) mod zone;

@@ -805,6 +805,18 @@ impl From<JsonError> for Reason {
     }
 }
 
+impl From<TierFault> for Reason {
+    fn from(fault: TierFault) -> Self {
+        Self::Tier(Box::new(fault))
+    }
+}
+
+impl From<StandingFault> for Reason {
+    fn from(fault: StandingFault) -> Self {
+        Self::StandingVote(fault)
+    }
+}
+
 impl From<CertificateError> for Reason {
     fn from(error: CertificateError) -> Self {
         Self::Certificate(Box::new(error))

@@ -14,10 +14,12 @@ use aegis_crypto::{JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::reason::{OtherKey, Reason};
+use crate::refusals::tier::TierFault;
 use crate::types::ids::{
     AgentId, LedgerTime, Name, Ordinal, ProposalNo, SeatName, TokenNo, VoteId,
 };
 use crate::types::lifecycle::Status;
+use crate::types::tier::RequiredTier;
 
 /// The category of a refusal, from which an API chooses the status code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -450,6 +452,22 @@ impl Refusal {
         Self::InvalidField {
             field: field.to_owned(),
             reason: reason.into(),
+        }
+    }
+
+    /// Returns the tier of a proposal that was refused because it asks for too little.
+    #[must_use]
+    pub fn required_tier(&self) -> Option<&RequiredTier> {
+        let Self::PolicyViolation {
+            detail: Reason::Tier(fault),
+            ..
+        } = self
+        else {
+            return None;
+        };
+        match &**fault {
+            TierFault::Unmet { required, .. } => Some(required),
+            _ => None,
         }
     }
 

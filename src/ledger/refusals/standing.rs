@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::reason::Reason;
-
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum StandingFault {
@@ -34,10 +32,4 @@ pub enum StandingFault {
         "the hold must be shorter than the voting period of {period_s} s; choose a longer period"
     )]
     TooLong { period_s: u64 },
-}
-
-impl From<StandingFault> for Reason {
-    fn from(fault: StandingFault) -> Self {
-        Self::StandingVote(fault)
-    }
 }

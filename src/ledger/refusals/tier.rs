@@ -2,13 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::decisions::tiers::{TIER_SETS_MAX, WINDOW_PROPOSALS_MAX};
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::tiers::{RequiredTier, TIER_AMOUNT_MAX, TIERS_MAX};
 use crate::types::ids::Name;
 use crate::types::kinds::Category;
 use crate::types::number::Ratio;
+use crate::types::tier::{
+    RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, WINDOW_PROPOSALS_MAX,
+};
 
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -61,28 +60,4 @@ pub enum TierDemand {
     UsualVote,
     #[error("a regular vote, not an emergency action")]
     NoEmergency,
-}
-
-impl From<TierFault> for Reason {
-    fn from(fault: TierFault) -> Self {
-        Self::Tier(Box::new(fault))
-    }
-}
-
-impl Refusal {
-    /// Returns the tier of a proposal that was refused because it asks for too little.
-    #[must_use]
-    pub fn required_tier(&self) -> Option<&RequiredTier> {
-        let Self::PolicyViolation {
-            detail: Reason::Tier(fault),
-            ..
-        } = self
-        else {
-            return None;
-        };
-        match &**fault {
-            TierFault::Unmet { required, .. } => Some(required),
-            _ => None,
-        }
-    }
 }

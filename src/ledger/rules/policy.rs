@@ -142,6 +142,14 @@ impl Policy {
         self.abstain_in_threshold || method == Method::ConfidenceWeighted
     }
 
+    /// Returns the share of the votes that the policy's own method needs.
+    pub(crate) const fn share_needed(&self) -> Ratio {
+        match self.method {
+            Method::Unanimous => Ratio::per_mille(1_000),
+            _ => self.threshold,
+        }
+    }
+
     /// The policy that a category points to when a cluster begins.
     #[must_use]
     pub fn initial(category: Category) -> Self {

@@ -5,7 +5,6 @@
 
 use aegis_answers::plain;
 use aegis_crypto::{Digest, Hasher};
-use aegis_explain::time::local;
 use aegis_explain::{ElectionOutcome, outcome_text, sentence};
 use aegis_ledger::{AgentId, Method, Outcome};
 use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailWarning, QueuedMail};
@@ -117,7 +116,7 @@ impl LetterWriter {
                     1 => format!("A vote is open in {group}"),
                     round => format!("Everybody in {group} votes again, in round {round}"),
                 },
-                format!("You can vote until {}.", local(*until)),
+                vote.time_to_vote(*until),
                 "Read it and vote",
             ),
             Announcement::Reminder { until } => {
@@ -126,7 +125,7 @@ impl LetterWriter {
                 (
                     "Reminder",
                     format!("Your vote is still missing in {group}"),
-                    format!("{repeated}You can vote until {}.", local(*until)),
+                    format!("{repeated}{}", vote.time_to_vote(*until)),
                     "Read it and vote",
                 )
             }

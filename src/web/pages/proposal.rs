@@ -3,6 +3,7 @@
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
 use aegis_explain::series::series_text;
+use aegis_explain::standing::early_end;
 use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence, tie_rule};
 use aegis_ledger::{Status, Terms};
 use askama::Template;
@@ -15,6 +16,7 @@ use super::follow_up::FollowUp;
 use super::live::{Live, OFTEN, PageStage, SELDOM};
 use super::markdown::Description;
 use super::progress::VotingProgress;
+use super::proposing::amounts_of;
 use super::signed::{SignedMembers, SignedTexts, parse};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
@@ -125,6 +127,8 @@ pub(super) async fn page(
         digest: String::new(),
         shell,
     };
+    page.remarks
+        .extend(amounts_of(api, &page.shell, &proposal).await?);
     if let Some(closed) = state.secret_round.as_ref().and_then(closed_round) {
         page.until = None;
         page.no_ballot = Some(NoBallot {
@@ -254,8 +258,16 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         .then(|| format!("This vote is {SECRET_VOTE}."));
     let chosen = proposal.has_chosen_electors();
     let chosen = chosen.then(|| "The author chose who votes on this.".to_owned());
-    [opens, unopened, series, round, chosen, secret]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        opens,
+        unopened,
+        early_end(proposal),
+        series,
+        round,
+        chosen,
+        secret,
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }

@@ -26,6 +26,7 @@ use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
+pub(super) use amounts::amounts_of;
 use amounts::{AmountField, AmountFields};
 pub(super) use copy::needs_run_off;
 use drafting::FieldError;

@@ -31,6 +31,7 @@ await press('Open voting');
 await page.waitForURL(/\/prop_\d+$/);
 const roof = new URL(page.url()).pathname.slice(1);
 assert.equal(await textOf('#hold'), 'Not passing. It is approved once it has been passing for 2 days.');
+assert.match(await textOf('main'), /Voting ends earlier if the proposal keeps passing for 2 days\. Amount \(spending\): 1 500/);
 
 await Promise.all([ben.run('vote', roof, 'for'), cem.run('vote', roof, 'for')]);
 await page.getByText('unless it stops passing').waitFor();

@@ -1,11 +1,11 @@
 //! Tiers on the command line: how they are typed, and `aegis act tiers`.
 
+use aegis_answers::proposals::{parse_share, ratio_of};
 use aegis_client::Client;
 use aegis_explain::time::duration;
 use aegis_ledger::Tier;
 
 use super::parse_category;
-use crate::author::propose::parse_ratio;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
@@ -19,7 +19,7 @@ pub(super) const HELP: &str = "Amounts from the lowest up, each with the categor
 pub(super) fn parse(text: &str) -> Result<Tier, String> {
     let tier = text.split_once('=').and_then(|(over, needs)| {
         let (needs, absent) = match needs.split_once('+') {
-            Some((needs, share)) => (needs, Some(parse_ratio(share).ok()?)),
+            Some((needs, share)) => (needs, Some(ratio_of(&parse_share(share)?)?)),
             None => (needs, None),
         };
         let tier = Tier {

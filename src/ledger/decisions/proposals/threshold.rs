@@ -16,7 +16,6 @@ use crate::rules::policy::Policy;
 use crate::tables::record::ElectorateRecord;
 use crate::types::kinds::{Category, Method, PowerSource};
 use crate::types::level::Level;
-use crate::types::number::Ratio;
 
 /// The last round in which `for` must reach the threshold.
 const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;
@@ -33,7 +32,7 @@ impl Ledger {
         }
         let (category, default) = (document.category, document.default_category());
         let of_default = self.policy_in(document.space.as_ref(), default);
-        if default > Category::Standard && share_needed(policy) < share_needed(of_default) {
+        if default > Category::Standard && policy.share_needed() < of_default.share_needed() {
             let asked = category;
             let reason = Reason::WeakerCategory { default, asked };
             return Err(Refusal::violation("category", reason));
@@ -145,14 +144,6 @@ impl Document {
             text = Self::with_field(&text, "max_rounds", &rounds);
         }
         text
-    }
-}
-
-/// Returns the share of the votes that a policy's own method needs.
-pub(crate) fn share_needed(policy: &Policy) -> Ratio {
-    match policy.method {
-        Method::Unanimous => Ratio::per_mille(1_000),
-        _ => policy.threshold,
     }
 }
 

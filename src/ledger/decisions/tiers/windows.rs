@@ -13,9 +13,7 @@ use crate::types::ids::{LedgerTime, ProposalNo, SpaceId};
 use crate::types::kinds::{Outcome, ProposalType};
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
-
-/// The maximum number of proposals in one author's window. Each new proposal reads all of them.
-pub const WINDOW_PROPOSALS_MAX: usize = 1_000;
+use crate::types::tier::WINDOW_PROPOSALS_MAX;
 
 /// The proposals of one author that counted in a window when the last one opened, with their amounts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

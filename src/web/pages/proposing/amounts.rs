@@ -1,12 +1,13 @@
-//! The amounts in the form for a proposal. The form asks for them if its space has tiers for decisions.
+//! The amounts of proposals. The form asks for them, and voters see them, if the space has tiers for decisions.
 
+use aegis_answers::proposals::Proposal;
 use aegis_answers::tiers;
 use aegis_ledger::{RequiredTier, TIER_AMOUNT_MAX, TierSet};
 use serde_json::{Map, Value};
 
 use super::drafting::FieldError;
 use super::fields::ProposalFields;
-use super::sums::split_sum;
+use super::sums::{split_sum, written_sum};
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::shell::Shell;
 
@@ -84,6 +85,28 @@ impl AmountFields {
         }
         Ok(RequiredTier::strictest(&required))
     }
+}
+
+/// Says which amounts the tiers of the space find in the content of a proposal, in a line for each.
+pub(in crate::pages) async fn amounts_of(
+    api: &dyn Api,
+    shell: &Shell,
+    proposal: &Proposal,
+) -> Result<Vec<String>, ApiError> {
+    if proposal.content.get() == "{}" {
+        return Ok(Vec::new());
+    }
+    let list = tiers::LIST.target().with("space", shell.space_name());
+    let sets = read_if_visible(api, list.stale())
+        .await?
+        .into_iter()
+        .flat_map(|list| list.sets);
+    let text = format!(r#"{{"content":{}}}"#, proposal.content.get());
+    let amounts = sets.map(TierSet::from).filter_map(|set| {
+        let amount = written_sum(set.amount_in(&text).ok()??);
+        Some(format!("Amount ({}): {amount}", set.name))
+    });
+    Ok(amounts.collect())
 }
 
 /// Returns the member at a path, and creates it if it is missing. Returns `None` if another value is in the way.
