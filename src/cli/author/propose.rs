@@ -600,7 +600,7 @@ mod tests {
         let expected = json!({"aegis": {"results": "at_end", "repeats": repeats}});
         assert_eq!(document["metadata"], expected);
         let document = typed(&["--absent", "10%", "--hold", "7d"]).unwrap();
-        let expected = json!({"aegis": {"absent": 0.1, "hold_s": 604_800}});
+        let expected = json!({"aegis": {"absent": "0.1", "hold_s": 604_800}});
         assert_eq!(document["metadata"], expected);
         let document = typed(&["--secret"]).unwrap();
         assert_eq!(

@@ -528,7 +528,7 @@ mod tests {
             let document = drafted(&format!("title=Tea&absent=10&hold={hold}")).unwrap();
             assert_eq!(
                 document["metadata"]["aegis"],
-                json!({"absent": 0.1, "hold_s": hold_s})
+                json!({"absent": "0.1", "hold_s": hold_s})
             );
         }
         let form = "title=Tea&absent=some&hold=7&results=at_end";
