@@ -30,6 +30,7 @@ mod winners;
 use serde::{Deserialize, Serialize};
 
 pub use crate::types::choice::{OPTIONS_MAX, OptionNo};
+pub use crate::types::counting::TieRule;
 pub use runoff::{
     BrokenTie, Elimination, Runoff, RunoffRound, TiedRunoff, Transfers, runoff, runoff_winners,
 };
@@ -40,7 +41,7 @@ pub use shares::{
 };
 pub use stv::{Stage, StageTie, StageTransfer, Stv, TransferKind, stv};
 pub use totals::{SeatTotals, Totals, approval, plurality, quadratic, strength_ppb};
-pub use winners::{TieRule, Winners};
+pub use winners::Winners;
 
 /// The number and the total power of identical ballots, or of the ballots for an option.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

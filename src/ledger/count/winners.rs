@@ -2,36 +2,13 @@
 
 use std::collections::VecDeque;
 
-use serde::{Deserialize, Serialize};
-
 use super::{OptionNo, OptionSet};
+use crate::types::counting::TieRule;
 
 /// The greatest number of counts in each of the two searches for other winners.
 const COUNTS_MAX: u64 = 256;
 /// The number of counts times the number of ballots, for elections that are too large for [`COUNTS_MAX`] counts.
 const COUNTED_BALLOTS_MAX: u64 = 1 << 22;
-
-/// What a tie for the last seat means.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum TieRule {
-    /// The order of the ids decides.
-    #[default]
-    ById,
-    /// None of the tied options wins.
-    Undecided,
-}
-
-impl TieRule {
-    /// The name in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::ById => "by_id",
-            Self::Undecided => "undecided",
-        }
-    }
-}
 
 /// The options that win seats. An option that is in both lists has won only because a tie was broken.
 #[derive(Clone, Debug, PartialEq, Eq)]

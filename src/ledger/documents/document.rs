@@ -19,7 +19,6 @@ use serde_json::value::{RawValue, to_raw_value};
 
 use crate::count::OPTIONS_MAX;
 use crate::documents::approvals::Approval;
-use crate::documents::counting::CountingSettings;
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::refusals::moment::parse_time;
 use crate::refusals::reason::{Reason, Unit};
@@ -29,6 +28,7 @@ use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::{Alternative, Choice};
+use crate::types::counting::CountingSettings;
 use crate::types::ids::{AgentId, LedgerTime, Name, OptionId, ProposalNo, SpaceId};
 use crate::types::kinds::{Category, Method, ProposalType, TakesOptions};
 use crate::types::level::Level;

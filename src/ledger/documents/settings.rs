@@ -9,14 +9,13 @@ use aegis_crypto::{JsonLimits, from_slice_strict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::count::TieRule;
-use crate::documents::counting::CountingSettings;
 use crate::documents::repeats::Repeats;
 use crate::documents::zone::ZoneOffsets;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::Record;
 use crate::types::codec;
+use crate::types::counting::{CountingSettings, TieRule};
 use crate::types::ids::{LedgerTime, Name, SpaceId};
 use crate::types::level::Level;
 use crate::types::number::Ratio;

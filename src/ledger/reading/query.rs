@@ -35,7 +35,6 @@ use crate::count::Winners;
 use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::FullResult;
 use crate::decisions::schedule::ScheduleRecord;
-use crate::documents::counting::CountingSettings;
 use crate::documents::repeats::Repeats;
 use crate::documents::settings::ProposalSettings;
 use crate::documents::zone::ZoneOffsets;
@@ -56,6 +55,7 @@ use crate::tables::record::Tally;
 use crate::tables::record::TokenRecord;
 use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
+use crate::types::counting::CountingSettings;
 use crate::types::ids::{
     AgentId, AgentNo, ErasureNo, OptionId, Ordinal, ProposalNo, TokenNo, VoteId,
 };

@@ -9,10 +9,9 @@ use crate::count::{
     TiedRunoff, Totals, Weight, Winners,
 };
 use crate::tables::record::FrozenTerms;
-use crate::types::choice::Marks;
+use crate::types::choice::{Marks, Ranking};
 use crate::types::kinds::{Method, Outcome};
 use crate::types::level::Level;
-use crate::types::ranking::Ranking;
 
 /// The field `count` of a full result.
 ///

@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use super::Record;
 use crate::count::Weight;
-use crate::documents::counting::CountingSettings;
 use crate::rules::policy::Policy;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::Effect;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::codec;
+use crate::types::counting::CountingSettings;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, LogIndex, OptionId, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType};
 use crate::types::level::Level;
