@@ -223,6 +223,7 @@ fn frozen(electors: u8) -> FrozenTerms {
         electorate_root: tree.root(),
         voting_digest,
         tally_version: Level::LATEST.tally_version(),
+        counting: aegis_ledger::CountingSettings::default(),
         joint_key: None,
     }
 }
