@@ -27,6 +27,7 @@ mod node;
 mod nodes;
 mod numbering;
 pub mod others;
+pub mod outbound;
 mod pause;
 mod proposals;
 mod results;
