@@ -4,8 +4,8 @@ use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
     AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult,
-    Genesis, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement,
-    Tally, Timing, evidence_digest, objections_digest,
+    Genesis, OptionId, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot,
+    Statement, Tally, Timing, evidence_digest, objections_digest,
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
@@ -24,6 +24,7 @@ pub(crate) struct RecountResult {
     pub(crate) result: FullResult,
     /// `None` if nothing was counted.
     pub(crate) outcome: Option<Outcome>,
+    pub(crate) winner: Option<OptionId>,
     /// Whether another round follows by itself.
     pub(crate) followed: bool,
     /// The approvers who answered; `None` if the proposal is not an approval.
@@ -100,6 +101,7 @@ impl Recounting<'_> {
             tally: *recounted.tally(),
             result: recounted.result().clone(),
             outcome: Some(closed),
+            winner: recounted.winner().cloned(),
             followed: recounted.is_followed(closed),
             approvers: Approvers::of(self.document, cast.answers, &terms.frozen()),
         })
@@ -123,6 +125,7 @@ impl Recounting<'_> {
             tally,
             result,
             outcome: Some(statement.outcome),
+            winner: None,
             followed: false,
             approvers: None,
         })

@@ -11,6 +11,7 @@ use crate::checkpoint::CheckpointFault;
 use crate::decision_file::FormError;
 use crate::epochs::EpochError;
 use crate::findings::FindingFault;
+use crate::fork::ForkFault;
 
 /// The reason why a check failed.
 #[derive(Debug, thiserror::Error)]
@@ -71,6 +72,8 @@ pub enum CheckFault {
     Epoch(#[from] EpochError),
     #[error(transparent)]
     Checkpoint(#[from] CheckpointFault),
+    #[error(transparent)]
+    Fork(#[from] ForkFault),
     #[error(transparent)]
     Inclusion(#[from] ProofError),
     #[error(transparent)]

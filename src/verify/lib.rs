@@ -9,6 +9,7 @@
 //! | a certificate or a decision file | [`CertificateFile`], with the committees in [`Epochs`] |
 //! | a bundle | [`BundleFile`], which becomes a [`ProvenBundle`] |
 //! | a checkpoint | [`verify_checkpoint`] |
+//! | a fork | [`ForkProof`], which [`SignedHistory`] makes |
 //!
 //! Each check is passed to a [`CheckReporter`] as soon as it is made, since a bundle can have a million ballots.
 //! `Vec<Check>` is a report too. This crate opens no files and prints nothing. Its sentences can contain text from the
@@ -21,6 +22,8 @@ mod bundle;
 mod certificate;
 mod checkpoint;
 mod checks;
+mod committee_chain;
+mod cosigned;
 mod count;
 mod decision_file;
 mod decryption;
@@ -28,6 +31,7 @@ mod entry;
 mod epochs;
 mod fault;
 mod findings;
+mod fork;
 mod in_order;
 mod issued;
 mod last_ballot;
@@ -37,16 +41,22 @@ mod recount;
 mod rule;
 #[cfg(test)]
 mod tests;
+mod view;
 
 pub use approvers::{ApproverAnswer, Approvers};
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
 pub use checkpoint::{CheckpointFault, SignedCheckpoint, verify_checkpoint};
 pub use checks::{Check, CheckReporter, Checks, VerifyError};
+pub use committee_chain::{CommitteeChain, newest_changes};
+pub use cosigned::{CosignedCheckpoint, verify_cosigned};
 pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
 pub use fault::{CheckFault, RuleFault};
 pub use findings::FindingFault;
+pub use fork::{
+    ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory, verify_fork,
+};
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
 pub use last_ballot::last_ballot;

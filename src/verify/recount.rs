@@ -3,6 +3,7 @@
 use std::io::{Read, Seek};
 
 use aegis_answers::bundle::Bundle;
+use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
     CommitteeRecord, Document, Founding, FullResult, Genesis, NextCommittee, Outcome, RecountError,
 };
@@ -134,6 +135,13 @@ impl ProvenBundle {
     #[must_use]
     pub const fn result(&self) -> &FullResult {
         &self.counted.result
+    }
+
+    /// The proposal as it was at the closing, as far as the bundle proves it. `document` is [`Self::document`], parsed.
+    #[must_use]
+    pub fn view(&self, document: &Document) -> ProposalView {
+        let statement = &self.decision.statement;
+        crate::view::at_closing(&self.head, document, statement, &self.counted)
     }
 
     /// The approvers and their answers; `None` if the proposal is not an approval.
