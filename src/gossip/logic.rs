@@ -189,7 +189,9 @@ impl<A: Clone + Eq> Gossip<A> {
     ) {
         let is_advertised = summary.from.as_ref() == Some(to);
         let is_permanent = self.neighbour(to).is_some_and(|it| it.is_permanent());
-        let is_refused = !is_advertised || self.is_banned(now, to, Some(network));
+        // A forger must not be able to get an honest neighbour in its network dropped.
+        let new_network = self.place_of(to).is_none().then_some(network);
+        let is_refused = !is_advertised || self.is_banned(now, to, new_network);
         if is_refused && !is_permanent {
             return self.on_failure(now, to);
         }

@@ -264,6 +264,19 @@ fn a_ban_lasts_an_hour_and_covers_other_names_in_the_network() {
 }
 
 #[test]
+fn a_ban_does_not_cost_a_neighbour_in_the_same_network() {
+    let mut mirror = Probed::new(&[1]);
+    let answer = |to| Some((summary(to, [2, 1_002]), 50));
+    mirror.run(SECOND * 60, answer);
+    let neighbours = mirror.neighbours();
+    let forger = if neighbours.contains(&2) { 1_002 } else { 2 };
+    assert!(mirror.gossip.save().iter().any(|it| it.address == forger));
+    mirror.gossip.ban(mirror.now, &forger);
+    mirror.run(BAN / 2, answer);
+    assert_eq!(mirror.neighbours(), neighbours);
+}
+
+#[test]
 fn neighbours_survive_a_restart() {
     let before = Probed::settled();
     let mut after = Probed::new(&[1]);
