@@ -1,5 +1,6 @@
 //! `aegis checkpoint`: downloads the newest checkpoint of the transparency log that a quorum has signed.
 
+mod compare;
 mod witness;
 
 use clap::Args;
@@ -20,10 +21,17 @@ pub(crate) struct CheckpointArgs {
     #[arg(long, value_name = "URL", conflicts_with = "verify")]
     witness: Vec<Url>,
     #[command(flatten)]
+    comparison: compare::CompareHistoriesArgs,
+    #[command(flatten)]
     roots: TrustRoots,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &CheckpointArgs) -> Result<(), Failure> {
+    if args.comparison.compare.is_some()
+        && let Some(known) = args.roots.committees()?
+    {
+        return compare::run(context, &args.comparison, &known).await;
+    }
     let epochs = if args.verify {
         args.roots.epochs()?
     } else {

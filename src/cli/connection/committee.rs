@@ -1,7 +1,9 @@
 //! The keys of a committee.
 
+use aegis_answers::proposals::ProposalQuery;
 use aegis_client::Client;
-use aegis_crypto::Committee;
+use aegis_crypto::{Certificate, Committee};
+use aegis_ledger::{ProposalType, Statement};
 use aegis_verify::Epochs;
 
 use crate::terminal::failure::Failure;
@@ -20,4 +22,25 @@ pub(crate) async fn committee_of(
     let keys = committee.members.iter();
     let keys = keys.map(|seat| *seat.public_key.public_key()).collect();
     Committee::new(epoch, keys).map_err(Failure::failed)
+}
+
+/// Fetches the certificates that decided on later committees, in the order of their epochs.
+pub(crate) async fn committee_changes(client: &Client) -> Result<Vec<Vec<u8>>, Failure> {
+    let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
+    let changes = client.all_proposals(&query).await?;
+    let mut found = Vec::new();
+    for change in changes.iter().filter(|change| change.state.certified) {
+        let envelope = client
+            .certificate(change.proposal_id, None)
+            .await?
+            .body
+            .to_vec();
+        let certificate = Certificate::parse(&envelope).map_err(Failure::failed)?;
+        let statement = Statement::parse(certificate.statement()).map_err(Failure::failed)?;
+        if statement.next_committee.is_some() {
+            found.push((certificate.epoch(), envelope));
+        }
+    }
+    found.sort();
+    Ok(found.into_iter().map(|(_, envelope)| envelope).collect())
 }

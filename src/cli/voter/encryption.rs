@@ -2,17 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{CheckedBallotForm, Client};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Certificate, Committee};
 use aegis_explain::SECRET_VOTE;
-use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis, ProposalType, Statement};
+use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis};
 use aegis_verify::Epochs;
 use clap::Args;
 
 use crate::auditor::verify;
-use crate::connection::committee::committee_of;
+use crate::connection::committee::{committee_changes, committee_of};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
@@ -110,27 +109,6 @@ impl CommitteeSource {
         }
         committee_of(client, Some(&epochs), epoch).await
     }
-}
-
-/// Fetches the certificates that decided on later committees, in the order of their epochs.
-async fn committee_changes(client: &Client) -> Result<Vec<Vec<u8>>, Failure> {
-    let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
-    let changes = client.all_proposals(&query).await?;
-    let mut found = Vec::new();
-    for change in changes.iter().filter(|change| change.state.certified) {
-        let envelope = client
-            .certificate(change.proposal_id, None)
-            .await?
-            .body
-            .to_vec();
-        let certificate = Certificate::parse(&envelope).map_err(Failure::failed)?;
-        let statement = Statement::parse(certificate.statement()).map_err(Failure::failed)?;
-        if statement.next_committee.is_some() {
-            found.push((certificate.epoch(), envelope));
-        }
-    }
-    found.sort();
-    Ok(found.into_iter().map(|(_, envelope)| envelope).collect())
 }
 
 /// Encrypts ballots for one secret vote.

@@ -7,6 +7,7 @@
 mod certificate;
 mod checks;
 mod failures;
+mod fork;
 mod recount;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -18,8 +19,8 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::{Certificate, Digest, SeatCount};
 use aegis_ledger::{Founding, Genesis, Name, SpaceId, Statement};
 use aegis_verify::{
-    CertificateFile, CheckpointFault, DecisionFile, DemandedRule, EpochError, Epochs, Pin,
-    SignedCheckpoint, verify_checkpoint,
+    CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule, EpochError,
+    Epochs, Pin, SignedCheckpoint, verify_checkpoint,
 };
 use clap::Args;
 
@@ -29,6 +30,7 @@ use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use checks::PrintedChecks;
 use failures::{VerifiedFiles, unknown_committee, unknown_epoch};
+pub(crate) use fork::ForkJson;
 
 /// The byte order mark, which some editors put before a text in UTF-8.
 const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
@@ -37,7 +39,7 @@ const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 pub(crate) struct VerifyArgs {
     /// The certificate or decision file that `aegis proposals certificate` has written
     #[arg(
-        required_unless_present = "bundle",
+        required_unless_present_any = ["bundle", "fork"],
         conflicts_with = "bundle",
         requires = "genesis"
     )]
@@ -45,6 +47,9 @@ pub(crate) struct VerifyArgs {
     /// The bundle that `aegis proposals bundle` has written. Its ballots are verified and counted again
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
+    /// The proof of a fork, from a mirror or from `aegis checkpoint --compare`. Names the seats that signed two histories
+    #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "rule", "cluster_id"])]
+    fork: Option<PathBuf>,
     #[command(flatten)]
     roots: TrustRoots,
     /// With --bundle, instead of --genesis: the cluster's id, from someone you trust
@@ -119,18 +124,29 @@ impl TrustRoots {
 
     /// The committees since the genesis document, if `--genesis` names one.
     pub(crate) fn epochs(&self) -> Result<Option<Epochs>, Failure> {
+        Ok(self.committees()?.map(|chain| chain.epochs().clone()))
+    }
+
+    /// Like [`Self::epochs`], with the certificates of the later committees.
+    pub(crate) fn committees(&self) -> Result<Option<CommitteeChain>, Failure> {
         let Some(genesis) = self.genesis()? else {
             return Ok(None);
         };
         let epochs = Epochs::of(&genesis, self.foundings(&genesis)?);
-        let mut epochs = epochs.map_err(|error| Failure::failed(unknown_committee(error)))?;
+        let first = epochs.map_err(|error| Failure::failed(unknown_committee(error)))?;
+        self.with_later_committees(first).map(Some)
+    }
+
+    fn with_later_committees(&self, first: Epochs) -> Result<CommitteeChain, Failure> {
+        let mut chain = CommitteeChain::new(first);
         for (path, envelope) in in_order(&self.committee_certificates)? {
-            epochs.advance(&envelope).map_err(|error| {
+            let envelope = String::from_utf8_lossy(&envelope);
+            chain.advance(&envelope).map_err(|error| {
                 let what = path.display().to_string();
                 Failure::new(Exit::Negative, anyhow::Error::new(error).context(what))
             })?;
         }
-        Ok(Some(epochs))
+        Ok(chain)
     }
 }
 
@@ -148,6 +164,9 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
         genesis: args.roots.genesis.as_deref(),
     };
     let printed = PrintedChecks::new(&mut context.console, json);
+    if let (Some(proof), Some(genesis)) = (&args.fork, &pinned) {
+        return fork::verify(printed, files(proof), genesis, &args.roots);
+    }
     match (&args.file, &args.bundle, pinned) {
         (_, Some(bundle), pinned) => {
             let pin = match (&pinned, args.cluster_id) {
@@ -240,7 +259,11 @@ pub(crate) fn proven(
 
 /// Checks a checkpoint that a node sent.
 pub(crate) fn check_checkpoint(epochs: &Epochs, note: &[u8]) -> Result<SignedCheckpoint, Failure> {
-    verify_checkpoint(epochs, note).map_err(|fault| match fault {
+    verify_checkpoint(epochs, note).map_err(checkpoint_failure)
+}
+
+pub(crate) fn checkpoint_failure(fault: CheckpointFault) -> Failure {
+    match fault {
         CheckpointFault::Epoch(EpochError::Unknown { epoch, newest }) => {
             unknown_epoch("checkpoint", epoch, newest)
         }
@@ -248,7 +271,7 @@ pub(crate) fn check_checkpoint(epochs: &Epochs, note: &[u8]) -> Result<SignedChe
             let fault = anyhow::Error::new(fault).context("the checkpoint");
             Failure::new(Exit::Negative, fault)
         }
-    })
+    }
 }
 
 /// Reads the certificates of later committees, and sorts them by epoch.

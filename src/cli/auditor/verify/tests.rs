@@ -4,6 +4,7 @@
 //! code.
 
 mod decision_files;
+mod forks;
 mod judges;
 mod large;
 mod made;

@@ -11,6 +11,7 @@
 mod approvals;
 mod cpu;
 mod decisions;
+mod gossip;
 mod load;
 mod local;
 mod opened;
@@ -72,6 +73,8 @@ enum BenchCommand {
     Approvals(approvals::ApprovalBenchArgs),
     /// Measure votes in two new clusters on this machine, without and with a committee
     Local(local::LocalArgs),
+    /// Simulate how news spreads among mirrors, and compare that with Raft and PBFT; needs no cluster
+    Gossip(gossip::GossipBenchArgs),
 }
 
 /// The arguments of a measurement of votes.
@@ -120,8 +123,10 @@ enum TargetChoice {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(), Failure> {
-    if let Some(BenchCommand::Local(args)) = &args.command {
-        return local::run(context, args).await;
+    match &args.command {
+        Some(BenchCommand::Local(args)) => return local::run(context, args).await,
+        Some(BenchCommand::Gossip(args)) => return gossip::run(context, args),
+        _ => {}
     }
     let Some(registrar_key) = args.registrar_key.as_deref() else {
         let what = format!(
@@ -151,7 +156,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let count = match &args.command {
         Some(BenchCommand::Decisions(args)) => args.agents_max(),
         Some(BenchCommand::Approvals(_)) => approvals::AGENTS,
-        Some(BenchCommand::Local(_)) | None => args.votes.agents,
+        Some(BenchCommand::Local(_) | BenchCommand::Gossip(_)) | None => args.votes.agents,
     };
     let agents = TemporaryAgents::new(&client, PREFIX, count.into()).await?;
     let registrar = Registrar::new(&client, registrar_key).await?;
@@ -200,7 +205,7 @@ async fn measure(
         Some(BenchCommand::Approvals(args)) => {
             approvals::run(context, client, agents, opened, pids, args).await
         }
-        Some(BenchCommand::Local(_)) | None => {
+        Some(BenchCommand::Local(_) | BenchCommand::Gossip(_)) | None => {
             votes(context, client, agents, opened, pids, &args.votes).await
         }
     }
