@@ -97,11 +97,14 @@ pub fn spread(scenario: GossipScenario, news: News) -> SpreadReport {
     }
 }
 
-/// Runs for an hour without news after the warm-up. Returns the bytes that the average honest mirror would send in a
+/// Runs for an hour without news or a partition after the warm-up. Returns the bytes that the average honest mirror would send in a
 /// day, if each call needs a new TLS connection.
 #[must_use]
 pub fn idle_bytes_per_day(scenario: GossipScenario) -> u64 {
-    let mut world = MirrorWorld::new(scenario);
+    let mut world = MirrorWorld::new(GossipScenario {
+        partition: Duration::ZERO,
+        ..scenario
+    });
     world.run_until(scenario.warmup);
     world.take_traffic();
     world.run_until(scenario.warmup + Duration::from_hours(1));

@@ -2,12 +2,16 @@
 //!
 //! The nodes are honest. The fork comes from an operator who puts back a copy of their folders.
 
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpListener;
 use std::path::Path;
 use std::process::{Command, Output};
+use std::thread::JoinHandle;
 
+use futures::future::join_all;
 use serde_json::{Value, json};
 
-use crate::cluster::{aegis, aegis_ok, eventually};
+use crate::cluster::{PATIENCE, aegis, aegis_ok, client, eventually};
 use crate::four::Four;
 use crate::mirrors::process::MirrorProcess;
 
@@ -201,9 +205,8 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
         .await;
     }
     let url = format!("{}/mirror/forks/{}", lagging.url, id.as_str().unwrap());
-    let served = crate::cluster::client(crate::cluster::PATIENCE)
-        .get(url)
-        .send();
+    let http = client(PATIENCE);
+    let served = http.get(url).send();
     let spread = four.path("spread.json");
     std::fs::write(&spread, served.await.unwrap().bytes().await.unwrap()).unwrap();
     for proof in [&compared, &spread] {
@@ -222,4 +225,48 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
             "{found}"
         );
     }
+
+    let gossip = format!("{}/mirror/gossip", lagging.url);
+    let is_refused = async |bytes: usize, status: u16| {
+        let posts = (0..12).map(|_| http.post(&gossip).json(&"x".repeat(bytes)).send());
+        let mut answers = join_all(posts).await.into_iter().flatten();
+        answers
+            .any(|answer| answer.status() == status)
+            .then_some(())
+    };
+    eventually("a long message is refused", || is_refused(64 << 10, 413)).await;
+    eventually("many messages are refused", || is_refused(1, 429)).await;
+}
+
+/// Starts a server that refuses one request. Returns its URL, and a thread that returns the request's headers.
+fn refusing_once() -> (String, JoinHandle<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let serve = move || {
+        let (mut stream, _) = listener.accept().unwrap();
+        let lines = BufReader::new(&stream).lines().map(Result::unwrap);
+        let headers = lines.take_while(|line| !line.is_empty()).collect();
+        let refusal = "HTTP/1.1 404 Not Found\r\ncontent-type: application/problem+json\r\nconnection: close\r\n\r\n\
+                       {\"status\": 404, \"code\": \"no_checkpoint\"}";
+        stream.write_all(refusal.as_bytes()).unwrap();
+        headers
+    };
+    (url, std::thread::spawn(serve))
+}
+
+#[test]
+fn a_comparison_sends_the_token_only_to_the_nodes_of_endpoint() {
+    let folder = tempfile::tempdir().unwrap();
+    let token = folder.path().join("token");
+    aegis_files::secret::create(&token, "my-token").unwrap();
+    let genesis = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/data/released/7534562/genesis.json"
+    );
+    let [(node, at_node), (mirror, at_mirror)] = [(); 2].map(|()| refusing_once());
+    let own = ["--endpoint", &node, "--token-file", token.to_str().unwrap()];
+    let (code, found) = compare(genesis, &[&[node.as_str(), &mirror][..], &own].concat());
+    assert_eq!((code, &found["result"]), (1, &json!("unknown")), "{found}");
+    assert!(at_node.join().unwrap().contains("my-token"));
+    assert!(!at_mirror.join().unwrap().contains("my-token"));
 }

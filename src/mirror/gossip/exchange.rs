@@ -200,6 +200,7 @@ impl Exchanges {
         if let Some(proof) = message.proof.as_ref().filter(|_| !self.held.is_empty())
             && let Err(fault) = self.add_fork(now, proof)
             && fault.unknown_epoch().is_none()
+            && !matches!(fault, ForkFault::Version { .. })
         {
             return Ok(Err(MessageFault::Proof(fault)));
         }
@@ -288,7 +289,7 @@ impl Exchanges {
             committee_changes: newest_changes(changes.unwrap_or_default(), CHANGES_BYTES_MAX)
                 .to_vec(),
             wants_changes: false,
-            forks: self.logic.forks().collect(),
+            forks: self.logic.forks().take(FORKS_MAX).collect(),
             proof: offered.map(|fork| fork.proven.proof.shortened(CHANGES_BYTES_MAX)),
             addresses: offer.addresses.iter().map(MirrorUrl::to_string).collect(),
         }
