@@ -81,7 +81,7 @@ impl Local for NodeCommands {
     }
 
     fn http_server(&self) -> ServeHttp {
-        serve_registrar
+        serve_http
     }
 
     fn tool_requests(&self) -> ToolRequest {
@@ -114,7 +114,7 @@ fn load(path: &Path) -> Result<Config, Failure> {
     })
 }
 
-fn serve_registrar(service: HttpService) -> BoxFuture<'static, ()> {
+fn serve_http(service: HttpService) -> BoxFuture<'static, ()> {
     let limits = HttpLimits {
         connections_max: service.connections_max,
         header_timeout: service.request_timeout,
@@ -123,10 +123,11 @@ fn serve_registrar(service: HttpService) -> BoxFuture<'static, ()> {
     };
     let (routes, listener, stop) = (service.routes, service.listener, service.stop);
     Box::pin(serve_standalone(
-        "registrar",
+        service.name,
         routes,
         service.uploads,
         limits,
+        service.trusted_proxies,
         listener,
         stop,
     ))

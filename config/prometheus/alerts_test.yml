@@ -853,3 +853,65 @@ tests:
               summary: "node-1:8003: a validator is faulty"
               description: "Since this node started, a validator did something that an honest validator with a working disk never does."
               runbook: "docs/monitoring.md#aegisvalidatorfault"
+
+  - name: "the alarms of a mirror"
+    interval: 1m
+    input_series:
+      - series: 'aegis_mirror_alarm{job="mirror",instance="mirror:8020",kind="fork"}'
+        values: '0x4 1x40'
+      - series: 'aegis_mirror_alarm{job="mirror",instance="mirror:8020",kind="behind"}'
+        values: '0x9 1x35'
+      - series: 'aegis_mirror_neighbours{job="mirror",instance="mirror:8020"}'
+        values: '8x4 0x40'
+      - series: 'aegis_mirror_gossip_failures_total{job="mirror",instance="mirror:8020"}'
+        values: '0x4 1+1x40'
+      # A mirror without --peer calls nobody.
+      - series: 'aegis_mirror_neighbours{job="mirror",instance="single:8020"}'
+        values: '0x45'
+      - series: 'aegis_mirror_gossip_failures_total{job="mirror",instance="single:8020"}'
+        values: '0x45'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: AegisMirrorDistrusts
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AegisMirrorDistrusts
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "mirror"
+              instance: "mirror:8020"
+              kind: "fork"
+            exp_annotations:
+              summary: "mirror:8020: the mirror has the alarm fork"
+              description: "The committee has signed two histories, a restore has lost a decision, or a recount does not confirm a result."
+              runbook: "docs/monitoring.md#aegismirrordistrusts"
+      - eval_time: 12m
+        alertname: AegisMirrorAlarm
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AegisMirrorAlarm
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: "mirror"
+              instance: "mirror:8020"
+              kind: "behind"
+            exp_annotations:
+              summary: "mirror:8020: the mirror has the alarm behind"
+              description: "The mirror's page /mirror says more."
+              runbook: "docs/monitoring.md#aegismirroralarm"
+      - eval_time: 20m
+        alertname: AegisMirrorAlone
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: AegisMirrorAlone
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: "mirror"
+              instance: "mirror:8020"
+            exp_annotations:
+              summary: "mirror:8020: no other mirror answers"
+              description: "The mirror cannot notice if the cluster shows another history to others."
+              runbook: "docs/monitoring.md#aegismirroralone"

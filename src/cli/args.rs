@@ -6,14 +6,14 @@ use crate::connection::context::{Context, Global};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::block_on;
 use crate::{
-    analyser, auditor::analysis, auditor::audit, auditor::checkpoint, auditor::verify,
-    author::policy, author::proposals, author::propose, gate, mcp, operator::agent,
-    operator::autopilot, operator::cluster, operator::committee, operator::config_check,
-    operator::doctor, operator::enrolment, operator::init, operator::notify, operator::restore,
-    operator::serve, operator::snapshot, operator::space, operator::status, operator::token,
-    tools::bench, tools::completions, tools::count, tools::demo, tools::dev, tools::import,
-    tools::keygen, ui, voter::acts, voter::approvals, voter::ballot, voter::results, voter::search,
-    voter::vote,
+    analyser, auditor::analysis, auditor::audit, auditor::checkpoint, auditor::mirror,
+    auditor::verify, author::policy, author::proposals, author::propose, gate, mcp,
+    operator::agent, operator::autopilot, operator::cluster, operator::committee,
+    operator::config_check, operator::doctor, operator::enrolment, operator::init,
+    operator::notify, operator::restore, operator::serve, operator::snapshot, operator::space,
+    operator::status, operator::token, tools::bench, tools::completions, tools::count, tools::demo,
+    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::approvals, voter::ballot,
+    voter::results, voter::search, voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose
@@ -106,6 +106,8 @@ pub(crate) enum CliCommand {
     Committee(committee::CommitteeCommand),
     /// Download the latest signed checkpoint of the transparency log
     Checkpoint(checkpoint::CheckpointArgs),
+    /// Copy, recount and serve the public decisions of a cluster
+    Mirror(mirror::MirrorArgs),
     /// Rebuild a whole cluster from a snapshot
     Restore(restore::RestoreArgs),
     /// Save, check and restore snapshots
@@ -163,6 +165,7 @@ impl CliCommand {
             Self::Cluster(command) => block_on(cluster::run(context, &command)),
             Self::Committee(command) => block_on(committee::run(context, &command)),
             Self::Checkpoint(args) => block_on(checkpoint::run(context, &args)),
+            Self::Mirror(args) => block_on(mirror::run(context, args)),
             Self::Snapshot(command) => block_on(snapshot::run(context, &command)),
             Self::Audit(command) => block_on(audit::run(context, &command)),
             Self::Bench(args) => block_on(bench::run(context, &args)),

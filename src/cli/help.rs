@@ -42,7 +42,14 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ),
     (
         "Verify and audit",
-        &["verify", "audit", "checkpoint", "analysis", "analyser"],
+        &[
+            "verify",
+            "audit",
+            "checkpoint",
+            "mirror",
+            "analysis",
+            "analyser",
+        ],
     ),
     (
         "Try and develop",

@@ -9,7 +9,7 @@ mod exchange;
 mod files;
 #[cfg(test)]
 #[path = "../verify/fork/made_log.rs"]
-mod made_log;
+pub(crate) mod made_log;
 mod message;
 mod task;
 #[cfg(test)]

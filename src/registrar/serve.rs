@@ -6,6 +6,7 @@ use std::time::Duration;
 use axum::Router;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
+use ipnet::IpNet;
 use tokio::net::TcpListener;
 
 use crate::provider::chain;
@@ -22,10 +23,14 @@ pub type ServeHttp = fn(HttpService) -> BoxFuture<'static, ()>;
 
 /// The input of an HTTP server.
 pub struct HttpService {
+    /// The listener's name in logs.
+    pub name: &'static str,
     pub routes: Router,
     /// Routes that read their bodies themselves.
     pub uploads: Router,
     pub listener: TcpListener,
+    /// The proxies whose headers name the client.
+    pub trusted_proxies: Vec<IpNet>,
     pub connections_max: usize,
     /// A client must send a request's head within this time, and then its body within the same time.
     pub request_timeout: Duration,
@@ -47,9 +52,11 @@ impl RegistrarServer {
         }
         let registrar = Arc::new(self);
         let service = HttpService {
+            name: "registrar",
             routes: routes(Arc::clone(&registrar)),
             uploads: uploads(Arc::clone(&registrar)),
             listener,
+            trusted_proxies: Vec::new(),
             connections_max: CONNECTIONS_MAX,
             request_timeout: REQUEST_TIMEOUT,
             stop: stop.boxed(),

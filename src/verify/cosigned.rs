@@ -78,3 +78,45 @@ fn time_of(line: &SignatureLine) -> Option<Timestamp> {
     let seconds = i64::from_be_bytes(*bytes.get(4..)?.first_chunk()?);
     Timestamp::from_second(seconds).ok()
 }
+
+#[cfg(test)]
+mod tests {
+    use aegis_crypto::SecretKey;
+    use aegis_crypto::note::cosigned_text;
+
+    use super::*;
+    use crate::fork::made_log::MadeLog;
+
+    /// A checkpoint of incarnation 7 that each of these seats has cosigned at a time. Seat 9 is a stranger.
+    fn signed_at(signers: &[(u8, u64)], incarnation: u64) -> Result<(i64, usize), CheckpointFault> {
+        let genesis = MadeLog::new(4).genesis;
+        let cluster = genesis.cluster_id();
+        let body = CheckpointBody::new(log_origin(&cluster, 7), 1, Digest::ZERO, Vec::new());
+        let text = body.unwrap().to_text();
+        let lines = signers.iter().map(|&(seat, time_s)| {
+            let key = SecretKey::from_seed(&[seat; 32]);
+            let keys = SeatKeys::new(&cluster, 7, &format!("node-{seat}"), key.public()).unwrap();
+            let signature = key.sign(cosigned_text(&text, time_s).as_bytes());
+            keys.seat.line_at(time_s, &signature)
+        });
+        let note = Note::new(text.clone(), lines.collect()).unwrap().to_text();
+        let epochs = Epochs::of(&genesis, Vec::new()).unwrap();
+        let head = verify_cosigned(&epochs, incarnation, note.as_bytes())?;
+        Ok((head.signed_at.as_second(), head.note.signatures().len()))
+    }
+
+    #[test]
+    fn only_a_quorum_can_make_a_checkpoint_newer() {
+        let all = [(1, 900), (2, 30), (3, 20), (4, 10), (9, 900)];
+        assert_eq!(signed_at(&all, 7).unwrap(), (20, 4));
+        let repeated = signed_at(&[(1, 5), (1, 6), (2, 5), (9, 5)], 7);
+        assert!(matches!(
+            repeated,
+            Err(CheckpointFault::Quorum { found: 2, .. })
+        ));
+        assert!(matches!(
+            signed_at(&all, 8),
+            Err(CheckpointFault::Origin { .. })
+        ));
+    }
+}

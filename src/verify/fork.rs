@@ -9,7 +9,7 @@
 
 mod history;
 #[cfg(test)]
-mod made_log;
+pub(crate) mod made_log;
 #[cfg(test)]
 mod tests;
 

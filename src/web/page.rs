@@ -84,6 +84,22 @@ impl HtmlPage {
         }
     }
 
+    /// Renders a template that has a style, but no script and no form.
+    pub(crate) fn without_script(status: u16, template: &impl Template) -> Self {
+        let page = Self::part(template);
+        let style = format!("<style>{}</style>", *STYLE);
+        Self {
+            status,
+            policy: format!(
+                "default-src 'none'; style-src 'sha256-{}'; form-action 'none'; base-uri 'none'; \
+                 frame-ancestors 'none'",
+                *STYLE_HASH
+            ),
+            body: page.body.replacen(STYLE_PLACE, &style, 1),
+            ..page
+        }
+    }
+
     /// Renders a part of a page. A script of the page inserts it.
     pub(crate) fn part(template: &impl Template) -> Self {
         let html = template

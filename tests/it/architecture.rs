@@ -21,6 +21,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("aegis-pbft", &["aegis-crypto"]),
     ("aegis-sim", &["aegis-crypto", "aegis-ledger", "aegis-pbft"]),
+    ("aegis-gossip", &["aegis-crypto"]),
     ("aegis-storage", &["aegis-crypto", "aegis-ledger"]),
     ("aegis-peers", &["aegis-crypto"]),
     (
@@ -110,6 +111,20 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "aegis-mirror",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-gossip",
+            "aegis-ledger",
+            "aegis-verify",
+            "aegis-web",
+        ],
+    ),
+    (
         "aegis-cli",
         &[
             "aegis-answers",
@@ -119,9 +134,11 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-elections",
             "aegis-explain",
             "aegis-files",
+            "aegis-gossip",
             "aegis-ledger",
             "aegis-mailing",
             "aegis-mcp",
+            "aegis-mirror",
             "aegis-notify",
             "aegis-registrar",
             "aegis-verify",
@@ -185,6 +202,7 @@ const PURE: &[(&str, &[&str])] = &[
         ],
     ),
     ("aegis-pbft", &["postcard", "serde", "thiserror"]),
+    ("aegis-gossip", &["serde"]),
 ];
 
 /// Crates that only one other crate may use, so replacing them changes only one layer.

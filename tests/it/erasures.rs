@@ -18,7 +18,7 @@ const CANARY: &str = "canary-5f0e27c9d1";
 const RESTORED: &str = "Revoked or removed again, because this had happened after the snapshot:\n  the texts of 2 orders";
 
 /// Returns the files below a folder that contain a text.
-fn files_with(dir: &Path, text: &str) -> String {
+pub fn files_with(dir: &Path, text: &str) -> String {
     let found = Command::new("grep").args(["-rlaF", text]).arg(dir).output();
     String::from_utf8(found.unwrap().stdout).unwrap()
 }

@@ -217,7 +217,7 @@ fn rules_and_panels_name_metrics_that_exist() {
     for PanelQuery { place, expr } in alerts.chain(panel_queries()) {
         for metric in metrics_in(&expr) {
             assert!(
-                NAMES.contains(&metric),
+                NAMES.contains(&metric) || aegis_mirror::metric_names().any(|it| it == metric),
                 "{place} asks for {metric}, which nobody records"
             );
         }
@@ -268,14 +268,19 @@ fn is_ours(name: &str) -> bool {
 
 #[test]
 fn the_guide_lists_every_metric_and_no_other() {
-    let guide = read("docs/monitoring.md");
-    let listed: BTreeSet<_> = guide
-        .lines()
-        .filter_map(|line| line.strip_prefix("| `")?.split_once('`'))
-        .map(|(name, _)| name)
-        .filter(|name| is_ours(name))
-        .collect();
-    assert_eq!(listed, NAMES.iter().copied().collect());
+    for (guide, names) in [
+        ("docs/monitoring.md", NAMES.iter().copied().collect()),
+        ("docs/mirrors.md", aegis_mirror::metric_names().collect()),
+    ] {
+        let guide = read(guide);
+        let listed: BTreeSet<_> = guide
+            .lines()
+            .filter_map(|line| line.strip_prefix("| `")?.split_once('`'))
+            .map(|(name, _)| name)
+            .filter(|name| is_ours(name))
+            .collect();
+        assert_eq!(listed, names);
+    }
 }
 
 #[test]

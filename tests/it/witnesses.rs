@@ -15,14 +15,14 @@ use crate::four::Four;
 use crate::server::{PreparedAnswer, serve};
 
 /// Verifies cosignatures, which begin with the time.
-struct Cosigner {
+pub struct Cosigner {
     name: String,
     id: u32,
     key: PublicKey,
 }
 
 impl Cosigner {
-    fn new(vkey: &str) -> Self {
+    pub fn new(vkey: &str) -> Self {
         let [name, id, encoded] = vkey.splitn(3, '+').collect::<Vec<_>>().try_into().unwrap();
         let encoded = STANDARD.decode(encoded).unwrap();
         assert_eq!(encoded[0], 4, "the key is not one for cosignatures");

@@ -33,6 +33,7 @@ async fn standalone_servers_limit_time_and_connections() {
         app,
         axum::Router::new(),
         limits,
+        Vec::new(),
         listener,
         async {
             stopped.await.unwrap();

@@ -4,4 +4,5 @@ pub(crate) mod analysis;
 pub(crate) mod audit;
 pub(crate) mod checkpoint;
 pub(crate) mod founding_file;
+pub(crate) mod mirror;
 pub(crate) mod verify;

@@ -110,7 +110,7 @@ pub trait Local: Sync {
     /// If the bytes are not evidence.
     fn convict(&self, committee: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure>;
 
-    /// The HTTP server of a node, on which the registrar runs too.
+    /// The HTTP server of a node, on which the registrar and mirrors run too.
     fn http_server(&self) -> ServeHttp;
 
     /// How a node converts the calls of its tools for language models. `aegis mcp` accepts them too.

@@ -30,7 +30,7 @@ pub(crate) struct MadeLog {
     pub(crate) absent: usize,
     pub(crate) chain: Digest,
     ordinal: u64,
-    entries: Vec<Digest>,
+    pub(crate) entries: Vec<Digest>,
 }
 
 impl MadeLog {

@@ -17,6 +17,7 @@ mod mail;
 mod markdown;
 mod members;
 mod minutes;
+mod mirrored;
 mod outcome;
 mod progress;
 mod proof;
@@ -42,6 +43,7 @@ use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
+pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use progress::progress;
 pub use signed_form::SignedForm;
 

@@ -232,7 +232,7 @@ fn time_of(proposal: &Proposal) -> Option<(&'static str, Time)> {
 }
 
 /// Sums up a result in a sentence. Empty if there is none yet.
-fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
+pub(super) fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
     let votes = &proposal.state.votes;
     let (favour, against) = (votes.heads.r#for, votes.heads.against);
     match chosen(proposal, count) {

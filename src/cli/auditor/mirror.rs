@@ -1,0 +1,404 @@
+//! `aegis mirror`.
+
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::pin::pin;
+use std::time::Duration;
+
+use aegis_answers::plain;
+use aegis_client::Client;
+use aegis_ledger::ProposalNo;
+use aegis_mirror::{
+    ForgetOutcome, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError, MirrorHandle,
+    MirrorRoutes, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
+};
+use aegis_registrar::HttpService;
+use clap::{Args, Subcommand};
+use futures::FutureExt as _;
+use ipnet::IpNet;
+use jiff::Timestamp;
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+use crate::auditor::verify::trusted_documents;
+use crate::connection::context::Context;
+use crate::terminal::console::Console;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+
+const DEFAULT_DIR: &str = "mirror";
+/// The most connections from one address. Behind a proxy, all come from the proxy.
+const CONNECTIONS_MAX: usize = 1_024;
+/// Neighbours call once a minute, and should find their connection still open.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(90);
+/// How often the command looks for something to report.
+const REPORT_INTERVAL: Duration = Duration::from_millis(200);
+
+const EXAMPLES: &str = "\
+Examples:
+  aegis mirror --genesis genesis.json --from https://vote.example --peer https://other.example
+  aegis mirror --genesis genesis.json --from https://vote.example --once
+
+Exit codes of --once:
+  0  the copy is up to date
+  1  the sync failed
+  4  the source cannot be reached, or is behind
+  5  there is a fork, a restore has lost a decision, or a recount does not confirm a result";
+
+#[derive(Debug, Args)]
+#[command(
+    args_conflicts_with_subcommands = true,
+    subcommand_negates_reqs = true,
+    after_help = EXAMPLES
+)]
+pub(crate) struct MirrorArgs {
+    #[command(subcommand)]
+    command: Option<MirrorCommand>,
+    /// The cluster's genesis document, from someone you trust
+    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS", required = true)]
+    genesis: Option<PathBuf>,
+    /// The nodes to copy from, or a mirror that you trust, separated by commas. They decide what is public and what is
+    /// erased
+    #[arg(long, value_name = "URL", value_delimiter = ',', required = true)]
+    from: Vec<String>,
+    /// The folder of the copy; created if it does not exist
+    #[arg(long, value_name = "FOLDER", default_value = DEFAULT_DIR)]
+    dir: PathBuf,
+    /// Update the copy and exit, without serving it
+    #[arg(long, conflicts_with_all = ["listen", "public_url", "trusted_proxy"])]
+    once: bool,
+    /// The address to serve plain HTTP on. For other machines, put an HTTPS proxy in front
+    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8020")]
+    listen: SocketAddr,
+    /// Another mirror to compare histories with. It stays a neighbour, and introduces others. Repeat the option for each
+    #[arg(long, value_name = "URL", value_delimiter = ',')]
+    peer: Vec<MirrorUrl>,
+    /// The URL at which other mirrors can reach this one. Without it, this mirror only calls others
+    #[arg(long, value_name = "URL")]
+    public_url: Option<MirrorUrl>,
+    /// Also call private and plain HTTP addresses that other mirrors name
+    #[arg(long)]
+    allow_private: bool,
+    /// The address or network of a proxy whose X-Forwarded-For or Forwarded header names the reader
+    #[arg(long, value_name = "NETWORK", value_delimiter = ',', value_parser = parse_network)]
+    trusted_proxy: Vec<IpNet>,
+    /// Keep only the certificate of a decision whose bundle is larger, like 500MiB
+    #[arg(long, value_name = "SIZE", default_value = "4GiB", value_parser = parse_bytes)]
+    bundle_max: u64,
+    /// Only if administrators have appointed a committee: the file with which they did it, from someone you trust.
+    /// Repeat the option for each file
+    #[arg(long, value_name = "FILE")]
+    accept_founding: Vec<PathBuf>,
+    /// End the alarm about the restore that began this incarnation. The certificates of lost decisions stay published
+    #[arg(long, value_name = "INCARNATION")]
+    accept_restore: Vec<u64>,
+}
+
+#[derive(Debug, Subcommand)]
+enum MirrorCommand {
+    /// Remove the text and the ballots of a proposal from your copy for good; its certificate stays
+    Forget {
+        /// The proposal, like prop_17
+        proposal: ProposalNo,
+        /// The folder of the copy
+        #[arg(long, value_name = "FOLDER", default_value = DEFAULT_DIR)]
+        dir: PathBuf,
+    },
+}
+
+fn parse_network(text: &str) -> Result<IpNet, String> {
+    let network = text
+        .parse()
+        .or_else(|_| text.parse::<std::net::IpAddr>().map(IpNet::from));
+    network.map_err(|_| "write it like 127.0.0.1 or 10.0.0.0/8".to_owned())
+}
+
+fn parse_bytes(text: &str) -> Result<u64, String> {
+    let units = [
+        ("KiB", 1 << 10),
+        ("MiB", 1 << 20),
+        ("GiB", 1 << 30),
+        ("", 1),
+    ];
+    let bytes = units.into_iter().find_map(|(unit, bytes): (_, u64)| {
+        let number: u64 = text.strip_suffix(unit)?.trim_end().parse().ok()?;
+        number.checked_mul(bytes).filter(|bytes| *bytes > 0)
+    });
+    bytes.ok_or_else(|| "write it like 500MiB or 4GiB".to_owned())
+}
+
+pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(), Failure> {
+    if let Some(MirrorCommand::Forget { proposal, dir }) = &args.command {
+        return forget(&mut context.console, dir, *proposal);
+    }
+    let signals = StopSignals::new()?;
+    let listener = match args.once {
+        true => None,
+        false => Some(listen(args.listen).await?),
+    };
+    let gossip = GossipSettings {
+        peers: args.peer.clone(),
+        public_url: args.public_url.clone(),
+        allows_private: args.allow_private,
+    };
+    let stop = CancellationToken::new();
+    let mirror = Mirror::open(settings(context, &args)?, gossip, stop.clone()).map_err(failure)?;
+    let mut reporter = MirrorReporter::new(mirror.handle(), signals, stop.clone());
+    let Some(listener) = listener else {
+        let synced = reporter
+            .watch(&mut context.console, mirror.sync_once(), false)
+            .await?;
+        return finish_once(context, &reporter.mirror.status(), synced);
+    };
+    let address = listener.local_addr().map_err(Failure::failed)?;
+    context
+        .console
+        .line(format_args!("serving on http://{address}"))?;
+    let routes = MirrorRoutes::of(mirror.handle());
+    let serving = context.local.http_server()(HttpService {
+        name: "mirror",
+        routes: routes.with_bodies,
+        uploads: routes.without_bodies,
+        listener,
+        trusted_proxies: args.trusted_proxy,
+        connections_max: CONNECTIONS_MAX,
+        request_timeout: REQUEST_TIMEOUT,
+        stop: stop.cancelled_owned().boxed(),
+    });
+    let running = async { tokio::join!(mirror.follow(), serving).0 };
+    reporter
+        .watch(&mut context.console, running, true)
+        .await?
+        .map_err(failure)
+}
+
+async fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
+    let unusable = Failure::context(format!("cannot listen on {address}"));
+    let listener = TcpListener::bind(address).await;
+    listener.map_err(|error| unusable(error).advise("choose another address with --listen"))
+}
+
+/// The client has no token and no space, whatever the environment says: a mirror publishes everything that it reads.
+fn settings(context: &Context<'_>, args: &MirrorArgs) -> Result<MirrorSettings, Failure> {
+    let genesis = args
+        .genesis
+        .as_deref()
+        .expect("clap requires it without a subcommand");
+    let (genesis, foundings) = trusted_documents(genesis, &args.accept_founding)?;
+    let timeout = Duration::from_secs(context.global.timeout);
+    Ok(MirrorSettings {
+        genesis,
+        foundings,
+        source: Client::new(&args.from, None, context.authority()?.as_deref(), timeout)?,
+        dir: args.dir.clone(),
+        bundle_bytes_max: args.bundle_max,
+        accepted_restores: args.accept_restore.clone(),
+    })
+}
+
+fn failure(error: MirrorError) -> Failure {
+    match error {
+        MirrorError::Sync(SyncError::Stopped) => Failure::say(
+            Exit::Interrupted,
+            "interrupted; the next sync continues from here",
+        ),
+        MirrorError::Sync(SyncError::Source(error)) if error.is_unanswered() => {
+            Failure::new(Exit::Unreachable, error)
+                .advise("check --from; a cluster with its own authority needs --ca-file")
+        }
+        MirrorError::Sync(error @ (SyncError::Behind { .. } | SyncError::Unfilled { .. })) => {
+            Failure::new(Exit::Unreachable, error)
+        }
+        MirrorError::Sync(error @ (SyncError::OtherHistory { .. } | SyncError::Invalid { .. })) => {
+            Failure::new(Exit::Negative, error)
+        }
+        error => Failure::failed(error),
+    }
+}
+
+fn finish_once(
+    context: &mut Context<'_>,
+    status: &MirrorStatus,
+    synced: Result<(), MirrorError>,
+) -> Result<(), Failure> {
+    if context.wants_json() {
+        context.console.json(status)?;
+    } else if synced.is_ok() || status.closings.total() > 0 {
+        context.console.line(summary(status))?;
+    }
+    let is_about_copy = |alarm: &&MirrorAlarm| alarm.kind != MirrorAlarmKind::SyncFailing;
+    for alarm in status.alarms.iter().filter(is_about_copy) {
+        context.console.note(alarm_line(alarm, status))?;
+    }
+    let is_critical = status.alarms.iter().any(MirrorAlarm::is_critical);
+    match (synced.map_err(failure), is_critical) {
+        (Ok(()), true) => Err(Failure::quiet(Exit::Negative)),
+        (Err(failure), true) => Err(failure.ending(Exit::Negative)),
+        (synced, false) => synced,
+    }
+}
+
+fn summary(status: &MirrorStatus) -> String {
+    let counts = format!("{}: {}", plain(&status.cluster_name), status.closings);
+    match status
+        .neighbours
+        .iter()
+        .filter(|it| it.is_answering)
+        .count()
+    {
+        0 => counts,
+        1 => format!("{counts}; 1 neighbour"),
+        neighbours => format!("{counts}; {neighbours} neighbours"),
+    }
+}
+
+/// An alarm, with what the operator can do about it.
+fn alarm_line(alarm: &MirrorAlarm, status: &MirrorStatus) -> String {
+    use MirrorAlarmKind::{Fork, LostDecisions, Restored, RetiredFork};
+    let advice = match alarm.kind.known() {
+        Some(Fork | RetiredFork) => {
+            " The proof is in the copy's folder forks; `aegis verify --fork` checks it.".to_owned()
+        }
+        Some(LostDecisions | Restored) => {
+            let lost = status
+                .lost
+                .closings
+                .iter()
+                .map(|it| format!(" Lost: {}.", it.proposal_id));
+            let lost: String = lost.take(10).collect();
+            format!(
+                "{lost} To end this alarm, add --accept-restore {}.",
+                status.incarnation
+            )
+        }
+        _ => String::new(),
+    };
+    format!("alarm: {}{advice}", plain(&alarm.text))
+}
+
+/// Tells the operator what changes, and stops the mirror on a signal.
+struct MirrorReporter {
+    mirror: MirrorHandle,
+    signals: StopSignals,
+    stop: CancellationToken,
+    /// The end of the last complete sync, and the line that describes its result.
+    summary: (Option<Timestamp>, String),
+    /// The warnings and alarms at the last look.
+    lines: Vec<String>,
+}
+
+impl MirrorReporter {
+    const fn new(mirror: MirrorHandle, signals: StopSignals, stop: CancellationToken) -> Self {
+        Self {
+            mirror,
+            signals,
+            stop,
+            summary: (None, String::new()),
+            lines: Vec::new(),
+        }
+    }
+
+    /// Shows the progress until `work` ends. `reports_changes` also shows each change of the status.
+    async fn watch<T>(
+        &mut self,
+        console: &mut Console,
+        work: impl Future<Output = T>,
+        reports_changes: bool,
+    ) -> Result<T, Failure> {
+        let mut work = pin!(work);
+        loop {
+            let ended = match self.mirror.progress().filter(|it| it.done < it.total) {
+                Some(step) => self.show_step(console, step, work.as_mut()).await?,
+                None if reports_changes => {
+                    self.report_changes(console)?;
+                    self.pause(work.as_mut()).await
+                }
+                None => self.pause(work.as_mut()).await,
+            };
+            if let Some(ended) = ended {
+                return Ok(ended);
+            }
+        }
+    }
+
+    /// Shows a bar until the step is over. Returns the result of `work` if it ends too.
+    async fn show_step<T>(
+        &mut self,
+        console: &mut Console,
+        step: SyncProgress,
+        mut work: impl Future<Output = T> + Unpin,
+    ) -> Result<Option<T>, Failure> {
+        let (mut bar, mut ended) = (console.progress(step.what, step.total), None);
+        let is_same = |now: &SyncProgress| (now.what, now.total) == (step.what, step.total);
+        while ended.is_none()
+            && let Some(now) = self.mirror.progress().filter(is_same)
+        {
+            bar.at(now.done)?;
+            ended = self.pause(&mut work).await;
+        }
+        match self.mirror.status().sync_error {
+            None => bar.at(step.total)?,
+            Some(_) => console.note("")?,
+        }
+        Ok(ended)
+    }
+
+    /// Waits a moment. Returns the result of `work` if it ends.
+    async fn pause<T>(&mut self, work: impl Future<Output = T>) -> Option<T> {
+        tokio::select! {
+            ended = work => return Some(ended),
+            () = self.signals.asked() => self.stop.cancel(),
+            () = tokio::time::sleep(REPORT_INTERVAL) => {}
+        }
+        None
+    }
+
+    fn report_changes(&mut self, console: &mut Console) -> Result<(), Failure> {
+        let status = self.mirror.status();
+        // The numbers change all the time during a sync.
+        if self.summary.0 != status.synced_at {
+            let line = summary(&status);
+            if line != self.summary.1 {
+                console.line(&line)?;
+            }
+            self.summary = (status.synced_at, line);
+        }
+        let error = status
+            .sync_error
+            .as_ref()
+            .filter(|_| !self.stop.is_cancelled());
+        let error = error.map(|error| format!("warning: cannot sync, and will try again: {error}"));
+        let alarms = status.alarms.iter().map(|alarm| alarm_line(alarm, &status));
+        let lines: Vec<_> = error.into_iter().chain(alarms).collect();
+        for line in lines.iter().filter(|line| !self.lines.contains(line)) {
+            console.note(line)?;
+        }
+        self.lines = lines;
+        Ok(())
+    }
+}
+
+fn forget(console: &mut Console, dir: &Path, proposal: ProposalNo) -> Result<(), Failure> {
+    console.line(match aegis_mirror::forget(dir, proposal).map_err(Failure::failed)? {
+        ForgetOutcome::Removed => format!("Removed the text and the ballots of {proposal}. Its certificate stays."),
+        ForgetOutcome::NotCopied => format!("The copy has no decision about {proposal}, and will never fetch its text."),
+        ForgetOutcome::Hidden => {
+            format!("The running mirror no longer serves the text of {proposal}, and removes it at its next sync.")
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_size_can_have_a_unit() {
+        assert_eq!(parse_bytes("4GiB"), Ok(4 << 30));
+        assert_eq!(parse_bytes("500 MiB"), Ok(500 << 20));
+        assert_eq!(parse_bytes("2000"), Ok(2_000));
+        for text in ["", "0", "GiB", "4GB", "-1KiB", "99999999999999GiB"] {
+            assert!(parse_bytes(text).is_err(), "{text}");
+        }
+    }
+}

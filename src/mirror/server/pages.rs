@@ -1,0 +1,144 @@
+//! The pages for browsers.
+
+use aegis_answers::BASE;
+use aegis_ledger::ProposalNo;
+use aegis_web::{ApiError, HtmlPage, MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing};
+use futures::executor::block_on;
+
+use super::reader::{CopyReader, below, why_no_text};
+use super::reply::{Caching, MirrorReply, ReplyResult, internal};
+use super::route::PageRoute;
+use crate::paths;
+use crate::status::{MirrorAlarm, MirrorNeighbour, MirrorStatus};
+use crate::store::records::{ClosingContent, StoredClosing};
+use crate::tiles::origin_hash;
+
+/// The number of decisions on a page.
+const SHOWN: usize = 30;
+
+impl CopyReader {
+    pub(super) fn page(&self, route: PageRoute) -> ReplyResult {
+        let status = self.mirror.status();
+        let critical = status.alarms.iter().filter(|alarm| alarm.is_critical());
+        let shell = MirrorShell {
+            cluster: status.cluster_name.clone(),
+            synced_at: status.synced_at,
+            confirmed_at: status.confirmed_at,
+            warnings: critical.map(notice).collect(),
+        };
+        match route {
+            PageRoute::Decisions(cursor) => {
+                let is_shown = |it: &StoredClosing| {
+                    it.certificate.is_some() && !matches!(it.content, ClosingContent::Withdrawn)
+                };
+                let (closings, older) = self.closings(below(cursor), SHOWN, is_shown)?;
+                let closings: Vec<_> = closings.into_iter().filter_map(mirrored).collect();
+                rendered(
+                    Caching::Seconds,
+                    block_on(shell.decisions(&closings, older)),
+                )
+            }
+            PageRoute::Result(no, ordinal) => self.result(&shell, no, ordinal),
+            PageRoute::About => Ok(MirrorReply::page(
+                Caching::Seconds,
+                shell.status(&facts(&status)),
+            )),
+            PageRoute::Unknown => Ok(unknown(&shell)),
+        }
+    }
+
+    fn result(&self, shell: &MirrorShell, no: ProposalNo, ordinal: Option<u64>) -> ReplyResult {
+        let mut closings: Vec<_> = self
+            .closings_of(no)?
+            .into_iter()
+            .filter_map(mirrored)
+            .collect();
+        let is_asked =
+            |it: &MirroredClosing| ordinal.is_none_or(|asked| asked == it.statement.ordinal.0);
+        let Some(place) = closings.iter().rposition(is_asked) else {
+            return Ok(unknown(shell));
+        };
+        let closing = closings.remove(place);
+        let others: Vec<_> = closings.into_iter().map(|it| it.statement).collect();
+        let files = paths::closing(self.state.current.number, closing.statement.ordinal.0);
+        rendered(
+            Caching::Minute,
+            block_on(shell.result(&closing, &format!("{BASE}{files}"), &others)),
+        )
+    }
+}
+
+fn rendered(caching: Caching, page: Result<HtmlPage, ApiError>) -> ReplyResult {
+    let page = page.map_err(|error| internal(&error.detail))?;
+    Ok(MirrorReply::page(caching, page))
+}
+
+fn unknown(shell: &MirrorShell) -> MirrorReply {
+    let detail = "A mirror has only public decisions that are certified. Open votes and members are on the cluster.";
+    MirrorReply::page(
+        Caching::Never,
+        shell.problem(404, "There is nothing here", detail),
+    )
+}
+
+/// Returns `None` if the closing has no certificate.
+fn mirrored(closing: StoredClosing) -> Option<MirroredClosing> {
+    Some(MirroredClosing {
+        statement: closing.certificate?.statement,
+        proven: match closing.content {
+            ClosingContent::Recounted(bundle) => Ok(bundle.result),
+            content => Err(why_no_text(&content)),
+        },
+    })
+}
+
+fn notice(alarm: &MirrorAlarm) -> MirrorNotice {
+    MirrorNotice {
+        text: alarm.text.clone(),
+        proof: alarm.proof.clone(),
+    }
+}
+
+fn facts(status: &MirrorStatus) -> MirrorFacts {
+    let log = origin_hash(&status.cluster_id, status.incarnation);
+    let facts = [
+        ("Closings", Some(status.closings.to_string())),
+        ("Last sync failed", status.sync_error.clone()),
+        ("Cluster", status.cluster_url.clone()),
+        ("Cluster id", Some(status.cluster_id.to_string())),
+        ("Incarnation", Some(status.incarnation.to_string())),
+        ("Audit entries", Some(status.entries.to_string())),
+        ("Cosigned checkpoint", Some(format!("/{log}/checkpoint"))),
+        ("Key of the cosigner", Some(status.cosigner.clone())),
+    ];
+    let lost = status.lost.closings.iter().map(|lost| MirrorNotice {
+        text: format!(
+            "{} closed at {} as {}.",
+            lost.proposal_id,
+            lost.closed_at.timestamp().strftime("%F %R UTC"),
+            lost.outcome.to_string().replace('_', " ")
+        ),
+        proof: Some(lost.certificate.clone()),
+    });
+    MirrorFacts {
+        alarms: status.alarms.iter().map(notice).collect(),
+        facts: facts
+            .into_iter()
+            .filter_map(|(name, it)| Some((name, it?)))
+            .collect(),
+        neighbours: status
+            .neighbours
+            .iter()
+            .map(|it| (it.url.clone(), state_of(it)))
+            .collect(),
+        lost: lost.collect(),
+    }
+}
+
+fn state_of(neighbour: &MirrorNeighbour) -> String {
+    match (neighbour.is_answering, neighbour.entries) {
+        (true, Some(entries)) => format!("It answers, and has {entries} audit entries."),
+        (true, None) => "It answers, and has no checkpoint.".to_owned(),
+        (false, _) => "It does not answer.".to_owned(),
+    }
+}

@@ -1,0 +1,382 @@
+//! Reads the list of decisions, and stores the certificate of each new closing.
+//!
+//! The list has the newest closing first, but a certificate can be verified only after those that name its committee. So
+//! the mirror first walks back and keeps only the cursors, and then reads the pages again from the oldest. That needs
+//! memory for one page.
+
+use std::cmp::Ordering;
+
+use aegis_answers::results::{DECISIONS, Decision};
+use aegis_ledger::Outcome;
+use aegis_verify::{EpochError, SignedHistory};
+
+use super::error::{SyncError, SyncResult};
+use super::follower::Follower;
+use super::intake::unverified_statement;
+use super::source::{SourceServer, is_not_found};
+use crate::store::disk::FileResult;
+use crate::store::records::{
+    ClosingContent, MissingBundle, NO_TITLE, StoredCertificate, StoredClosing,
+};
+use crate::store::shelf::ShelfNumbers;
+
+/// One reading of the list.
+pub(super) struct ListReading {
+    /// Whether a later round has appeared without the one before. The rounds of a hidden vote all appear at its end, under
+    /// their old ordinals.
+    pub(super) has_missed_rounds: bool,
+    /// The stored closings that the reading has not come to. `None` unless it reads the whole list.
+    stored: Option<ShelfNumbers>,
+    /// The ordinal of the last closing that was read.
+    last: u64,
+    uncertified_from: Option<u64>,
+}
+
+/// What a server answers when it is asked for the certificate of a closing.
+enum CertificateAnswer {
+    Found(Box<StoredCertificate>),
+    Superseded,
+    Absent,
+}
+
+impl Follower {
+    /// Reads the new part of the list. `rereads` reads all of it, and also notices which closings it no longer has.
+    pub(super) fn read_list(
+        &mut self,
+        server: &SourceServer,
+        rereads: bool,
+    ) -> SyncResult<ListReading> {
+        let copy = &self.state.current;
+        let floor = if rereads {
+            0
+        } else {
+            copy.position.listed_through
+        };
+        let mut reading = ListReading {
+            has_missed_rounds: false,
+            stored: rereads.then(|| copy.closings.ascending()).transpose()?,
+            last: 0,
+            uncertified_from: None,
+        };
+        let (newest, cursor) = self.read_page(server, DECISIONS.target(), None)?;
+        let top = newest.first().map_or(0, |listed| listed.ordinal);
+        let cursors = self.walk_back(server, &newest, cursor, floor)?;
+        for (place, cursor) in cursors.iter().enumerate().rev() {
+            for listed in self.read_until(server, cursor, cursors.get(place + 1), floor)? {
+                self.take(server, listed, &mut reading)?;
+                let done = reading.last.saturating_sub(floor);
+                self.report_progress("certificates", done, top.saturating_sub(floor));
+            }
+        }
+        for listed in newest.into_iter().rev() {
+            self.take(server, listed, &mut reading)?;
+        }
+        if !cursors.is_empty() {
+            let total = top.saturating_sub(floor);
+            self.report_progress("certificates", total, total);
+        }
+        self.withdraw_unlisted(server, u64::MAX, &mut reading)?;
+        self.save_reading(&reading, rereads)?;
+        Ok(reading)
+    }
+
+    /// Returns the cursors of the pages after the first, as far as they can have closings above `floor`.
+    fn walk_back(
+        &self,
+        server: &SourceServer,
+        newest: &[Decision],
+        mut cursor: Option<String>,
+        floor: u64,
+    ) -> SyncResult<Vec<String>> {
+        let (mut cursors, mut oldest) = (Vec::new(), oldest_of(server, newest, u64::MAX)?);
+        while let Some(next) = cursor.filter(|_| oldest > floor) {
+            let page;
+            (page, cursor) = self.read_page(server, DECISIONS.target(), Some(&next))?;
+            oldest = oldest_of(server, &page, oldest)?;
+            cursors.push(next);
+        }
+        Ok(cursors)
+    }
+
+    /// Reads the closings above `floor` from one cursor to the next, oldest first. They are one page, unless closings
+    /// have appeared in it since the cursors were read.
+    fn read_until(
+        &self,
+        server: &SourceServer,
+        from: &str,
+        until: Option<&String>,
+        floor: u64,
+    ) -> SyncResult<Vec<Decision>> {
+        let (mut all, mut cursor) = self.read_page(server, DECISIONS.target(), Some(from))?;
+        let is_above = oldest_of(server, &all, u64::MAX)? > floor;
+        if let Some(next) = cursor.take_if(|next| is_above && Some(&*next) != until) {
+            all.extend(self.read_page(server, DECISIONS.target(), Some(&next))?.0);
+        }
+        all.retain(|listed| listed.ordinal > floor);
+        all.reverse();
+        Ok(all)
+    }
+
+    fn save_reading(&mut self, reading: &ListReading, is_whole: bool) -> FileResult<()> {
+        let position = &self.state.current.position;
+        let newest = reading.last.max(position.listed_through);
+        let uncertified = reading.uncertified_from;
+        let through = uncertified.map_or(newest, |ordinal| ordinal.saturating_sub(1));
+        let after = (through, uncertified, is_whole || position.is_filled);
+        if after
+            != (
+                position.listed_through,
+                position.uncertified_from,
+                position.is_filled,
+            )
+        {
+            self.state.current.save(|position| {
+                (
+                    position.listed_through,
+                    position.uncertified_from,
+                    position.is_filled,
+                ) = after;
+            })?;
+        }
+        self.publish();
+        Ok(())
+    }
+
+    fn take(
+        &mut self,
+        server: &SourceServer,
+        listed: Decision,
+        reading: &mut ListReading,
+    ) -> SyncResult<()> {
+        let ordinal = listed.ordinal;
+        if ordinal <= reading.last {
+            return Ok(());
+        }
+        self.network.check_running()?;
+        self.withdraw_unlisted(server, ordinal, reading)?;
+        reading.last = ordinal;
+        match self.state.current.closings.get(ordinal)? {
+            Some(stored) if stored.is(&listed) => {
+                Ok(self.renew(stored, listed, reading.stored.is_some())?)
+            }
+            Some(_) => {
+                if let CertificateAnswer::Found(other) = self.fetch_certificate(server, &listed)? {
+                    self.report_replaced_entry(&other)?;
+                }
+                Err(server.other_history())
+            }
+            None if ordinal < self.first_certified() => Ok(()),
+            None => self.add(server, listed, reading),
+        }
+    }
+
+    /// Closings from before the cluster had a committee never get a certificate.
+    fn first_certified(&self) -> u64 {
+        let first = self.first.committee(0).or_else(|_| self.first.committee(1));
+        first.map_or(1, |first| first.record().since.0)
+    }
+
+    fn add(
+        &mut self,
+        server: &SourceServer,
+        mut listed: Decision,
+        reading: &mut ListReading,
+    ) -> SyncResult<()> {
+        let answer = match listed.certified {
+            true => self.fetch_certificate(server, &listed)?,
+            false => CertificateAnswer::Absent,
+        };
+        let certificate = match answer {
+            CertificateAnswer::Found(certificate) => Some(*certificate),
+            CertificateAnswer::Superseded => None,
+            CertificateAnswer::Absent => {
+                reading.uncertified_from.get_or_insert(listed.ordinal);
+                return Ok(());
+            }
+        };
+        if let Some(certificate) = &certificate {
+            self.follow_committee(server, certificate)?;
+        }
+        let proposal = self.state.current.closings.proposal(*listed.proposal_id)?;
+        reading.has_missed_rounds |= proposal.closings.len() + 1 < listed.round as usize;
+        let content = if proposal.is_erased || self.was_erased(&listed)? {
+            ClosingContent::Erased
+        } else if self.folder.forgotten().has(*listed.proposal_id)? {
+            ClosingContent::Forgotten
+        } else if certificate.is_none() {
+            ClosingContent::Superseded
+        } else {
+            ClosingContent::Waiting
+        };
+        if content.is_removed() {
+            NO_TITLE.clone_into(&mut listed.title);
+        }
+        Ok(self.state.current.closings.add(&StoredClosing {
+            listed,
+            certificate,
+            content,
+        })?)
+    }
+
+    /// A restore can bring back a text that was erased after the backup. It stays erased here.
+    fn was_erased(&self, listed: &Decision) -> FileResult<bool> {
+        for former in &self.state.former {
+            let closing = former.closings.get(listed.ordinal)?;
+            if closing
+                .is_some_and(|it| it.is(listed) && matches!(it.content, ClosingContent::Erased))
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    fn fetch_certificate(
+        &self,
+        server: &SourceServer,
+        listed: &Decision,
+    ) -> SyncResult<CertificateAnswer> {
+        let target = server.certificate(listed);
+        let mut fetched = self.network.wait(server.client.fetch(&target))?;
+        // A proposal whose voting never opened has no round on a node.
+        let may_be_unopened = matches!(
+            listed.outcome.known(),
+            Some(Outcome::Cancelled | Outcome::Expired)
+        );
+        if may_be_unopened && !server.is_mirror() && fetched.as_ref().is_err_and(is_not_found) {
+            let last = server.client.certificate(listed.proposal_id, None);
+            fetched = self.network.wait(last)?;
+        }
+        let body = match fetched {
+            Ok(answer) => answer.body,
+            Err(error) if error.refusal() == Some("superseded") => {
+                return Ok(CertificateAnswer::Superseded);
+            }
+            Err(error) if is_not_found(&error) => return Ok(CertificateAnswer::Absent),
+            Err(error) => return Err(error.into()),
+        };
+        // A later closing can have a later committee. Its certificate is verified when the list comes to it.
+        match unverified_statement(&body).map(|it| it.ordinal.0.cmp(&listed.ordinal)) {
+            Some(Ordering::Greater) => return Ok(CertificateAnswer::Superseded),
+            Some(Ordering::Less) => return Ok(CertificateAnswer::Absent),
+            Some(Ordering::Equal) | None => {}
+        }
+        let decision = match self.state.current.committees.epochs().verify(&body) {
+            Ok(decision) => decision,
+            Err(EpochError::Unknown { epoch, .. }) => {
+                return Err(SyncError::UnknownEpoch { epoch });
+            }
+            Err(error) => return Err(server.sent_invalid("a certificate", &error)),
+        };
+        let (it, committee) = (decision.statement, &decision.committee.committee);
+        let certified = (it.proposal, it.round, it.index.0, it.closed_at);
+        if certified
+            != (
+                *listed.proposal_id,
+                listed.round,
+                listed.index,
+                listed.closed_at.0,
+            )
+        {
+            return Err(server.sent("a list of decisions", "it differs from the certificates"));
+        }
+        Ok(CertificateAnswer::Found(Box::new(StoredCertificate {
+            envelope: decision.certificate.to_envelope(committee),
+            statement: it,
+        })))
+    }
+
+    fn follow_committee(
+        &mut self,
+        server: &SourceServer,
+        certificate: &StoredCertificate,
+    ) -> SyncResult<()> {
+        let copy = &mut self.state.current;
+        let newest = copy.committees.epochs().newest().committee.epoch();
+        let next = certificate.statement.next_committee.as_ref();
+        if next.is_none_or(|next| next.epoch <= newest) {
+            return Ok(());
+        }
+        let mut committees = copy.committees.clone();
+        let advanced = committees.advance(&certificate.envelope);
+        advanced.map_err(|error| server.sent_invalid("a change of the committee", &error))?;
+        copy.save(|position| position.committee_changes = committees.changes().to_vec())?;
+        copy.committees = committees;
+        // Gossip must know that the committee of the checkpoint has retired.
+        if let Some(history) = &mut copy.history {
+            let renewed = SignedHistory::new(copy.committees.clone(), history.note().as_bytes());
+            *history = renewed.expect("a later committee leaves a checkpoint valid");
+        }
+        self.publish_histories();
+        Ok(())
+    }
+
+    /// Asks for the bundle of a stored closing again, if the mirror lacks it.
+    fn renew(&mut self, stored: StoredClosing, listed: Decision, retries: bool) -> FileResult<()> {
+        let limit = self.settings.bundle_bytes_max;
+        let content = match &stored.content {
+            ClosingContent::Withdrawn if stored.certificate.is_none() => ClosingContent::Superseded,
+            ClosingContent::Withdrawn => ClosingContent::Waiting,
+            ClosingContent::Missing(MissingBundle::TooLarge { bytes_max })
+                if *bytes_max >= limit =>
+            {
+                return Ok(());
+            }
+            missing @ ClosingContent::Missing(_) if retries => missing.clone(),
+            _ => return Ok(()),
+        };
+        let closings = &mut self.state.current.closings;
+        closings.queue.put(listed.ordinal, &())?;
+        closings.update(StoredClosing { listed, ..stored }, content)
+    }
+
+    /// Removes the texts of the stored closings below an ordinal that the list has skipped.
+    fn withdraw_unlisted(
+        &mut self,
+        server: &SourceServer,
+        below: u64,
+        reading: &mut ListReading,
+    ) -> SyncResult<()> {
+        while let Some(stored) = &mut reading.stored
+            && let Some(ordinal) = stored.next_if(|ordinal| ordinal < below)?
+        {
+            if ordinal <= reading.last {
+                continue;
+            }
+            let Some(closing) = self.state.current.closings.get(ordinal)? else {
+                continue;
+            };
+            let has_text = !closing.content.is_removed()
+                && !matches!(closing.content, ClosingContent::Withdrawn);
+            if has_text && self.is_withdrawn(server, &closing.listed)? {
+                let closings = &mut self.state.current.closings;
+                closings.remove_text(closing, ClosingContent::Withdrawn)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a server has come to a closing that it does not list. One that lags has not.
+    fn is_withdrawn(&self, server: &SourceServer, listed: &Decision) -> SyncResult<bool> {
+        Ok(match server.listed_through {
+            Some(listed_through) => listed.ordinal <= listed_through,
+            // Behind a load balancer, the list can come from another node than the status.
+            None => {
+                listed.index <= server.index
+                    && matches!(
+                        self.fetch_certificate(server, listed)?,
+                        CertificateAnswer::Absent
+                    )
+            }
+        })
+    }
+}
+
+/// The ordinal of the oldest closing in a page, which must be in order and below `above`.
+fn oldest_of(server: &SourceServer, page: &[Decision], above: u64) -> SyncResult<u64> {
+    page.iter()
+        .try_fold(above, |above, listed| match listed.ordinal < above {
+            true => Ok(listed.ordinal),
+            false => Err(server.sent("a list of decisions", "it is not in order")),
+        })
+}

@@ -1,0 +1,66 @@
+//! Describes a proposal as it was at a closing, from what the closing's bundle proves.
+
+use aegis_answers::bundle::{Bundle, BundleTerms};
+use aegis_ledger::query::ProposalView;
+use aegis_ledger::{
+    ClosedVoting, Document, Policy, Principal, ProposalRecord, ScheduleRecord, Statement,
+};
+
+use crate::count::RecountResult;
+
+/// No bundle proves the author, the time of the submission or what happened after the closing. The view has `system`,
+/// the time of the closing, and nothing in their place.
+pub(crate) fn at_closing(
+    head: &Bundle,
+    document: &Document,
+    statement: &Statement,
+    counted: &RecountResult,
+) -> ProposalView {
+    let frozen = head.terms.as_ref().map(BundleTerms::frozen);
+    let policy = match &frozen {
+        Some(frozen) => frozen.policy.clone(),
+        None => Policy::initial(document.category),
+    };
+    let is_secret = frozen.as_ref().is_some_and(|it| it.joint_key.is_some());
+    let closed = ClosedVoting {
+        ordinal: statement.ordinal,
+        at: statement.closed_at,
+        outcome: statement.outcome,
+        index: statement.index,
+        certified_at: Some(statement.closed_at),
+        winner: counted.winner.clone(),
+    };
+    let record = ProposalRecord {
+        no: statement.proposal,
+        author: Principal::System,
+        created_at: statement.closed_at,
+        digest: statement.proposal_digest,
+        title: document.title.clone(),
+        kind: document.kind,
+        category: document.category,
+        asked_deadline: None,
+        status: statement.outcome.status(),
+        round: statement.round,
+        frozen,
+        closing_since: None,
+        closed: Some(closed),
+        next_at: None,
+        executed_at: None,
+        effect: None,
+        supersedes: statement.supersedes,
+        earlier_ballots: 0,
+        series: 1,
+        is_second: head.terms.as_ref().is_some_and(|terms| terms.is_second),
+        is_verified: false,
+        implemented_from: None,
+        given_keys: None,
+    };
+    ProposalView {
+        record,
+        tally: counted.tally,
+        policy,
+        schedule: ScheduleRecord::default(),
+        is_hidden: false,
+        is_secret,
+    }
+}
