@@ -122,7 +122,7 @@ def status(url: str) -> Any:
 def gossip_bytes(url: str) -> int:
     with urlopen(f"{url}/metrics", timeout=10) as answer:
         lines = answer.read().decode().splitlines()
-    return next(int(line.split()[1]) for line in lines if line.startswith("aegis_mirror_gossip_sent_bytes_total"))
+    return next(int(line.split()[1]) for line in lines if line.startswith("aegis_mirror_gossip_sent_bytes"))
 
 
 def measure_mirrors(cluster: Cluster, urls: list[str], proxies: list[CountingProxy], idle_minutes: int) -> None:
@@ -136,7 +136,8 @@ def measure_mirrors(cluster: Cluster, urls: list[str], proxies: list[CountingPro
         return gossip_bytes(urls[-1]) + sum(proxy.sent for proxy in proxies)
 
     wanted = min(8, len(urls) - 1)
-    wait_for("the neighbours", lambda: have(1) and all(len(status(url)["neighbours"]) >= wanted for url in urls), 900)
+    wait_for("the neighbours", lambda: all(len(status(url)["neighbours"]) >= wanted for url in urls), 900)
+    wait_for("the first decision", lambda: have(1))
     before, waited = from_cluster(), 0.0
     for decisions in range(2, 2 + SPREAD_DECISIONS):
         decide(cluster, 1, 100)
@@ -150,7 +151,8 @@ def measure_mirrors(cluster: Cluster, urls: list[str], proxies: list[CountingPro
         time.sleep(60 * idle_minutes)
         idle = f"{(sent() - before) * 1440 / idle_minutes / 1e6:.1f}"
     table(["mirrors", "downloads of a bundle from the cluster", "until all mirrors have it, s",
-           "an idle mirror sends, MB a day"], [[len(urls), f"{copies:.1f}", f"{waited / SPREAD_DECISIONS:.1f}", idle]])
+           "an idle mirror sends, MB a day"],
+          [[len(urls), f"{copies:.1f}", f"{waited / SPREAD_DECISIONS:.1f}", idle]])
 
 
 def many_mirrors(cluster: Cluster, mirrors: int, idle_minutes: int) -> None:
