@@ -23,7 +23,6 @@ use aegis_ledger::{Ordinal, ProposalNo, SeatName, SeatRecord};
 use serde::{Deserialize, Serialize};
 
 use crate::checkpoint::CheckpointFault;
-use crate::checks::{Checks, VerifyError};
 use crate::committee_chain::{CommitteeChain, newest_changes};
 use crate::epochs::{Decision, EpochError};
 pub use history::SignedHistory;
@@ -383,28 +382,4 @@ impl fmt::Display for ProvenFork {
             names => write!(f, "{} signed both", names.join(", ")),
         }
     }
-}
-
-/// Verifies the file of a fork proof, and reports the checks.
-///
-/// # Errors
-/// The file does not prove a fork, or cannot be verified with these committees.
-pub fn verify_fork(
-    checks: &mut Checks<'_>,
-    known: &CommitteeChain,
-    file: &[u8],
-) -> Result<ProvenFork, VerifyError> {
-    let verified = ForkProof::parse(file).and_then(|proof| proof.verify(known));
-    let fork = verified.map_err(|fault| match fault.unknown_epoch() {
-        Some((epoch, newest)) => VerifyError::UnknownEpoch { epoch, newest },
-        None => checks.fails("fork proof", fault),
-    })?;
-    let [first, other] = &fork.signers;
-    checks.holds(format_args!("one history: signed by {first}"))?;
-    checks.holds(format_args!("the other history: signed by {other}"))?;
-    checks.holds(format_args!(
-        "both belong to incarnation {}, and differ in {}",
-        fork.incarnation, fork.conflict
-    ))?;
-    Ok(fork)
 }

@@ -32,6 +32,7 @@ mod epochs;
 mod fault;
 mod findings;
 mod fork;
+mod fork_file;
 mod in_order;
 mod issued;
 mod last_ballot;
@@ -54,9 +55,8 @@ pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
 pub use fault::{CheckFault, RuleFault};
 pub use findings::FindingFault;
-pub use fork::{
-    ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory, verify_fork,
-};
+pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory};
+pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
 pub use last_ballot::last_ballot;
