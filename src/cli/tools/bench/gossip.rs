@@ -20,7 +20,7 @@ const SIMULATED_SECONDS_MAX: u64 = 24 * 60 * 60;
 
 #[derive(Debug, Args)]
 pub(super) struct GossipBenchArgs {
-    /// The number of mirrors; one run for each number. 100000 mirrors need minutes and several GB of memory
+    /// The number of mirrors; one run for each number. 100000 need minutes and over 1 GB of memory
     #[arg(long, value_name = "N", value_delimiter = ',', default_value = "100,1000",
           value_parser = value_parser!(u32).range(2..=100_000))]
     mirrors: Vec<u32>,

@@ -73,7 +73,7 @@ enum BenchCommand {
     Approvals(approvals::ApprovalBenchArgs),
     /// Measure votes in two new clusters on this machine, without and with a committee
     Local(local::LocalArgs),
-    /// Simulate how news spreads among mirrors, and compare that with Raft and PBFT; needs no cluster
+    /// Simulate gossip among mirrors, and compare it with Raft and PBFT
     Gossip(gossip::GossipBenchArgs),
 }
 
