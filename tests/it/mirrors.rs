@@ -158,7 +158,7 @@ async fn sync_between_crashes(mirror: &mut MirrorProcess) {
     }
 }
 
-/// A neighbour that gossips like `honest`, but offers these bundles.
+/// A neighbour that gossips like `honest`, but names no other mirror, and offers these bundles.
 fn lying_neighbour(honest: &MirrorProcess, bundles: BTreeMap<u64, String>) -> String {
     let (honest, runtime) = (honest.url.clone(), tokio::runtime::Handle::current());
     let http = client(PATIENCE);
@@ -167,8 +167,10 @@ fn lying_neighbour(honest: &MirrorProcess, bundles: BTreeMap<u64, String>) -> St
         if method == "POST" {
             let request = http.post(format!("{honest}{path}")).body(body.to_owned());
             let request = request.header("content-type", "application/json");
-            let answer = runtime.block_on(async { request.send().await.ok()?.text().await.ok() });
-            return Some(("200 OK", json, answer?));
+            let answer = runtime.block_on(async { request.send().await.ok()?.json().await.ok() });
+            let mut answer: BTreeMap<String, Value> = answer?;
+            answer.retain(|field, _| field != "from" && field != "addresses");
+            return Some(("200 OK", json, serde_json::to_string(&answer).unwrap()));
         }
         let ordinal = path
             .strip_suffix("/bundle")
@@ -337,7 +339,7 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     checkpoint_covers(&four, SECRET_ORDINAL + 2, 3).await;
 
     // Once one mirror has the new checkpoint, gossip wakes the others.
-    first.start(&[]);
+    first.start(&["--peer", &second.url, "--peer", &third.url]);
     for (mirror, count) in [(&first, 6), (&second, 6), (&third, 5)] {
         let status = recounted(mirror, count).await;
         assert_eq!(status["closings"]["erased"], 1, "{status}");

@@ -9,8 +9,8 @@ use aegis_answers::plain;
 use aegis_client::Client;
 use aegis_ledger::ProposalNo;
 use aegis_mirror::{
-    ForgetOutcome, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError, MirrorHandle,
-    MirrorRoutes, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
+    ForgetOutcome, GossipError, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError,
+    MirrorHandle, MirrorRoutes, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
 };
 use aegis_registrar::HttpService;
 use clap::{Args, Subcommand};
@@ -49,7 +49,7 @@ Exit codes of --once:
 #[command(
     args_conflicts_with_subcommands = true,
     subcommand_negates_reqs = true,
-    after_help = EXAMPLES
+    after_long_help = EXAMPLES
 )]
 pub(crate) struct MirrorArgs {
     #[command(subcommand)]
@@ -77,20 +77,20 @@ pub(crate) struct MirrorArgs {
     #[arg(long, value_name = "URL")]
     public_url: Option<MirrorUrl>,
     /// Also call private and plain HTTP addresses that other mirrors name
-    #[arg(long)]
+    #[arg(long, hide_short_help = true)]
     allow_private: bool,
     /// The address or network of a proxy whose X-Forwarded-For or Forwarded header names the reader
-    #[arg(long, value_name = "NETWORK", value_delimiter = ',', value_parser = parse_network)]
+    #[arg(long, value_name = "NETWORK", value_delimiter = ',', value_parser = parse_network, hide_short_help = true)]
     trusted_proxy: Vec<IpNet>,
     /// Keep only the certificate of a decision whose bundle is larger, like 500MiB
-    #[arg(long, value_name = "SIZE", default_value = "4GiB", value_parser = parse_bytes)]
+    #[arg(long, value_name = "SIZE", default_value = "4GiB", value_parser = parse_bytes, hide_short_help = true)]
     bundle_max: u64,
     /// Only if administrators have appointed a committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
     accept_founding: Vec<PathBuf>,
     /// End the alarm about the restore that began this incarnation. The certificates of lost decisions stay published
-    #[arg(long, value_name = "INCARNATION")]
+    #[arg(long, value_name = "INCARNATION", hide_short_help = true)]
     accept_restore: Vec<u64>,
 }
 
@@ -212,6 +212,7 @@ fn failure(error: MirrorError) -> Failure {
         MirrorError::Sync(error @ (SyncError::OtherHistory { .. } | SyncError::Invalid { .. })) => {
             Failure::new(Exit::Negative, error)
         }
+        MirrorError::Gossip(error @ GossipError::PublicUrl(_)) => Failure::new(Exit::Usage, error),
         error => Failure::failed(error),
     }
 }
@@ -229,6 +230,9 @@ fn finish_once(
     let is_about_copy = |alarm: &&MirrorAlarm| alarm.kind != MirrorAlarmKind::SyncFailing;
     for alarm in status.alarms.iter().filter(is_about_copy) {
         context.console.note(alarm_line(alarm, status))?;
+    }
+    for warning in peer_warnings(status) {
+        context.console.note(warning)?;
     }
     let is_critical = status.alarms.iter().any(MirrorAlarm::is_critical);
     match (synced.map_err(failure), is_critical) {
@@ -250,6 +254,21 @@ fn summary(status: &MirrorStatus) -> String {
         1 => format!("{counts}; 1 neighbour"),
         neighbours => format!("{counts}; {neighbours} neighbours"),
     }
+}
+
+/// Says why the mirrors that the operator has named do not answer.
+fn peer_warnings(status: &MirrorStatus) -> impl Iterator<Item = String> {
+    let silent = status
+        .neighbours
+        .iter()
+        .filter(|it| it.is_permanent && !it.is_answering);
+    silent.filter_map(|peer| {
+        let problem = plain(peer.problem.as_ref()?);
+        Some(format!(
+            "warning: cannot gossip with {}: {problem}",
+            peer.url
+        ))
+    })
 }
 
 /// An alarm, with what the operator can do about it.
@@ -369,7 +388,11 @@ impl MirrorReporter {
             .filter(|_| !self.stop.is_cancelled());
         let error = error.map(|error| format!("warning: cannot sync, and will try again: {error}"));
         let alarms = status.alarms.iter().map(|alarm| alarm_line(alarm, &status));
-        let lines: Vec<_> = error.into_iter().chain(alarms).collect();
+        let lines: Vec<_> = error
+            .into_iter()
+            .chain(alarms)
+            .chain(peer_warnings(&status))
+            .collect();
         for line in lines.iter().filter(|line| !self.lines.contains(line)) {
             console.note(line)?;
         }

@@ -60,21 +60,21 @@ impl Follower {
         };
         let (newest, cursor) = self.read_page(server, DECISIONS.target(), None)?;
         let top = newest.first().map_or(0, |listed| listed.ordinal);
+        let (stored, total) = (copy.closings.counts().total(), top.saturating_sub(floor));
         let cursors = self.walk_back(server, &newest, cursor, floor)?;
         for (place, cursor) in cursors.iter().enumerate().rev() {
             for listed in self.read_until(server, cursor, cursors.get(place + 1), floor)? {
                 self.take(server, listed, &mut reading)?;
-                let done = reading.last.saturating_sub(floor);
-                self.report_progress("certificates", done, top.saturating_sub(floor));
+                // A sync that finds nothing new shows no progress.
+                if self.state.current.closings.counts().total() > stored {
+                    self.report_progress("certificates", reading.last - floor, total);
+                }
             }
         }
         for listed in newest.into_iter().rev() {
             self.take(server, listed, &mut reading)?;
         }
-        if !cursors.is_empty() {
-            let total = top.saturating_sub(floor);
-            self.report_progress("certificates", total, total);
-        }
+        self.state.progress = None;
         self.withdraw_unlisted(server, u64::MAX, &mut reading)?;
         self.save_reading(&reading, rereads)?;
         Ok(reading)
@@ -118,24 +118,24 @@ impl Follower {
     }
 
     fn save_reading(&mut self, reading: &ListReading, is_whole: bool) -> FileResult<()> {
-        let position = &self.state.current.position;
-        let newest = reading.last.max(position.listed_through);
-        let uncertified = reading.uncertified_from;
-        let through = uncertified.map_or(newest, |ordinal| ordinal.saturating_sub(1));
-        let after = (through, uncertified, is_whole || position.is_filled);
-        if after
-            != (
-                position.listed_through,
-                position.uncertified_from,
-                position.is_filled,
-            )
-        {
-            self.state.current.save(|position| {
-                (
-                    position.listed_through,
-                    position.uncertified_from,
-                    position.is_filled,
-                ) = after;
+        let copy = &mut self.state.current;
+        let signed = copy.history.as_ref().map(|it| it.checkpoint().ordinal.0);
+        // Nobody signs the list. If it once had a false ordinal, that must not stay the position for ever.
+        let before = match is_whole {
+            true => copy.position.listed_through.min(signed.unwrap_or(0)),
+            false => copy.position.listed_through,
+        };
+        let through = match reading.uncertified_from {
+            Some(ordinal) => ordinal.saturating_sub(1),
+            None => reading.last.max(before),
+        };
+        let is_same = through == copy.position.listed_through
+            && reading.uncertified_from == copy.position.uncertified_from;
+        if is_whole || !is_same {
+            copy.save(|position| {
+                position.listed_through = through;
+                position.uncertified_from = reading.uncertified_from;
+                position.is_filled |= is_whole;
             })?;
         }
         self.publish();

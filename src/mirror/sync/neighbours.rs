@@ -32,6 +32,8 @@ const TILES_AT_A_TIME: usize = 8;
 /// below for each ballot.
 const TURN: Duration = Duration::from_secs(3);
 const BALLOT_TURN: Duration = Duration::from_micros(500);
+/// The mirror whose turn is first may hear of the closing this much later than others.
+const NEWS_DELAY: Duration = Duration::from_secs(7);
 /// The pause before the neighbours are asked for a bundle again.
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
@@ -175,7 +177,10 @@ impl Follower {
             let own = self.public_url.as_ref().map(MirrorUrl::as_str);
             let urls = offers.neighbours.iter().map(|it| it.url.as_str());
             let turn = TURN + times(BALLOT_TURN, statement.ballots_count);
-            let wait = times(turn, turns_before(own, urls, statement.ordinal.0));
+            let wait = match turns_before(own, urls, statement.ordinal.0) {
+                0 => Duration::ZERO,
+                turns => NEWS_DELAY + times(turn, turns),
+            };
             if !self.is_patient || offers.started.elapsed() >= wait {
                 return Ok(None);
             }
