@@ -4,14 +4,9 @@ use aegis_answers::{BASE, Raw, Target};
 
 pub(crate) const STATUS: &str = "/mirror/status";
 
-/// The path below which a closing's `certificate` and `bundle` are.
-pub(crate) fn closing(incarnation: u64, ordinal: u64) -> String {
-    format!("/mirror/closings/{incarnation}/{ordinal}")
-}
-
 /// `file` is `certificate` or `bundle`.
 pub(crate) fn closing_file(incarnation: u64, ordinal: u64, file: &str) -> Target<Raw> {
-    Target::raw(format!("{}/{file}", closing(incarnation, ordinal)))
+    Target::raw(format!("/mirror/closings/{incarnation}/{ordinal}/{file}"))
 }
 
 /// The path of a target from the root of the server.

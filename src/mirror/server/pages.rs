@@ -1,6 +1,5 @@
 //! The pages for browsers.
 
-use aegis_answers::BASE;
 use aegis_ledger::ProposalNo;
 use aegis_web::{ApiError, HtmlPage, MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing};
 use futures::executor::block_on;
@@ -60,11 +59,10 @@ impl CopyReader {
         };
         let closing = closings.remove(place);
         let others: Vec<_> = closings.into_iter().map(|it| it.statement).collect();
-        let files = paths::closing(self.state.current.number, closing.statement.ordinal.0);
-        rendered(
-            Caching::Minute,
-            block_on(shell.result(&closing, &format!("{BASE}{files}"), &others)),
-        )
+        let (incarnation, ordinal) = (self.state.current.number, closing.statement.ordinal.0);
+        let address = |file| paths::from_root(&paths::closing_file(incarnation, ordinal, file));
+        let page = shell.result(&closing, ["certificate", "bundle"].map(address), &others);
+        rendered(Caching::Minute, block_on(page))
     }
 }
 

@@ -1,9 +1,9 @@
 //! Follows the audit log: verifies checkpoints, grows the tree to their roots, and cosigns.
 
 use aegis_answers::{PAGE_ITEMS_MAX, Target};
-use aegis_crypto::Digest;
 use aegis_crypto::merkle::root_of;
-use aegis_crypto::note::cosigned_text;
+use aegis_crypto::note::{Note, NoteKey, cosigned_text};
+use aegis_crypto::{Digest, SecretKey};
 use aegis_verify::{CheckpointFault, EpochError, ForkProof, SignedHistory, verify_cosigned};
 use jiff::Timestamp;
 
@@ -11,6 +11,7 @@ use super::error::{SyncError, SyncResult};
 use super::follower::Follower;
 use super::source::{SourceServer, is_not_found};
 use crate::gossip::MirrorUrl;
+use crate::store::disk::FileResult;
 use crate::store::records::{CosignedHead, StoredCertificate};
 use crate::store::tree::{LogTree, TreeGrowth};
 use crate::tiles::{LogTile, TILE_WIDTH, origin_hash};
@@ -217,16 +218,35 @@ impl Follower {
         if root_of(&copy.tree, head.size).map_err(|error| copy.tree.error(error))? != head.root {
             return Err(server.other_history());
         }
-        let (name, key) = &self.cosigner;
-        let now_s = Timestamp::now().as_second().unsigned_abs();
-        let signature = key.sign(cosigned_text(head.note.text(), now_s).as_bytes());
         let cosigned = CosignedHead {
             note: head.note.to_text(),
-            own_line: format!("{}\n", name.line_at(now_s, &signature)),
+            own_line: cosignature(&self.cosigner, head.note.text(), Timestamp::now()),
             size: head.size,
             epoch,
             signed_at: head.signed_at,
         };
         Ok(copy.save(|position| position.cosigned = Some(cosigned))?)
     }
+
+    /// Signs the stored checkpoint again if the mirror has another name now, since its address has changed.
+    pub(crate) fn rename_cosignature(&mut self) -> FileResult<()> {
+        let copy = &mut self.state.current;
+        let is_own = |line: &str| line.split(' ').nth(1) == Some(self.cosigner.0.name());
+        let head = copy.position.cosigned.clone();
+        let Some(mut head) = head.filter(|head| !is_own(&head.own_line)) else {
+            return Ok(());
+        };
+        let note = Note::parse(head.note.as_bytes()).map_err(|error| copy.tree.error(error))?;
+        // The mirror has checked nothing since, so the cosignature must not look new.
+        let time = head.signed_at.min(Timestamp::now());
+        head.own_line = cosignature(&self.cosigner, note.text(), time);
+        copy.save(|position| position.cosigned = Some(head))
+    }
+}
+
+/// The line of a note that cosigns a checkpoint's text.
+fn cosignature((name, key): &(NoteKey, SecretKey), text: &str, time: Timestamp) -> String {
+    let time_s = time.as_second().unsigned_abs();
+    let signature = key.sign(cosigned_text(text, time_s).as_bytes());
+    format!("{}\n", name.line_at(time_s, &signature))
 }

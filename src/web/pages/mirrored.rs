@@ -223,15 +223,15 @@ impl MirrorShell {
         Ok(HtmlPage::without_script(200, &page))
     }
 
-    /// The page of a closing. `files` is the address below which its `certificate` and its `bundle` are, and `others`
-    /// are the other closings of its proposal.
+    /// The page of a closing, with the addresses of its certificate and its bundle. `others` are the other closings of its
+    /// proposal.
     ///
     /// # Errors
     /// This version cannot read the closing.
     pub async fn result(
         &self,
         closing: &MirroredClosing,
-        files: &str,
+        [certificate, bundle]: [String; 2],
         others: &[Statement],
     ) -> Result<HtmlPage, ApiError> {
         let statement = &closing.statement;
@@ -253,8 +253,8 @@ impl MirrorShell {
             closed_at: Time(statement.closed_at).into(),
             final_after: has_window.then(|| Time(statement.final_after).into()),
             texts,
-            certificate: format!("{files}/certificate"),
-            bundle: format!("{files}/bundle"),
+            certificate,
+            bundle,
             others: others.iter().map(other).collect(),
             is_replaced: others.iter().any(|it| it.ordinal > statement.ordinal),
         };
