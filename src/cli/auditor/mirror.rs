@@ -328,7 +328,7 @@ impl MirrorReporter {
         loop {
             let ended = match self.mirror.progress().filter(|it| it.done < it.total) {
                 Some(step) => self.show_step(console, step, work.as_mut()).await?,
-                None if reports_changes => {
+                None if reports_changes && !self.stop.is_cancelled() => {
                     self.report_changes(console)?;
                     self.pause(work.as_mut()).await
                 }
@@ -382,10 +382,7 @@ impl MirrorReporter {
             }
             self.summary = (status.synced_at, line);
         }
-        let error = status
-            .sync_error
-            .as_ref()
-            .filter(|_| !self.stop.is_cancelled());
+        let error = status.sync_error.as_ref();
         let error = error.map(|error| format!("warning: cannot sync, and will try again: {error}"));
         let alarms = status.alarms.iter().map(|alarm| alarm_line(alarm, &status));
         let lines: Vec<_> = error
