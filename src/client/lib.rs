@@ -36,6 +36,7 @@ mod secret;
 mod spaces;
 mod statements;
 mod submit;
+mod tiers;
 mod tokens;
 mod votes;
 

@@ -17,3 +17,40 @@ pub fn capitalised(text: &str) -> String {
     let first = chars.next().into_iter().flat_map(char::to_uppercase);
     first.chain(chars).collect()
 }
+
+/// What stands between names in a list: a comma, or a semicolon if a name has a comma of its own.
+#[must_use]
+pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
+    match names.iter().any(|name| name.as_ref().contains(',')) {
+        true => "; ",
+        false => ", ",
+    }
+}
+
+/// Joins names, like `ann, ben and cem`. If there are several and one has a comma, all are put in quotes.
+#[must_use]
+pub fn joined<T: AsRef<str>>(names: &[T]) -> String {
+    let names = names.iter().map(AsRef::as_ref);
+    let needs_quotes = names.len() > 1 && names.clone().any(|name| name.contains(','));
+    let names = names.map(|name| match needs_quotes {
+        true => format!("“{name}”"),
+        false => name.to_owned(),
+    });
+    match names.collect::<Vec<_>>().as_slice() {
+        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        names => names.concat(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_names_in_a_list_can_be_told_apart() {
+        assert_eq!(joined(&["ann"]), "ann");
+        assert_eq!(joined(&["ann", "ben", "cem"]), "ann, ben and cem");
+        assert_eq!(joined(&["Arm, Ada"]), "Arm, Ada");
+        assert_eq!(joined(&["Arm, Ada", "Bo"]), "“Arm, Ada” and “Bo”");
+    }
+}

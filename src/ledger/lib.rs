@@ -51,12 +51,13 @@ mod types;
 pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};
 pub use authority::operation::{
-    ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS,
+    ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds,
 };
 pub use authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey};
 pub use authority::signed::{
     LEEWAY_S, REQUEST_KEPT_S, STATEMENT_BYTES_MAX, StatementClock, check_order_times, check_times,
 };
+pub use count::{TieRule, Winners};
 pub use decisions::after::{EffectivenessRecord, RulingRecord};
 pub use decisions::appeals::APPELLANTS_MAX;
 pub use decisions::approval_rules::APPROVAL_RULES_MAX;
@@ -68,6 +69,7 @@ pub use decisions::detection::{
 pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
 pub use decisions::schedule::{ScheduleRecord, Series};
+pub use decisions::tiers::{TiersRecord, WindowRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
@@ -75,6 +77,7 @@ pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
 pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
+pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use entry::acts;
 pub use entry::acts::Act;
 pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX};
@@ -120,12 +123,14 @@ pub use recount::{
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
+pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::policy::{
     NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
     initial_policies_digest,
 };
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
+pub use rules::tiers::TierSet;
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;
@@ -154,10 +159,11 @@ pub use tables::statement::{
 };
 pub use tables::terms::{OptionTerms, Terms};
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
-pub use types::choice::{Alternative, Choice, Marks};
+pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;
 pub use types::colour::{Colour, ColourError};
 pub use types::condition::{Condition, Field, Scalar};
+pub use types::counting::CountingSettings;
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
     AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
@@ -169,9 +175,15 @@ pub use types::kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome,
     PowerSource, ProposalType, Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
 };
-pub use types::level::{ELECTORATE_MAX, Level, SECRET_TALLY_VERSION};
+pub use types::level::{
+    ELECTORATE_MAX, Level, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    SETTINGS_TALLY_VERSION,
+};
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};
 pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
 pub use types::salted::{salted, without_salt};
+pub use types::tier::{
+    RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX,
+};

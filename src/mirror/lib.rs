@@ -35,9 +35,7 @@ pub use running::{Mirror, MirrorError};
 pub use server::MirrorRoutes;
 pub use settings::MirrorSettings;
 pub use state::{BundleDownloads, LostClosing, LostClosings, SyncProgress};
-pub use status::{
-    MirrorAlarm, MirrorAlarmKind, MirrorFork, MirrorNeighbour, MirrorStatus, STATUS,
-};
+pub use status::{MirrorAlarm, MirrorAlarmKind, MirrorFork, MirrorNeighbour, MirrorStatus, STATUS};
 pub use store::disk::MirrorFileError;
 pub use store::folder::{ForgetOutcome, MirrorFolderError, forget};
 pub use store::records::ClosingCounts;

@@ -1,9 +1,10 @@
 //! Describes a proposal as it was at a closing, from what the closing's bundle proves.
 
-use aegis_answers::bundle::{Bundle, BundleTerms};
+use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    ClosedVoting, Document, Policy, Principal, ProposalRecord, ScheduleRecord, Statement,
+    ClosedVoting, Document, FullResult, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord,
+    Statement, Winners,
 };
 
 use crate::count::RecountResult;
@@ -16,7 +17,9 @@ pub(crate) fn at_closing(
     statement: &Statement,
     counted: &RecountResult,
 ) -> ProposalView {
-    let frozen = head.terms.as_ref().map(BundleTerms::frozen);
+    let frozen = head.terms.as_ref().map(|terms| terms.frozen(document));
+    let counting = frozen.as_ref().map(|it| it.counting).unwrap_or_default();
+    let has_options = frozen.as_ref().is_some_and(|it| !it.options.is_empty());
     let policy = match &frozen {
         Some(frozen) => frozen.policy.clone(),
         None => Policy::initial(document.category),
@@ -54,6 +57,7 @@ pub(crate) fn at_closing(
         is_verified: false,
         implemented_from: None,
         given_keys: None,
+        passing_since: None,
     };
     ProposalView {
         record,
@@ -62,5 +66,22 @@ pub(crate) fn at_closing(
         schedule: ScheduleRecord::default(),
         is_hidden: false,
         is_secret,
+        repeats: None,
+        time_zone: None,
+        counting,
+        winners: match statement.outcome {
+            Outcome::Approved | Outcome::NoConsensus if has_options => winners(counted),
+            _ => Winners::default(),
+        },
     }
+}
+
+fn winners(counted: &RecountResult) -> Winners<aegis_ledger::OptionId> {
+    let winners = FullResult::winners_in(counted.result.as_canonical());
+    let mut winners = winners.expect("a recount gives a full result");
+    // Results of tally version 1 do not name the winner.
+    if let Some(winner) = &counted.winner {
+        winners.elected = vec![winner.clone()];
+    }
+    winners
 }

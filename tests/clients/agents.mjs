@@ -111,6 +111,8 @@ console.log('another cluster:', await fault(() => verify(certificate, genesis.re
 console.log('no certificate:', await fault(() => verify(JSON.stringify(drinks), genesis)));
 
 // A committee may be followed by another.
+const { result: board } = await decided(await first.propose(drinks, { seats: 2, tie: 'undecided' }), ['milk', 'tea']);
+assert.deepEqual([board.elected, board.rules.tie], [['milk', 'tea'], 'undecided']);
 const rotate = { name: 'validator-2', public_key: (await Key.generate()).jwk };
 const change = { type: 'configuration_change', title: 'Rotate', description: '', open: true };
 await decided(await first.propose({ ...change, content: { committee: { rotate } } }), 'for');
@@ -135,6 +137,10 @@ const asked = await first.askApproval('Pay', { pay: 100 }, ['demo-2', 'demo-3'],
 await third.refuse(await third.read(asked.id), { reason: 'Too much' });
 console.log('refused:', await fault(() => first.awaitApproval(asked)));
 assert.equal(await first.step(await first.propose({ ...drinks, title: 'Too late' }), 'cancel'), 'cancelled');
+const series = { time_zone: 'Asia/Tokyo', repeats: { every: { weeks: 1 }, times: 2 } };
+const proposeWeekly = () => first.propose({ ...drinks, metadata: { aegis: series } }, { name: 'weekly.mjs' });
+const weekly = await proposeWeekly();
+assert.deepEqual([await proposeWeekly(), (await first.get(`/proposals/${weekly}`)).repeats.time_zone], [weekly, 'Asia/Tokyo']);
 
 loses = 1;
 await first.act('delegate', 'POST /delegations', { to: 'demo-2', scope: 'all' });

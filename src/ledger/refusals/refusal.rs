@@ -14,10 +14,12 @@ use aegis_crypto::{JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::reason::{OtherKey, Reason};
+use crate::refusals::tier::TierFault;
 use crate::types::ids::{
     AgentId, LedgerTime, Name, Ordinal, ProposalNo, SeatName, TokenNo, VoteId,
 };
 use crate::types::lifecycle::Status;
+use crate::types::tier::RequiredTier;
 
 /// The category of a refusal, from which an API chooses the status code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -385,6 +387,13 @@ pub enum Refused<T> {
     SecretVote,
     #[error("{proposal} has already been used")]
     ApprovalUsed { proposal: ProposalNo },
+    #[error("{}", circle(.to, *.hops))]
+    DelegationCircle {
+        /// The agent that would vote instead.
+        to: AgentId,
+        /// The number of delegations that lead from this agent to the one that delegates.
+        hops: usize,
+    },
 }
 
 impl Refusal {
@@ -446,6 +455,22 @@ impl Refusal {
         }
     }
 
+    /// Returns the tier of a proposal that was refused because it asks for too little.
+    #[must_use]
+    pub fn required_tier(&self) -> Option<&RequiredTier> {
+        let Self::PolicyViolation {
+            detail: Reason::Tier(fault),
+            ..
+        } = self
+        else {
+            return None;
+        };
+        match &**fault {
+            TierFault::Unmet { required, .. } => Some(required),
+            _ => None,
+        }
+    }
+
     /// Creates the refusal of a choice of the author that a rule of the policy forbids.
     pub(crate) fn violation(rule: &str, detail: Reason) -> Self {
         Self::PolicyViolation {
@@ -464,6 +489,16 @@ fn time_difference(signed: i64, now_s: u64) -> String {
         }
         behind => format!("{} s behind ledger time", behind.saturating_neg()),
     }
+}
+
+fn circle(to: &AgentId, hops: usize) -> String {
+    let through = match hops.checked_sub(1) {
+        None => return "you cannot delegate to yourself".to_owned(),
+        Some(0) => String::new(),
+        Some(1) => " through somebody else".to_owned(),
+        Some(others) => format!(" through {others} others"),
+    };
+    format!("{to} has delegated to you{through}; this would be a circle")
 }
 
 /// Explains what a new ballot needs in order to replace the one that counts.
@@ -535,7 +570,7 @@ impl<T> Refused<T> {
             Self::Unsigned { .. } => "signature_required",
             Self::StaleSeq { .. } => "stale_seq",
             Self::UnknownPolicy { .. } => "unknown_policy",
-            Self::DelegationCycle { .. } => "delegation_cycle",
+            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => "delegation_cycle",
             Self::TooLate { .. } => "too_late",
             Self::AlreadyAppealed { .. } => "already_appealed",
             Self::AlreadyJudged { .. } => "already_judged",
@@ -581,6 +616,7 @@ impl<T> Refused<T> {
             | Self::NotCertified { .. }
             | Self::StaleSeq { .. }
             | Self::DelegationCycle { .. }
+            | Self::DelegationCircle { .. }
             | Self::TooLate { .. }
             | Self::AlreadyAppealed { .. }
             | Self::AlreadyJudged { .. }

@@ -3,9 +3,9 @@
 use aegis_client::{Client, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
-use aegis_elections::{Election, RankedBallots};
+use aegis_elections::{Election, FileRanking};
 use aegis_ledger::count::OptionNo;
-use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, ProposalNo, Rank, Step};
+use aegis_ledger::{BATCH_MAX, BallotAnswer, Choice, Method, ProposalNo, Rank, Step};
 use serde_json::{Value, json};
 
 use super::{ImportArgs, RankedMethod};
@@ -18,15 +18,21 @@ use crate::tools::temporary::TemporaryAgents;
 pub(super) struct Booth<'b> {
     client: &'b Client,
     election: &'b Election,
+    seats: u32,
     voters: TemporaryAgents<'b>,
     proposal: Option<ProposalNo>,
 }
 
 impl<'b> Booth<'b> {
-    pub(super) async fn new(client: &'b Client, election: &'b Election) -> Result<Self, Failure> {
+    pub(super) async fn new(
+        client: &'b Client,
+        election: &'b Election,
+        seats: u32,
+    ) -> Result<Self, Failure> {
         Ok(Self {
             client,
             election,
+            seats,
             voters: TemporaryAgents::new(client, "import", election.voters()).await?,
             proposal: None,
         })
@@ -100,25 +106,29 @@ impl<'b> Booth<'b> {
                 .map(|name| plain(&name.to_string_lossy()));
             name.unwrap_or_else(|| "An election".to_owned())
         });
-        Ok(json!({
+        let mut document = json!({
             "title": title,
             "description": format!("{voters} ballots from a file.\n{}", called.join("\n")),
             "type": "decision",
             "content": {"alternatives": self.election.names()},
-            "method": args.method.as_str(),
+            "method": Method::from(args.method).as_str(),
             "options": candidates.iter().map(|candidate| &candidate.id).collect::<Vec<_>>(),
             "voting_period_s": args.period,
             "electorate": [self.voters.host()?.id],
             // All ballots are needed for a quorum, so an interrupted import decides nothing.
             "quorum": format!("{ranked}/{voters}"),
             "max_rounds": 1,
-        }))
+        });
+        if self.seats > 1 {
+            document["metadata"] = json!({"aegis": {"seats": self.seats}});
+        }
+        Ok(document)
     }
 
     /// The answer of each voter. Voters who rank nobody abstain, and come last.
     fn answers(&self, method: RankedMethod) -> Vec<BallotAnswer> {
-        let ballots = self.election.ballots.iter().flat_map(|ballot| {
-            let count = usize::try_from(ballot.count).unwrap_or(usize::MAX);
+        let ballots = self.election.ballots.iter().flat_map(|(ballot, voters)| {
+            let count = usize::try_from(voters.heads).unwrap_or(usize::MAX);
             std::iter::repeat_n(self.ranking(ballot, method), count)
         });
         let mut answers: Vec<_> = ballots.flatten().collect();
@@ -126,7 +136,7 @@ impl<'b> Booth<'b> {
         answers
     }
 
-    fn ranking(&self, ballot: &RankedBallots, method: RankedMethod) -> Option<BallotAnswer> {
+    fn ranking(&self, ballot: FileRanking<'_>, method: RankedMethod) -> Option<BallotAnswer> {
         let name = |option: &OptionNo| {
             let candidate = self.election.candidates.get(usize::from(option.0));
             candidate
@@ -142,8 +152,7 @@ impl<'b> Booth<'b> {
                     .collect()
             }
             RankedMethod::Condorcet => {
-                let ranks = ballot.ranks.iter().filter(|rank| !rank.is_empty());
-                let ranks = ranks.map(|rank| match rank.as_slice() {
+                let ranks = ballot.ranks().map(|rank| match rank {
                     [one] => Rank::One(name(one)),
                     several => Rank::Equal(several.iter().map(name).collect()),
                 });
