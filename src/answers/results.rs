@@ -2,8 +2,9 @@
 
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, Method, OmittedBallot,
-    OptionId, Ordinal, Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally, TieRule,
+    AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, FullResult, Method,
+    OmittedBallot, OptionId, Ordinal, Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally,
+    TieRule,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -110,8 +111,13 @@ impl ProposalResults {
         frozen: &FrozenTerms,
         document: &Document,
         full_result: Option<Box<RawValue>>,
-        order: Vec<Vec<OptionId>>,
     ) -> Self {
+        let order = match (&full_result, frozen.method) {
+            (Some(full), Method::Condorcet) => {
+                FullResult::order_in(full.get()).expect("a Condorcet result has paths")
+            }
+            _ => Vec::new(),
+        };
         let cast = view
             .tally
             .power

@@ -457,12 +457,8 @@ fn describe_count(recounted: &Recounted, certified: Outcome) -> String {
 
 /// Names the winners and the tied options, after a comma.
 fn describe_winners(recounted: &Recounted) -> String {
-    let winners = FullResult::winners_in(recounted.result().as_canonical());
-    let Winners { mut elected, tied } = winners.expect("a recount gives a full result");
-    // Results of tally version 1 do not name the winner.
-    if let Some(winner) = recounted.winner() {
-        elected = vec![winner.clone()];
-    }
+    let winners = recounted.result().winners(recounted.winner());
+    let Winners { elected, tied } = winners.expect("a recount gives a full result");
     let mut text: String = elected.iter().flat_map(|id| [", ", id.as_str()]).collect();
     if !tied.is_empty() {
         let tied: Vec<_> = tied.iter().map(OptionId::as_str).collect();

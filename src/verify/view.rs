@@ -3,8 +3,8 @@
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    ClosedVoting, Document, FullResult, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord,
-    Statement, Winners,
+    ClosedVoting, Document, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord, Statement,
+    Winners,
 };
 
 use crate::count::RecountResult;
@@ -70,18 +70,11 @@ pub(crate) fn at_closing(
         time_zone: None,
         counting,
         winners: match statement.outcome {
-            Outcome::Approved | Outcome::NoConsensus if has_options => winners(counted),
+            Outcome::Approved | Outcome::NoConsensus if has_options => {
+                let winners = counted.result.winners(counted.winner.as_ref());
+                winners.expect("a recount gives a full result")
+            }
             _ => Winners::default(),
         },
     }
-}
-
-fn winners(counted: &RecountResult) -> Winners<aegis_ledger::OptionId> {
-    let winners = FullResult::winners_in(counted.result.as_canonical());
-    let mut winners = winners.expect("a recount gives a full result");
-    // Results of tally version 1 do not name the winner.
-    if let Some(winner) = &counted.winner {
-        winners.elected = vec![winner.clone()];
-    }
-    winners
 }

@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
-use aegis_ledger::{
-    Archive, ArchiveError, ClosingRecord, FullResult, Method, Ordinal, Refusal, query,
-};
+use aegis_ledger::{Archive, ArchiveError, ClosingRecord, FullResult, Ordinal, Refusal, query};
 use serde_json::value::RawValue;
 
 use crate::problem::Problem;
@@ -34,20 +32,17 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let document = query::parsed_document(&*view.archive, no)?;
     let round = query::round(&*view.archive, no, proposal.record.round)?;
     let index = view.index;
-    let (mut full, mut order) = (None, Vec::new());
+    let mut full = None;
     if !frozen.options.is_empty() {
         let live = Arc::clone(&call.service().live_results);
         let result = call.off_thread(view, move |archive| Ok(live.result_of(archive, no)?));
         if let Some(text) = result.await?.map(FullResult::into_canonical) {
-            if frozen.method == Method::Condorcet {
-                order = FullResult::order_in(&text).expect("a Condorcet result has paths");
-            }
             full = Some(RawValue::from_string(text).expect("a result is JSON"));
         }
     }
     let results = ProposalResults {
         departed: round.map(|round| round.departed).filter(|count| *count > 0),
-        ..ProposalResults::new(&proposal, frozen, &document, full, order)
+        ..ProposalResults::new(&proposal, frozen, &document, full)
     };
     Ok(Reply::json(&results).at(index))
 }

@@ -249,15 +249,10 @@ fn winners(
     let Some(result) = archive.get(Table::Results, &key::number(closed.ordinal.0))? else {
         return Ok(Winners::default());
     };
-    let winners = FullResult::winners_in(FullResult::kept(result).as_canonical());
-    let mut winners = winners.map_err(|error| ArchiveError {
+    let winners = FullResult::kept(result).winners(closed.winner.as_ref());
+    winners.map_err(|error| ArchiveError {
         reason: format!("the result of {}: {error}", record.no),
-    })?;
-    // Results of tally version 1 do not name the winner.
-    if let Some(winner) = &closed.winner {
-        winners.elected = vec![winner.clone()];
-    }
-    Ok(winners)
+    })
 }
 
 /// Returns the exact bytes of a proposal's document.

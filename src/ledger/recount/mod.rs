@@ -209,7 +209,9 @@ impl Recount {
             Some(before) if !frozen.last_counts() || !ballot.rank().surely_outranks(before) => {
                 Err(BallotFault::SecondBallot { voter: voter() })
             }
-            None if !frozen.is_standing() && closed_at <= frozen.deadline.plus_ms(INCLUSION_GRACE_MS) => {
+            None if !frozen.is_standing()
+                && closed_at <= frozen.deadline.plus_ms(INCLUSION_GRACE_MS) =>
+            {
                 Err(BallotFault::NotAwaited { voter: voter() })
             }
             _ => Ok(()),

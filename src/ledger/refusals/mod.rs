@@ -6,6 +6,6 @@ pub(crate) mod invitation;
 pub(crate) mod moment;
 pub(crate) mod reason;
 pub(crate) mod refusal;
-pub(crate) mod zone;
 pub(crate) mod standing;
 pub(crate) mod tier;
+pub(crate) mod zone;

@@ -10,7 +10,7 @@ use aegis_answers::proposals::ProposalState;
 use aegis_answers::results::ProposalResults;
 use aegis_client::ClientError;
 use aegis_crypto::merkle::inclusion_proof;
-use aegis_ledger::{Document, FullResult, Method, Statement};
+use aegis_ledger::{Document, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin, ProvenBundle, VerifyError};
 use aegis_web::ProvenResult;
 use serde_json::value::RawValue;
@@ -420,12 +420,7 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
     let full = full.map_err(|error| malformed(&error))?;
     let results = view.record.frozen.as_ref().map(|frozen| {
         let full = (!frozen.options.is_empty()).then_some(full);
-        let order = match frozen.method {
-            Method::Condorcet => FullResult::order_in(proven.result().as_canonical())
-                .expect("a Condorcet result has paths"),
-            _ => Vec::new(),
-        };
-        ProposalResults::new(&view, frozen, &document, full, order)
+        ProposalResults::new(&view, frozen, &document, full)
     });
     let result = ProvenResult {
         document: proven.document().to_owned(),

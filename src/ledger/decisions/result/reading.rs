@@ -76,6 +76,18 @@ struct PathFields {
 }
 
 impl FullResult {
+    /// Like [`winners_in`](Self::winners_in), with the `winner` of the closing, which results of tally version 1 do not name.
+    ///
+    /// # Errors
+    /// The result is damaged.
+    pub fn winners(&self, winner: Option<&OptionId>) -> serde_json::Result<Winners<OptionId>> {
+        let mut winners = Self::winners_in(self.as_canonical())?;
+        if let Some(winner) = winner {
+            winners.elected = vec![winner.clone()];
+        }
+        Ok(winners)
+    }
+
     /// Returns the winners and the tied options of a full result. With one seat, `elected` is the winner.
     ///
     /// # Errors
