@@ -37,8 +37,8 @@ pub use diagnosis::{
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
 pub use option_count::{
-    CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption, Funding, RaisedShares, OptionCount,
-    runoff_order, votes,
+    CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption,
+    Funding, OptionCount, RaisedShares, runoff_order, votes,
 };
 pub use rules::{rules, share_text};
 pub use secret::{closed_round, missing_shares, repeated_round};

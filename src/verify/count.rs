@@ -24,6 +24,7 @@ pub(crate) struct RecountResult {
     pub(crate) result: FullResult,
     /// `None` if nothing was counted.
     pub(crate) outcome: Option<Outcome>,
+    pub(crate) winner: Option<OptionId>,
     /// Whether another round follows by itself.
     pub(crate) followed: bool,
     /// The approvers who answered; `None` if the proposal is not an approval.
@@ -100,6 +101,7 @@ impl Recounting<'_> {
             tally: *recounted.tally(),
             result: recounted.result().clone(),
             outcome: Some(closed),
+            winner: recounted.winner().cloned(),
             followed: recounted.is_followed(closed),
             approvers: Approvers::of(self.document, cast.answers, &terms.frozen(self.document)),
         })
@@ -123,6 +125,7 @@ impl Recounting<'_> {
             tally,
             result,
             outcome: Some(statement.outcome),
+            winner: None,
             followed: false,
             approvers: None,
         })
@@ -454,12 +457,8 @@ fn describe_count(recounted: &Recounted, certified: Outcome) -> String {
 
 /// Names the winners and the tied options, after a comma.
 fn describe_winners(recounted: &Recounted) -> String {
-    let winners = FullResult::winners_in(recounted.result().as_canonical());
-    let Winners { mut elected, tied } = winners.expect("a recount gives a full result");
-    // Results of tally version 1 do not name the winner.
-    if let Some(winner) = recounted.winner() {
-        elected = vec![winner.clone()];
-    }
+    let winners = recounted.result().winners(recounted.winner());
+    let Winners { elected, tied } = winners.expect("a recount gives a full result");
     let mut text: String = elected.iter().flat_map(|id| [", ", id.as_str()]).collect();
     if !tied.is_empty() {
         let tied: Vec<_> = tied.iter().map(OptionId::as_str).collect();

@@ -209,7 +209,10 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     warn(context, &action)?;
     // From here on, a signal that stops this process withdraws the request.
     let mut stop = StopSignals::new()?;
-    let sent = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
+    let sent = args
+        .author
+        .send_in_tier(&mut context.console, &client, &mut document)
+        .await;
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
         ticket::remove(ticket)?;
     }
@@ -217,8 +220,13 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         Ok(answer) => *answer.proposal_id,
         Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
     };
-    let needed = Document::read(&document).map_err(Failure::failed)?.approvals_needed();
-    let (need, of) = (needed.map_or(asked.need.into(), |(need, _)| need), listed(&asked.approvers));
+    let needed = Document::read(&document)
+        .map_err(Failure::failed)?
+        .approvals_needed();
+    let (need, of) = (
+        needed.map_or(asked.need.into(), |(need, _)| need),
+        listed(&asked.approvers),
+    );
     context
         .console
         .note(format_args!("{id} needs the approval of {need} of {of}"))?;

@@ -223,7 +223,7 @@ fn time_of(proposal: &Proposal) -> Option<(&'static str, Time)> {
 }
 
 /// Sums up a result in a sentence. Empty if there is none yet.
-fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
+pub(super) fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
     if let Some(election) = ElectionOutcome::of(proposal) {
         return election.sentences().join(" ");
     }
