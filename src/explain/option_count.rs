@@ -13,7 +13,7 @@ use aegis_answers::results::{OfferedOption, ProposalResults};
 use aegis_ledger::count::{
     BrokenTie, Completion, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
 };
-use aegis_ledger::{FullResult, OptionId, Winners};
+use aegis_ledger::{FullResult, OptionId, Status, Winners};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -159,7 +159,13 @@ impl OptionCount {
     /// The count has a form that this version does not know.
     pub fn of(results: &ProposalResults) -> serde_json::Result<Option<Self>> {
         let result = results.full_result.as_ref();
-        result.map(|result| Self::read(result.get())).transpose()
+        let mut count = result.map(|result| Self::read(result.get())).transpose()?;
+        if let Some(Self::Election(election)) = &mut count
+            && results.results.status == Status::Cancelled
+        {
+            election.winners = Winners::default();
+        }
+        Ok(count)
     }
 
     /// Reads the count from the text of a full result.

@@ -19,7 +19,7 @@ use crate::tables::record::{ProposalRecord, Record, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::condition::Field;
 use crate::types::ids::{Name, SpaceId};
-use crate::types::kinds::Category;
+use crate::types::kinds::{Category, ProposalType};
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
 use crate::types::tier::{RequiredTier, TIER_SETS_MAX, Tier};
@@ -162,8 +162,12 @@ impl Ledger {
     ) -> Result<ChangedWindows, CommandError> {
         let (mut required, mut windows) = (Vec::new(), ChangedWindows::default());
         let sets = tiers_for(tx.archive, document)?;
-        // Otherwise the owners of `default` could block the decisions of the cluster's deciders.
-        if sets.is_empty() || self.is_for_deciders(tx, document, record.effect.as_ref())? {
+        // The owners of `default` must not be able to block the cluster's deciders. In a decision, the deciders can leave
+        // the field out, and any author could otherwise escape a tier by adding an action.
+        let has_fixed_fields = document.kind != ProposalType::Decision;
+        if sets.is_empty()
+            || (has_fixed_fields && self.is_for_deciders(tx, document, record.effect.as_ref())?)
+        {
             return Ok(windows);
         }
         for set in &sets {

@@ -361,6 +361,16 @@ fn a_vote_without_a_quorum_or_a_cancelled_one_elects_nobody() {
 }
 
 #[test]
+fn a_run_off_without_settings_names_the_tie_that_has_saved_its_winner() {
+    let mut world = cluster(7, |_| ());
+    let document = election("ranked_choice", &json!({}));
+    let no = world.propose_with(document).unwrap();
+    world.mark(no, "a a a bc bc cb cb");
+    world.recount_and_certify(no);
+    assert_eq!(world.winners(no), ("b".into(), "bc".into()));
+}
+
+#[test]
 fn hidden_answers_hide_the_winners_until_they_are_certified() {
     let mut world = cluster(2, |_| ());
     let settings = json!({"seats": 2, "results": "at_end"});

@@ -296,6 +296,18 @@ fn impossible_tiers_are_refused() {
 }
 
 #[test]
+fn an_action_for_the_deciders_does_not_free_a_decision_from_its_tier() {
+    let mut world = world_with(0, &json!({}));
+    let deciders = vec![id(1), id(2)];
+    let by = Principal::Administrator;
+    world
+        .act(by, acts::NameDeciders { deciders }.into())
+        .unwrap();
+    let release = decision(80_000, &json!({"action": "release", "target": id(1)}));
+    assert_refused(world.propose_with(release), "critical");
+}
+
+#[test]
 fn tiers_cannot_block_the_decisions_of_deciders() {
     let mut world = world_with(0, &json!({"field": "content.module"}));
     let deciders = vec![id(1), id(2)];

@@ -122,6 +122,10 @@ fn spaced(ids: &[OptionId]) -> String {
 
 /// Whether a proposal has the seats, the winners and the tie of a full result.
 fn has_winners(state: &ProposalState, outcome: Outcome, result: &str, counted: &Value) -> bool {
+    // The result of a cancelled vote names those who were leading.
+    if !matches!(outcome, Outcome::Approved | Outcome::NoConsensus) {
+        return state.winner.is_none() && state.elected.is_empty() && state.tied.is_empty();
+    }
     let rules = &counted["rules"];
     // Results of the first tally version name no winner.
     if rules["tally_version"] == "1" {
@@ -139,8 +143,7 @@ fn has_winners(state: &ProposalState, outcome: Outcome, result: &str, counted: &
         elected: state.elected.clone(),
         tied: state.tied.clone(),
     };
-    matches!(outcome, Outcome::Approved | Outcome::NoConsensus)
-        && rules["seats"].as_str().unwrap_or("1") == state.seats().to_string()
+    rules["seats"].as_str().unwrap_or("1") == state.seats().to_string()
         && FullResult::winners_in(result).is_ok_and(|winners| winners == shown)
 }
 

@@ -16,6 +16,10 @@ const WAIT_AGAIN_MS = 5_000;
  * @param {Record<string, any>} result
  */
 function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied = [] }) {
+  // The result of a cancelled vote names those who were leading.
+  if (shown.outcome !== 'approved' && shown.outcome !== 'no_consensus') {
+    return !(shown.winner || shown.elected || shown.tied);
+  }
   const version = Number(rules.tally_version);
   // Results name the winner from the second tally version on, and ties from the fourth.
   const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);

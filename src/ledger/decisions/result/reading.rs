@@ -67,6 +67,8 @@ struct EliminationFields {
 #[derive(Deserialize)]
 struct BrokenTieFields {
     options: Vec<QuotedNumber>,
+    rounds: Vec<IgnoredAny>,
+    by_id: bool,
 }
 
 #[derive(Deserialize)]
@@ -100,7 +102,7 @@ impl FullResult {
             let QuotedNumber(version) = rules.tally_version;
             let may_have_winner = !elected.is_empty() || version < NAMES_WINNER.into();
             if may_have_winner && version < SETTINGS_TALLY_VERSION.into() {
-                tied = rules.ids(count.tied().into_iter().map(|QuotedNumber(place)| place));
+                tied = count.tied(&rules, elected.first());
             }
         }
         Ok(Winners { elected, tied })
@@ -147,15 +149,22 @@ impl RuleFields {
 
 impl TieFields {
     /// Returns the options that are tied for the first place. In a run-off these are the options of the first round in
-    /// which all have the same power.
-    fn tied(self) -> Vec<QuotedNumber> {
+    /// which all have the same power, or in which only its id kept the winner from being eliminated.
+    fn tied(self, rules: &RuleFields, winner: Option<&OptionId>) -> Vec<OptionId> {
+        let ids = |places: &[QuotedNumber]| rules.ids(places.iter().map(|place| place.0));
         if self.leaders.len() > 1 {
-            return self.leaders;
+            return ids(&self.leaders);
         }
-        let of_all = |round: RoundFields| {
-            let tied = round.elimination?.tie?.options;
-            (tied.len() == round.continuing.len()).then_some(tied)
+        let deciding = |round: RoundFields| {
+            let tie = round.elimination?.tie?;
+            let tied = ids(&tie.options);
+            let is_only_by_id = tie.by_id && tie.rounds.is_empty();
+            let saves_winner = is_only_by_id && winner.is_some_and(|winner| tied.contains(winner));
+            (saves_winner || tied.len() == round.continuing.len()).then_some(tied)
         };
-        self.rounds.into_iter().find_map(of_all).unwrap_or_default()
+        self.rounds
+            .into_iter()
+            .find_map(deciding)
+            .unwrap_or_default()
     }
 }
