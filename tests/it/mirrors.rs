@@ -341,8 +341,15 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     // Once one mirror has the new checkpoint, gossip wakes the others.
     first.start(&["--peer", &second.url, "--peer", &third.url]);
     for (mirror, count) in [(&first, 6), (&second, 6), (&third, 5)] {
-        let status = recounted(mirror, count).await;
-        assert_eq!(status["closings"]["erased"], 1, "{status}");
+        let status = eventually(
+            "the mirror has followed the erasure and the new committee",
+            async || {
+                let status = mirror.status().await?;
+                let closings = &status["closings"];
+                (closings["recounted"] == count && closings["erased"] == 1).then_some(status)
+            },
+        )
+        .await;
         assert_eq!(status["alarms"], json!([]));
     }
     let gone = get(&first, &format!("{API}/proposals/{erased}/bundle")).await;
@@ -420,6 +427,8 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
         "mirror",
         "forget",
         &lost,
+        "--incarnation",
+        "0",
         "--dir",
         first.dir.to_str().unwrap(),
     ]);

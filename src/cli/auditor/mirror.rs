@@ -17,6 +17,7 @@ use clap::{Args, Subcommand};
 use futures::FutureExt as _;
 use ipnet::IpNet;
 use jiff::Timestamp;
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
@@ -89,7 +90,8 @@ pub(crate) struct MirrorArgs {
     /// Repeat the option for each file
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     accept_founding: Vec<PathBuf>,
-    /// End the alarm about the restore that began this incarnation. The certificates of lost decisions stay published
+    /// End the alarm about the restore that began this incarnation; give the option in every later run. The certificates of
+    /// lost decisions stay published
     #[arg(long, value_name = "INCARNATION", hide_short_help = true)]
     accept_restore: Vec<u64>,
 }
@@ -100,6 +102,9 @@ enum MirrorCommand {
     Forget {
         /// The proposal, like prop_17
         proposal: ProposalNo,
+        /// Remove only the text that a restore has lost from this incarnation. The cluster gives its id to a new proposal
+        #[arg(long, value_name = "NUMBER")]
+        incarnation: Option<u64>,
         /// The folder of the copy
         #[arg(long, value_name = "FOLDER", default_value = DEFAULT_DIR)]
         dir: PathBuf,
@@ -128,8 +133,13 @@ fn parse_bytes(text: &str) -> Result<u64, String> {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(), Failure> {
-    if let Some(MirrorCommand::Forget { proposal, dir }) = &args.command {
-        return forget(&mut context.console, dir, *proposal);
+    if let Some(MirrorCommand::Forget {
+        proposal,
+        incarnation,
+        dir,
+    }) = &args.command
+    {
+        return forget(&mut context.console, dir, *proposal, *incarnation);
     }
     let signals = StopSignals::new()?;
     let listener = match args.once {
@@ -173,6 +183,16 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
 }
 
 async fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
+    // With the usual limit of 1,024 open files, the connections of one reader would leave none for the copy.
+    let files = getrlimit(Resource::Nofile);
+    let raised = setrlimit(
+        Resource::Nofile,
+        Rlimit {
+            current: files.maximum,
+            ..files
+        },
+    );
+    raised.map_err(Failure::context("cannot raise the limit of open files"))?;
     let unusable = Failure::context(format!("cannot listen on {address}"));
     let listener = TcpListener::bind(address).await;
     listener.map_err(|error| unusable(error).advise("choose another address with --listen"))
@@ -398,9 +418,16 @@ impl MirrorReporter {
     }
 }
 
-fn forget(console: &mut Console, dir: &Path, proposal: ProposalNo) -> Result<(), Failure> {
-    console.line(match aegis_mirror::forget(dir, proposal).map_err(Failure::failed)? {
+fn forget(
+    console: &mut Console,
+    dir: &Path,
+    proposal: ProposalNo,
+    incarnation: Option<u64>,
+) -> Result<(), Failure> {
+    let outcome = aegis_mirror::forget(dir, proposal, incarnation);
+    console.line(match outcome.map_err(Failure::failed)? {
         ForgetOutcome::Removed => format!("Removed the text and the ballots of {proposal}. Its certificate stays."),
+        ForgetOutcome::NotCopied if incarnation.is_some() => format!("This incarnation has no decision about {proposal}."),
         ForgetOutcome::NotCopied => format!("The copy has no decision about {proposal}, and will never fetch its text."),
         ForgetOutcome::Hidden => {
             format!("The running mirror no longer serves the text of {proposal}, and removes it at its next sync.")

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_files::secret::{parent, sync_parent};
+use rustix::io::Errno;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tempfile::NamedTempFile;
@@ -31,6 +32,14 @@ impl MirrorFileError {
             path: path.to_owned(),
             source: source.into(),
         }
+    }
+
+    /// Whether the process or the system has too many open files, which readers can cause.
+    pub(crate) fn is_out_of_files(&self) -> bool {
+        matches!(
+            Errno::from_io_error(&self.source),
+            Some(Errno::MFILE | Errno::NFILE)
+        )
     }
 
     pub(crate) fn is_disk_full(&self) -> bool {

@@ -35,6 +35,8 @@ pub enum MirrorFolderError {
     InUse(PathBuf),
     #[error("{} is not the folder of a mirror; name that with --dir", .0.display())]
     NoMirror(PathBuf),
+    #[error("the copy has no incarnation {0} that a restore has ended")]
+    NotFormer(u64),
     #[error("{} has other files; name an empty folder with --dir", .0.display())]
     NotEmpty(PathBuf),
     #[error("{} has a copy of the cluster {found}, but the genesis document is that of {expected}", path.display())]
@@ -175,13 +177,18 @@ impl ForgottenProposals {
         fs::exists(&path).map_err(MirrorFileError::at(&path))
     }
 
-    pub(crate) fn all(&self) -> FileResult<Vec<ProposalNo>> {
-        let names = disk::names_in(&self.0)?;
-        Ok(names.iter().filter_map(|it| it.parse().ok()).collect())
+    /// Returns each proposal, with its incarnation if it is forgotten only there.
+    pub(crate) fn all(&self) -> FileResult<Vec<(ProposalNo, Option<u64>)>> {
+        let read = |name: &String| match name.split_once('.') {
+            Some((no, former)) => Some((no.parse().ok()?, Some(former.parse().ok()?))),
+            None => Some((name.parse().ok()?, None)),
+        };
+        Ok(disk::names_in(&self.0)?.iter().filter_map(read).collect())
     }
 
-    fn add(&self, no: ProposalNo) -> FileResult<()> {
-        let path = self.0.join(no.to_string());
+    fn add(&self, no: ProposalNo, former: Option<u64>) -> FileResult<()> {
+        let name = former.map_or(no.to_string(), |former| format!("{no}.{former}"));
+        let path = self.0.join(name);
         let created = File::create(&path).and_then(|_| secret::sync_parent(&path));
         created.map_err(MirrorFileError::at(&path))
     }
@@ -197,19 +204,31 @@ pub enum ForgetOutcome {
     Hidden,
 }
 
-/// Removes the text of a proposal from the mirror in a folder, and keeps the mirror from ever fetching it again.
+/// Removes the text of a proposal from the mirror in a folder, and keeps the mirror from ever fetching it again. With a
+/// `former` incarnation, it removes only that one's text, since a restored cluster uses the ids of lost proposals again.
 ///
 /// # Errors
 /// The folder is not that of a mirror, or cannot be written.
-pub fn forget(root: &Path, no: ProposalNo) -> Result<ForgetOutcome, MirrorFolderError> {
+pub fn forget(
+    root: &Path,
+    no: ProposalNo,
+    former: Option<u64>,
+) -> Result<ForgetOutcome, MirrorFolderError> {
     read_identity(root)?.ok_or_else(|| MirrorFolderError::NoMirror(root.to_owned()))?;
-    ForgottenProposals(root.join(FORGOTTEN)).add(no)?;
+    let mut numbers = incarnations(root)?;
+    if let Some(former) = former {
+        if !numbers.contains(&former) || numbers.last() == Some(&former) {
+            return Err(MirrorFolderError::NotFormer(former));
+        }
+        numbers = vec![former];
+    }
+    ForgottenProposals(root.join(FORGOTTEN)).add(no, former)?;
     let Some(_lock) = lock(root)? else {
         return Ok(ForgetOutcome::Hidden);
     };
     let incoming = Incoming::open(&root.join(INCOMING))?;
     let mut outcome = ForgetOutcome::NotCopied;
-    for number in incarnations(root)? {
+    for number in numbers {
         let mut records = ClosingRecords::open(&incarnation_folder(root, number), &incoming)?;
         if !records.proposal(no)?.closings.is_empty() {
             records.remove_texts(no, &ClosingContent::Forgotten)?;

@@ -3,7 +3,6 @@
 //! Only orders about a whole proposal matter. All others erase reasons, of which a mirror has none.
 
 use aegis_answers::erasures::{self, Erasure, ErasureStatus};
-use aegis_ledger::ProposalNo;
 
 use super::error::SyncResult;
 use super::follower::Follower;
@@ -13,16 +12,13 @@ use crate::store::records::ClosingContent;
 
 impl Follower {
     pub(super) fn remove_forgotten(&mut self) -> FileResult<()> {
-        for no in self.folder.forgotten().all()? {
-            self.remove_texts(no, &ClosingContent::Forgotten)?;
+        for (no, former) in self.folder.forgotten().all()? {
+            let copies = self.state.incarnations_mut();
+            for copy in copies.filter(|copy| former.is_none_or(|former| former == copy.number)) {
+                copy.closings.remove_texts(no, &ClosingContent::Forgotten)?;
+            }
         }
         Ok(())
-    }
-
-    /// A proposal can have lost closings in former incarnations, too.
-    fn remove_texts(&mut self, no: ProposalNo, content: &ClosingContent) -> FileResult<()> {
-        let mut copies = self.state.incarnations_mut();
-        copies.try_for_each(|copy| copy.closings.remove_texts(no, content))
     }
 
     /// Reads the orders, newest first, down to those that had ended at the last sync. `rereads` reads all.
@@ -83,7 +79,10 @@ impl Follower {
         match order.status.known() {
             Some(ErasureStatus::Withdrawn) => {}
             Some(ErasureStatus::Erasing | ErasureStatus::Done) => {
-                self.remove_texts(no, &ClosingContent::Erased)?;
+                // A proposal can have closings in former incarnations, too.
+                for copy in self.state.incarnations_mut() {
+                    copy.closings.remove_texts(no, &ClosingContent::Erased)?;
+                }
                 proposal.is_erased = true;
             }
             Some(ErasureStatus::Waiting) | None => {

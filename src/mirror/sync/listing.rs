@@ -199,7 +199,7 @@ impl Follower {
         }
         let proposal = self.state.current.closings.proposal(*listed.proposal_id)?;
         reading.has_missed_rounds |= proposal.closings.len() + 1 < listed.round as usize;
-        let content = if proposal.is_erased || self.was_erased(&listed)? {
+        let content = if proposal.is_erased || self.was_erased(&listed, certificate.as_ref())? {
             ClosingContent::Erased
         } else if self.folder.forgotten().has(*listed.proposal_id)? {
             ClosingContent::Forgotten
@@ -218,14 +218,28 @@ impl Follower {
         })?)
     }
 
-    /// A restore can bring back a text that was erased after the backup. It stays erased here.
-    fn was_erased(&self, listed: &Decision) -> FileResult<bool> {
+    /// A restore can bring back a text that was erased after the backup. It stays erased here, also if its proposal closes
+    /// again.
+    fn was_erased(
+        &self,
+        listed: &Decision,
+        certificate: Option<&StoredCertificate>,
+    ) -> FileResult<bool> {
+        let document = certificate.map(|it| it.statement.proposal_digest);
+        let has_same_text = |closing: &StoredClosing| {
+            closing.is(listed)
+                || closing
+                    .statement()
+                    .is_some_and(|it| Some(it.proposal_digest) == document)
+        };
         for former in &self.state.former {
-            let closing = former.closings.get(listed.ordinal)?;
-            if closing
-                .is_some_and(|it| it.is(listed) && matches!(it.content, ClosingContent::Erased))
-            {
-                return Ok(true);
+            for ordinal in former.closings.proposal(*listed.proposal_id)?.closings {
+                let closing = former.closings.get(ordinal)?;
+                if closing.is_some_and(|it| {
+                    matches!(it.content, ClosingContent::Erased) && has_same_text(&it)
+                }) {
+                    return Ok(true);
+                }
             }
         }
         Ok(false)

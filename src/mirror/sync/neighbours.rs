@@ -36,6 +36,8 @@ const BALLOT_TURN: Duration = Duration::from_micros(500);
 const NEWS_DELAY: Duration = Duration::from_secs(7);
 /// The pause before the neighbours are asked for a bundle again.
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
+/// A neighbour that takes longer to refuse a bundle is not asked again in this sync, since it would delay every closing.
+const REFUSAL_TIME_MAX: Duration = Duration::from_secs(2);
 
 #[derive(Clone)]
 struct NeighbourClient {
@@ -163,6 +165,7 @@ impl Follower {
         loop {
             while let Some(neighbour) = offers.neighbours.get(offers.asked).cloned() {
                 offers.asked += 1;
+                let asked_at = Instant::now();
                 match self
                     .network
                     .wait(neighbour.get(&paths::from_root(&target)))?
@@ -170,8 +173,8 @@ impl Follower {
                     Some(response) if response.status() == StatusCode::OK => {
                         return Ok(Some((neighbour.url, self.download(response, statement))));
                     }
-                    Some(_) => {}
-                    None => offers.drop_neighbour(neighbour.url, false),
+                    Some(_) if asked_at.elapsed() < REFUSAL_TIME_MAX => {}
+                    _ => offers.drop_neighbour(neighbour.url, false),
                 }
             }
             let own = self.public_url.as_ref().map(MirrorUrl::as_str);

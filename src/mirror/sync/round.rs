@@ -23,7 +23,7 @@ impl Follower {
         loop {
             let before = self.extent();
             match self.sync() {
-                Err(SyncError::File(error)) if error.is_disk_full() => {}
+                Err(SyncError::File(error)) if error.is_disk_full() || error.is_out_of_files() => {}
                 Err(error) if error.is_own() => return Err(error),
                 // A cluster must not be able to stop a mirror that has something to serve.
                 Err(error @ (SyncError::Closed { .. } | SyncError::OtherCluster { .. }))
