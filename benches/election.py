@@ -38,7 +38,7 @@ def status(url: str) -> Any:
         return json.load(answer)
 
 
-def longest_pause(url: str, importing: Future[None]) -> float:
+def longest_pause(url: str, importing: Future[str]) -> float:
     """Returns the longest time in which a node applied nothing, although it had committed entries to apply."""
     longest, applied, since = 0.0, None, time.monotonic()
     while not importing.done():

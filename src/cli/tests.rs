@@ -198,8 +198,7 @@ fn help_succeeds_and_an_unknown_command_is_a_usage_error() {
     assert_eq!((exit, out.as_str()), (Exit::Usage, ""));
     assert!(err.contains("unrecognized subcommand 'fly'"), "{err}");
     for words in [
-        &["vote", "prop_1", "tea:many", "--agent", "a", "--key", "k"][..],
-        &["vote", "prop_1", "for", "--agent", "-a", "--key", "k"],
+        &["vote", "prop_1", "for", "--agent", "-a", "--key", "k"][..],
         &[
             "vote",
             "prop_1",

@@ -10,23 +10,31 @@ use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Default, Args)]
 pub(crate) struct ElectionFlags {
-    /// The options to choose from, like tea,coffee or Müller,O'Neill; with --budget also their costs, like
-    /// bench=60,park=300
+    /// The options to choose from, like tea,coffee; with --budget also their costs, like bench=60,park=300
+    ///
+    /// Names like Müller,O'Neill become labels. For labels with commas, use --option.
     #[arg(long, value_name = "ID[=COST]", group = "offer", requires = "method", value_parser = parse_list)]
     options: Vec<OptionList>,
     /// One option, with a label that can contain commas, like 'Arm, Ada'; repeat it for each option. With --budget, add
     /// the cost, like 'Benches, oak=60'
-    #[arg(long, value_name = "LABEL", group = "offer", requires = "method")]
+    #[arg(
+        long,
+        value_name = "LABEL",
+        group = "offer",
+        requires = "method",
+        hide_short_help = true
+    )]
     option: Vec<String>,
     /// With --method budget: how much the chosen options can cost together
     #[arg(long, value_name = "SUM", requires = "offer", hide_short_help = true)]
     budget: Option<u64>,
-    /// How many options are elected; with --method ranked-choice, several seats are filled by the single transferable
-    /// vote
+    /// How many options are elected
+    ///
+    /// With --method ranked-choice, several seats are filled by the single transferable vote.
     #[arg(long, value_name = "N", requires = "offer")]
     seats: Option<u32>,
     /// With --method approval or budget: how many options a voter can choose at most
-    #[arg(long, value_name = "N", requires = "offer")]
+    #[arg(long, value_name = "N", requires = "offer", hide_short_help = true)]
     choose: Option<u32>,
     /// With --budget: spend what equal shares leave over, by raising the shares
     #[arg(long, requires = "budget", hide_short_help = true)]

@@ -177,8 +177,9 @@ struct Flags {
     /// needs
     #[arg(long, value_name = "SHARE", value_parser = parse_share, hide_short_help = true)]
     threshold: Option<Value>,
-    /// The share of electors that must vote, like 2/3, 50.1%, '>1/2' or 1 for all; it cannot be smaller than the share
-    /// in the policy
+    /// The share of electors that must vote, like 2/3, 50.1%, '>1/2' or 1 for all
+    ///
+    /// It cannot be smaller than the share in the policy.
     #[arg(long, value_name = "SHARE", value_parser = parse_share)]
     quorum: Option<Value>,
     /// Count everybody who does not vote as this share of a vote against, like 1/10; a low turnout then needs a larger

@@ -28,7 +28,7 @@ fn ballot(voter: &str) -> ReceivedBallot {
     }
 }
 
-/// Casts the ballots of all voters at once, and returns the voters of each entry. The leader answers after `latency`.
+/// Casts the ballots of all voters at once, and returns the voters of each entrsouth. The leader answers after `latency`.
 async fn entries(voters: &[&str], latency: Duration) -> Vec<String> {
     let entries = Arc::new(Mutex::new(Vec::new()));
     let submitted = Arc::clone(&entries);
@@ -61,8 +61,20 @@ async fn ballots_that_arrive_together_share_an_entry() {
 
 #[tokio::test(start_paused = true)]
 async fn ballots_of_different_spaces_never_share_an_entry() {
-    let voters = ["x.a", "y.a", "a", "x.b", "y.b", "b", "x.c", "y.c", "c"];
+    let voters = [
+        "north.a", "south.a", "a", "north.b", "south.b", "b", "north.c", "south.c", "c",
+    ];
     let mut entries = entries(&voters, TURN_MAX / 2).await;
     entries.sort();
-    assert_eq!(entries, ["a", "b c", "x.a", "x.b x.c", "y.a", "y.b y.c"]);
+    assert_eq!(
+        entries,
+        [
+            "a",
+            "b c",
+            "north.a",
+            "north.b north.c",
+            "south.a",
+            "south.b south.c"
+        ]
+    );
 }
