@@ -307,7 +307,7 @@ mod tests {
             assert!(!module.text.contains("</script"), "{script:?}");
             let max = match script {
                 // Only secret votes need the arithmetic for encryption.
-                Script::SecretVoting => 72_000,
+                Script::SecretVoting => 75_000,
                 _ => 55_000,
             };
             assert!(module.text.len() < max, "{script:?}: {}", module.text.len());

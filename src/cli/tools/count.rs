@@ -38,7 +38,7 @@ pub(crate) struct ElectionFileArgs {
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
     /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", hide_short_help = true)]
     max_skipped_ranks: Option<usize>,
     /// The question to count if a table has several: its number, or a part of its text
     #[arg(long)]

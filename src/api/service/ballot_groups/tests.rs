@@ -61,20 +61,11 @@ async fn ballots_that_arrive_together_share_an_entry() {
 
 #[tokio::test(start_paused = true)]
 async fn ballots_of_different_spaces_never_share_an_entry() {
-    let voters = [
-        "north.a", "south.a", "a", "north.b", "south.b", "b", "north.c", "south.c", "c",
-    ];
+    let spaces = ["0123456789abcdef.", "", "fedcba9876543210."];
+    let voters = ["a", "b", "c"].map(|name| spaces.map(|space| format!("{space}{name}")));
+    let voters: Vec<_> = voters.iter().flatten().map(String::as_str).collect();
     let mut entries = entries(&voters, TURN_MAX / 2).await;
     entries.sort();
-    assert_eq!(
-        entries,
-        [
-            "a",
-            "b c",
-            "north.a",
-            "north.b north.c",
-            "south.a",
-            "south.b south.c"
-        ]
-    );
+    let expected = spaces.map(|space| [format!("{space}a"), format!("{space}b {space}c")]);
+    assert_eq!(entries, expected.concat());
 }

@@ -26,7 +26,7 @@ pub(super) struct CountRuleArgs {
     #[arg(long)]
     complete: bool,
     /// Do not raise the shares, whatever rule the file names
-    #[arg(long, conflicts_with = "complete")]
+    #[arg(long, conflicts_with = "complete", hide_short_help = true)]
     no_complete: bool,
     /// What a tie for the last seat means; by default the candidate's id decides
     #[arg(long, value_enum, value_name = "RULE")]
