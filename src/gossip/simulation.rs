@@ -1,4 +1,4 @@
-//! Runs the real [`Gossip`] of many mirrors in one thread, with losses, partitions and liars. The same scenario always
+//! Runs the real [`Gossip`](crate::Gossip) of many mirrors in one thread, with losses, partitions and liars. The same scenario always
 //! gives the same result.
 //!
 //! Mirrors are spread around the world, each in a network of its own. Each starts with one permanent neighbour and finds
