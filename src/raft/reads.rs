@@ -92,13 +92,13 @@ impl ReadBarriers {
     /// index that this node has applied.
     pub(crate) async fn wait(&self) -> Result<u64, BarrierError> {
         let (reply, result) = oneshot::channel();
-        let patience = match &*self.leaderless.borrow() {
+        let timeout = match &*self.leaderless.borrow() {
             Some(leaderless) => leaderless.read_timeout(self.deadline),
             None => self.deadline,
         };
         let reader = WaitingReader {
             reply,
-            deadline: Instant::now() + patience,
+            deadline: Instant::now() + timeout,
         };
         self.queue.try_send(reader).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => BarrierError::Busy { limit: READERS_MAX },
@@ -106,7 +106,7 @@ impl ReadBarriers {
         })?;
         result
             .await
-            .unwrap_or(Err(BarrierError::NoLeader { after: patience }))
+            .unwrap_or(Err(BarrierError::NoLeader { after: timeout }))
     }
 
     /// Returns true if a leader that has a majority answers within this time.

@@ -75,7 +75,7 @@ impl RaftNode {
         to: NodeId,
         deadline: Duration,
     ) -> Result<(), TransferError> {
-        let metrics = self.core.metrics().borrow_watched().clone();
+        let metrics = self.metrics_after_first_answer(Some(to)).await;
         if metrics.current_leader == Some(to.get()) {
             return Ok(());
         }
@@ -108,6 +108,25 @@ impl RaftNode {
                 after: deadline,
             }),
         }
+    }
+
+    /// Returns the current metrics. A new leader knows nothing about the other voters until they answer it, so it first
+    /// waits at most one election timeout for an answer of `voter`, or of any other voter.
+    async fn metrics_after_first_answer(&self, voter: Option<NodeId>) -> Metrics {
+        let is_informed = |metrics: &Metrics| {
+            let voters = metrics.membership_config.membership().voter_ids();
+            let mut awaited = voters
+                .filter(|id| *id != metrics.id && voter.is_none_or(|voter| voter.get() == *id))
+                .peekable();
+            metrics.current_leader != Some(metrics.id)
+                || awaited.peek().is_none()
+                || awaited
+                    .any(|id| silence(metrics, id).is_some() && matched(metrics, id).is_some())
+        };
+        let wait = self.core.wait(Some(self.settings.election_timeout_min));
+        wait.metrics(is_informed, "the first answer of a voter")
+            .await
+            .unwrap_or_else(|_| self.core.metrics().borrow_watched().clone())
     }
 
     /// Checks that `to` can become the leader.
@@ -177,7 +196,7 @@ impl RaftNode {
 
     /// If this node is the leader, transfers leadership to the voter that has the most log entries.
     pub async fn hand_over(&self, deadline: Duration) -> Result<Option<NodeId>, TransferError> {
-        let metrics = self.core.metrics().borrow_watched().clone();
+        let metrics = self.metrics_after_first_answer(None).await;
         if metrics.current_leader != Some(metrics.id) {
             return Ok(None);
         }

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use aegis_raft::{Clock, RaftSettings, SystemClock, TransferError};
+use aegis_raft::{Clock, SystemClock, TransferError};
 
-use crate::cluster::{LONG, RaftCluster, eventually, id};
+use crate::cluster::{LONG, RaftCluster, eventually, id, test_settings};
 
 /// A clock that a test can set to a wrong time.
 #[derive(Default)]
@@ -33,7 +33,7 @@ impl Clock for AdjustableClock {
 }
 
 async fn cluster(clocks: &[Arc<AdjustableClock>; 3]) -> RaftCluster {
-    let mut cluster = RaftCluster::new(RaftSettings::default());
+    let mut cluster = RaftCluster::new(test_settings());
     for (number, clock) in (1..).zip(clocks) {
         cluster.clocks.insert(number, clock.clone());
         cluster.start(number).await;

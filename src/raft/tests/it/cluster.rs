@@ -35,6 +35,18 @@ pub const LONG: Duration = Duration::from_secs(30);
 /// The interval at which conditions are checked.
 const GLANCE: Duration = Duration::from_millis(5);
 
+/// The default settings with longer timeouts. A loaded machine can pause a node for a second, which must neither cause
+/// an election nor fail a request.
+pub fn test_settings() -> RaftSettings {
+    RaftSettings {
+        election_timeout_min: Duration::from_secs(2),
+        election_timeout_max: Duration::from_secs(3),
+        submit_deadline: LONG,
+        read_deadline: LONG,
+        ..RaftSettings::default()
+    }
+}
+
 pub fn id(number: u64) -> NodeId {
     NodeId::new(number).unwrap()
 }

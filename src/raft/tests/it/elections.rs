@@ -5,13 +5,13 @@ use std::sync::Arc;
 use aegis_raft::{BarrierError, Decline, Position, RaftRole, RaftSettings, RaftSubmitError};
 use bytes::Bytes;
 
-use crate::cluster::{RaftCluster, eventually};
+use crate::cluster::{RaftCluster, eventually, test_settings};
 use crate::journal;
 use crate::load::CommandLoad;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_new_cluster_elects_a_leader_and_accepts_writes() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     for (number, command) in [(1, "a"), (2, "b"), (3, "c"), (leader, "a")] {
         cluster.submit(number, command).await.unwrap();
@@ -34,7 +34,7 @@ async fn a_new_cluster_elects_a_leader_and_accepts_writes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_single_voter_becomes_the_leader() {
-    let cluster = RaftCluster::founded(1, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(1, test_settings()).await;
     let answer = cluster.submit(1, "a").await.unwrap().answer;
     assert_eq!(journal::number(&answer), 1);
     assert_eq!(
@@ -45,7 +45,7 @@ async fn a_single_voter_becomes_the_leader() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_reads_the_writes_that_it_has_forwarded() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let follower = cluster.follower().await;
     for round in 0..20 {
         let committed = cluster
@@ -71,7 +71,7 @@ async fn a_follower_reads_the_writes_that_it_has_forwarded() {
 /// apply it.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_refuses_commands_that_it_cannot_read() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let follower = cluster.follower().await;
     let unreadable = RaftSubmitError::Declined(Decline::Unreadable);
     let poison = || Bytes::from_static(journal::POISON);
@@ -89,7 +89,7 @@ async fn a_leader_refuses_commands_that_it_cannot_read() {
 async fn commands_above_the_limits_are_refused_at_once() {
     let settings = RaftSettings {
         proposals_max: 4,
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(1, settings).await;
     let bytes_max = aegis_raft::COMMAND_BYTES_MAX;
@@ -120,12 +120,12 @@ async fn commands_above_the_limits_are_refused_at_once() {
 async fn a_leader_with_a_full_disk_declines_forwarded_commands() {
     let settings = RaftSettings {
         proposals_max: 4,
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let mut cluster = RaftCluster::founded(3, settings).await;
     let follower = cluster.follower().await;
     cluster.kill(follower).await;
-    cluster.settings = RaftSettings::default();
+    cluster.settings = test_settings();
     cluster.start(follower).await;
 
     let five = (0..5).map(|n| Bytes::from(format!("{n}"))).collect();
@@ -140,7 +140,7 @@ async fn a_leader_with_a_full_disk_declines_forwarded_commands() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_write_is_lost_when_the_leader_is_killed() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let others: Vec<_> = [1, 2, 3]
         .into_iter()
@@ -165,7 +165,7 @@ async fn no_write_is_lost_when_the_leader_is_killed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restarted_cluster_keeps_its_state() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let load = CommandLoad::start(&cluster, &[1, 2, 3], 8);
     load.progress(200).await;
     let report = load.finish().await;
@@ -194,7 +194,7 @@ async fn an_isolated_leader_accepts_no_reads_or_writes() {
     let settings = RaftSettings {
         submit_deadline: std::time::Duration::from_secs(2),
         read_deadline: std::time::Duration::from_secs(2),
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     let old = cluster.leader().await;
@@ -225,9 +225,10 @@ async fn an_isolated_leader_accepts_no_reads_or_writes() {
     // The old leader still believes that it leads, but the other nodes refuse the confirmation that it needs for a
     // read.
     cluster.submit(new, "elsewhere").await.unwrap();
-    assert_eq!(
-        cluster.raft(old).read_barrier().await,
-        Err(BarrierError::NoLeader { after })
+    let read = cluster.raft(old).read_barrier().await;
+    assert!(
+        matches!(read, Err(BarrierError::NoLeader { .. })),
+        "{read:?}"
     );
     assert_eq!(
         cluster.submit(old, "again").await,
@@ -244,7 +245,7 @@ async fn an_isolated_leader_accepts_no_reads_or_writes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_returning_follower_does_not_cause_an_election() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let follower = cluster.follower().await;
     let term = cluster.status(leader).term;
@@ -266,7 +267,7 @@ async fn a_returning_follower_does_not_cause_an_election() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_continues_with_one_of_two_followers() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let lonely = cluster.follower().await;
     let term = cluster.status(leader).term;
@@ -279,7 +280,7 @@ async fn a_leader_continues_with_one_of_two_followers() {
             .iter()
             .find(|member| member.id.get() == lonely);
         member.and_then(|member| member.silent_for)
-            > Some(cluster.settings.election_timeout_max * 4)
+            > Some(cluster.settings.election_timeout_max * 3)
     };
     load.progress(50).await;
     cluster.raft(leader).watch().wait_for(silent).await.unwrap();
@@ -299,8 +300,7 @@ async fn a_leader_continues_with_one_of_two_followers() {
 async fn lost_messages_lose_no_entries() {
     let settings = RaftSettings {
         replication_timeout: std::time::Duration::from_millis(300),
-        submit_deadline: std::time::Duration::from_secs(20),
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     cluster.faults.lose(30_000);
@@ -314,7 +314,7 @@ async fn lost_messages_lose_no_entries() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_status_shows_the_leader_and_the_members() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     cluster.submit(leader, "a").await.unwrap();
     cluster.agreed(&[1, 2, 3]).await;

@@ -2,7 +2,7 @@
 
 use aegis_raft::RaftSettings;
 
-use crate::cluster::{LONG, RaftCluster, eventually, id};
+use crate::cluster::{LONG, RaftCluster, eventually, id, test_settings};
 
 /// No election timeout ends before a step of a test fails. So node 1, the first founder, leads, and every later
 /// election is a failover or a transfer.
@@ -10,8 +10,7 @@ fn without_timeouts() -> RaftSettings {
     RaftSettings {
         election_timeout_min: LONG,
         election_timeout_max: LONG * 2,
-        submit_deadline: LONG,
-        ..RaftSettings::default()
+        ..test_settings()
     }
 }
 

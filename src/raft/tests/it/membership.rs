@@ -1,8 +1,8 @@
 //! Nodes that join, are promoted and leave.
 
-use aegis_raft::{MembershipError, RaftMemberRole, RaftRole, RaftSettings};
+use aegis_raft::{MembershipError, RaftMemberRole, RaftRole};
 
-use crate::cluster::{RaftCluster, eventually, id};
+use crate::cluster::{RaftCluster, eventually, id, test_settings};
 use crate::load::CommandLoad;
 
 /// Returns the voters and the learners that a node knows.
@@ -17,7 +17,7 @@ fn members(cluster: &RaftCluster, number: u64) -> (Vec<u64>, Vec<u64>) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn members_can_be_replaced_under_load() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let leaving = cluster.follower().await;
     cluster.start(4).await;
@@ -55,7 +55,7 @@ async fn members_can_be_replaced_under_load() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_request_fails_when_the_leader_is_removed() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let old = cluster.leader().await;
     let others: Vec<_> = [1, 2, 3]
         .into_iter()
@@ -86,7 +86,7 @@ async fn no_request_fails_when_the_leader_is_removed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cluster_shrinks_to_one_voter_and_grows_again() {
-    let mut cluster = RaftCluster::founded(2, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(2, test_settings()).await;
     let leader = cluster.leader().await;
     let other = cluster.follower().await;
     let raft = cluster.raft(leader).clone();
@@ -106,7 +106,7 @@ async fn a_cluster_shrinks_to_one_voter_and_grows_again() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn impossible_membership_changes_are_refused() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let follower = cluster.follower().await;
     let raft = cluster.raft(leader).clone();
@@ -168,7 +168,7 @@ async fn impossible_membership_changes_are_refused() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_lost_its_data_is_refused() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     cluster.submit(1, "kept").await.unwrap();
     cluster.agreed(&[1, 2, 3]).await;
     let wiped = cluster.follower().await;
@@ -207,7 +207,7 @@ async fn a_node_that_lost_its_data_is_refused() {
 async fn a_membership_change_survives_the_loss_of_the_leader() {
     // In each run, the leader is stopped at another moment of its own removal.
     for entries in 1..=2 {
-        let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+        let mut cluster = RaftCluster::founded(3, test_settings()).await;
         let old = cluster.leader().await;
         let others: Vec<_> = [1, 2, 3]
             .into_iter()
@@ -242,7 +242,7 @@ async fn a_membership_change_survives_the_loss_of_the_leader() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_a_silent_voter_is_replaced_and_it_stays_a_learner() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let dead = cluster.follower().await;
     cluster.start(4).await;

@@ -7,7 +7,7 @@ use aegis_raft::{BarrierError, Decline, RaftSettings, RaftSubmitError};
 use bytes::Bytes;
 use futures::future::join_all;
 
-use crate::cluster::{LONG, RaftCluster};
+use crate::cluster::{LONG, RaftCluster, test_settings};
 use crate::load::CommandLoad;
 
 /// A leader proposes at most sixteen commands of this size before a majority has applied them.
@@ -17,7 +17,7 @@ const LAG_MAX: u64 = 64;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_leader_waits_for_a_majority_to_apply() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let others = [1, 2, 3].into_iter().filter(|number| *number != leader);
     let others: Vec<u64> = others.collect();
@@ -42,7 +42,7 @@ async fn a_leader_waits_for_a_majority_to_apply() {
 async fn a_follower_that_is_behind_does_not_report_the_leader() {
     let settings = RaftSettings {
         read_deadline: Duration::from_millis(200),
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     let (leader, follower) = (cluster.leader().await, cluster.follower().await);
@@ -59,7 +59,7 @@ async fn a_follower_that_is_behind_does_not_report_the_leader() {
 async fn an_overloaded_leader_refuses_before_the_deadline() {
     let settings = RaftSettings {
         submit_deadline: Duration::from_millis(500),
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     let leader = cluster.leader().await;

@@ -2,7 +2,7 @@
 
 use aegis_raft::RaftSettings;
 
-use crate::cluster::{RaftCluster, eventually, id};
+use crate::cluster::{RaftCluster, eventually, id, test_settings};
 use crate::load::CommandLoad;
 
 /// Settings with frequent snapshots and short logs.
@@ -10,7 +10,7 @@ fn frequent() -> RaftSettings {
     RaftSettings {
         snapshot_every: 100,
         log_kept: 50,
-        ..RaftSettings::default()
+        ..test_settings()
     }
 }
 

@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use aegis_raft::{RaftSettings, RaftSubmitError, TransferError};
+use aegis_raft::{RaftSettings, RaftStatus, RaftSubmitError, TransferError};
 use futures::future::join_all;
 use tokio::time::timeout;
 
-use crate::cluster::{LONG, RaftCluster, id};
+use crate::cluster::{LONG, RaftCluster, id, test_settings};
 use crate::load::CommandLoad;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_request_fails_when_leadership_is_transferred() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let load = CommandLoad::start(&cluster, &[1, 2, 3], 24);
     for _ in 0..6 {
         load.progress(100).await;
@@ -32,8 +32,26 @@ async fn no_request_fails_when_leadership_is_transferred() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_can_transfer_leadership_right_after_its_election() {
+    let cluster = RaftCluster::founded(3, test_settings()).await;
+    let mut leader = cluster.leader().await;
+    for round in 0..20 {
+        let raft = cluster.raft(leader);
+        let leads = |status: &RaftStatus| status.leader == Some(id(leader));
+        raft.watch().wait_for(leads).await.unwrap();
+        leader = if round % 2 == 0 {
+            let to = leader % 3 + 1;
+            raft.transfer_leader(id(to), LONG).await.unwrap();
+            to
+        } else {
+            raft.hand_over(LONG).await.unwrap().unwrap().get()
+        };
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_request_fails_during_a_rolling_restart() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     for _ in 0..3 {
         let load = CommandLoad::start(&cluster, &[1, 2, 3], 24);
         load.progress(100).await;
@@ -53,7 +71,7 @@ async fn no_request_fails_during_a_rolling_restart() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn stopping_a_follower_fails_no_request() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let load = CommandLoad::start(&cluster, &[1, 2, 3], 24);
     load.progress(100).await;
     let follower = cluster.follower().await;
@@ -67,7 +85,7 @@ async fn stopping_a_follower_fails_no_request() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_is_transferred_only_to_a_suitable_voter() {
-    let mut cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let follower = cluster.follower().await;
     let raft = cluster.raft(leader).clone();
@@ -109,7 +127,7 @@ async fn leadership_is_transferred_only_to_a_suitable_voter() {
 async fn leadership_is_not_transferred_to_a_voter_that_lags() {
     let settings = RaftSettings {
         transfer_lag_max: 0,
-        ..RaftSettings::default()
+        ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     let load = CommandLoad::start(&cluster, &[1, 2, 3], 24);
@@ -130,7 +148,7 @@ async fn leadership_is_not_transferred_to_a_voter_that_lags() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failed_leadership_transfer_is_reported() {
-    let cluster = RaftCluster::founded(3, RaftSettings::default()).await;
+    let cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;
     let follower = cluster.follower().await;
     // The target passes the check. Then it is disconnected, before the leader asks it to take over.
@@ -163,7 +181,7 @@ async fn a_failed_leadership_transfer_is_reported() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_panic_of_the_state_machine_stops_the_node() {
     for command in ["panic", "panic!"] {
-        let cluster = RaftCluster::founded(1, RaftSettings::default()).await;
+        let cluster = RaftCluster::founded(1, test_settings()).await;
         let raft = cluster.raft(1);
         let submitted = cluster.submit(1, command);
         let failed = async { timeout(LONG, raft.failed()).await.unwrap() };
