@@ -23,6 +23,8 @@ fn example(name: &str) -> PathBuf {
 pub struct Dev {
     process: Running,
     about: Value,
+    /// A killed process cannot remove its files.
+    _files: tempfile::TempDir,
 }
 
 impl Dev {
@@ -33,11 +35,16 @@ impl Dev {
     /// Starts `aegis dev` with a command whose environment is already set.
     pub fn start_as(command: &mut Command) -> Self {
         command.args(["-o", "json", "dev", "--free-ports"]);
-        let (process, mut said) = Running::start(command);
+        let files = tempfile::tempdir().unwrap();
+        let (process, mut said) = Running::start(command.env("TMPDIR", files.path()));
         let mut line = String::new();
         said.read_line(&mut line).unwrap();
         let about = serde_json::from_str(&line).unwrap();
-        Self { process, about }
+        Self {
+            process,
+            about,
+            _files: files,
+        }
     }
 
     pub fn text(&self, name: &str) -> &str {

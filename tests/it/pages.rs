@@ -19,6 +19,8 @@ struct Trial {
     /// The link with which a newcomer joins.
     link: String,
     folder: String,
+    /// A killed process cannot remove its files.
+    _files: tempfile::TempDir,
 }
 
 impl Trial {
@@ -27,7 +29,9 @@ impl Trial {
     }
 
     fn with_options(options: &[&str]) -> Self {
+        let files = tempfile::tempdir().unwrap();
         let mut command = Command::new(BIN);
+        command.env("TMPDIR", files.path());
         let (process, output) = Running::start(command.args(["dev", "--free-ports"]).args(options));
         let mut lines = output.lines().map(Result::unwrap);
         let mut value_after = |start: &str| {
@@ -43,6 +47,7 @@ impl Trial {
             _process: process,
             link,
             folder,
+            _files: files,
         }
     }
 
