@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use aegis_cli::{Failure, ReadyCallback};
 use aegis_config::{Config, LogFormat, LogLevel};
+use aegis_files::open_files;
 use anyhow::{Context as _, Result, anyhow};
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 
@@ -82,25 +82,15 @@ fn start_logs(config: &Config) -> Result<Logs, Failure> {
     logs::init(level, format, config.log.file.as_deref()).map_err(Failure::failed)
 }
 
-/// Raises the limit of open files to the highest value that the process may set. Containers often
-/// start with 1,024, and a node that cannot open one of its tables stops.
+/// A node that cannot open one of its tables stops.
 fn raise_open_files(config: &Config) {
-    let limits = getrlimit(Resource::Nofile);
-    let raised = Rlimit {
-        current: limits.maximum,
-        ..limits
-    };
-    if let Err(error) = setrlimit(Resource::Nofile, raised) {
+    if let Err(error) = open_files::raise_limit() {
         tracing::warn!(target: targets::PROCESS, %error, "cannot raise the limit of open files");
     }
     let connections = u64::from(config.api.connections_max) + u64::from(config.api.subscribers_max);
     // The settings are limits for one client address. All clients together may have a seventh more.
     let wanted = connections + connections.div_ceil(7) + FILES_BESIDE_CONNECTIONS;
-    // `None` means unlimited.
-    if let Some(limit) = getrlimit(Resource::Nofile)
-        .current
-        .filter(|limit| *limit < wanted)
-    {
+    if let Some(limit) = open_files::limit().filter(|limit| *limit < wanted) {
         tracing::warn!(
             target: targets::PROCESS,
             limit,

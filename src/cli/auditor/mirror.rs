@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use aegis_answers::plain;
 use aegis_client::Client;
+use aegis_files::open_files;
 use aegis_ledger::ProposalNo;
 use aegis_mirror::{
     ForgetOutcome, GossipError, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError,
@@ -17,7 +18,6 @@ use clap::{Args, Subcommand};
 use futures::FutureExt as _;
 use ipnet::IpNet;
 use jiff::Timestamp;
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
@@ -144,7 +144,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
     let signals = StopSignals::new()?;
     let listener = match args.once {
         true => None,
-        false => Some(listen(args.listen).await?),
+        false => Some(listen(&mut context.console, args.listen).await?),
     };
     let gossip = GossipSettings {
         peers: args.peer.clone(),
@@ -182,17 +182,12 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
         .map_err(failure)
 }
 
-async fn listen(address: SocketAddr) -> Result<TcpListener, Failure> {
-    // With the usual limit of 1,024 open files, the connections of one reader would leave none for the copy.
-    let files = getrlimit(Resource::Nofile);
-    let raised = setrlimit(
-        Resource::Nofile,
-        Rlimit {
-            current: files.maximum,
-            ..files
-        },
-    );
-    raised.map_err(Failure::context("cannot raise the limit of open files"))?;
+async fn listen(console: &mut Console, address: SocketAddr) -> Result<TcpListener, Failure> {
+    if let Err(error) = open_files::raise_limit() {
+        console.note(format_args!(
+            "warning: cannot raise the limit of open files: {error}"
+        ))?;
+    }
     let unusable = Failure::context(format!("cannot listen on {address}"));
     let listener = TcpListener::bind(address).await;
     listener.map_err(|error| unusable(error).advise("choose another address with --listen"))

@@ -8,7 +8,6 @@ use std::thread::available_parallelism;
 
 use aegis_api::metrics as catalogue;
 use rustix::param::clock_ticks_per_second;
-use rustix::process::{Resource, getrlimit};
 
 use self::control_group::{ControlGroups, CpuQuota};
 use super::values::{count, value};
@@ -36,7 +35,7 @@ impl HostReading {
             .cpu_quota()
             .filter(|quota| quota.cpus < processors.cpus);
         Self {
-            open_files_max: getrlimit(Resource::Nofile).current,
+            open_files_max: aegis_files::open_files::limit(),
             memory_available: memory.into_iter().flatten().min(),
             cpu: quota.unwrap_or(processors),
         }
