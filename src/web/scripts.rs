@@ -34,7 +34,7 @@ pub(crate) enum Script {
     KeyReminders,
     /// Signs and sends a proposal.
     Proposing,
-    /// Cancels or opens a proposal, appeals, or decides an appeal.
+    /// Cancels or opens a proposal, appeals, decides an appeal, or reports on a decision.
     Stepping,
     /// Signs and sends governance commands.
     Acting,
@@ -46,6 +46,10 @@ pub(crate) enum Script {
     Inviting,
     /// Enters, confirms and deletes a mail address.
     Mail,
+    /// Edits a draft together with others.
+    Drafting,
+    /// Starts a draft, chooses its editors, keeps copies, and comments on a proposal.
+    Discussing,
 }
 
 /// A module, ready to be part of a page.
@@ -80,6 +84,9 @@ const KEY_MODULES: [&str; 5] = sources![
     "scripts/people.js",
     "scripts/registrar.js"
 ];
+
+/// The modules that send changes with the draft pass.
+const DRAFT_MODULES: [&str; 2] = sources!["scripts/draftpass.js", "scripts/changing.js"];
 
 impl Script {
     pub(crate) fn module(self) -> &'static Module {
@@ -133,9 +140,10 @@ impl Script {
             ])
         });
         static WRITING: LazyLock<Module> = LazyLock::new(|| {
-            join(&sources![
+            with_draft_modules(&sources![
                 "../../clients/js/zones.js",
                 "scripts/picker.js",
+                "scripts/draftforms.js",
                 "scripts/writing.js"
             ])
         });
@@ -164,6 +172,8 @@ impl Script {
                 "../../clients/js/zones.js",
                 "scripts/settings.js",
                 "scripts/writing.js",
+                "scripts/draftpass.js",
+                "scripts/submitting.js",
                 "scripts/proposing.js"
             ])
         });
@@ -198,6 +208,24 @@ impl Script {
                 "scripts/mail.js"
             ])
         });
+        static DRAFTING: LazyLock<Module> = LazyLock::new(|| {
+            with_draft_modules(&sources![
+                "scripts/unsent.js",
+                "scripts/comments.js",
+                "scripts/rescued.js",
+                "scripts/sharedtext.js",
+                "scripts/draftsession.js",
+                "scripts/editor.js"
+            ])
+        });
+        static DISCUSSING: LazyLock<Module> = LazyLock::new(|| {
+            with_draft_modules(&sources![
+                "scripts/picker.js",
+                "scripts/unsent.js",
+                "scripts/comments.js",
+                "scripts/draftforms.js"
+            ])
+        });
         match self {
             Self::Reading => &READING,
             Self::Voting => &VOTING,
@@ -215,12 +243,18 @@ impl Script {
             Self::Picking => &PICKING,
             Self::Inviting => &INVITING,
             Self::Mail => &MAIL,
+            Self::Drafting => &DRAFTING,
+            Self::Discussing => &DISCUSSING,
         }
     }
 }
 
 fn with_key_modules(more: &[&str]) -> Module {
     join(&[&KEY_MODULES, more].concat())
+}
+
+fn with_draft_modules(more: &[&str]) -> Module {
+    join(&[&DRAFT_MODULES, more].concat())
 }
 
 fn join(more: &[&str]) -> Module {
@@ -282,6 +316,16 @@ mod tests {
         );
     }
 
+    #[test]
+    fn browsers_that_type_at_the_same_time_lose_nothing() {
+        let test = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../tests/clients/pages/typing.mjs"
+        );
+        let status = std::process::Command::new("node").arg(test).status();
+        assert!(status.unwrap().success());
+    }
+
     /// The end of a script in a text would end the script of the page.
     #[test]
     fn no_script_contains_its_own_end() {
@@ -302,6 +346,8 @@ mod tests {
             Script::Picking,
             Script::Inviting,
             Script::Mail,
+            Script::Drafting,
+            Script::Discussing,
         ] {
             let module = script.module();
             assert!(!module.text.contains("</script"), "{script:?}");

@@ -12,13 +12,13 @@ const ASK_AGAIN_MS = 5_000;
  * @param {HTMLElement} shown
  * @param {HTMLElement} fresh
  */
-function replacePart(shown, fresh) {
+export function replacePart(shown, fresh) {
   /** @param {HTMLElement} part @returns {HTMLElement[]} */
-  const controls = (part) => [.../** @type {NodeListOf<HTMLElement>} */ (part.querySelectorAll('a, summary, [tabindex]'))];
+  const controls = (part) => [.../** @type {NodeListOf<HTMLElement>} */ (part.querySelectorAll('a, summary, button, input, select, [tabindex]'))];
   /** @param {HTMLElement} control */
   const twin = (control) => {
     /** @param {HTMLElement} other */
-    const isAlike = (other) => other.tagName === control.tagName && other.getAttribute('href') === control.getAttribute('href');
+    const isAlike = (other) => other.tagName === control.tagName && ['href', 'value'].every((name) => other.getAttribute(name) === control.getAttribute(name));
     return controls(fresh).filter(isAlike)[controls(shown).filter(isAlike).indexOf(control)];
   };
   for (const summary of shown.querySelectorAll('summary')) {

@@ -4,6 +4,7 @@ import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 import { showsSettings } from './settings.js';
 import { differences } from './shown.js';
+import { fetchForDraft } from './submitting.js';
 
 /**
  * @param {HTMLFormElement} form
@@ -19,13 +20,17 @@ function enableProposing(form, button) {
       showState(form, 'different');
       return;
     }
-    const client = await signingClient();
+    const draft = text.metadata?.draft?.id;
+    const client = await signingClient(draft && fetchForDraft(draft, button.dataset.version ?? ''));
     if (!client) {
       showState(form, 'no-key');
       return;
     }
     showState(form, 'sending');
-    const id = await untilAnswered(form, client, () => client.propose(text, { name, exact: true }));
+    const id = await untilAnswered(form, client, async () => (
+      // A draft has its own name for this, which changes after each refusal.
+      client.propose(text, { name: draft ? (await client.get(`/drafts/${draft}`)).submission_id : name, exact: true })
+    ));
     if (id) {
       location.replace(`/${id.proposal_id ?? id}`);
     }

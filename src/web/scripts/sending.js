@@ -11,13 +11,13 @@ import { pause, showState } from './reading.js';
 const SEND_AGAIN_MS = 3_000;
 
 /** Returns a client that signs as the page's reader, or `undefined` if this browser cannot. */
-export async function signingClient() {
+export async function signingClient(fetch = fetchWithPass) {
   const identity = await readerIdentity();
   if (!identity) {
     return undefined;
   }
   const { agent, genesis, pair } = identity;
-  return new Client(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch: fetchWithPass });
+  return new Client(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch });
 }
 
 /**

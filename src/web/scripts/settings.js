@@ -62,10 +62,13 @@ function settingInWords(path, value) {
   if (path in SETTING_WORDS) {
     return SETTING_WORDS[path]?.[value];
   }
-  if (['voting_period_s', 'metadata/aegis/hold_s'].includes(path)) {
+  if (['voting_period_s', 'metadata/aegis/hold_s', 'metadata/review/after_s'].includes(path)) {
     const units = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
     const [unit, length] = units.find(([, seconds]) => value % seconds === 0) ?? ['seconds', 1];
     return counted(value / length, unit);
+  }
+  if (path === 'metadata/review/expect') {
+    return value;
   }
   if (path.includes('/every/')) {
     return counted(value, path.split('/').pop());
@@ -83,7 +86,7 @@ function settingInWords(path, value) {
  * @param {any} value
  */
 function showsSetting(element, path, value) {
-  if (path === 'electorate') {
+  if (['electorate', 'metadata/draft/editors'].includes(path)) {
     const linked = [...element.querySelectorAll('a')].map((link) => link.pathname.split('/').pop());
     return `${linked.sort()}` === `${[...value].sort()}`;
   }

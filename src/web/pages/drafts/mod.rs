@@ -1,0 +1,69 @@
+//! The pages on which members write a proposal together. They open on a node without a majority too.
+//!
+//! A page only reads. Its script sends each change with the draft pass, and then asks for the page's parts again.
+
+mod editors;
+mod kept;
+mod list;
+mod page;
+
+use aegis_answers::drafts::{self, Draft};
+use askama::Template;
+
+use crate::api::{Api, ApiError, read};
+use crate::page::HtmlPage;
+use crate::request::BrowserRequest;
+use crate::scripts::Script;
+use crate::shell::Shell;
+pub(super) use list::RecentDrafts;
+
+/// The status of the API's answer about a deleted draft.
+const GONE: u16 = 410;
+
+#[derive(Template)]
+#[template(path = "draft-deleted.html")]
+struct DeletedDraftPage {
+    shell: Shell,
+}
+
+/// Renders the page at a path that begins with `drafts`.
+pub(super) async fn respond(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let mut parts = request.path.splitn(3, '/').skip(1);
+    let Some(id) = parts.next() else {
+        return list::page(api, shell, request).await;
+    };
+    let draft = match read_draft(api, &shell, id).await {
+        Err(error) if error.status == GONE => {
+            let page = DeletedDraftPage { shell };
+            return Ok(HtmlPage::render(GONE, &page, Script::Drafting, None));
+        }
+        draft => draft?,
+    };
+    match parts.next() {
+        None => page::page(api, shell, draft, request).await,
+        Some("editors") => editors::page(api, shell, draft, request).await,
+        Some("kept") => kept::page(api, shell, draft, request).await,
+        Some(_) => Err(ApiError::hidden()),
+    }
+}
+
+/// Reads a draft. The pages of `aegis ui` cannot change it, since their browser has no key for a draft pass.
+pub(super) async fn read_draft(api: &dyn Api, shell: &Shell, id: &str) -> Result<Draft, ApiError> {
+    let mut draft = read(api, drafts::READ.of(id)).await?;
+    if shell.signs {
+        draft.may = drafts::DraftRights::default();
+    }
+    Ok(draft)
+}
+
+/// A draft needs no title until it is submitted.
+fn shown_title(title: &str) -> &str {
+    match title.trim() {
+        "" => "Untitled draft",
+        title => title,
+    }
+}

@@ -1,0 +1,40 @@
+//! Fills the form with the texts and the settings of a draft.
+
+use aegis_answers::drafts::Draft;
+
+use super::choices::{KINDS, RANKINGS, words};
+use super::fields::ProposalFields;
+use crate::invisible::cleaned;
+
+pub(in crate::pages) fn fill(fields: &mut ProposalFields, draft: &Draft) {
+    set_texts(fields, draft);
+    match draft.method.as_deref() {
+        None => {}
+        Some(method) if words(KINDS, method).is_some() => fields.set("kind", method),
+        Some(method) if words(RANKINGS, method).is_some() => {
+            fields.set("kind", "ranking");
+            fields.set("ranking", method);
+        }
+        Some(method) => fields.set("majority", method),
+    }
+    if let Some(period_s) = draft.period_s {
+        fields.set("period", period_s);
+    }
+}
+
+/// Replaces the texts that a form has brought, so that the owner checks the draft as it is now.
+pub(super) fn set_texts(fields: &mut ProposalFields, draft: &Draft) {
+    fields.set("draft", &draft.id);
+    fields.set("title", cleaned(&draft.title).replace('\n', " "));
+    fields.set("text", cleaned(&draft.text));
+    fields.set("options", cleaned(&draft.options));
+}
+
+/// The voting method that a draft stores for a kind of answer. It is empty for the usual rule.
+pub(in crate::pages) fn method_of(kind: &str) -> &str {
+    match kind {
+        "sides" => "",
+        "ranking" => "ranked_choice",
+        method => method,
+    }
+}

@@ -1,0 +1,18 @@
+// Sends a proposal that was written in a draft. The node then marks the draft as submitted.
+
+import { draftHeaders } from './draftpass.js';
+import { fetchWithPass } from './pass.js';
+
+/**
+ * Returns a `fetch` for a client, which sends its signed proposal to the draft's route.
+ * @param {string} draft the draft's id
+ * @param {string} version the version that the page shows
+ * @returns {typeof fetchWithPass}
+ */
+export const fetchForDraft = (draft, version) => async (url, request) => {
+  if (request.method === 'GET') {
+    return fetchWithPass(url, request);
+  }
+  const body = `{"version":${JSON.stringify(version)},"proposal":${request.body}}`;
+  return fetch(`/api/v1/consensus/drafts/${draft}/submit`, { ...request, headers: await draftHeaders(), body });
+};
