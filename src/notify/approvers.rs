@@ -77,6 +77,19 @@ impl Address {
         Ok(addresses)
     }
 
+    /// The addresses of all people in the configuration. Somebody who is both a voter and an approver has them once.
+    pub(crate) fn by_agent(
+        config: &NotifyConfig,
+    ) -> Result<BTreeMap<String, Vec<Arc<Self>>>, NotifyError> {
+        let mailer = config.mailer()?;
+        let mut addresses = BTreeMap::new();
+        for person in config.approver.iter().chain(&config.voter) {
+            let found = Self::all_of(person, mailer.as_ref())?.into_iter();
+            addresses.insert(person.agent.to_string(), found.map(Arc::new).collect());
+        }
+        Ok(addresses)
+    }
+
     /// Sends a notice, and returns the server's answer. A notice keeps its id when it is sent again.
     pub(crate) async fn send(
         &self,

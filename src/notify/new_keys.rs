@@ -81,15 +81,8 @@ impl KeyNotifier {
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("keys.json");
         let messages: Option<KeyMessages> = state::read_json(&file)?;
-        let mailer = config.mailer()?;
-        let mut addresses = BTreeMap::new();
-        // Somebody who is both a voter and an approver is told once.
-        for person in config.approver.iter().chain(&config.voter) {
-            let found = Address::all_of(person, mailer.as_ref())?.into_iter();
-            addresses.insert(person.agent.to_string(), found.map(Arc::new).collect());
-        }
         Ok(Self {
-            addresses,
+            addresses: Address::by_agent(config)?,
             cluster,
             file,
             messages: messages.unwrap_or_default(),

@@ -19,6 +19,8 @@ use crate::schedule::{AddressedMessage, Retries};
 pub(super) const TURN_MAX: usize = 100;
 /// The most warnings that a member gets in a day.
 const WARNINGS_A_DAY: u32 = 5;
+/// The most mails about comments that a member gets in a day.
+const COMMENT_MAILS_A_DAY: u32 = 5;
 /// A mail that the server refuses permanently is given up after this many attempts.
 const REFUSALS_MAX: u32 = 3;
 /// The pause after which a limit is read again, since the operator may raise it.
@@ -31,6 +33,8 @@ pub(super) enum Allowance<'a> {
     /// Warnings do not count towards the limit of the space. Otherwise an owner could use it up before asking for a
     /// member's key.
     Warnings(&'a AgentId),
+    /// Mails about comments do not count either. Otherwise any member could hold back the mails about votes.
+    Comments(&'a AgentId),
 }
 
 impl Allowance<'_> {
@@ -38,6 +42,7 @@ impl Allowance<'_> {
         match self {
             Self::Space(_, limit) => *limit,
             Self::Warnings(_) => WARNINGS_A_DAY,
+            Self::Comments(_) => COMMENT_MAILS_A_DAY,
         }
     }
 }
@@ -100,6 +105,7 @@ impl Post {
         match allowance {
             Allowance::Space(space, _) => counts.spaces.entry(space.name().to_owned()).or_default(),
             Allowance::Warnings(member) => counts.warnings.entry((*member).clone()).or_default(),
+            Allowance::Comments(member) => counts.comments.entry((*member).clone()).or_default(),
         }
     }
 

@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | `members/next` | the position of the next event |
 //! | `members/today` | how many mails were sent today |
+//! | `members/comments.json` | the comments that were counted, and the mails about them that wait |
 //! | `members/votes/prop_7/opened-1` | the ids of the members who need this announcement no more, one on each line |
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +27,9 @@ pub(super) struct DailyCounts {
     /// The number of warnings, by member. They are not saved, since the file would grow with the number of members.
     #[serde(skip)]
     pub(super) warnings: BTreeMap<AgentId, u32>,
+    /// The number of mails about comments, by member. They are not saved either.
+    #[serde(skip)]
+    pub(super) comments: BTreeMap<AgentId, u32>,
 }
 
 #[derive(Clone)]
@@ -59,6 +63,10 @@ impl MemberRecords {
 
     pub(super) fn keep_counts(&self, counts: &DailyCounts) -> Result<(), StateError> {
         state::write_json(&self.0.join("today"), counts)
+    }
+
+    pub(super) fn comments_file(&self) -> PathBuf {
+        self.0.join("comments.json")
     }
 
     fn votes_folder(&self) -> PathBuf {
