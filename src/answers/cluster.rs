@@ -29,4 +29,5 @@ pub const COMPARE: ApiPath<ComparisonReceipt> = ApiPath::new("/cluster/compariso
 pub const COMPARISON: ApiPath<TablesComparison> = ApiPath::new("/cluster/comparisons/{id}");
 pub const AUTOPILOT: ApiPath<AutopilotStatus> = ApiPath::new("/cluster/autopilot");
 pub const SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot");
+pub const DRAFTS: ApiPath<Raw> = ApiPath::new("/cluster/drafts");
 pub const REPORT_BACKUP: ApiPath<Raw> = ApiPath::new("/cluster/backups");

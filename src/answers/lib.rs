@@ -5,6 +5,7 @@
 //! has a default, and a word from a list that can grow is [`Extensible`].
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+pub mod advice;
 pub mod agents;
 pub mod analysis;
 pub mod approval_rules;
@@ -13,13 +14,16 @@ pub mod audit;
 mod batch;
 pub mod bundle;
 pub mod cluster;
+pub mod comments;
 pub mod committee;
+pub mod drafts;
 pub mod erasures;
 pub mod events;
 pub mod governance;
 pub mod invitations;
 pub mod looks;
 pub mod node;
+pub mod outcomes;
 mod path;
 pub mod people;
 mod problem;
@@ -28,7 +32,9 @@ mod remedy;
 pub mod results;
 pub mod schema;
 pub mod search;
+pub mod shared;
 pub mod spaces;
+pub mod sybil;
 mod text;
 pub mod tiers;
 pub mod tokens;

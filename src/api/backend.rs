@@ -14,6 +14,7 @@ pub use aegis_answers::cluster::{
 };
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
+use aegis_drafting::Drafting;
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal, ReceivedBallot,
 };
@@ -67,6 +68,9 @@ pub trait Backend: Send + Sync + 'static {
     /// The number of events that this node has applied so far. A stale view that is read later contains at least that
     /// many.
     fn event_count(&self) -> watch::Receiver<u64>;
+
+    /// The drafts, threads and shared objects of this node.
+    fn drafting(&self) -> &Arc<Drafting>;
 
     /// The state of the node and its cluster, as far as the node knows.
     fn status(&self) -> NodeStatus;

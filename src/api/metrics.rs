@@ -213,6 +213,10 @@ catalogue! {
         "Unix time at which this node started."
     Gauge CLEANING_PENDING = "aegis_cleaning_pending", Count;
         "1 while this node's files still contain erased texts, else 0."
+    Gauge DRAFTS_BYTES = "aegis_drafts_bytes", Bytes;
+        "Size of the files with drafts, comments and shared state."
+    Gauge DRAFTS_DIFFERING = "aegis_drafts_differing_nodes", Count;
+        "Nodes that have lacked changes of this node's drafts, comments or shared state for more than a minute."
     Gauge TABLES_HASH_DURATION = "aegis_tables_hash_seconds", Seconds;
         "Duration of the last computation of the tables' digest, including its pauses."
     Gauge ALARM = "aegis_alarm", Count;
@@ -280,7 +284,13 @@ catalogue! {
     Counter BYZANTINE_AGENTS = "byzantine_agents_detected_total", Count;
         "Suspicious ballots that cost their voter reputation or were not counted."
     Gauge AVERAGE_REPUTATION = "consensus_network_avg_reputation", Percent;
-        "Mean reputation of all agents. A change appears after a short delay."
+        "Mean reputation of the agents that can vote, without guests. It is computed when a reputation or an agent changes."
+    Gauge REPUTATION_AGENTS = "aegis_reputation_agents", Count;
+        "The same agents, by the range of their reputation."
+    Counter FLAGGED_VOTERS = "aegis_flagged_voters_total", Count;
+        "Voters with evidence against them, counted once for each finished round whose answers are public."
+    Histogram FLAGGED_RATIO = "aegis_flagged_ratio", Percent, RATIOS;
+        "Share of the voters with evidence against them, for each such round with at least five voters."
     Counter HTTP_REQUESTS = "aegis_http_requests_total", Count;
         "Answered HTTP requests."
     Histogram HTTP_DURATION = "aegis_http_request_duration_seconds", Seconds, HTTP_SECONDS;

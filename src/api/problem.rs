@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use aegis_answers::{ProblemDocument, Time};
 use aegis_crypto::JsonError;
+use aegis_drafting::DraftingError;
+use aegis_drafts::DraftRefusal;
 use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
     RefusalKind, Refused, RequiredTier,
@@ -320,6 +322,35 @@ impl Problem {
             WWW_AUTHENTICATE,
             HeaderValue::from_static("Bearer realm=\"aegis\""),
         )
+    }
+}
+
+impl From<DraftRefusal> for Problem {
+    fn from(refusal: DraftRefusal) -> Self {
+        let status = StatusCode::from_u16(refusal.status()).expect("the rules name valid statuses");
+        Self::new(status, refusal.code(), refusal.to_string())
+    }
+}
+
+impl From<DraftingError> for Problem {
+    fn from(error: DraftingError) -> Self {
+        let no_space = |code| {
+            let detail = format!("{error}; deleting still works");
+            Self::new(StatusCode::INSUFFICIENT_STORAGE, code, detail)
+        };
+        match &error {
+            DraftingError::Busy => Self::busy(
+                "too many requests about drafts are waiting; send this one again after a pause",
+                Duration::from_secs(1),
+            ),
+            DraftingError::LowSpace => no_space("low_space"),
+            DraftingError::Full { .. } => no_space("drafts_storage_full"),
+            _ => {
+                tracing::error!(%error, "a request about drafts failed");
+                let detail = "this node cannot read or write its drafts; send the request again with the same `id`";
+                Self::unavailable("drafts_unavailable", detail, Duration::from_secs(1))
+            }
+        }
     }
 }
 

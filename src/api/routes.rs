@@ -1,6 +1,7 @@
 //! The HTTP operations: a table of all routes, and the OpenAPI document that describes them.
 
 mod acts;
+mod advice;
 pub(crate) mod agents;
 pub(crate) mod analysis;
 pub(crate) mod approval_rules;
@@ -13,6 +14,7 @@ pub(crate) mod cluster;
 pub(crate) mod committee;
 mod describe;
 mod document;
+mod drafting;
 pub(crate) mod erasures;
 pub(crate) mod events;
 pub(crate) mod governance;
@@ -20,6 +22,7 @@ pub(crate) mod invitations;
 mod long_poll;
 mod looks;
 pub(crate) mod node;
+mod outcomes;
 mod parameters;
 mod people;
 pub(crate) mod proposals;
@@ -29,6 +32,7 @@ pub(crate) mod search;
 pub(crate) mod spaces;
 mod steps;
 mod submission;
+mod sybil;
 pub(crate) mod tiers;
 pub(crate) mod tokens;
 mod turnout;
@@ -39,7 +43,7 @@ use aegis_ledger::TokenRole;
 pub use document::openapi;
 
 use crate::server::body::{BATCH_BYTES_MAX, BODY_BYTES_MAX, BodyRule, TEXT_BODY_BYTES_MAX};
-use crate::server::route::{Handler, Route, delete, get, get_all, post, root};
+use crate::server::route::{Handler, Route, delete, get, get_all, post, put, root};
 
 /// Converts a handler function to the type that the table needs.
 macro_rules! handler {
@@ -103,6 +107,7 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::votes::OF_PROPOSAL, handler!(votes::of_proposal)),
         get(answers::votes::CURRENT, handler!(turnout::current)),
         get(answers::votes::NON_VOTERS, handler!(turnout::non_voters)),
+        get(answers::advice::READ, handler!(advice::read)),
         get(
             answers::results::OF_PROPOSAL,
             handler!(results::of_proposal),
@@ -180,6 +185,9 @@ pub(crate) fn table() -> Vec<Route> {
         get_all(answers::analysis::DEADLOCKS, handler!(analysis::deadlocks)),
         get_all(answers::analysis::HEALTH, handler!(analysis::health)),
         get_all(answers::analysis::SUMMARY, handler!(analysis::summary)),
+        get_all(answers::outcomes::READ, handler!(outcomes::read)),
+        get_all(answers::sybil::NEWCOMERS, handler!(sybil::newcomers)),
+        get_all(answers::sybil::TIPPED, handler!(sybil::tipped)),
         post(answers::agents::REGISTER, json, handler!(agents::register)),
         get(answers::agents::LIST, handler!(agents::list)),
         post(
@@ -284,6 +292,7 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::cluster::COMPARISON, handler!(cluster::comparison)),
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),
         get_all(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
+        get_all(answers::cluster::DRAFTS, handler!(backups::drafts)),
         post(
             answers::cluster::REPORT_BACKUP,
             BodyRule::Nothing,
@@ -294,8 +303,56 @@ pub(crate) fn table() -> Vec<Route> {
     let declared = steps::routes().chain(acts::routes());
     routes
         .into_iter()
+        .chain(drafting_routes())
         .chain(open_to_operators)
         .chain(operator_only)
         .chain(declared)
         .collect()
+}
+
+/// Returns the routes of drafts, threads and shared state.
+fn drafting_routes() -> Vec<Route> {
+    use drafting::{changes, drafts, recent, shared, submit, threads};
+
+    let json = BodyRule::Json(BODY_BYTES_MAX);
+    let text = BodyRule::Json(TEXT_BODY_BYTES_MAX);
+    vec![
+        post(answers::drafts::CREATE, text, handler!(drafts::create)),
+        get(answers::drafts::LIST, handler!(drafts::list)),
+        get_all(answers::drafts::READ, handler!(drafts::read)),
+        get(answers::drafts::KEPT, handler!(drafts::kept)),
+        delete(answers::drafts::DELETE, handler!(changes::delete)),
+        post(answers::drafts::EDIT, text, handler!(changes::edit)),
+        post(
+            answers::drafts::SET_SETTINGS,
+            json,
+            handler!(changes::settings),
+        ),
+        post(
+            answers::drafts::SET_EDITORS,
+            json,
+            handler!(changes::editors),
+        ),
+        post(answers::drafts::SUPPORT, json, handler!(changes::support)),
+        post(answers::drafts::COMMENT, json, handler!(changes::comment)),
+        post(
+            answers::drafts::DELETE_COMMENT,
+            json,
+            handler!(changes::delete_comment),
+        ),
+        post(answers::drafts::SUGGEST, text, handler!(changes::suggest)),
+        post(answers::drafts::ACCEPT, json, handler!(changes::accept)),
+        post(answers::drafts::REJECT, json, handler!(changes::reject)),
+        post(answers::drafts::KEEP, json, handler!(changes::keep)),
+        post(answers::drafts::SUBMIT, text, handler!(submit::submit)),
+        get_all(answers::comments::THREAD, handler!(threads::read)),
+        post(answers::comments::ADD, json, handler!(threads::comment)),
+        post(answers::comments::DELETE, json, handler!(threads::delete)),
+        get_all(answers::comments::RECENT, handler!(recent::list)),
+        get(answers::shared::LIST, handler!(shared::list)),
+        get_all(answers::shared::READ, handler!(shared::read)),
+        put(answers::shared::REGISTER, json, handler!(shared::register)),
+        post(answers::shared::CHANGE, json, handler!(shared::change)),
+        delete(answers::shared::DELETE, handler!(shared::delete)),
+    ]
 }

@@ -9,6 +9,7 @@ mod ballots;
 pub(crate) mod batch;
 mod caller;
 mod changes;
+mod draft_access;
 mod keys;
 mod members;
 mod orders;
@@ -30,6 +31,7 @@ use aegis_ledger::{
 use http::StatusCode;
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
+pub(crate) use draft_access::{DraftCaller, DraftCredential, member_record};
 pub(crate) use read_pass::ReadPass;
 
 use crate::backend::{Backend, Consistency, LedgerView, ReadError};
@@ -42,6 +44,7 @@ use crate::shares::{Holder, LimitedResource, Share};
 use ballot_groups::BallotGroups;
 use ballot_trees::BallotTrees;
 use changes::ChangeNotifier;
+use draft_access::WriteRates;
 use keys::KeyCache;
 use tokens::TokenSettings;
 use vote_cache::VoteCache;
@@ -62,7 +65,7 @@ const WRITE_RETRY: Duration = Duration::from_secs(1);
 const RESTORE_RETRY: Duration = Duration::from_secs(1);
 
 /// Converts the ledger's answer to the result for the client.
-fn to_result(answer: Answer) -> Result<(LogIndex, Receipt), Problem> {
+pub(crate) fn to_result(answer: Answer) -> Result<(LogIndex, Receipt), Problem> {
     match answer.outcome {
         Ok(receipt) => Ok((answer.index, receipt)),
         Err(refusal) if refusal.is_space_taken() => {
@@ -86,8 +89,10 @@ pub(crate) struct Service {
     analysis_queue: FairQueue,
     /// Limits the writes that wait for their answers.
     writes: LimitedResource,
+    pub(crate) draft_write_rates: WriteRates,
     ballot_groups: Arc<BallotGroups>,
     pub(crate) vote_cache: VoteCache,
+    pub(crate) advice_cache: Arc<aegis_advice::AdviceCache>,
     pub(crate) ballot_trees: BallotTrees,
     token_settings: TokenSettings,
     pub(crate) live_results: Arc<query::LiveResults>,
@@ -126,7 +131,9 @@ impl Service {
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
             writes: LimitedResource::per_holder(settings.writes_max),
+            draft_write_rates: WriteRates::default(),
             vote_cache: VoteCache::default(),
+            advice_cache: Arc::default(),
             ballot_trees: BallotTrees::default(),
             token_settings: TokenSettings::new(settings),
             live_results: Arc::default(),

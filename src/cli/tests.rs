@@ -100,6 +100,7 @@ impl Local for MockLocal {
         _: &AfterSnapshot<'_>,
     ) -> Result<RestoreResult, Failure> {
         Ok(RestoreResult {
+            drafts: None,
             incarnation: 1,
             index: 7,
             folders: nodes.to_vec(),

@@ -116,6 +116,11 @@ impl Client {
         self.download(&target).await
     }
 
+    /// Downloads a backup of the drafts, comments and shared objects of the node that answers.
+    pub async fn drafts_backup(&self) -> Result<AnswerStream, ClientError> {
+        self.download(&cluster::DRAFTS.target()).await
+    }
+
     /// Tells the node that answers that a snapshot is checked and stored.
     pub async fn report_backup(&self) -> Result<NodeAnswer, ClientError> {
         self.post(cluster::REPORT_BACKUP.template(), &json!({}))

@@ -62,6 +62,10 @@ impl Typ {
     /// A read pass, [`crate::claims::ReadPassClaims`].
     pub const READ_PASS: Self = Self("aegis-read+jws");
 
+    /// A draft pass, which has the claims of a read pass. It authorises only requests about drafts, comments and shared
+    /// state.
+    pub const DRAFT_PASS: Self = Self("aegis-draft+jws");
+
     /// A statement with which an agent adds another device, or refuses one. The registrar reads it.
     pub const DEVICE: Self = Self("aegis-device+jws");
 

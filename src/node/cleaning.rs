@@ -1,7 +1,8 @@
 //! Removes erased texts and deleted key shares from this node's files.
 //!
 //! The ledger deletes erased texts from its tables. But the log, old snapshots and RocksDB's files still contain them
-//! until this task has purged and rewritten these files. It then reports that to the cluster.
+//! until this task has purged and rewritten these files, and the files of drafts are clean too. It then reports
+//! that to the cluster.
 //!
 //! The same holds for the shares of a joint key, which a seat deletes after a secret vote. The shares of enough seats
 //! would decrypt every single ballot, so they are removed within seconds.
@@ -10,6 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_api::metrics as catalogue;
+use aegis_drafting::Drafting;
 use aegis_ledger::{
     CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal,
     Record as _, query,
@@ -36,6 +38,7 @@ pub(crate) struct FileCleaner {
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) store: Store,
     pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) drafting: Arc<Drafting>,
     /// The shortest time between two cleanings.
     pub(crate) interval: Duration,
     /// The last log entry that erased texts.
@@ -117,6 +120,7 @@ impl FileCleaner {
         tokio::task::spawn_blocking(move || store.clean(index.0))
             .await
             .context("the cleaning panicked")??;
+        self.drafting.erase().await?;
         let entry = Entry {
             principal: Principal::System,
             request: None,

@@ -8,6 +8,7 @@ mod cleaning;
 mod comparison;
 mod connections;
 pub(crate) mod data_folder;
+mod drafts;
 pub(crate) mod founders;
 mod leaderless;
 mod machine;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use aegis_committee::{DistrustedNodes, Fetcher};
 use aegis_config::RaftConfig;
+use aegis_drafting::Drafting;
 use aegis_files::secret;
 use aegis_ledger::query;
 use aegis_peers::Peers;
@@ -15,6 +16,7 @@ use anyhow::{Context, Result};
 use super::admission::AdmissionControl;
 use super::comparison::{Comparisons, SnapshotCheck};
 use super::connections::Connections;
+use super::drafts;
 use super::machine::{LedgerMachine, LedgerProgress};
 use super::preparer::Preparer;
 use super::received::ReceivedEntries;
@@ -31,6 +33,7 @@ pub(crate) struct LedgerReplica {
     pub(super) progress: LedgerProgress,
     pub(super) received: Arc<ReceivedEntries>,
     pub(super) fetcher: Fetcher,
+    pub(super) drafting: Arc<Drafting>,
     /// `None` if the node has no seat.
     pub(super) validators: Option<ValidatorLinks>,
 }
@@ -86,6 +89,7 @@ impl LedgerReplica {
             kept: Arc::default(),
         };
         Ok(Self {
+            drafting: drafts::open(&raft, &store, &peers, &progress),
             raft,
             store,
             peers,

@@ -77,7 +77,7 @@ pub async fn start(
     let client_servers = ClientServers::start(&setup, backend.clone(), edge).await?;
 
     let sampled = sources(&setup, &replica, backend, alarms);
-    let tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled);
+    let tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled, edge);
     tracing::info!(
         target: targets::NODE, node = config.node.id, name = %config.node.name, api = %config.api.listen,
         "node started"
@@ -126,6 +126,7 @@ fn sources(
         raft: Arc::clone(&replica.raft),
         store: replica.store.clone(),
         genesis: Arc::clone(&setup.genesis),
+        drafting: Arc::clone(&replica.drafting),
         node: backend,
         metrics: setup.metrics.clone(),
         syncs: setup.observers.recent_syncs(),

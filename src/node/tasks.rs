@@ -7,6 +7,7 @@ use std::time::Duration;
 use aegis_peers::NodeId;
 use aegis_raft::MemberAddresses;
 use anyhow::{Context, Result};
+use tokio::runtime::Handle;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
@@ -32,11 +33,13 @@ impl BackgroundTasks {
         cluster: &ClusterControl,
         witnesses: BTreeMap<NodeId, MemberAddresses>,
         sampled: Sources,
+        edge: &Handle,
     ) -> Self {
         let mut tasks = Self::default();
         tasks.manage_cluster(replica, cluster, witnesses);
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
+        tasks.replicate_drafts(replica, edge);
         tasks.spawn(Arc::clone(&setup.api_certificate).follow());
         tasks.spawn(metrics::watch(sampled));
         tasks
@@ -93,11 +96,18 @@ impl BackgroundTasks {
             raft: Arc::clone(&replica.raft),
             store: replica.store.clone(),
             clock: Arc::clone(&replica.clock),
+            drafting: Arc::clone(&replica.drafting),
             interval: Duration::from_secs(setup.config.storage.cleaning_interval_s.into()),
             erased: replica.progress.erased.clone(),
             next_erasure: replica.progress.next_erasure.clone(),
         };
         self.spawn(cleaner.run());
+    }
+
+    /// Drafts use the runtime of the clients, so that they cannot delay Raft.
+    fn replicate_drafts(&mut self, replica: &LedgerReplica, edge: &Handle) {
+        let _edge = edge.enter();
+        self.spawn(Arc::clone(&replica.drafting).run());
     }
 
     /// Runs `work` until it ends or the node stops.

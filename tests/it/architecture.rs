@@ -16,12 +16,21 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("aegis-ledger", &["aegis-crypto"]),
     ("aegis-answers", &["aegis-crypto", "aegis-ledger"]),
     (
+        "aegis-advice",
+        &["aegis-answers", "aegis-crypto", "aegis-ledger"],
+    ),
+    (
         "aegis-client",
         &["aegis-answers", "aegis-crypto", "aegis-ledger"],
     ),
     ("aegis-pbft", &["aegis-crypto"]),
     ("aegis-sim", &["aegis-crypto", "aegis-ledger", "aegis-pbft"]),
     ("aegis-gossip", &["aegis-crypto"]),
+    ("aegis-drafts", &["aegis-crypto", "aegis-ledger"]),
+    (
+        "aegis-drafting",
+        &["aegis-crypto", "aegis-drafts", "aegis-ledger"],
+    ),
     ("aegis-storage", &["aegis-crypto", "aegis-ledger"]),
     ("aegis-peers", &["aegis-crypto"]),
     (
@@ -47,8 +56,11 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "aegis-api",
         &[
+            "aegis-advice",
             "aegis-answers",
             "aegis-crypto",
+            "aegis-drafting",
+            "aegis-drafts",
             "aegis-ledger",
             "aegis-mcp",
             "aegis-web",
@@ -128,6 +140,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "aegis-cli",
         &[
+            "aegis-advice",
             "aegis-answers",
             "aegis-client",
             "aegis-config",
@@ -156,6 +169,8 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-committee",
             "aegis-config",
             "aegis-crypto",
+            "aegis-drafting",
+            "aegis-drafts",
             "aegis-explain",
             "aegis-files",
             "aegis-ledger",
@@ -204,6 +219,8 @@ const PURE: &[(&str, &[&str])] = &[
     ),
     ("aegis-pbft", &["postcard", "serde", "thiserror"]),
     ("aegis-gossip", &["serde"]),
+    ("aegis-drafts", &["postcard", "serde", "thiserror"]),
+    ("aegis-advice", &["serde", "serde_json"]),
 ];
 
 /// Crates that only one other crate may use, so replacing them changes only one layer.

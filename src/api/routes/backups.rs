@@ -1,10 +1,13 @@
 //! Snapshots for operators, and the time of the last backup.
 
+use std::io;
+use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_answers::schema;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
 use futures::{StreamExt as _, TryStreamExt as _};
 use http::{HeaderName, HeaderValue};
 
@@ -63,6 +66,32 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
     Ok(reply
         .header(HeaderName::from_static("repr-digest"), digest)
         .at(snapshot.index))
+}
+
+/// Download the drafts
+///
+/// A backup of all drafts, comments and shared objects that this node has, for `aegis restore --drafts`. It ends with the
+/// SHA-256 of everything before.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::DRAFTS.template(),
+    operation_id = "read_drafts_backup",
+    tag = "cluster",
+    responses(
+        (status = 200, description = "The backup", body = Vec<u8>, content_type = "application/octet-stream"),
+    ),
+    security(("token" = [])),
+)]
+pub(crate) async fn drafts(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    let (drafting, genesis) = (call.backend().drafting(), call.backend().genesis());
+    let pieces = Arc::clone(drafting).backup(genesis.cluster_id()).await?;
+    let stream = pieces.map_ok(Bytes::from).map_err(io::Error::other);
+    Ok(Reply::stream(
+        "application/octet-stream",
+        None,
+        stream.boxed(),
+    ))
 }
 
 /// Report a backup

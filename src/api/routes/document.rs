@@ -18,9 +18,9 @@ use utoipa::{Modify, OpenApi};
 use utoipa_swagger_ui::Config;
 
 use super::{
-    acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, invitations, looks, node, people, proposals, results,
-    rounds, search, spaces, steps, table, tiers, tokens, turnout, votes,
+    acts, advice, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
+    committee, drafting, erasures, events, governance, invitations, looks, node, outcomes, people,
+    proposals, results, rounds, search, spaces, steps, sybil, table, tiers, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -60,6 +60,8 @@ use crate::server::route::{BASES, PathBase};
     tags(
         (name = "proposals", description = "Submit proposals and take them through their life cycle"),
         (name = "votes", description = "Cast and read signed ballots"),
+        (name = "drafts", description = "Write proposals together, and comment on them, even without a Raft majority. Instead of a token, these routes also accept `Authorization: DraftPass <jws>`"),
+        (name = "shared", description = "Counters, sets and registers that the members of a space share. They accept a draft pass too"),
         (name = "approvals", description = "Ask people or agents to permit exactly one action, once"),
         (name = "results", description = "Read results, certificates and bundles"),
         (name = "events", description = "Follow events as they happen"),
@@ -96,6 +98,7 @@ struct PublicDocument;
     votes::of_proposal,
     turnout::current,
     turnout::non_voters,
+    advice::read,
     results::of_proposal,
     rounds::list,
     certified::certificate,
@@ -105,6 +108,31 @@ struct PublicDocument;
     governance::electorate,
     governance::appeal,
     governance::effectiveness,
+    drafting::drafts::create,
+    drafting::drafts::list,
+    drafting::drafts::read,
+    drafting::drafts::kept,
+    drafting::changes::delete,
+    drafting::changes::edit,
+    drafting::changes::settings,
+    drafting::changes::editors,
+    drafting::changes::support,
+    drafting::changes::comment,
+    drafting::changes::delete_comment,
+    drafting::changes::suggest,
+    drafting::changes::accept,
+    drafting::changes::reject,
+    drafting::changes::keep,
+    drafting::submit::submit,
+    drafting::threads::read,
+    drafting::threads::comment,
+    drafting::threads::delete,
+    drafting::recent::list,
+    drafting::shared::list,
+    drafting::shared::read,
+    drafting::shared::register,
+    drafting::shared::change,
+    drafting::shared::delete,
     approvals::ask,
     approvals::list,
     approvals::read,
@@ -133,6 +161,9 @@ struct PublicDocument;
     analysis::deadlocks,
     analysis::health,
     analysis::summary,
+    outcomes::read,
+    sybil::newcomers,
+    sybil::tipped,
     spaces::list,
     spaces::read,
     looks::read,
@@ -181,6 +212,7 @@ struct PublicDocument;
     cluster::comparison,
     cluster::autopilot,
     backups::snapshot,
+    backups::drafts,
     backups::report,
 ))]
 struct BaseDocument;
@@ -242,6 +274,7 @@ impl Modify for AsServed {
             let operation = path.and_then(|path| match route.method {
                 Method::GET => path.get.as_mut(),
                 Method::DELETE => path.delete.as_mut(),
+                Method::PUT => path.put.as_mut(),
                 _ => path.post.as_mut(),
             });
             let Some(operation) = operation else { continue };

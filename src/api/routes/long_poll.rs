@@ -33,11 +33,11 @@ impl<'c> LongPoll<'c> {
         no: ProposalNo,
         parameters: &mut Query<'_>,
     ) -> Result<Self, Problem> {
-        let wait = parameters.take_parsed("wait", "seconds like 30s, at most 60s", seconds)?;
+        let wait = wait_parameter(parameters)?;
         Ok(Self {
             call,
             changes: call.service().changes.notifier_for(call.service(), no),
-            deadline: Instant::now() + wait.unwrap_or_default(),
+            deadline: Instant::now() + wait,
         })
     }
 
@@ -57,6 +57,12 @@ impl<'c> LongPoll<'c> {
             () = self.call.edge.stop.cancelled() => false,
         }
     }
+}
+
+/// Reads `wait` from a query. It is zero if the parameter is absent.
+pub(super) fn wait_parameter(parameters: &mut Query<'_>) -> Result<Duration, Problem> {
+    let wait = parameters.take_parsed("wait", "seconds like 30s, at most 60s", seconds)?;
+    Ok(wait.unwrap_or_default())
 }
 
 /// Parses `30s` or `30`.

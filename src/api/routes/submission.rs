@@ -6,23 +6,45 @@ use std::collections::BTreeMap;
 use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
-use aegis_ledger::Receipt;
+use aegis_ledger::{LogIndex, Receipt};
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::problem::Problem;
 use crate::requests::proposals::ProposalRequest;
-use crate::server::call::{Call, JSON_DEPTH_MAX};
+use crate::server::call::{Call, JSON_DEPTH_MAX, parse_json};
 use crate::server::reply::{HandlerResult, Reply};
 use crate::server::route::BASES;
 
 /// Submits a proposal. The fields in `fixed` are added to its document.
 pub(super) async fn submit(call: &Call, fixed: &[(&'static str, &str)]) -> HandlerResult {
-    let request: ProposalRequest<'_> = call.json()?;
-    let document = document_of(call, fixed)?;
-    request.check_deadline()?;
+    let body = ProposalBody::parse(call.body(), fixed)?;
     let (service, caller) = (call.service(), call.caller());
-    let proposed = service.propose(&caller, document, request.signature);
+    let proposed = service.propose(&caller, body.document, body.signature);
     let (index, receipt) = proposed.await?;
+    reply_of(index, receipt)
+}
+
+/// The body of a request that submits a proposal.
+pub(super) struct ProposalBody {
+    /// The document in canonical form.
+    pub(super) document: String,
+    pub(super) signature: Option<String>,
+}
+
+impl ProposalBody {
+    pub(super) fn parse(body: &[u8], fixed: &[(&'static str, &str)]) -> Result<Self, Problem> {
+        let request: ProposalRequest<'_> = parse_json(body)?;
+        let document = document_of(body, fixed)?;
+        request.check_deadline()?;
+        Ok(Self {
+            document,
+            signature: request.signature,
+        })
+    }
+}
+
+/// The answer to a proposal that the ledger has accepted.
+pub(super) fn reply_of(index: LogIndex, receipt: Receipt) -> HandlerResult {
     let Receipt::Proposed {
         proposal,
         status,
@@ -43,8 +65,8 @@ pub(super) async fn submit(call: &Call, fixed: &[(&'static str, &str)]) -> Handl
 }
 
 /// The proposal's document: the request body without `signature` and with the fields in `fixed`, in canonical form.
-fn document_of(call: &Call, fixed: &[(&'static str, &str)]) -> Result<String, Problem> {
-    let mut members: BTreeMap<Cow<'_, str>, &RawValue> = call.json()?;
+fn document_of(body: &[u8], fixed: &[(&'static str, &str)]) -> Result<String, Problem> {
+    let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
     members.remove("signature");
     let is_secret = members
         .remove("secret")

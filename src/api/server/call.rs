@@ -116,6 +116,11 @@ impl Call {
         Ok(parameters)
     }
 
+    /// The space in the parameter `space`. Call `query` first, which reads it.
+    pub(crate) fn requested_space(&self) -> Option<&Name> {
+        self.space.get()
+    }
+
     /// The value of the path's parameter.
     pub(crate) fn param(&self) -> &str {
         self.param.as_deref().unwrap_or_default()

@@ -104,6 +104,13 @@ pub(crate) fn post<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Rou
     }
 }
 
+pub(crate) fn put<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
+    Route {
+        method: Method::PUT,
+        ..post(path, body, handler)
+    }
+}
+
 /// A route with its metrics. They are created with the first request.
 pub(crate) struct MeasuredRoute {
     pub(crate) route: Route,

@@ -1,4 +1,4 @@
-//! Checks read passes, with which pages show what an agent may read.
+//! Checks read passes, with which pages show what an agent may read, and draft passes, which have the same claims.
 
 use aegis_crypto::claims::ReadPassClaims;
 use aegis_crypto::{Jws, Typ};
@@ -24,14 +24,20 @@ pub(crate) struct ReadPass {
     pub(crate) seconds_left: i64,
 }
 
-fn invalid(why: &str) -> Problem {
-    Problem::unauthenticated(format!("the read pass is not valid: {why}"))
-}
-
 impl Service {
     /// Checks a read pass. It is valid as long as the agent has the key that signed it.
     pub(crate) async fn check_read_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
-        let statement = Jws::parse(pass, Typ::READ_PASS, STATEMENT_BYTES_MAX)
+        self.check_pass(pass, Typ::READ_PASS, "read pass").await
+    }
+
+    pub(super) async fn check_draft_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
+        self.check_pass(pass, Typ::DRAFT_PASS, "draft pass").await
+    }
+
+    async fn check_pass(&self, pass: &str, typ: Typ, name: &str) -> Result<ReadPass, Problem> {
+        let invalid =
+            |why: &str| Problem::unauthenticated(format!("the {name} is not valid: {why}"));
+        let statement = Jws::parse(pass, typ, STATEMENT_BYTES_MAX)
             .map_err(|error| invalid(&error.to_string()))?;
         let claims: ReadPassClaims = statement
             .claims()

@@ -148,6 +148,28 @@ impl Service {
         Ok(Some(bearer))
     }
 
+    /// The agent or administrator that a token authenticates, or `None` for a token with a role. It needs no leader
+    /// if this node knows the token.
+    pub(super) async fn known_holder(
+        &self,
+        identity: &CallerIdentity,
+        token: &str,
+    ) -> Result<Option<Principal>, Problem> {
+        check_form(token)?;
+        let bearer = if self.token_settings.is_administrator_token(token) {
+            TokenBearer::ADMINISTRATOR
+        } else {
+            let (no, _) = TokenSecret::parse(token).ok_or_else(unknown_token)?;
+            let is_known = |archive: &dyn Archive| Ok(query::token(archive, no)?.is_some());
+            bearer_of(&self.view_with(is_known).await?, token)?
+        };
+        bearer.identify(identity);
+        Ok(match bearer {
+            TokenBearer::Principal(principal, _) => Some(principal),
+            TokenBearer::Role(..) => None,
+        })
+    }
+
     /// The holder of the request's token. Fails without a token.
     async fn require_token(&self, caller: &ApiCaller<'_>) -> Result<TokenBearer, Problem> {
         self.bearer(caller).await?.ok_or_else(|| {

@@ -2,16 +2,18 @@
 
 use std::collections::BTreeMap;
 use std::ops::{Bound, ControlFlow};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use aegis_api::*;
 use aegis_crypto::{Digest, SeatNo, Signatures};
+use aegis_drafting::{CallFailure, DraftCluster, Drafting};
 use aegis_ledger::*;
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
+use tempfile::TempDir;
 use tokio::sync::{Semaphore, watch};
 
 /// The tables, as they were at one index.
@@ -118,6 +120,53 @@ pub struct TestNode {
     signatures: Signatures,
     agent_changes: Arc<AgentChanges>,
     events: watch::Sender<u64>,
+    pub draft_cluster: Arc<LoneNode>,
+    drafting: Arc<Drafting>,
+}
+
+/// The cluster of a node's drafts. It has no other members.
+pub struct LoneNode {
+    dir: TempDir,
+    pub is_low_on_space: AtomicBool,
+    pub leaderless_since_ms: Mutex<Option<u64>>,
+}
+
+impl DraftCluster for LoneNode {
+    fn peers(&self) -> Vec<u64> {
+        Vec::new()
+    }
+
+    fn call(&self, _: u64, _: Vec<u8>, _: Duration) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
+        unreachable!("there are no peers")
+    }
+
+    fn tables(&self) -> Box<dyn Archive> {
+        Box::new(IndexedTables::default())
+    }
+
+    fn erasures_changed(&self) -> BoxFuture<'_, ()> {
+        Box::pin(std::future::pending())
+    }
+
+    fn is_up_to_date(&self) -> BoxFuture<'_, bool> {
+        Box::pin(std::future::ready(self.leaderless_since_ms().is_none()))
+    }
+
+    fn leaderless_since_ms(&self) -> Option<u64> {
+        *self.leaderless_since_ms.lock().unwrap()
+    }
+
+    fn keeps_time(&self) -> bool {
+        false
+    }
+
+    fn now_ms(&self) -> u64 {
+        u64::try_from(jiff::Timestamp::now().as_millisecond()).unwrap()
+    }
+
+    fn is_low_on_space(&self) -> bool {
+        self.is_low_on_space.load(Ordering::SeqCst)
+    }
 }
 
 impl TestNode {
@@ -126,7 +175,15 @@ impl TestNode {
         let now = std::time::SystemTime::now()
             .duration_since(std::time::UNIX_EPOCH)
             .unwrap();
+        let draft_cluster = Arc::new(LoneNode {
+            dir: TempDir::new().unwrap(),
+            is_low_on_space: AtomicBool::new(false),
+            leaderless_since_ms: Mutex::default(),
+        });
+        let drafts = draft_cluster.dir.path().join("drafts");
         Arc::new(Self {
+            drafting: Drafting::new(drafts, draft_cluster.clone()),
+            draft_cluster,
             genesis,
             state: Mutex::new(TestNodeState {
                 ledger,
@@ -324,6 +381,10 @@ impl Backend for TestNode {
 
     fn event_count(&self) -> watch::Receiver<u64> {
         self.events.subscribe()
+    }
+
+    fn drafting(&self) -> &Arc<Drafting> {
+        &self.drafting
     }
 
     fn status(&self) -> NodeStatus {

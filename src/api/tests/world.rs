@@ -103,6 +103,7 @@ impl ApiWorld {
         LazyLock::force(&METRICS);
         let render = Box::new(|| METRICS.render());
         let stop = CancellationToken::new();
+        tokio::spawn(Arc::clone(backend.drafting()).run());
         let edge = Edge::new(backend, settings, render, stop.clone()).unwrap();
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let events = TcpListener::bind("127.0.0.1:0").await.unwrap();

@@ -47,6 +47,9 @@ pub(crate) struct RestoreArgs {
     /// delegations that were revoked or removed after the snapshot stay so
     #[arg(long, value_name = "PATH")]
     newer: Option<PathBuf>,
+    /// The file with drafts and comments from `aegis snapshot save --drafts`
+    #[arg(long, value_name = "FILE")]
+    drafts: Option<PathBuf>,
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), Failure> {
@@ -79,6 +82,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     let administrator = administrator_key(&folder, &genesis)?;
     let after = AfterSnapshot {
         newer: args.newer.as_deref(),
+        drafts: args.drafts.as_deref(),
         administrator: administrator.as_ref(),
         restores: folder.register()?.restores,
     };
@@ -107,6 +111,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
             "repeated_votes": restored.repeated_votes,
             "numbers_from": restored.numbers_from,
             "restores": restored.restores,
+            "drafts": restored.drafts,
         }));
     }
     context.console.line(format_args!(
@@ -146,6 +151,11 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
          the snapshot.\nBallots that were cast after the snapshot are lost: ask people to vote again on open proposals.",
         restored.numbers_from
     );
+    if let Some(count) = restored.drafts {
+        text.push_str(&format!(
+            "\nDrafts, threads of comments and shared objects restored: {count}."
+        ));
+    }
     let mut list = |heading: &str, items: &[String]| {
         if !items.is_empty() {
             text.push_str(&format!("\n{heading}"));

@@ -36,6 +36,9 @@ pub(crate) enum SnapshotCommand {
         /// The configuration files of all nodes; their data folders must not exist yet
         #[arg(long, value_name = "NODE.TOML", num_args = 1.., required = true)]
         to: Vec<PathBuf>,
+        /// The file with drafts and comments from `aegis snapshot save --drafts`
+        #[arg(long, value_name = "FILE")]
+        drafts: Option<PathBuf>,
     },
 }
 
@@ -49,7 +52,9 @@ pub(crate) async fn run(
             let summary = context.local.snapshot_status(file)?;
             show(context, file, &summary)
         }
-        SnapshotCommand::Restore { file, to } => restore(context, file, to),
+        SnapshotCommand::Restore { file, to, drafts } => {
+            restore(context, file, to, drafts.as_deref())
+        }
     }
 }
 
@@ -89,12 +94,20 @@ fn render(file: &Path, summary: &SnapshotSummary) -> String {
     lines.join("\n")
 }
 
-fn restore(context: &mut Context<'_>, file: &Path, to: &[PathBuf]) -> Result<(), Failure> {
+fn restore(
+    context: &mut Context<'_>,
+    file: &Path,
+    to: &[PathBuf],
+    drafts: Option<&Path>,
+) -> Result<(), Failure> {
     let folders: BTreeSet<_> = to
         .iter()
         .filter_map(|config| ClusterFolder::of_node(config))
         .collect();
-    let mut after = AfterSnapshot::default();
+    let mut after = AfterSnapshot {
+        drafts,
+        ..AfterSnapshot::default()
+    };
     for folder in &folders {
         after.restores = after.restores.max(folder.register()?.restores);
     }

@@ -167,6 +167,8 @@ pub struct FormerMember {
 pub struct AfterSnapshot<'a> {
     /// Newer data, if there is any: a stopped node's folder, a newer snapshot, or an export of the audit log.
     pub newer: Option<&'a Path>,
+    /// A file with drafts, comments and shared state, from `aegis snapshot save --drafts`.
+    pub drafts: Option<&'a Path>,
     /// An administrator's key. It signs the commands that revoke tokens, keys and roles, and remove agents, again if
     /// the cluster has a committee.
     pub administrator: Option<&'a SecretKey>,
@@ -195,4 +197,6 @@ pub struct RestoreResult {
     pub numbers_from: u64,
     /// How often the cluster was restored, including this time.
     pub restores: u64,
+    /// The number of restored drafts, threads and shared objects, or `None` without a file of drafts.
+    pub drafts: Option<usize>,
 }

@@ -16,7 +16,8 @@ use crate::types::ids::{ErasureNo, LedgerTime, LogIndex};
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
-    const fn has_taken_effect(&self) -> bool {
+    #[must_use]
+    pub const fn has_taken_effect(&self) -> bool {
         match self.state {
             ErasureState::Done(_) => true,
             ErasureState::Withdrawn(_) => false,

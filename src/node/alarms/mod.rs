@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
@@ -16,6 +17,7 @@ use self::raised::RaisedAlarms;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
 use super::comparison::Comparisons;
+use super::drafts;
 use super::leaderless::leader;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
@@ -33,6 +35,7 @@ pub(super) struct NodeAlarms {
     store: Store,
     admission: Arc<AdmissionControl>,
     comparisons: Arc<Comparisons>,
+    drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     raised: Mutex<RaisedAlarms>,
 }
@@ -50,6 +53,7 @@ impl NodeAlarms {
             store: replica.store.clone(),
             admission: Arc::clone(&replica.admission),
             comparisons: Arc::clone(&replica.comparisons),
+            drafting: Arc::clone(&replica.drafting),
             reports,
             raised: Mutex::default(),
         }
@@ -72,6 +76,7 @@ impl NodeAlarms {
         alarms.extend(founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
         alarms.extend(self.comparisons.alarms());
+        alarms.extend(drafts::alarms(&self.drafting));
         let now = LedgerTime(SystemClock.now_ms());
         // The error can be ignored here, since a node stops if its store cannot be read.
         let undecrypted = undecrypted::alarm(&self.store.view(), &self.genesis, now);

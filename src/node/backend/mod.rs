@@ -22,6 +22,7 @@ use aegis_api::{
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
+use aegis_drafting::Drafting;
 use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
 use aegis_peers::NodeId;
 use aegis_raft::{MemberAddresses, RaftNode};
@@ -60,6 +61,7 @@ pub(super) struct NodeBackend {
     raft: Arc<RaftNode>,
     comparisons: Arc<Comparisons>,
     progress: LedgerProgress,
+    drafting: Arc<Drafting>,
     seats: Vec<SeatHandle>,
     /// Verifies signatures, and remembers the valid ones, since the ledger verifies them again when it applies the
     /// entry.
@@ -101,6 +103,7 @@ impl NodeBackend {
             raft: Arc::clone(&replica.raft),
             comparisons: Arc::clone(&replica.comparisons),
             progress: replica.progress.clone(),
+            drafting: Arc::clone(&replica.drafting),
             seats: parts.seats.clone(),
             signatures: signatures.unwrap_or_default(),
             admin: Arc::clone(&cluster.admin),
@@ -179,6 +182,10 @@ impl Backend for NodeBackend {
 
     fn event_count(&self) -> watch::Receiver<u64> {
         self.progress.events.clone()
+    }
+
+    fn drafting(&self) -> &Arc<Drafting> {
+        &self.drafting
     }
 
     fn status(&self) -> NodeStatus {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES, SeatHandle};
 use aegis_config::Config;
+use aegis_drafting::Drafting;
 use aegis_peers::{
     DrainResult, Endpoint, FrameStream, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService,
     RefusalCode,
@@ -20,6 +21,7 @@ use crate::cluster::admin::{ADMIN_COMMAND, Admin};
 use crate::cluster::control::ClusterControl;
 use crate::cluster::reports::{LEVEL, PeerReports};
 use crate::node::comparison::{Comparisons, TABLES};
+use crate::node::drafts::{self, DRAFTS};
 use crate::node::replica::LedgerReplica;
 use crate::node::seat::NodeSeats;
 use crate::observe::readings::{OwnReading, READING};
@@ -43,6 +45,7 @@ impl PeerListener {
             .and_then(|methods| methods.and(LEVEL))
             .and_then(|methods| methods.and(READING))
             .and_then(|methods| methods.and(TABLES))
+            .and_then(|methods| methods.and(DRAFTS))
             .context("two methods have the same path")?;
         let listen = listenable(config.peers.listen);
         let server = PeerServer::bind(listen, endpoint, methods, Arc::new(service))
@@ -67,7 +70,7 @@ impl PeerListener {
 }
 
 /// Everything that this node does for other nodes: Raft, operators' commands, questions about the cluster's level,
-/// about its health and about its tables, and messages of the committee.
+/// about its health and about its tables, and messages of the committee and about drafts.
 pub(crate) struct NodeService {
     raft: Arc<dyn PeerService>,
     admin: Arc<Admin>,
@@ -76,6 +79,7 @@ pub(crate) struct NodeService {
     fetcher: Fetcher,
     reading: OwnReading,
     comparisons: Arc<Comparisons>,
+    drafting: Arc<Drafting>,
 }
 
 impl NodeService {
@@ -93,6 +97,7 @@ impl NodeService {
             fetcher: replica.fetcher.clone(),
             reading,
             comparisons: Arc::clone(&replica.comparisons),
+            drafting: Arc::clone(&replica.drafting),
         }
     }
 }
@@ -115,6 +120,9 @@ impl PeerService for NodeService {
         }
         if method == TABLES {
             return Arc::clone(&self.comparisons).answer(body).boxed();
+        }
+        if method == DRAFTS {
+            return drafts::answer(Arc::clone(&self.drafting), body).boxed();
         }
         if method == ADMIN_COMMAND {
             return Arc::clone(&self.admin).answer(from, body).boxed();

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant, SystemTime};
 use aegis_answers::node::Alarm;
 use aegis_api::metrics::{self as catalogue, Exporter, NO_VALUE};
 use aegis_crypto::SeatNo;
+use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime};
 use aegis_raft::{Clock as _, RaftMemberRole, RaftMemberState, RaftNode, SystemClock};
 use aegis_storage::Store;
@@ -15,6 +16,7 @@ use tokio::sync::watch;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
 use super::committee::{CommitteeMetrics, CommitteeReading};
+use super::flagged::FlaggedVoters;
 use super::forecast::DiskForecast;
 use super::host::HostReading;
 use super::syncs::{LongestSync, RecentSyncs};
@@ -41,6 +43,7 @@ pub(crate) struct Sources {
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) store: Store,
     pub(crate) genesis: Arc<Genesis>,
+    pub(crate) drafting: Arc<Drafting>,
     pub(crate) node: Arc<dyn SampledNode>,
     pub(crate) metrics: Exporter,
     pub(crate) syncs: LongestSync,
@@ -77,11 +80,20 @@ async fn watch_state(sources: &Sources) {
     let mut ticks = sampling();
     let mut sampler = Sampler::new();
     let mut working = None;
+    let mut flagged = FlaggedVoters::new();
     set_time(&catalogue::STARTED, SystemTime::now());
     loop {
         ticks.tick().await;
         sampler.sample_raft(&sources.raft);
         sampler.sample_syncs(&sources.syncs);
+        sample_drafts(&sources.drafting);
+        if let Err(error) = flagged
+            .count_new_rounds(&sources.raft, &sources.store)
+            .await
+        {
+            let error = format!("{error:#}");
+            tracing::warn!(target: targets::SAMPLES, error, "metrics are missing");
+        }
         let read = sources.clone();
         match tokio::task::spawn_blocking(move || SampledValues::read(&read, working)).await {
             Ok(Ok(reading)) => {
@@ -96,6 +108,13 @@ async fn watch_state(sources: &Sources) {
             Err(error) => tracing::warn!(target: targets::SAMPLES, %error, "metrics are missing"),
         }
     }
+}
+
+fn sample_drafts(drafting: &Drafting) {
+    let health = drafting.health();
+    catalogue::DRAFTS_BYTES.with([]).set(value(health.bytes));
+    let differing = count(health.differing.len());
+    catalogue::DRAFTS_DIFFERING.with([]).set(differing);
 }
 
 /// Values that are sampled on a blocking thread, since some are read from the disk.

@@ -17,9 +17,10 @@ use aegis_cli::{AfterSnapshot, RestoreResult, erased_texts};
 use aegis_config::Config;
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
+use aegis_drafting::{DraftsBackup, ErasedComments, FOLDER};
 use aegis_ledger::{
     Archive, Change, Command, DelegationRecord, Entry, ErasureNo, ErasureRecord, Genesis, Ledger,
-    Level, LogIndex, Principal, Record as _, query,
+    Level, LogIndex, Principal, ProposalNo, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use aegis_storage::{Identity, SnapshotHeader, SnapshotReader};
@@ -66,6 +67,11 @@ pub(crate) fn restore(
             .iter()
             .flat_map(|newer| newer.erased().iter().cloned()),
     );
+    let drafts = after.drafts.map(|path| {
+        let backup = DraftsBackup::open(path, header.cluster_id);
+        backup.with_context(|| format!("cannot restore the drafts in {}", path.display()))
+    });
+    let drafts = drafts.transpose()?;
     let voters = founders(first, FoundingRole::Voter)?;
     let restores = newer.as_ref().map_or(0, NewerData::restores);
     let incarnation_start = aegis_raft::incarnation_start(
@@ -118,8 +124,18 @@ pub(crate) fn restore(
         left,
         repeated_votes,
         numbers_from,
+        erased_comments,
+        last_proposal,
         ..
     } = amended.context("no data folder was created")?;
+    let mut restored_drafts = None;
+    if let Some(drafts) = drafts {
+        for dir in &folders {
+            let count = drafts.restore(dir.join(FOLDER), &erased_comments, last_proposal);
+            let failed = || format!("cannot restore the drafts into {}", dir.display());
+            restored_drafts = Some(count.with_context(failed)?);
+        }
+    }
     Ok(RestoreResult {
         incarnation,
         index: header.applied.index,
@@ -129,6 +145,7 @@ pub(crate) fn restore(
         repeated_votes,
         numbers_from,
         restores: incarnation_start.restores,
+        drafts: restored_drafts,
     })
 }
 
@@ -181,6 +198,9 @@ struct AmendmentResult {
     left: Vec<String>,
     repeated_votes: Vec<String>,
     numbers_from: u64,
+    erased_comments: ErasedComments,
+    /// The last proposal in the snapshot.
+    last_proposal: ProposalNo,
 }
 
 impl Amendment<'_> {
@@ -228,7 +248,12 @@ impl Amendment<'_> {
             ended.push(what);
         }
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
+        let mut erased_comments = ErasedComments::read(archive)?;
+        for (_, order) in &self.erased {
+            erased_comments.add(order);
+        }
         let mut core = ledger.core().clone();
+        let last_proposal = ProposalNo(core.proposals);
         let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
         let last = core.skip_numbers(self.restores, greatest);
         pending.extend(vec![core.put(Vec::new())]);
@@ -239,6 +264,8 @@ impl Amendment<'_> {
             left,
             repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
             numbers_from: last + 1,
+            erased_comments,
+            last_proposal,
         })
     }
 

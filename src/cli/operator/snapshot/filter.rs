@@ -4,7 +4,7 @@
 //! checked while it passes.
 
 use std::fs::File;
-use std::io::Read as _;
+use std::io::{Read as _, Write as _};
 use std::path::Path;
 use std::process::Stdio;
 
@@ -119,12 +119,26 @@ pub(super) async fn receive(
         progress(received)?;
     }
     filter.finish().await?;
-    checker.finish().ok_or_else(|| {
-        Failure::say(
-            Exit::Failed,
-            "the snapshot arrived incomplete or damaged; nothing was saved",
-        )
-    })
+    checker.finish().ok_or_else(damaged)
+}
+
+/// Receives a backup of drafts into a file. Like a snapshot, it ends with its digest.
+pub(super) async fn receive_plain(
+    stream: &mut AnswerStream,
+    mut file: File,
+) -> Result<(), Failure> {
+    let mut checker = StreamChecker::new();
+    while let Some(piece) = stream.next().await? {
+        checker.pass(&piece);
+        let written = file.write_all(&piece);
+        written.map_err(Failure::context("cannot write the drafts"))?;
+    }
+    checker.finish().map(drop).ok_or_else(damaged)
+}
+
+fn damaged() -> Failure {
+    let message = "the snapshot arrived incomplete or damaged; nothing was saved";
+    Failure::say(Exit::Failed, message)
 }
 
 /// Checks what a program has written, as far as this is possible without knowing the program.

@@ -48,6 +48,11 @@ fn origin_file(snapshot: &Path) -> PathBuf {
     snapshot.with_extension("origin.json")
 }
 
+/// Returns the path of the file with the drafts that were saved together with a snapshot.
+pub(super) fn drafts_file(snapshot: &Path) -> PathBuf {
+    snapshot.with_extension("drafts")
+}
+
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
 pub(super) async fn next_file(folder: &Path) -> PathBuf {
     loop {
@@ -86,6 +91,11 @@ pub(super) fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> io::Result
         if kept < keep {
             kept += u16::from(!found.stale);
         } else {
+            // The drafts go first, since no later rotation would find them without their snapshot.
+            let drafts = drafts_file(&snapshot);
+            if drafts.try_exists()? {
+                fs::remove_file(drafts)?;
+            }
             fs::remove_file(&snapshot)?;
             fs::remove_file(origin_file(&snapshot))?;
             rotated.removed.push(snapshot);
@@ -127,6 +137,9 @@ mod tests {
         let file = |day: usize| in_folder(&format!("aegis-2027011{day}T030000Z.snapshot"));
         for (day, origin) in origins.iter().enumerate() {
             fs::write(file(day), "data").unwrap();
+            if day % 2 == 0 {
+                fs::write(drafts_file(&file(day)), "drafts").unwrap();
+            }
             if let Some(origin) = origin {
                 origin.write(&file(day)).unwrap();
             }
@@ -137,7 +150,8 @@ mod tests {
 
         let Rotated { removed, unknown } = rotate(&file(new), &OURS, keep).unwrap();
         assert!(named_by_hand.exists());
-        for file in (0..origins.len()).map(file) {
+        for (day, file) in (0..origins.len()).map(file).enumerate() {
+            assert_eq!(drafts_file(&file).exists(), file.exists() && day % 2 == 0);
             assert_eq!(file.exists(), !removed.contains(&file));
             assert!(file.exists() || !origin_file(&file).exists());
         }

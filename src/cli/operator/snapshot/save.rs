@@ -31,6 +31,9 @@ pub(crate) struct SaveArgs {
     #[arg(long, value_name = "N", requires = "into", default_value_t = 14,
           value_parser = clap::value_parser!(u16).range(1..))]
     keep: u16,
+    /// Also save drafts, comments and shared state, in a file beside the snapshot that ends with `.drafts`
+    #[arg(long)]
+    drafts: bool,
     /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
     #[arg(last = true, value_name = "PROGRAM")]
     through: Vec<String>,
@@ -53,6 +56,8 @@ struct SavedSnapshot {
     #[serde(flatten)]
     content: SavedContent,
     stale: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    drafts_file: Option<PathBuf>,
 }
 
 pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
@@ -72,17 +77,26 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let mut download = Download::begin(&file)?;
     let receiving = async {
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
+        // The drafts come first, so the snapshot has every proposal that they refer to.
+        let drafts = match args.drafts {
+            true => receive_drafts(context, &source, &file, &args.through).await?,
+            false => None,
+        };
         let content = receive(context, &source, &mut download, &args.through).await?;
-        Ok((source, content))
+        Ok((source, content, drafts))
     };
     let received = unless_stopped(receiving, "nothing was saved").await;
     // A closed output usually ends a command with the code 0, which would pass for a backup here.
-    let (source, content) = received.map_err(|failure| match failure.exit() {
+    let (source, content, drafts) = received.map_err(|failure| match failure.exit() {
         Exit::Done => failure.ending(Exit::Failed),
         _ => failure,
     })?;
     // Only its owner may read a snapshot, since it contains the texts of all proposals.
     download.keep(secret::FILE_MODE)?;
+    let drafts_file = drafts.is_some().then(|| rotation::drafts_file(&file));
+    if let Some(drafts) = drafts {
+        drafts.keep(secret::FILE_MODE)?;
+    }
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -115,7 +129,12 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     for note in notes {
         context.console.note(note)?;
     }
-    show(context, &file, &origin, content, &args.through)
+    let saved = SavedSnapshot {
+        content,
+        stale: origin.stale,
+        drafts_file,
+    };
+    show(context, &file, &origin, saved, &args.through)
 }
 
 /// Downloads a snapshot into the hidden file of `download`, and checks it.
@@ -140,6 +159,38 @@ async fn receive(
         filter::check_output(context.local, download.path(), program)?;
         SavedContent::Filtered { digest, index }
     })
+}
+
+/// Downloads the drafts that go with a snapshot, and checks them. Returns `None` if the node's version has none.
+async fn receive_drafts(
+    context: &mut Context<'_>,
+    source: &SnapshotSource,
+    snapshot: &Path,
+    program: &[String],
+) -> Result<Option<Download>, Failure> {
+    let download = Download::begin(&rotation::drafts_file(snapshot))?;
+    let receiving = async {
+        let Some(mut stream) = source.request_drafts().await? else {
+            return Ok(false);
+        };
+        if program.is_empty() {
+            filter::receive_plain(&mut stream, download.file()?).await?;
+        } else {
+            filter::receive(&mut stream, program, download.file()?, |_| Ok(())).await?;
+            filter::check_output(context.local, download.path(), program)?;
+        }
+        Ok(true)
+    };
+    let advice =
+        "this happened while saving the drafts; without --drafts, only the snapshot is saved";
+    if receiving.await.map_err(|it: Failure| it.noting(advice))? {
+        return Ok(Some(download));
+    }
+    context.console.note(format_args!(
+        "warning: {} has an older version without drafts, so only the snapshot is saved",
+        source.endpoint
+    ))?;
+    Ok(None)
 }
 
 /// Saves the orders to erase texts beside a snapshot, if there are any.
@@ -178,14 +229,13 @@ fn show(
     context: &mut Context<'_>,
     file: &Path,
     origin: &BackupOrigin,
-    content: SavedContent,
+    saved: SavedSnapshot,
     program: &[String],
 ) -> Result<(), Failure> {
     if context.wants_json() {
-        let stale = origin.stale;
-        return context.console.json(&SavedSnapshot { content, stale });
+        return context.console.json(&saved);
     }
-    let (index, digest) = match content {
+    let (index, digest) = match saved.content {
         SavedContent::Plain(summary) => (summary.index, summary.digest.to_string()),
         SavedContent::Filtered { digest, index } => {
             (index, format!("{digest} (before {})", program.join(" ")))
@@ -198,6 +248,10 @@ fn show(
         origin.incarnation,
         origin.bytes,
     ))?;
+    if let Some(drafts) = saved.drafts_file {
+        let line = format!("drafts       {}", drafts.display());
+        context.console.line(line)?;
+    }
     context.console.note(
         "Keep the snapshot together with a copy of the folder `operator`: `aegis restore` needs both.",
     )

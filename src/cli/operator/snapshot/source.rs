@@ -122,6 +122,14 @@ impl SnapshotSource {
         }
     }
 
+    /// Requests the drafts. Returns `None` if the node has an older version, which stores none.
+    pub(super) async fn request_drafts(&self) -> Result<Option<AnswerStream>, ClientError> {
+        match self.node.drafts_backup().await {
+            Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
+            stream => stream.map(Some),
+        }
+    }
+
     /// Tells the node that the backup is checked and on disk, which renews the metric behind the alert about backups.
     pub(super) async fn report_saved(&self) -> Result<(), ClientError> {
         match self.node.report_backup().await {
