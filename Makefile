@@ -34,8 +34,8 @@ test: deps test-deps ## Run all tests
 	cargo test $(DEV)
 
 .PHONY: drill
-drill: deps ## Show how four nodes detect 7 dishonest agents among 20
-	cargo test $(DEV) --test cluster -- drill:: --nocapture
+drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack
+	cargo test $(DEV) --test cluster -- drill:: --nocapture --test-threads 1
 
 .PHONY: upgrade-test
 upgrade-test: deps test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again
@@ -105,6 +105,14 @@ soak: deps ## Simulate SEEDS (default 2000) committees with faults and dishonest
 .PHONY: count-beside
 count-beside: deps ## Count random elections with Aegis and with public libraries from PyPI
 	@scripts/count-beside
+
+.PHONY: forecast-check
+forecast-check: deps ## Score the forecasts on the votes of Compound, Aave and Lido in the folder DATA
+	AEGIS_VOTES="$(abspath $(DATA))" cargo test -p aegis-advice --lib -- --ignored --nocapture real_votes
+
+.PHONY: replay-trace
+replay-trace: deps ## Replay TRACE, a concurrent trace of josephg/editing-traces, on several replicas of a draft
+	AEGIS_TRACE="$(abspath $(TRACE))" cargo test -p aegis-drafts --lib -- --ignored trace
 
 .PHONY: model-check
 model-check: deps ## Search the states of the committee's protocol for errors; takes long

@@ -90,10 +90,23 @@ fn trace_back(
     for token in old {
         starts.push(starts[starts.len() - 1] + token.chars().count());
     }
-    let mut splices = Vec::new();
+    // The path at `index` has `index` deletions, and its other edits are insertions.
+    let has_insertions = index < rounds.len();
+    let mut splices: Vec<Splice> = Vec::new();
     for round in rounds.iter().rev() {
         let (from, after) = step(round, index);
         let before = round[from];
+        // A phrase is replaced as a whole, and not word by word.
+        let at = starts[after.old];
+        let is_next_close = splices.last().is_some_and(|next| next.at == at + 1);
+        if has_insertions && is_next_close && old.get(after.old) == Some(&" ") {
+            let insert = " ".to_owned();
+            splices.push(Splice {
+                at,
+                delete: 1,
+                insert,
+            });
+        }
         splices.push(Splice {
             at: starts[before.old],
             delete: starts[after.old] - starts[before.old],

@@ -504,15 +504,34 @@ impl CharPositions<'_> {
         Some(self.live_before[index] + usize::from(self.rga.chars[index].is_live()))
     }
 
-    /// Returns the position, the old text and the new text of each splice of an edit that was not applied.
-    pub(crate) fn preview(&self, op: &TextOp) -> impl Iterator<Item = (usize, String, String)> {
-        op.splices.iter().map(|splice| {
-            let at = match splice.deletes.first() {
-                Some(run) => self.before(run.first),
-                None => splice.after.and_then(|id| self.after(id)),
-            };
-            let old = self.rga.live_contents(&splice.deletes).collect();
-            (at.unwrap_or(0), old, splice.insert.clone())
-        })
+    /// Returns the position, the old text and the new text of each change that an edit would make.
+    pub(crate) fn preview(&self, op: &TextOp) -> Vec<(usize, String, String)> {
+        let changes = op.splices.iter().flat_map(|it| self.preview_splice(it));
+        changes.filter(|(_, old, new)| old != new).collect()
+    }
+
+    /// What others have typed between the deleted characters stays, so a splice can have become several changes.
+    fn preview_splice(&self, splice: &IdSplice) -> Vec<(usize, String, String)> {
+        let start = match splice.deletes.first() {
+            Some(run) => self.before(run.first),
+            None => splice.after.and_then(|id| self.after(id)),
+        };
+        let mut end = start.unwrap_or(0);
+        let mut changes = Vec::new();
+        let mut change = (end, String::new(), splice.insert.clone());
+        let indices = splice.deletes.iter().flat_map(|run| self.rga.indices(*run));
+        for index in indices.filter(|&index| self.rga.chars[index].is_live()) {
+            let at = self.live_before[index];
+            if at != end {
+                changes.push(std::mem::replace(
+                    &mut change,
+                    (at, String::new(), String::new()),
+                ));
+            }
+            change.1.push(self.rga.chars[index].content);
+            end = at + 1;
+        }
+        changes.push(change);
+        changes
     }
 }
