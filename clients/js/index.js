@@ -7,6 +7,7 @@
 /** @typedef {import('./verifying.js').Decision} Decision */
 
 export { Client } from './client.js';
+export { Drafts, SharedState } from './drafts.js';
 export {
   AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved,
 } from './errors.js';

@@ -3,6 +3,7 @@
 use clap::{CommandFactory as _, Parser, Subcommand};
 
 use crate::connection::context::{Context, Global};
+use crate::drafts::{comment, draft, shared};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::block_on;
 use crate::{
@@ -12,7 +13,7 @@ use crate::{
     operator::config_check, operator::doctor, operator::enrolment, operator::init,
     operator::notify, operator::restore, operator::serve, operator::snapshot, operator::space,
     operator::status, operator::token, tools::bench, tools::completions, tools::count, tools::demo,
-    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::approvals, voter::ballot,
+    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::advice, voter::approvals, voter::ballot,
     voter::results, voter::search, voter::vote,
 };
 
@@ -54,6 +55,12 @@ pub(crate) enum CliCommand {
     Token(token::TokenCommand),
     /// Create a proposal
     Propose(Box<propose::ProposeArgs>),
+    /// Write a proposal together with others
+    Draft(Box<draft::DraftArgs>),
+    /// Read and write comments on a proposal
+    Comment(comment::CommentArgs),
+    /// Share counters, sets and registers between agents
+    Shared(shared::SharedArgs),
     /// Sign and send your vote
     Vote(vote::VoteArgs),
     /// Check an encrypted ballot, and find it on every node
@@ -72,6 +79,8 @@ pub(crate) enum CliCommand {
     Ui(ui::UiArgs),
     /// Show the results of proposals
     Results(results::ResultsArgs),
+    /// Show changes, warnings, precedents and forecasts for a proposal
+    Advice(advice::AdviceArgs),
     /// Search titles, texts, reasons and agents
     Search(search::SearchArgs),
     /// List, open and cancel proposals; download their certificates
@@ -144,6 +153,9 @@ impl CliCommand {
             Self::Space(command) => block_on(space::run(context, &command)),
             Self::Token(command) => block_on(token::run(context, &command)),
             Self::Propose(args) => block_on(propose::run(context, *args)),
+            Self::Draft(args) => block_on(draft::run(context, &args)),
+            Self::Comment(args) => block_on(comment::run(context, &args)),
+            Self::Shared(args) => block_on(shared::run(context, &args)),
             Self::Vote(args) => block_on(vote::run(context, args)),
             Self::Ballot(command) => block_on(ballot::run(context, &command)),
             Self::Gate(args) => block_on(gate::run(context, args)),
@@ -152,6 +164,7 @@ impl CliCommand {
             Self::Approvals(args) => block_on(approvals::run(context, &args)),
             Self::Ui(args) => block_on(ui::run(context, &args)),
             Self::Results(args) => block_on(results::run(context, &args)),
+            Self::Advice(args) => block_on(advice::run(context, &args)),
             Self::Search(args) => block_on(search::run(context, &args)),
             Self::Proposals(args) => block_on(proposals::run(context, &args)),
             Self::Act(args) => block_on(acts::run(context, &args)),

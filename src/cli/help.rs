@@ -5,7 +5,7 @@ use clap::{Arg, Command, CommandFactory as _};
 use crate::args::Args;
 
 /// The commands in the order of `aegis --help`, grouped by the people who use them.
-pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
+pub(crate) const GROUPS: [(&str, &[&str]); 7] = [
     (
         "Propose and vote",
         &[
@@ -15,11 +15,13 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
             "ui",
             "proposals",
             "results",
+            "advice",
             "search",
             "act",
             "policy",
         ],
     ),
+    ("Work together", &["draft", "comment", "shared"]),
     ("Ask for approval", &["gate", "approvals", "notify", "mcp"]),
     (
         "Manage members",

@@ -12,6 +12,7 @@ mod args;
 mod auditor;
 mod author;
 mod connection;
+mod drafts;
 mod gate;
 mod help;
 mod mcp;

@@ -7,6 +7,7 @@
 //! program.
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod advice;
 mod agents;
 mod analysis;
 mod answer;
@@ -18,6 +19,7 @@ mod certificate;
 mod cluster;
 mod commands;
 mod committee;
+mod drafts;
 mod erasures;
 mod error;
 pub mod follow;
@@ -47,6 +49,7 @@ pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
 pub use certificate::certificate;
 pub use commands::{ActReceipt, CommandSigner, SigningRules};
+pub use drafts::DraftClient;
 pub use error::ClientError;
 pub use nodes::{AnswerStream, Client, NodeAnswer};
 pub use pause::{pause_for, until_answered};

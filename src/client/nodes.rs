@@ -183,6 +183,8 @@ pub struct Client {
     space: Option<aegis_ledger::Name>,
     /// Whether any node may answer reads from its own data, without asking the leader. Such a client cannot write.
     stale: bool,
+    /// The header `Authorization` that is sent instead of the token.
+    authorization: Option<HeaderValue>,
 }
 
 impl Client {
@@ -240,6 +242,7 @@ impl Client {
             confirmations: 1,
             space: None,
             stale: false,
+            authorization: None,
         })
     }
 
@@ -266,6 +269,14 @@ impl Client {
             confirmations: self.confirmations,
             space: self.space.clone(),
             stale: self.stale,
+            authorization: self.authorization.clone(),
+        }
+    }
+
+    pub(crate) fn authorized_by(&self, authorization: Option<HeaderValue>) -> Self {
+        Self {
+            authorization,
+            ..self.copy()
         }
     }
 
@@ -586,7 +597,7 @@ impl Client {
                 Ok((status, headers, body)) if status.is_success() => {
                     taken += 1;
                     if taken == confirmations {
-                        self.prefer(endpoint);
+                        self.stay_with(&endpoint.text);
                         return Ok(RequestRound::Answered(NodeAnswer {
                             endpoint: endpoint.text.clone(),
                             body,
@@ -639,6 +650,9 @@ impl Client {
             .http
             .request(request.method.clone(), url)
             .headers(request.headers.clone());
+        if let Some(authorization) = &self.authorization {
+            builder = builder.header(header::AUTHORIZATION, authorization);
+        }
         if let Some(body) = &request.body {
             builder = builder.body(body.clone());
         }
@@ -655,11 +669,9 @@ impl Client {
             .take(self.endpoints.len())
     }
 
-    fn prefer(&self, served: &NodeUrl) {
-        let position = self
-            .endpoints
-            .iter()
-            .position(|endpoint| endpoint.text == served.text);
+    /// Sends the next request to this endpoint first.
+    pub(crate) fn stay_with(&self, served: &str) {
+        let position = self.endpoints().position(|endpoint| endpoint == served);
         self.served.store(position.unwrap_or(0), Ordering::Relaxed);
     }
 }

@@ -6,13 +6,16 @@ use aegis_answers::agents::AgentRegistration;
 use aegis_answers::proposals::BallotForm;
 use aegis_answers::votes::Vote;
 use aegis_crypto::claims::{
-    AgentType, CommandClaims, OverrideClaims, ProposalClaims, RegistrationClaims, VoteClaims,
+    AgentType, CommandClaims, OverrideClaims, ProposalClaims, ReadPassClaims, RegistrationClaims,
+    VoteClaims,
 };
 use aegis_crypto::{Digest, Jwk, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, BallotAnswer, Choice, Name, Ordered, Principal};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use uuid::Uuid;
+
+const DRAFT_PASS_S: i64 = 3_600;
 
 /// What a voter adds to a ballot form.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,15 +97,32 @@ impl Signer<'_> {
 
     /// Signs the canonical text of a proposal's document.
     pub fn proposal(&self, cluster_id: Digest, document: &str) -> String {
+        self.named_proposal(cluster_id, document, Uuid::new_v4().to_string())
+    }
+
+    pub(crate) fn named_proposal(&self, cluster_id: Digest, document: &str, jti: String) -> String {
         let claims = ProposalClaims {
             aud: cluster_id,
             sub: self.id.to_string(),
             digest: Digest::of(document),
-            jti: Uuid::new_v4().to_string(),
+            jti,
             iat: now_s(),
             exp: None,
         };
         sign(Typ::PROPOSAL, self.key, &claims)
+    }
+
+    /// Signs a pass for drafts, comments and shared state. It has no origin, so no page can use it.
+    pub(crate) fn draft_pass(&self, cluster_id: Digest) -> String {
+        let iat = now_s();
+        let claims = ReadPassClaims {
+            aud: cluster_id,
+            sub: self.id.to_string(),
+            iat,
+            exp: iat.saturating_add(DRAFT_PASS_S),
+            origin: String::new(),
+        };
+        sign(Typ::DRAFT_PASS, self.key, &claims)
     }
 }
 

@@ -105,7 +105,7 @@ impl Client {
     }
 }
 
-fn canonical(document: &str) -> Result<String, ClientError> {
+pub(crate) fn canonical(document: &str) -> Result<String, ClientError> {
     let document = canonicalize(document, DOCUMENT_DEPTH_MAX).map_err(ClientError::Document)?;
     match document.starts_with('{') {
         true => Ok(document),

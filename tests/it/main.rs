@@ -7,6 +7,7 @@
     clippy::print_stderr
 )]
 
+mod advice;
 mod analyser;
 mod approval_rules;
 mod approvals;
@@ -22,6 +23,7 @@ mod cli;
 mod clients;
 mod clocks;
 mod cluster;
+mod coauthors;
 mod committee;
 mod compose;
 mod crowd;
@@ -31,6 +33,7 @@ mod demo;
 mod disk;
 mod doctor;
 mod documentation;
+mod draft_nodes;
 mod drill;
 mod emergencies;
 mod enrolment;

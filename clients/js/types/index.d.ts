@@ -7,4 +7,5 @@ export type Proposal = import("./client.js").Proposal;
 export type Receipt = import("./client.js").Receipt;
 export type Request = import("./errors.js").Request;
 export type Decision = import("./verifying.js").Decision;
+export { Drafts, SharedState } from "./drafts.js";
 export { AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved } from "./errors.js";

@@ -142,7 +142,10 @@ pub(crate) fn add_options(
 }
 
 /// The ledger refuses an id that repeats, but does not look at labels.
-fn add_labelled(draft: &mut ProposalDraft, options: &[TypedOption]) -> Result<(), String> {
+pub(crate) fn add_labelled(
+    draft: &mut ProposalDraft,
+    options: &[TypedOption],
+) -> Result<(), String> {
     let has_labels = |content: &serde_json::Value| content.get("alternatives").is_some();
     if !options.is_empty() && draft.content.as_ref().is_some_and(has_labels) {
         return Err(

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::proposals::{self, DraftSettings, ProposalDraft, ProposalSubmitted};
+use aegis_answers::proposals::{
+    self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted,
+};
 use aegis_client::{Answer, Client, DOCUMENT_DEPTH_MAX, Signer};
 use aegis_crypto::canonicalize;
 use aegis_explain::SECRET_VOTE;
@@ -71,6 +73,17 @@ pub(crate) struct Author {
 }
 
 impl Author {
+    /// For commands that accept an agent without a key as long as they propose nothing.
+    pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Result<Self, Failure> {
+        match agent.is_some() == key.is_some() {
+            true => Ok(Self { agent, key }),
+            false => Err(Failure::say(
+                Exit::Usage,
+                "to sign as an agent, give both --agent and --key",
+            )),
+        }
+    }
+
     /// Completes the agent's id with its space.
     pub(crate) async fn complete(&mut self, client: &Client) -> Result<(), Failure> {
         self.agent = home::agent_if_any(client, self.agent.as_ref()).await?;
@@ -160,7 +173,7 @@ struct Flags {
     #[arg(long, value_name = "JSON", hide_short_help = true)]
     content: Option<String>,
     /// What happens if the proposal is approved. `restrict`, `quarantine`, `escalate`, `release` and `terminate` apply
-    /// to the agent in --target, and `rollback` to an emergency decision. Any other word has no effect inside Aegis
+    /// to the agent in --target, and `rollback` to the decision in it. Any other word has no effect inside Aegis
     #[arg(long, hide_short_help = true)]
     action: Option<String>,
     /// The agent, proposal or other thing to which --action applies
@@ -210,6 +223,12 @@ struct Flags {
     /// The reason for the proposal
     #[arg(long, value_name = "TEXT", hide_short_help = true)]
     justification: Option<String>,
+    /// The effect that you expect, like 'No leaks this winter'
+    #[arg(long, value_name = "TEXT", hide_short_help = true)]
+    expect: Option<String>,
+    /// A report on the effect is due this long after voting ends, like 180d; `aegis notify` then reminds you
+    #[arg(long, value_name = "DURATION", value_parser = parse_seconds, hide_short_help = true)]
+    review_in: Option<u64>,
     /// Open voting immediately
     #[arg(long)]
     open: bool,
@@ -217,9 +236,9 @@ struct Flags {
 
 /// Parses names of the ledger, such as `ranked_choice`. Hyphens are accepted in place of underscores.
 #[derive(Clone, Debug)]
-struct NameParser(PossibleValuesParser);
+pub(crate) struct NameParser(PossibleValuesParser);
 
-fn words<const N: usize>(names: [&'static str; N]) -> NameParser {
+pub(crate) fn words<const N: usize>(names: [&'static str; N]) -> NameParser {
     NameParser(PossibleValuesParser::new(names))
 }
 
@@ -241,7 +260,7 @@ impl TypedValueParser for NameParser {
     }
 }
 
-fn parse_share(text: &str) -> Result<Value, String> {
+pub(crate) fn parse_share(text: &str) -> Result<Value, String> {
     let advice = "use a share like 0.5, 2/3, 50.1%, '>1/2' or 1; for 12 of 30 people, write 12/30";
     proposals::parse_share(text).ok_or_else(|| advice.to_owned())
 }
@@ -375,7 +394,7 @@ fn check(text: &str, document: &str) -> Result<(), Refusal> {
 }
 
 /// Formats a document with a line for each field. The values stay unchanged.
-fn printed(document: &str) -> Result<String, Failure> {
+pub(crate) fn printed(document: &str) -> Result<String, Failure> {
     let members: Result<BTreeMap<String, &RawValue>, _> = serde_json::from_str(document);
     let text = members.and_then(|members| serde_json::to_string_pretty(&members));
     text.map_err(Failure::context("the document"))
@@ -426,6 +445,10 @@ impl Flags {
             period_s: self.period,
             deadline: self.deadline,
             justification: self.justification.clone(),
+            review: PlannedReview {
+                expect: self.expect.clone(),
+                after_s: self.review_in,
+            },
             opens_at_once: self.open,
             settings,
             ..ProposalDraft::default()
@@ -588,6 +611,14 @@ mod tests {
             settings("--method approval --options a,b --seats 1 --tie by-id"),
             Value::Null
         );
+    }
+
+    #[test]
+    fn a_review_is_written_beside_the_settings() {
+        let words = ["--expect", "No leaks", "--review-in", "180d", "--secret"];
+        let review = json!({"expect": "No leaks", "after_s": 15_552_000});
+        let expected = json!({"aegis": {"results": "secret"}, "review": review});
+        assert_eq!(typed(&words).unwrap()["metadata"], expected);
     }
 
     #[test]

@@ -28,11 +28,12 @@ use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout_at};
 
 use super::arguments::{self, unquote, wrong};
+use super::drafts::{DraftAction, DraftLookup, SharedAction};
 use super::reading;
 use super::run::{self, ModelRun};
 use super::tools::{
-    ApprovalAnswer, ApprovalArguments, Awaited, Browsed, LookedUp, ModelPermissions, NewProposal,
-    Nothing, Use, Vote, schema,
+    ApprovalAnswer, ApprovalArguments, Awaited, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions,
+    NewProposal, Nothing, Use, Vote, schema,
 };
 use super::views;
 use crate::author::election::{TypedOption, add_options};
@@ -124,8 +125,12 @@ impl Tools for ModelAgent {
 impl ModelAgent {
     /// Checks that a model may act as this agent. A successful check is not repeated.
     pub(super) async fn admit(&self) -> Result<(), Failure> {
+        self.admit_by(&self.client).await
+    }
+
+    async fn admit_by(&self, client: &Client) -> Result<(), Failure> {
         let check = async || {
-            let known = self.client.agent(&self.id).await?;
+            let known = client.agent(&self.id).await?;
             if known.r#type == AgentType::Human {
                 let what = format!(
                     "{} is registered as a person, and no model may act as a person",
@@ -155,6 +160,9 @@ impl ModelAgent {
         name: &str,
         mut arguments: Map<String, Value>,
     ) -> Result<Value, Failure> {
+        if DRAFT_TOOLS.contains(&name) {
+            return self.work_on_drafts(name, arguments).await;
+        }
         self.admit().await?;
         match name {
             "what_needs_me" => {
@@ -173,10 +181,11 @@ impl ModelAgent {
             }
             "look_up" => {
                 let LookedUp { id } = read(name, arguments)?;
-                if let Some(approval) = self.approval(&id).await? {
-                    return Ok(self.show(&approval));
-                }
-                reading::look_up(&self.client, &id).await
+                let shown = match self.approval(&id).await? {
+                    Some(approval) => self.show(&approval),
+                    None => reading::look_up(&self.client, &id).await?,
+                };
+                Ok(reading::with_advice(&self.client, &self.id, &id, shown).await)
             }
             "browse" => {
                 let wanted: Browsed = read(name, arguments)?;
@@ -197,6 +206,28 @@ impl ModelAgent {
             _ => {
                 unquote(&mut arguments, &STRUCTURED);
                 self.submit(&Value::Object(arguments).to_string()).await
+            }
+        }
+    }
+
+    async fn work_on_drafts(
+        &self,
+        name: &str,
+        arguments: Map<String, Value>,
+    ) -> Result<Value, Failure> {
+        // These tools must work without a majority.
+        self.admit_by(&self.client.reading_stale()).await?;
+        let drafts = self.client.drafts_as(self.signer()).await?;
+        match name {
+            "read_draft" => read::<DraftLookup>(name, arguments)?.read(drafts).await,
+            "shared" => {
+                read::<SharedAction>(name, arguments)?
+                    .carry_out(drafts)
+                    .await
+            }
+            _ => {
+                let action: DraftAction = read(name, arguments)?;
+                action.carry_out(&self.client, drafts).await
             }
         }
     }

@@ -6,6 +6,7 @@
 
 mod agent;
 mod arguments;
+mod drafts;
 mod reading;
 mod run;
 mod tools;
@@ -49,6 +50,9 @@ pub(crate) struct McpArgs {
     /// Let the model approve and refuse the requests of others
     #[arg(long)]
     may_approve: bool,
+    /// Let the model work on drafts, comments and shared state
+    #[arg(long)]
+    may_draft: bool,
     #[command(flatten)]
     trust: TrustArgs,
 }
@@ -86,6 +90,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
         powers: ModelPermissions {
             vote: args.may_vote,
             approve: args.may_approve,
+            draft: args.may_draft,
         },
         trust,
         tool_request: context.local.tool_requests(),

@@ -3,7 +3,7 @@
 use aegis_answers::proposals::{Proposal, ProposalQuery};
 use aegis_answers::{Page, Target, agents, votes};
 use aegis_client::Client;
-use aegis_ledger::Standing;
+use aegis_ledger::{AgentId, Standing};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
@@ -11,6 +11,7 @@ use super::arguments::wrong;
 use super::tools::Browsed;
 use super::views;
 use crate::terminal::failure::Failure;
+use crate::voter::advice;
 
 /// The most items on one page of a list.
 const PAGE: usize = 20;
@@ -28,6 +29,27 @@ pub(super) async fn look_up(client: &Client, id: &str) -> Result<Value, Failure>
     let page = client.read(&first_votes).await?;
     let shown = views::whole_proposal(&proposal, &page.votes, page.next_cursor.is_some());
     Ok(shown.map_err(Failure::context("the proposal"))?.into())
+}
+
+/// Adds the advice for `reader` to a proposal or an approval that is not decided yet, if there is any.
+pub(super) async fn with_advice(
+    client: &Client,
+    reader: &AgentId,
+    id: &str,
+    mut shown: Value,
+) -> Value {
+    let is_open = matches!(
+        shown["status"].as_str(),
+        Some("draft" | "review" | "voting" | "pending")
+    );
+    if is_open && let Ok(proposal) = id.parse() {
+        let lines = advice::in_passing(client, proposal, Some(reader)).await;
+        if !lines.is_empty() {
+            let lines = lines.iter().map(|it| format!("{}: {}", it.topic, it.text));
+            shown["advice"] = lines.collect();
+        }
+    }
+    shown
 }
 
 /// Lists proposals or agents.

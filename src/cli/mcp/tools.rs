@@ -7,11 +7,14 @@ use aegis_mcp::{READ_TOOLS, Tool, ToolAnnotations, schema_for_input};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use super::drafts::{DraftAction, DraftLookup, SharedAction};
+
 /// The permissions of a model beyond reading and making requests.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ModelPermissions {
     pub(super) vote: bool,
     pub(super) approve: bool,
+    pub(super) draft: bool,
 }
 
 /// No arguments.
@@ -133,9 +136,10 @@ pub(super) struct Browsed {
 /// The names of the tools that need a permission.
 const VOTE: &str = "vote";
 const ANSWER_APPROVAL: &str = "answer_approval";
+pub(super) const DRAFT_TOOLS: [&str; 3] = ["read_draft", "change_draft", "shared"];
 
 /// Every tool, the most important ones first.
-static TOOLS: LazyLock<[Tool; 9]> = LazyLock::new(|| {
+static TOOLS: LazyLock<[Tool; 12]> = LazyLock::new(|| {
     let reads = || ToolAnnotations::new().read_only(true).open_world(false);
     let adds = || ToolAnnotations::new().destructive(false).open_world(false);
     [
@@ -177,13 +181,29 @@ static TOOLS: LazyLock<[Tool; 9]> = LazyLock::new(|| {
         ),
         tool::<LookedUp>(
             "look_up",
-            "Read a proposal with its votes, an approval, or an agent.",
+            "Read a proposal with its votes, an approval, or an agent. Open ones come with warnings and precedents.",
             reads(),
         ),
         tool::<Browsed>(
             "browse",
             "List proposals, pending approvals or agents.",
             reads(),
+        ),
+        tool::<DraftLookup>(
+            "read_draft",
+            "Read a draft with its suggestions and comments, list the drafts, or read the comments on a proposal.",
+            reads(),
+        ),
+        tool::<DraftAction>(
+            "change_draft",
+            "Write a proposal together with others, or comment on a proposal. Read the draft before you change it.",
+            ToolAnnotations::new().open_world(false),
+        ),
+        tool::<SharedAction>(
+            "shared",
+            "Read and change counters, sets and registers that the agents of your space share. A value can be out of \
+             date, so never use one as a lock or a budget.",
+            ToolAnnotations::new().open_world(false),
         ),
     ]
 });
@@ -198,7 +218,7 @@ impl ModelPermissions {
         match name {
             VOTE => self.vote,
             ANSWER_APPROVAL => self.approve,
-            _ => true,
+            name => self.draft || !DRAFT_TOOLS.contains(&name),
         }
     }
 
@@ -263,9 +283,10 @@ fn plain(schema: &Value) -> Value {
 mod tests {
     use super::*;
 
-    const ALL: ModelPermissions = ModelPermissions {
+    const DECIDING: ModelPermissions = ModelPermissions {
         vote: true,
         approve: true,
+        draft: false,
     };
 
     /// Checks that a schema has only keywords that OpenAI, Anthropic and Gemini support.
@@ -297,12 +318,26 @@ mod tests {
 
     #[test]
     fn the_input_schemas_work_with_all_models() {
-        let tools = ALL.tools();
-        for tool in &tools {
+        for tool in TOOLS.iter() {
             check(&Value::Object((*tool.input_schema).clone()), &tool.name);
         }
         let action = &schema("request_approval")["properties"]["action"];
         assert_eq!(action["properties"]["what"]["type"], "string");
+    }
+
+    #[test]
+    fn the_tools_for_drafts_need_their_permission() {
+        let drafting = ModelPermissions {
+            draft: true,
+            ..DECIDING
+        };
+        assert!(
+            DRAFT_TOOLS
+                .iter()
+                .all(|it| drafting.has(it) && !DECIDING.has(it))
+        );
+        let size = |powers: ModelPermissions| serde_json::to_vec(&powers.tools()).unwrap().len();
+        assert!(size(drafting) - size(DECIDING) < 3_200);
     }
 
     #[test]
@@ -314,6 +349,7 @@ mod tests {
         let none = ModelPermissions {
             vote: false,
             approve: false,
+            draft: false,
         };
         assert_eq!(
             names(none),
@@ -327,18 +363,18 @@ mod tests {
                 "browse"
             ]
         );
-        let size = serde_json::to_vec(&ALL.tools()).unwrap().len();
+        let size = serde_json::to_vec(&DECIDING.tools()).unwrap().len();
         assert!(
             size < 8_000,
             "the model reads {size} bytes of tool descriptions"
         );
         for name in ["list_agents", "read_results", "submit_proposal"] {
             assert!(
-                none.has(name) && !names(ALL).contains(&name.to_owned()),
+                none.has(name) && !names(DECIDING).contains(&name.to_owned()),
                 "{name}"
             );
         }
         assert!(!none.has("vote") && !none.has("answer_approval") && !none.has("no_such_tool"));
-        assert!(ALL.has("vote") && ALL.has("answer_approval"));
+        assert!(DECIDING.has("vote") && DECIDING.has("answer_approval"));
     }
 }

@@ -11,7 +11,7 @@ use aegis_ledger::{AgentId, Standing};
 use serde_json::{Map, Value, json, to_value};
 
 /// Returns the fields of an object, except those that are empty.
-fn filled(object: Value) -> Map<String, Value> {
+pub(super) fn filled(object: Value) -> Map<String, Value> {
     let Value::Object(mut fields) = object else {
         return Map::new();
     };

@@ -1,6 +1,7 @@
 //! All pages, and the addresses at which they are.
 
 mod action;
+mod advice;
 mod answer;
 mod appeal;
 mod approval;
@@ -8,6 +9,7 @@ mod ballot;
 mod cluster;
 mod count;
 mod decisions;
+mod drafts;
 mod follow_up;
 mod home;
 mod joining;
@@ -18,11 +20,15 @@ mod markdown;
 mod members;
 mod minutes;
 mod mirrored;
+mod notes;
 mod outcome;
+mod outcomes;
 mod progress;
 mod proof;
 mod proposal;
 mod proposing;
+mod questions;
+mod report;
 mod result;
 mod search;
 mod signed;
@@ -45,6 +51,7 @@ use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use progress::progress;
+pub use proposing::split_cost;
 pub use signed_form::SignedForm;
 
 /// Renders the page at an address. Returns `None` if there is none.
@@ -55,9 +62,11 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     };
     let place = match (first, second) {
         ("", None) => MenuPlace::ForYou,
-        ("decisions" | "minutes", None) | ("search", None | Some("results.csv")) => {
+        ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => {
             MenuPlace::Decisions
         }
+        ("drafts", _) => MenuPlace::Decisions,
+        (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
         ("look", None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
@@ -67,6 +76,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
             MenuPlace::Decisions
         }
         (id, Some("appeal" | "cancel" | "open")) if is_proposal(id) => MenuPlace::Decisions,
+        (id, Some("report" | "execute")) if is_proposal(id) => MenuPlace::Decisions,
         _ => return None,
     };
     let fail = |shell, error: &ApiError| match (first, request.form) {
@@ -112,7 +122,12 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         }
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &shell, &request).await,
+        (MenuPlace::Decisions, "outcomes", _) => outcomes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
+        (MenuPlace::Decisions, "drafts", _) => drafts::respond(api, shell.clone(), &request).await,
+        (MenuPlace::Decisions, id, Some("questions")) => {
+            questions::page(api, shell.clone(), id, &request).await
+        }
         (MenuPlace::Decisions, id, Some("appeal")) => {
             appeal::page(api, shell.clone(), id, &request).await
         }
@@ -121,6 +136,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         }
         (MenuPlace::Decisions, id, Some("open")) => {
             steps::page(api, shell.clone(), (id, Step::Open), &request).await
+        }
+        (MenuPlace::Decisions, id, Some("report" | "execute")) => {
+            report::page(api, shell.clone(), id, &request).await
         }
         (MenuPlace::Decisions, id, Some("count.csv")) => count::csv(api, id).await,
         (MenuPlace::Decisions, id, Some(_)) => voters::page(api, shell.clone(), id, &request).await,

@@ -4,20 +4,23 @@
 
 mod amounts;
 mod check;
-mod choices;
+pub(super) mod choices;
 mod copy;
 mod drafting;
 mod fields;
+pub(super) mod from_draft;
 mod settings;
 mod sums;
 
+use aegis_answers::drafts::Draft;
 use aegis_answers::{committee, proposals};
 use aegis_explain::sentence;
-use aegis_ledger::{Document, Level};
+use aegis_ledger::{Document, Level, Role};
 use askama::Template;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+use super::drafts::read_draft;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::page::HtmlPage;
@@ -30,7 +33,8 @@ pub(super) use amounts::amounts_of;
 use amounts::{AmountField, AmountFields};
 pub(super) use copy::needs_run_off;
 use drafting::FieldError;
-use fields::ProposalFields;
+pub(super) use fields::ProposalFields;
+pub use sums::split_cost;
 
 const WHO: PickerField = PickerField {
     name: "who",
@@ -103,8 +107,46 @@ impl ProposePage {
         pairs.filter(|(name, _)| self.picker.is_none() && name.contains('.'))
     }
 
+    fn invalid_fields(&self) -> Vec<&'static str> {
+        self.errors.iter().map(|error| error.field).collect()
+    }
+
     fn is_invalid(&self, field: &str) -> bool {
-        self.errors.iter().any(|error| error.field == field)
+        self.invalid_fields().contains(&field)
+    }
+
+    /// Takes the texts from the draft that the form submits, if there is one. Adds an error unless the reader may submit it.
+    async fn use_draft(
+        &mut self,
+        api: &dyn Api,
+        request: &BrowserRequest<'_>,
+    ) -> Result<Option<Draft>, ApiError> {
+        let id = match request.form {
+            Some(form) => field(form, "draft"),
+            None => request.parameter("draft"),
+        };
+        // Without a reader, the form stays as it is until the browser has signed in again.
+        let Some(id) = id.filter(|_| self.shell.member.is_some()) else {
+            return Ok(None);
+        };
+        let draft = read_draft(api, &self.shell, &id).await?;
+        match request.form {
+            Some(_) => from_draft::set_texts(&mut self.fields, &draft),
+            None => from_draft::fill(&mut self.fields, &draft),
+        }
+        if !draft.may.submit {
+            self.errors
+                .push(FieldError::general(match &draft.submission {
+                    Some(done) => {
+                        format!("This draft was already submitted as {}.", done.proposal_id)
+                    }
+                    None => {
+                        "Only its owner can submit this draft, in the browser in which they joined."
+                            .to_owned()
+                    }
+                }));
+        }
+        Ok(Some(draft))
     }
 
     fn results(&self) -> Vec<(&'static str, &'static str)> {
@@ -140,11 +182,15 @@ pub(super) async fn page(
 ) -> Result<HtmlPage, ApiError> {
     let fields = parse(&shell, request.form.unwrap_or_default());
     let mut page = ProposePage::new(shell, fields);
+    let written_in = page.use_draft(api, request).await?;
     if let Some(form) = request.form {
         page.resumes = "change";
         if let Some(refusal) = refusal(request) {
             page.errors.push(FieldError::general(refusal));
-        } else if field(form, "change").is_none() && !WHO.is_searching(form) {
+        } else if page.errors.is_empty()
+            && field(form, "change").is_none()
+            && !WHO.is_searching(form)
+        {
             match drafting::draft(&page.fields, Timestamp::now()) {
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
@@ -153,7 +199,9 @@ pub(super) async fn page(
                         .settings
                         .time_zone
                         .take_if(|_| !page.shell.has_time_zones);
-                    match check::page(api, &page.shell, &page.fields, draft).await? {
+                    match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref())
+                        .await?
+                    {
                         Ok(checked) => return Ok(checked),
                         Err(error) => page.errors.push(error),
                     }

@@ -55,6 +55,12 @@ pub(super) fn split_sum<'t>(line: &'t str, named: &str) -> Option<(&'t str, Type
     })
 }
 
+/// Splits an option of a budget into its name and its cost, as the form for proposals does.
+#[must_use]
+pub fn split_cost(line: &str) -> Option<(&str, u64)> {
+    split_sum(line, "").map(|(name, sum)| (name, sum.amount))
+}
+
 /// Writes a sum. Its digits are grouped by spaces, which no reader takes for a decimal point.
 pub(super) fn written_sum(amount: u64) -> String {
     grouped(&amount.to_string()).replace(',', "\u{202f}")

@@ -1,0 +1,190 @@
+//! `aegis draft submit`: turns a draft into a proposal.
+
+use aegis_answers::drafts::Draft;
+use aegis_answers::proposals::{ProposalDraft, ProposalSubmitted};
+use aegis_client::{Answer, Client, DraftClient};
+use aegis_explain::SECRET_VOTE;
+use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Method, Name};
+use clap::Args;
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::member::ActingMember;
+use super::show;
+use crate::author::election::{TypedOption, add_labelled};
+use crate::author::propose::{document_of, parse_share, printed, words};
+use crate::author::tiers::TieredDocument;
+use crate::connection::context::Context;
+use crate::connection::schedule::ScheduleFlags;
+use crate::connection::settings::SettingFlags;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+
+#[derive(Debug, Args)]
+pub(crate) struct SubmitArgs {
+    /// The draft's id
+    id: String,
+    /// Open voting immediately
+    #[arg(long)]
+    open: bool,
+    /// Which policy applies: higher categories need more votes
+    #[arg(long, value_parser = words(Category::ALL.map(Category::as_str)))]
+    category: Option<String>,
+    /// The share of electors that must vote, like 2/3
+    #[arg(long, value_name = "SHARE", value_parser = parse_share)]
+    quorum: Option<Value>,
+    /// Who can vote, like ada,ben; by default everybody
+    #[arg(long, value_name = "IDS", value_delimiter = ',')]
+    electorate: Vec<AgentId>,
+    /// Only members of this group can vote; repeat the option to add groups
+    #[arg(long, value_name = "NAME", conflicts_with = "electorate")]
+    group: Vec<Name>,
+    /// How many options are elected
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    seats: u32,
+    /// With the method `budget`: how much the chosen options can cost together
+    #[arg(long, value_name = "SUM")]
+    budget: Option<u64>,
+    #[command(flatten)]
+    schedule: ScheduleFlags,
+    #[command(flatten)]
+    settings: SettingFlags,
+    /// Submit only if the draft still has this version, which `aegis draft show` prints
+    #[arg(long, value_name = "VERSION")]
+    if_version: Option<String>,
+    /// Do not ask for confirmation
+    #[arg(short, long)]
+    yes: bool,
+}
+
+pub(super) async fn run(
+    context: &mut Context<'_>,
+    member: &ActingMember,
+    drafts: DraftClient<'_>,
+    args: &SubmitArgs,
+) -> Result<(), Failure> {
+    let mut draft = drafts.read(&args.id).await?.value;
+    check(&draft, args.if_version.as_deref())?;
+    let client = &member.client;
+    let mut document = document(client, &draft, args.choices(member).await?).await?;
+    if args.settings.is_secret() {
+        context
+            .console
+            .note(format_args!("the vote is {SECRET_VOTE}"))?;
+    }
+    loop {
+        context
+            .console
+            .note(show::indented("", &printed(&document)?))?;
+        if !args.yes && !context.console.confirm("Submit exactly this proposal?")? {
+            return Err(Failure::not_confirmed("--yes"));
+        }
+        let failure = match drafts.submit(&draft, &document).await {
+            Ok(receipt) => return show::answer(context, &receipt, describe(&receipt)),
+            Err(error) => error.into(),
+        };
+        let tiered = TieredDocument::after(client, failure, &document).await?;
+        context.console.note(tiered.note)?;
+        document = tiered.text;
+        draft.submission_id = drafts.read(&args.id).await?.value.submission_id;
+    }
+}
+
+fn describe(receipt: &Answer<ProposalSubmitted>) -> String {
+    let status = plain(&receipt.status.to_string());
+    format!(
+        "{} {status}\ndigest {}",
+        receipt.proposal_id, receipt.digest
+    )
+}
+
+impl SubmitArgs {
+    async fn choices(&self, member: &ActingMember) -> Result<ProposalDraft, Failure> {
+        let settings = self
+            .settings
+            .settings(self.schedule.settings(Timestamp::now())?);
+        self.settings.check_level(&member.client, &settings).await?;
+        let electors = member.others(&self.electorate).await?;
+        let groups = (!self.group.is_empty()).then(|| json!({"groups": self.group}));
+        let mut choices = ProposalDraft {
+            category: self.category.clone(),
+            quorum: self.quorum.clone(),
+            electorate: (!electors.is_empty()).then(|| json!(electors)).or(groups),
+            budget: self.budget,
+            opens_at_once: self.open,
+            settings,
+            ..ProposalDraft::default()
+        };
+        choices.counting.seats = self.seats;
+        Ok(choices)
+    }
+}
+
+/// Checks that the caller can submit the draft, and that it has not changed since the caller read `version`.
+pub(crate) fn check(draft: &Draft, version: Option<&str>) -> Result<(), Failure> {
+    let fault = match &draft.submission {
+        Some(submission) => format!(
+            "the draft was already submitted as {}",
+            submission.proposal_id
+        ),
+        None if !draft.may.submit => {
+            format!("only the owner, {}, can submit this draft", draft.owner)
+        }
+        None if version.is_some_and(|version| version != draft.version) => {
+            "the draft has changed since that version; read it again".to_owned()
+        }
+        None => return Ok(()),
+    };
+    Err(Failure::say(Exit::Failed, fault))
+}
+
+/// Builds the canonical document from the draft, and from what its owner chooses at the submission.
+pub(crate) async fn document(
+    client: &Client,
+    draft: &Draft,
+    choices: ProposalDraft,
+) -> Result<String, Failure> {
+    let proposal = proposal(draft, choices).map_err(|fault| Failure::say(Exit::Failed, fault))?;
+    let mut document = proposal.into_document();
+    document["metadata"]["draft"] = draft.metadata();
+    // An owner who has only a key may not be allowed to list the spaces.
+    if let Some(space) = draft.owner.space().filter(|_| draft.space != DEFAULT_SPACE) {
+        document["space"] = json!(space);
+    }
+    document_of(&client.in_all_spaces(), None, &document.to_string()).await
+}
+
+fn proposal(draft: &Draft, choices: ProposalDraft) -> Result<ProposalDraft, String> {
+    let title = draft.title.replace(char::is_control, " ").trim().to_owned();
+    if title.is_empty() {
+        return Err("the draft has no title".to_owned());
+    }
+    let mut proposal = ProposalDraft {
+        description: match draft.text.trim() {
+            "" => title.clone(),
+            text => text.to_owned(),
+        },
+        title,
+        method: draft.method.clone(),
+        period_s: draft.period_s,
+        ..choices
+    };
+    let has_costs = draft.method.as_deref() == Some(Method::Budget.as_str());
+    let lines = draft.options.lines().filter(|it| !it.trim().is_empty());
+    let options = lines.map(|line| match aegis_web::split_cost(line) {
+        _ if !has_costs => TypedOption::new(line, None),
+        Some((name, cost)) => TypedOption::new(name, Some(cost)),
+        None => Err(plain(&format!(
+            "the option “{line}” must end with its cost"
+        ))),
+    });
+    let options = options.collect::<Result<Vec<_>, _>>()?;
+    if draft.method.is_none() && !options.is_empty() {
+        return Err(
+            "the draft has options, but no method to count them; set one, such as plurality"
+                .to_owned(),
+        );
+    }
+    add_labelled(&mut proposal, &options)?;
+    Ok(proposal)
+}
