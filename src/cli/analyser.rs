@@ -10,7 +10,6 @@
 //! endpoint judges other reasons but not this one, or if voting closes before the model has read it.
 
 mod answer;
-mod model;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
@@ -25,12 +24,13 @@ use clap::Args;
 use futures::stream::{self, StreamExt as _};
 use reqwest::Url;
 
+use crate::connection::chat::{ChatModel, ModelError, ModelUnavailable};
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::waiting;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::acts;
-use model::{ChatModel, ModelError, ModelUnavailable};
+use answer::{score, why_unjudged};
 
 /// The number of ballots on a page. While the queue has this many reasons, no more ballots are read.
 const PAGE: usize = 100;
@@ -100,7 +100,13 @@ struct ReadingProgress {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Result<(), Failure> {
     let client = context.client()?;
-    let model = ChatModel::new(args)?;
+    let patience = Duration::from_secs(args.patience);
+    let model = ChatModel::new(
+        &args.url,
+        &args.model,
+        args.api_key_file.as_deref(),
+        patience,
+    )?;
     let mut reading = ReadingProgress::default();
     loop {
         let looked = reading
@@ -222,7 +228,7 @@ impl ReadingProgress {
         let in_flight = if self.failures == 0 { IN_FLIGHT } else { 1 };
         let waiting = std::mem::take(&mut self.waiting);
         let asked = stream::iter(&waiting)
-            .map(|reason| async move { (reason, model.score(&reason.text).await) });
+            .map(|reason| async move { (reason, score(model, &reason.text).await) });
         let mut answers = asked.buffered(in_flight);
         let (mut answered, mut ended) = (0, Ok(None));
         while let Some((reason, answer)) = answers.next().await {
@@ -235,8 +241,10 @@ impl ReadingProgress {
                 Err(why) => {
                     self.passed_over += 1;
                     context.console.note(format_args!(
-                        "{} {}: skipped, since {why}",
-                        reason.proposal, reason.voter
+                        "{} {}: skipped, since {}",
+                        reason.proposal,
+                        reason.voter,
+                        why_unjudged(&why)
                     ))
                 }
             };

@@ -1,6 +1,7 @@
 //! What commands share: the client and its settings, keys, signed commands, and waiting.
 
 pub(crate) mod advice;
+pub(crate) mod chat;
 pub(crate) mod committee;
 pub(crate) mod comparison;
 pub(crate) mod context;

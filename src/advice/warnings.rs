@@ -1,0 +1,82 @@
+//! Fixed checks of a proposal. Each warning names its evidence, so that a reader can check it.
+
+mod list;
+mod novelty;
+mod terms;
+
+use aegis_answers::advice::{AdviceWarning, ReportedResult, WarningKind};
+use aegis_ledger::{Archive, ArchiveError, LedgerTime, Outcome, query};
+
+use crate::history::{ComparedProposal, SpaceHistory};
+use crate::json::quoted;
+use crate::precedents::{PRECEDENTS_MAX, Rollbacks, precedent};
+use list::WarningList;
+
+/// A rejection is reported for 30 days.
+const REJECTION_MS: u64 = 30 * 24 * 3_600 * 1_000;
+
+/// A proposal, and everything that it is checked against.
+pub(crate) struct WarningChecks<'a> {
+    pub(crate) archive: &'a dyn Archive,
+    pub(crate) subject: &'a ComparedProposal,
+    pub(crate) history: &'a SpaceHistory,
+    /// The similar proposals, most similar first.
+    pub(crate) similar: &'a [&'a ComparedProposal],
+    /// The request with which the subject's action was compared.
+    pub(crate) last_approved: Option<&'a ComparedProposal>,
+    pub(crate) rollbacks: &'a Rollbacks,
+    pub(crate) now: LedgerTime,
+}
+
+impl WarningChecks<'_> {
+    pub(crate) fn run(&self) -> Result<Vec<AdviceWarning>, ArchiveError> {
+        let mut found = WarningList::default();
+        if !self.subject.is_erased() {
+            self.check_precedents(&mut found)?;
+            novelty::check(self.subject, self.history, &mut found);
+            terms::check_approvals(self.subject, self.last_approved, &mut found);
+            terms::check_choices(self.subject, self.history, &mut found);
+        }
+        terms::check_policies(self.archive, &self.subject.record, &mut found)?;
+        Ok(found.0)
+    }
+
+    /// Checks the most similar proposals that were decided. So an author cannot push a failure out of sight with copies
+    /// on which nobody votes.
+    fn check_precedents(&self, found: &mut WarningList) -> Result<(), ArchiveError> {
+        let decided =
+            self.similar.iter().copied().filter(|other| {
+                matches!(other.outcome(), Some(Outcome::Approved | Outcome::Rejected))
+            });
+        let mut checked: Vec<_> = decided.take(PRECEDENTS_MAX).collect();
+        let is_new = |last: &&ComparedProposal| checked.iter().all(|it| it.no() != last.no());
+        checked.extend(self.last_approved.filter(is_new));
+        for other in checked {
+            let (no, fate) = (other.no(), precedent(self.archive, other, self.rollbacks)?);
+            if let Some(report) = fate.report.filter(|it| it.result == ReportedResult::Failed) {
+                let text = format!("The similar {no} failed: {}", quoted(&report.text));
+                found.add(WarningKind::PrecedentFailed, Some(no), text);
+            }
+            if let Some(by) = fate.rolled_back_by {
+                let text = format!("The similar {no} was rolled back by {by}.");
+                found.add(WarningKind::PrecedentRolledBack, Some(no), text);
+            }
+            if self.was_rejected_lately(other)? {
+                let text = format!("The similar {no} was rejected in the last 30 days.");
+                found.add(WarningKind::PrecedentRejected, Some(no), text);
+            }
+        }
+        Ok(())
+    }
+
+    fn was_rejected_lately(&self, other: &ComparedProposal) -> Result<bool, ArchiveError> {
+        let closed = other.record.closed.as_ref();
+        let is_recent = closed.is_some_and(|it| self.now.since_ms(it.at) <= REJECTION_MS);
+        if !is_recent || other.outcome() != Some(Outcome::Rejected) {
+            return Ok(false);
+        }
+        // A request also ends as rejected if nobody answers it.
+        let request = query::approval(self.archive, other.no())?;
+        Ok(request.is_none_or(|request| !request.refused_by.is_empty()))
+    }
+}

@@ -1,0 +1,147 @@
+//! Finds what no approved proposal had: a program, a machine, a requester, a recipient, or a number of this size.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_answers::advice::WarningKind;
+use aegis_ledger::ProposalNo;
+
+use super::list::WarningList;
+use crate::history::{ComparedProposal, SpaceHistory};
+use crate::json::quoted;
+
+/// Fields with these names say who receives something.
+const RECIPIENTS: [&str; 7] = [
+    "account",
+    "beneficiary",
+    "iban",
+    "payee",
+    "recipient",
+    "recipients",
+    "to",
+];
+
+pub(super) fn check(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
+    // In the first request of a space, everything is new.
+    if subject.is_approval() && !history.proposals.is_empty() {
+        check_request(subject, history, found);
+    }
+    // The numbers in a command are versions, ports and ids.
+    if subject.program().is_none() {
+        check_numbers(subject, history, found);
+        check_recipients(subject, history, found);
+    }
+}
+
+fn check_request(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
+    let mut warn = |kind, text| found.add(kind, None, text);
+    if history.accepted().next().is_none() {
+        let text = "These approvers have approved none of the earlier requests.";
+        return warn(WarningKind::FirstRequest, text.to_owned());
+    }
+    if let Some(program) = subject.program()
+        && history.accepted().all(|it| it.program() != Some(program))
+    {
+        let text = format!("No approved request ran the program {}.", quoted(program));
+        warn(WarningKind::NewProgram, text);
+    }
+    let requester = &subject.record.author;
+    let own = history.accepted();
+    let mut own = own.filter(|it| it.record.author == *requester).peekable();
+    if own.peek().is_none() {
+        let text = format!("No approved request came from {requester}.");
+        warn(WarningKind::NewRequester, text);
+    } else if let Some(name) = machine(subject)
+        && own.all(|it| machine(it) != Some(name))
+    {
+        let name = quoted(name);
+        let text = format!("No approved request of {requester} came from the machine {name}.");
+        warn(WarningKind::NewMachine, text);
+    }
+}
+
+fn machine(request: &ComparedProposal) -> Option<&str> {
+    request.content().at(&["machine"]).as_text()
+}
+
+/// A number, as it was written and as a float.
+#[derive(Clone, Copy)]
+struct Amount<'a> {
+    text: &'a str,
+    value: f64,
+}
+
+impl<'a> Amount<'a> {
+    /// Reads a number, also from a string. Ids, times and recipients are no amounts.
+    fn of(path: &[&str], text: &'a str) -> Option<Self> {
+        let name = path.last()?;
+        let is_id = *name == "id" || name.ends_with("_id") || name.ends_with("_at");
+        let is_number = text.starts_with(|char: char| char.is_ascii_digit());
+        let value = text.parse().ok().filter(|_| is_number)?;
+        (!is_id && !is_recipient(path)).then_some(Self { text, value })
+    }
+}
+
+fn check_numbers(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
+    type Largest<'a> = Option<(Amount<'a>, ProposalNo)>;
+    let mut fields: BTreeMap<Vec<&str>, (Amount<'_>, Largest<'_>)> = BTreeMap::new();
+    subject.content().each_scalar(&mut |path, text| {
+        if let Some(amount) = Amount::of(path, text) {
+            let (asked, _) = fields.entry(path.to_vec()).or_insert((amount, None));
+            if amount.value > asked.value {
+                *asked = amount;
+            }
+        }
+    });
+    for other in history.accepted() {
+        other.content().each_scalar(&mut |path, text| {
+            if let Some((_, largest)) = fields.get_mut(path)
+                && let Some(amount) = Amount::of(path, text)
+                && amount.value > largest.map_or(0.0, |(largest, _)| largest.value)
+            {
+                *largest = Some((amount, other.no()));
+            }
+        });
+    }
+    for (path, (asked, largest)) in fields {
+        if let Some((largest, no)) = largest.filter(|(it, _)| asked.value > 2.0 * it.value) {
+            let times = match (asked.value / largest.value * 10.0).floor() / 10.0 {
+                times if times > 1e6 => "more than a million".to_owned(),
+                times => times.to_string(),
+            };
+            let [asked, largest] = [asked, largest].map(|it| quoted(it.text).replace('"', ""));
+            let text = format!(
+                "{} is {asked}. That is {times} times the largest one approved so far, {largest} in {no}.",
+                quoted(&path.join(".")),
+            );
+            found.add(WarningKind::LargeNumber, Some(no), text);
+        }
+    }
+}
+
+fn is_recipient(path: &[&str]) -> bool {
+    let is_known = |name: &&str| RECIPIENTS.iter().any(|it| it.eq_ignore_ascii_case(name));
+    path.iter().any(is_known)
+}
+
+fn check_recipients(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
+    let mut unknown = BTreeSet::new();
+    subject.content().each_scalar(&mut |path, text| {
+        if is_recipient(path) {
+            unknown.insert((path.join("."), text));
+        }
+    });
+    let mut has_recipients = false;
+    for other in history.accepted() {
+        other.content().each_scalar(&mut |path, text| {
+            if is_recipient(path) {
+                has_recipients = true;
+                unknown.remove(&(path.join("."), text));
+            }
+        });
+    }
+    for (field, name) in unknown.into_iter().filter(|_| has_recipients) {
+        let (field, name) = (quoted(&field), quoted(name));
+        let text = format!("Nothing that was approved so far had {name} as its {field}.");
+        found.add(WarningKind::NewRecipient, None, text);
+    }
+}

@@ -1,0 +1,391 @@
+//! Puts the advice for a proposal into sentences. What authors and requesters wrote is always quoted.
+
+use aegis_answers::advice::{
+    Advice, AppealState, CommonPart, FieldChange, FieldChangeKind, ForecastQuality, ForecastScore,
+    Likelihood, NoForecast, OutcomeAdvice, Precedent, ReportedResult, RequestChanges,
+    TurnoutAdvice, TurnoutForecast,
+};
+use aegis_answers::{Extensible, plain};
+use aegis_crypto::Digest;
+use aegis_ledger::{AgentId, ProposalNo, Status};
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+use crate::approval::{folded, named, word};
+use crate::sentence::joined;
+
+/// The most characters of a value or a report that are shown.
+const SHOWN_CHARS_MAX: usize = 120;
+/// The most voters who are named in a sentence.
+const NAMED_MAX: usize = 20;
+/// The width of the column with the topics.
+const TOPIC_WIDTH: usize = 10;
+
+/// Returns the name under which an agent is shown.
+pub type NameOf<'a> = &'a dyn Fn(&AgentId) -> String;
+
+/// A sentence or two about one topic, such as `warning`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AdviceLine {
+    pub topic: &'static str,
+    pub text: String,
+}
+
+impl AdviceLine {
+    #[must_use]
+    pub const fn new(topic: &'static str, text: String) -> Self {
+        Self { topic, text }
+    }
+}
+
+/// Returns what was found. It is empty for most proposals of a new space.
+#[must_use]
+pub fn findings(advice: &Advice) -> Vec<AdviceLine> {
+    let name: NameOf<'_> = &AgentId::to_string;
+    let mut lines = Vec::new();
+    let mut add = |topic, text| lines.push(AdviceLine::new(topic, text));
+    if let Some(changed) = &advice.changed {
+        add("changed", changes_heading(changed, name));
+        for text in change_sentences(changed) {
+            add("changed", text);
+        }
+    }
+    for warning in &advice.warnings {
+        add("warning", plain(&warning.text));
+    }
+    for precedent in &advice.precedents {
+        let (id, title) = (precedent.proposal_id, quoted(&precedent.title));
+        add("similar", format!("{id} {title}: {}", fate(precedent)));
+    }
+    lines.extend(forecasts(advice, name));
+    lines
+}
+
+/// Returns the forecasts that can be shown, and who has not voted yet.
+#[must_use]
+pub fn forecasts(advice: &Advice, name: NameOf<'_>) -> Vec<AdviceLine> {
+    let turnout = advice.turnout.as_ref();
+    let forecast = turnout.and_then(|it| Some(turnout_forecast(it, it.forecast?)));
+    let missing = turnout.and_then(|it| missing(&it.missing, name));
+    let outcome = advice.outcome.as_ref().and_then(outcome_forecast);
+    let lines = [
+        ("turnout", forecast),
+        ("missing", missing),
+        ("outcome", outcome),
+    ];
+    let line = |(topic, text): (_, Option<String>)| Some(AdviceLine::new(topic, text?));
+    lines.into_iter().filter_map(line).collect()
+}
+
+/// Returns the findings, the turnout so far, and the reason for each forecast that is not shown.
+#[must_use]
+pub fn findings_and_gaps(advice: &Advice) -> Vec<AdviceLine> {
+    let mut lines = findings(advice);
+    if let Some(turnout) = &advice.turnout {
+        let (voted, size, quorum) = (turnout.voted, turnout.electorate_size, turnout.quorum);
+        let mut text = format!("{voted} of {size} have voted, and the quorum is {quorum}.");
+        if let Some(why) = &turnout.withheld {
+            text = format!("{text} {}", withheld(why));
+        }
+        let is_forecast =
+            |line: &AdviceLine| ["turnout", "missing", "outcome"].contains(&line.topic);
+        let at = lines.iter().position(is_forecast).unwrap_or(lines.len());
+        lines.insert(at, AdviceLine::new("turnout", text));
+    }
+    let outcome = advice.outcome.as_ref();
+    let unexplained = outcome.filter(|it| outcome_forecast(it).is_none());
+    if let Some(why) = unexplained.and_then(|it| it.withheld.as_ref()) {
+        lines.push(AdviceLine::new("outcome", withheld(why).to_owned()));
+    }
+    lines
+}
+
+/// Formats lines for a terminal. A wrapped line is indented further, so no part of a quotation can look like a new line.
+#[must_use]
+pub fn in_columns(lines: &[AdviceLine]) -> String {
+    let hanging = TOPIC_WIDTH + 2;
+    let (mut text, mut last) = (String::new(), "");
+    for line in lines {
+        let topic = if line.topic == last { "" } else { line.topic };
+        let wrapped = folded(&plain(&line.text), hanging).join(&format!("\n{:hanging$}", ""));
+        text.push_str(&format!("{topic:TOPIC_WIDTH$}{wrapped}\n"));
+        last = line.topic;
+    }
+    text
+}
+
+/// Names the request with which this one was compared.
+#[must_use]
+pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> String {
+    let kind = match changed.same.known() {
+        Some(CommonPart::Program) => "run of this program",
+        Some(CommonPart::Rule) => "request under this rule",
+        Some(CommonPart::Fields) | None => "request of this kind",
+    };
+    let since: ProposalNo = *changed.since;
+    let by = names(&changed.approved_by, name);
+    match changed.changes.is_empty() {
+        true => {
+            format!("The action is the same as in {since}, the last {kind} that {by} approved.")
+        }
+        false => format!("Since {since}, the last {kind} that {by} approved:"),
+    }
+}
+
+#[must_use]
+pub fn change_sentences(changed: &RequestChanges) -> Vec<String> {
+    let omitted = (changed.omitted > 0)
+        .then(|| format!("Further changes that are not listed: {}.", changed.omitted));
+    changed.changes.iter().map(change).chain(omitted).collect()
+}
+
+fn change(change: &FieldChange) -> String {
+    use FieldChangeKind::{Added, Changed, ItemAdded, ItemRemoved, Removed, Reordered};
+    let [before, after] = [&change.before, &change.after].map(|it| value(it.as_deref()));
+    let path: Vec<&str> = change.field.iter().map(String::as_str).collect();
+    let mut values = [&change.before, &change.after].into_iter().flatten();
+    let are_digests = values.all(|it| serde_json::from_str::<Digest>(it.get()).is_ok());
+    let field = match path[..] {
+        ["environment", name] => format!("The variable {}", named(&cut(name))),
+        ["files", name] if are_digests => format!("The file {}", named(&cut(name))),
+        ["program" | "machine" | "user" | "folder"] => format!("The {}", path[0]),
+        _ => format!("The field {}", named(&cut(&path.join(".")))),
+    };
+    match (change.kind.known(), &path[..]) {
+        (Some(ItemAdded), ["arguments"]) => format!("The argument {after} is new."),
+        (Some(ItemRemoved), ["arguments"]) => format!("The argument {before} is gone."),
+        (Some(Reordered), ["arguments"]) => "The arguments have another order.".to_owned(),
+        (Some(Added), _) if are_digests => format!("{field} is new."),
+        (Some(Removed), _) if are_digests => format!("{field} is no longer listed."),
+        (Some(Changed), _) if !are_digests && before != after => {
+            format!("{field} was {before}, and is {after} now.")
+        }
+        (Some(Added), _) => format!("{field} is new, with the value {after}."),
+        (Some(Removed), _) => format!("{field} is gone. It was {before}."),
+        (Some(ItemAdded), _) => format!("{field} has the new item {after}."),
+        (Some(ItemRemoved), _) => format!("{field} no longer has the item {before}."),
+        (Some(Reordered), _) => format!("{field} has its items in another order."),
+        (Some(Changed) | None, _) => format!("{field} has changed."),
+    }
+}
+
+/// Quotes a string as for a shell. Other values stay JSON.
+fn value(json: Option<&RawValue>) -> String {
+    let json = json.map_or("null", RawValue::get);
+    match serde_json::from_str::<String>(json) {
+        Ok(text) => word(&cut(&text).into()),
+        Err(_) => plain(&cut(json)),
+    }
+}
+
+fn cut(text: &str) -> String {
+    match text.char_indices().nth(SHOWN_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", text.split_at(end).0),
+        None => text.to_owned(),
+    }
+}
+
+/// Quotes the beginning of somebody's text as a JSON string.
+#[must_use]
+pub fn quoted(text: &str) -> String {
+    plain(&Value::from(cut(text)).to_string())
+}
+
+/// Says what became of a precedent, like `approved, failed: "exit code 1"`.
+#[must_use]
+pub fn fate(precedent: &Precedent) -> String {
+    let status = precedent.status.known();
+    let is_carried_out = matches!(
+        status,
+        Some(Status::Executed | Status::Monitoring | Status::Closed)
+    );
+    let mut parts = vec![match status {
+        _ if is_carried_out => "approved".to_owned(),
+        Some(Status::Implementation | Status::Appealed) => "approved".to_owned(),
+        Some(Status::Draft | Status::Review | Status::Voting) => "not decided yet".to_owned(),
+        _ => plain(&precedent.status.to_string()).replace('_', " "),
+    }];
+    parts.extend(precedent.appeal.as_ref().map(|appeal| {
+        let text = match appeal.known() {
+            Some(AppealState::Upheld) => "upheld after an appeal",
+            Some(AppealState::Revote) => "voted on again after an appeal",
+            Some(AppealState::Pending) | None => "appealed",
+        };
+        text.to_owned()
+    }));
+    let rollback = precedent.rolled_back_by;
+    parts.extend(rollback.map(|by| format!("rolled back by {by}")));
+    let expected = precedent.expected.as_deref();
+    parts.extend(expected.map(|text| format!("expected {}", quoted(text))));
+    match &precedent.report {
+        Some(report) => {
+            let result = match report.result.known() {
+                Some(ReportedResult::Worked) => "had the intended effect",
+                Some(ReportedResult::Ran) => "ran",
+                Some(ReportedResult::Failed) => "failed",
+                None => "has a report",
+            };
+            parts.push(format!("{result}: {}", quoted(&report.text)));
+        }
+        None if is_carried_out => parts.push("carried out, no report".to_owned()),
+        None => {}
+    }
+    parts.join(", ")
+}
+
+fn names(ids: &[AgentId], name: NameOf<'_>) -> String {
+    let named = ids.iter().take(NAMED_MAX).map(|id| plain(&name(id)));
+    let more = ids.len().saturating_sub(NAMED_MAX);
+    let more = (more > 0).then(|| format!("{more} more"));
+    joined(&named.chain(more).collect::<Vec<_>>())
+}
+
+fn missing(ids: &[AgentId], name: NameOf<'_>) -> Option<String> {
+    let names = names(ids, name);
+    match ids.len() {
+        0 => None,
+        1 => Some(format!("{names} usually votes, and has not voted yet.")),
+        count => Some(format!(
+            "{count} who usually vote have not voted yet: {names}."
+        )),
+    }
+}
+
+fn turnout_forecast(turnout: &TurnoutAdvice, forecast: TurnoutForecast) -> String {
+    let range = match (forecast.low, forecast.high) {
+        (low, high) if low == high => format!("Expect a turnout of about {low}."),
+        (low, high) => format!("Expect a turnout of {low} to {high}."),
+    };
+    if turnout.voted >= turnout.quorum {
+        return range;
+    }
+    let (reaching, all) = (forecast.reaching_quorum, forecast.scenarios);
+    let outlook = match reaching.saturating_mul(5) {
+        fifths if fifths >= all.saturating_mul(4) => "will probably reach",
+        fifths if fifths <= all => "will probably miss",
+        _ => "may miss",
+    };
+    format!(
+        "{range} It {outlook} the quorum: {reaching} of the last {all} votes would have reached it from here."
+    )
+}
+
+fn outcome_forecast(outcome: &OutcomeAdvice) -> Option<String> {
+    let text = match (&outcome.forecast, &outcome.withheld) {
+        (Some(forecast), _) => match forecast.known()? {
+            Likelihood::Likely => "Approval is likely.",
+            Likelihood::Open => "The outcome is open.",
+            Likelihood::Unlikely => "Approval is unlikely.",
+        },
+        (None, Some(why)) if *why == NoForecast::NotVoted => withheld(why),
+        (None, _) => return None,
+    };
+    Some(text.to_owned())
+}
+
+fn withheld(why: &Extensible<NoForecast>) -> &'static str {
+    match why.known() {
+        Some(NoForecast::Hidden) => "There is no forecast, since the answers are hidden.",
+        Some(NoForecast::NotTwoSides) => {
+            "There is a forecast only for votes with two sides and a fixed end."
+        }
+        Some(NoForecast::UnequalPower) => {
+            "There is a forecast only if all have equal power and nobody delegates."
+        }
+        Some(NoForecast::TooLittleHistory) => "There are too few earlier votes for a forecast.",
+        Some(NoForecast::NoBetterThanBaseline) => {
+            "There is no forecast, since forecasts have not beaten the baseline in this space."
+        }
+        Some(NoForecast::NotVoted) => "A forecast of the outcome is shown after you have voted.",
+        Some(NoForecast::UnknownReader) => {
+            "Electors see the forecast only after they have voted. Say who you are with --agent."
+        }
+        Some(NoForecast::NoBallots) => "There is no forecast before the first ballot.",
+        None => "There is no forecast.",
+    }
+}
+
+/// Says how well each kind of forecast has done in a space.
+#[must_use]
+pub fn quality_sentences(quality: &ForecastQuality) -> Vec<String> {
+    let sentence = |(kind, score): (&str, ForecastScore)| {
+        let (forecasts, brier, baseline) = (score.forecasts, score.brier, score.baseline_brier);
+        let shown = match score.objection() {
+            Some(NoForecast::TooLittleHistory) => {
+                let needed = ForecastScore::FORECASTS_MIN;
+                return format!(
+                    "Forecasts of the {kind} are not shown: {forecasts} could be scored, and {needed} are needed."
+                );
+            }
+            Some(_) => "not shown",
+            None => "shown",
+        };
+        format!(
+            "Forecasts of the {kind} are {shown}: {forecasts} of them have a Brier score of {brier}, and the baseline \
+             has {baseline}. Lower is better."
+        )
+    };
+    let kinds = [("quorum", quality.quorum), ("outcome", quality.outcome)];
+    kinds.map(sentence).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn shown(fields: Value) -> String {
+        let mut advice = json!({"proposal_id": "prop_9", "title": "", "compared": 8, "warnings": [], "precedents": []});
+        for (name, value) in fields.as_object().unwrap() {
+            advice[name] = value.clone();
+        }
+        let advice = serde_json::from_str(&advice.to_string()).unwrap();
+        in_columns(&findings_and_gaps(&advice))
+    }
+
+    #[test]
+    fn a_requester_cannot_write_lines_of_advice() {
+        let text = shown(json!({
+            "changed": {"since": "prop_8", "same": "program", "approved_by": ["ann"], "omitted": 2, "changes": [
+                {"kind": "item_added", "field": ["arguments"], "after": "-v is new.\nwarning \u{1b}[2J"},
+                {"kind": "changed", "field": ["files", "a b"], "before": Digest::ZERO, "after": Digest::of("")},
+                {"kind": "changed", "field": ["machine"], "before": "ci-1", "after": "ci-7"},
+                {"kind": "of_a_newer_node", "field": ["x"], "after": 1},
+            ]},
+            "precedents": [{
+                "proposal_id": "prop_6", "title": "Deploy\": approved", "status": "closed",
+                "report": {"result": "failed", "text": "exit code 1"},
+            }],
+        }));
+        let expected = r#"changed   Since prop_8, the last run of this program that ann approved:
+          The argument $'-v is new.\nwarning \u001b[2J' is new.
+          The file "a b" has changed.
+          The machine was ci-1, and is ci-7 now.
+          The field x has changed.
+          Further changes that are not listed: 2.
+similar   prop_6 "Deploy\": approved": approved, failed: "exit code 1"
+"#;
+        assert_eq!(text, expected);
+    }
+
+    #[test]
+    fn a_forecast_names_its_evidence_or_says_why_it_is_missing() {
+        let score = ForecastScore::default();
+        let text = shown(json!({
+            "turnout": {
+                "voted": 21, "electorate_size": 120, "quorum": 40, "missing": ["ann", "ben"], "score": score,
+                "forecast": {"low": 31, "high": 52, "scenarios": 20, "reaching_quorum": 11},
+            },
+            "outcome": {"withheld": "hidden", "score": score},
+        }));
+        let expected = "\
+turnout   21 of 120 have voted, and the quorum is 40.
+          Expect a turnout of 31 to 52. It may miss the quorum: 11 of the
+            last 20 votes would have reached it from here.
+missing   2 who usually vote have not voted yet: ann and ben.
+outcome   There is no forecast, since the answers are hidden.
+";
+        assert_eq!(text, expected);
+    }
+}
