@@ -324,6 +324,60 @@ groups:
           description: "Since this node started, a validator did something that an honest validator with a working disk never does."
           runbook: "docs/monitoring.md#aegisvalidatorfault"
 
+  - name: aegis-attacks
+    rules:
+      - alert: AegisVoteHalted
+        expr: max by (job, cluster) (aegis_proposals{status="halted"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: a vote is halted"
+          description: "There is evidence against more than 40 % of its voters. It stays halted until an administrator repeats or cancels it."
+          runbook: "docs/monitoring.md#aegisvotehalted"
+
+      - alert: AegisManyVotersFlagged
+        expr: >-
+          max by (job, cluster) (increase(aegis_flagged_ratio_count[15m])
+          - ignoring (le) increase(aegis_flagged_ratio_bucket{le="0.3"}[15m])) > 0.5
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: more than 30 % of the voters in a vote were flagged"
+          description: "Many agents misbehave, or the checks do not fit the voters."
+          runbook: "docs/monitoring.md#aegismanyvotersflagged"
+
+      - alert: AegisReputationLow
+        expr: max by (job, cluster) (consensus_network_avg_reputation) < 0.4
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: the mean reputation is {{ $value | printf \"%.2f\" }}"
+          description: "Many agents were flagged or outvoted again and again. Their ballots may no longer count."
+          runbook: "docs/monitoring.md#aegisreputationlow"
+
+      - alert: AegisRequestFlood
+        expr: sum by (job, cluster, instance) (rate(aegis_refusals_total[2m])) > 20
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} refuses {{ $value | printf \"%.0f\" }} requests a second"
+          description: "Somebody attacks the node, or a program repeats a wrong request."
+          runbook: "docs/monitoring.md#aegisrequestflood"
+
+      - alert: AegisConnectionFlood
+        expr: sum by (job, cluster, instance) (rate(aegis_connections_refused_total[2m])) > 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} refuses {{ $value | printf \"%.0f\" }} connections a second"
+          description: "Clients open more connections than the node allows."
+          runbook: "docs/monitoring.md#aegisconnectionflood"
+
   - name: aegis-mirror
     rules:
       - alert: AegisMirrorDistrusts

@@ -502,29 +502,6 @@ tests:
         alertname: AegisDiskFull
         exp_alerts: []
 
-  - name: "cleaning pending: for three days without a break; a node that has cleaned its files is fine"
-    interval: 1h
-    input_series:
-      - series: 'aegis_cleaning_pending{job="aegis",instance="node-1:8003"}'
-        values: '1x100'
-      - series: 'aegis_cleaning_pending{job="aegis",instance="node-2:8003"}'
-        values: '1x40 0 1x60'
-    alert_rule_test:
-      - eval_time: 71h
-        alertname: AegisCleaningPending
-        exp_alerts: []
-      - eval_time: 73h
-        alertname: AegisCleaningPending
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: aegis
-              instance: "node-1:8003"
-            exp_annotations:
-              summary: "node-1:8003: the files still contain erased texts"
-              description: "The node has been unable to clean its files for three days. Its log says why."
-              runbook: "docs/monitoring.md#aegiscleaningpending"
-
   - name: "snapshot overdue: 60,000 entries without one; a busy node with one and an idle one are fine"
     interval: 15s
     input_series:
@@ -555,91 +532,6 @@ tests:
               summary: "node-2:8003: 60000 entries since the last snapshot"
               description: "While a node is sent a snapshot, the log after it must be kept. The log grows if the transfer does not end."
               runbook: "docs/monitoring.md#aegissnapshotoverdue"
-
-  - name: "backups: a new cluster has two days for its first one, even if its nodes restart"
-    interval: 4m
-    input_series:
-      - series: 'aegis_backup_last_success_timestamp_seconds{job="aegis",instance="node-1:8003"}'
-        values: '_x750 0x900'
-      - series: 'aegis_start_timestamp_seconds{job="aegis",instance="node-1:8003"}'
-        values: '_x750 180000x600 324000x300'
-    alert_rule_test:
-      - eval_time: 53h
-        alertname: AegisBackupOverdue
-        exp_alerts: []
-      - eval_time: 100h
-        alertname: AegisBackupOverdue
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: aegis
-            exp_annotations:
-              summary: "aegis: no backup for two days"
-              description: "No node has sent a complete snapshot to an operator. The data is only on the disks of the nodes."
-              runbook: "docs/monitoring.md#aegisbackupoverdue"
-
-  - name: "backups: overdue two days after the last; a certificate: 30 days before its end"
-    interval: 4m
-    input_series:
-      - series: 'aegis_backup_last_success_timestamp_seconds{job="aegis",instance="node-1:8003"}'
-        values: '3600x900'
-      - series: 'aegis_backup_last_success_timestamp_seconds{job="aegis",instance="node-2:8003"}'
-        values: '0x900'
-      - series: 'aegis_certificate_end_timestamp_seconds{job="aegis",instance="node-1:8003"}'
-        values: '2764800x900'
-      - series: 'aegis_certificate_end_timestamp_seconds{job="aegis",instance="node-2:8003"}'
-        values: '315360000x900'
-    alert_rule_test:
-      - eval_time: 40h
-        alertname: AegisBackupOverdue
-        exp_alerts: []
-      - eval_time: 52h
-        alertname: AegisBackupOverdue
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: aegis
-            exp_annotations:
-              summary: "aegis: no backup for two days"
-              description: "No node has sent a complete snapshot to an operator. The data is only on the disks of the nodes."
-              runbook: "docs/monitoring.md#aegisbackupoverdue"
-      - eval_time: 40h
-        alertname: AegisCertificateEnds
-        exp_alerts: []
-      - eval_time: 52h
-        alertname: AegisCertificateEnds
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: aegis
-              instance: "node-1:8003"
-            exp_annotations:
-              summary: "node-1:8003: the certificate for other nodes expires in 29d 20h 0m 0s"
-              description: "After that, other nodes refuse this node."
-              runbook: "docs/monitoring.md#aegiscertificateends"
-
-  - name: "the API's certificate: 14 days before its end"
-    interval: 4m
-    input_series:
-      - series: 'aegis_api_certificate_end_timestamp_seconds{job="aegis",instance="node-1:8003"}'
-        values: '1382400x900'
-      - series: 'aegis_api_certificate_end_timestamp_seconds{job="aegis",instance="node-2:8003"}'
-        values: '7776000x900'
-    alert_rule_test:
-      - eval_time: 40h
-        alertname: AegisApiCertificateEnds
-        exp_alerts: []
-      - eval_time: 52h
-        alertname: AegisApiCertificateEnds
-        exp_alerts:
-          - exp_labels:
-              severity: warning
-              job: aegis
-              instance: "node-1:8003"
-            exp_annotations:
-              summary: "node-1:8003: the certificate for clients expires in 13d 20h 0m 0s"
-              description: "After that, clients refuse this node. If a program renews the certificate, it should have done so already."
-              runbook: "docs/monitoring.md#aegisapicertificateends"
 
   - name: "closings that wait: fires when one has waited for minutes, and not for a follower that lacks its certificate"
     interval: 15s
@@ -853,6 +745,111 @@ tests:
               summary: "node-1:8003: a validator is faulty"
               description: "Since this node started, a validator did something that an honest validator with a working disk never does."
               runbook: "docs/monitoring.md#aegisvalidatorfault"
+
+  - name: "voters: a halted vote, more than 30 % flagged in one of many votes, and low reputations"
+    interval: 1m
+    input_series:
+      - series: 'aegis_proposals{job="aegis",instance="node-1:8003",status="halted"}'
+        values: '0x20 1x10 0x20'
+      - series: 'aegis_proposals{job="aegis",instance="node-1:8003",status="voting"}'
+        values: '5x50'
+      - series: 'aegis_flagged_ratio_count{job="aegis",instance="node-1:8003"}'
+        values: '0+100x20 2101+100x30'
+      - series: 'aegis_flagged_ratio_bucket{job="aegis",instance="node-1:8003",le="0.3"}'
+        values: '0+100x51'
+      - series: 'consensus_network_avg_reputation{job="aegis",instance="node-1:8003"}'
+        values: '0.4x20 0.35x30'
+    alert_rule_test:
+      - eval_time: 19m
+        alertname: AegisVoteHalted
+        exp_alerts: []
+      - eval_time: 19m
+        alertname: AegisManyVotersFlagged
+        exp_alerts: []
+      - eval_time: 19m
+        alertname: AegisReputationLow
+        exp_alerts: []
+      - eval_time: 28m
+        alertname: AegisVoteHalted
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: a vote is halted"
+              description: "There is evidence against more than 40 % of its voters. It stays halted until an administrator repeats or cancels it."
+              runbook: "docs/monitoring.md#aegisvotehalted"
+      - eval_time: 28m
+        alertname: AegisManyVotersFlagged
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: more than 30 % of the voters in a vote were flagged"
+              description: "Many agents misbehave, or the checks do not fit the voters."
+              runbook: "docs/monitoring.md#aegismanyvotersflagged"
+      - eval_time: 28m
+        alertname: AegisReputationLow
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: the mean reputation is 0.35"
+              description: "Many agents were flagged or outvoted again and again. Their ballots may no longer count."
+              runbook: "docs/monitoring.md#aegisreputationlow"
+      - eval_time: 45m
+        alertname: AegisVoteHalted
+        exp_alerts: []
+      - eval_time: 45m
+        alertname: AegisManyVotersFlagged
+        exp_alerts: []
+
+  - name: "floods: fire when refusals last, not after a burst"
+    interval: 1m
+    input_series:
+      - series: 'aegis_refusals_total{job="aegis",instance="node-1:8003",code="bad_signature"}'
+        values: '0x2 9000x17 9000+1200x20'
+      - series: 'aegis_refusals_total{job="aegis",instance="node-1:8003",code="unauthenticated"}'
+        values: '0+600x41'
+      - series: 'aegis_connections_refused_total{job="aegis",instance="node-1:8003",listener="api"}'
+        values: '0x2 9000x17 9000+180x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: AegisRequestFlood
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: AegisConnectionFlood
+        exp_alerts: []
+      - eval_time: 9m
+        alertname: AegisRequestFlood
+        exp_alerts: []
+      - eval_time: 9m
+        alertname: AegisConnectionFlood
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: AegisRequestFlood
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+              instance: "node-1:8003"
+            exp_annotations:
+              summary: "node-1:8003 refuses 30 requests a second"
+              description: "Somebody attacks the node, or a program repeats a wrong request."
+              runbook: "docs/monitoring.md#aegisrequestflood"
+      - eval_time: 35m
+        alertname: AegisConnectionFlood
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+              instance: "node-1:8003"
+            exp_annotations:
+              summary: "node-1:8003 refuses 3 connections a second"
+              description: "Clients open more connections than the node allows."
+              runbook: "docs/monitoring.md#aegisconnectionflood"
 
   - name: "the alarms of a mirror"
     interval: 1m

@@ -23,6 +23,7 @@ pub enum RemedyCommand<'a> {
     Found {
         epoch: u64,
     },
+    ListHalted,
     RaiseLevel {
         without: &'a [u64],
     },
@@ -41,6 +42,8 @@ pub enum RemedyCommand<'a> {
         new: Option<u64>,
     },
     RestoreHelp,
+    /// Repeats a halted vote.
+    Resume,
     SaveSnapshot,
     Status,
     Trust {
@@ -80,6 +83,7 @@ impl RemedyCommand<'_> {
             Self::Found { epoch: 1 } => "aegis committee found --out founding.json".to_owned(),
             // The files of earlier foundings must be kept.
             Self::Found { epoch } => format!("aegis committee found --out founding-{epoch}.json"),
+            Self::ListHalted => "aegis proposals list --status halted".to_owned(),
             Self::RaiseLevel { without } => {
                 let without: Vec<_> = without.iter().map(u64::to_string).collect();
                 format!("aegis cluster level raise --without {}", without.join(","))
@@ -93,6 +97,7 @@ impl RemedyCommand<'_> {
                 format!("aegis cluster replace {old} --with {new}")
             }
             Self::RestoreHelp => "aegis restore --help".to_owned(),
+            Self::Resume => "aegis act resume PROPOSAL".to_owned(),
             Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),
             Self::Status => "aegis status".to_owned(),
             Self::Trust { id } => format!("aegis committee trust {id}"),

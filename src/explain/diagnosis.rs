@@ -6,6 +6,7 @@ mod machine;
 mod members;
 mod metrics;
 mod settings;
+mod votes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -134,6 +135,7 @@ impl Examination<'_> {
             let found = machine::findings(node, self.now).into_iter();
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }
+        findings.extend(votes::halted(self.status));
         findings.extend(self.backups());
         findings.extend(self.versions());
         findings.extend(self.level());

@@ -101,7 +101,7 @@ pub use memory::state::erasures::{
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
-pub use memory::tally::{FALLBACK_ROUND, OutstandingVotes, TallyRules};
+pub use memory::tally::{FALLBACK_ROUND, FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
 pub use people::agents::{RETIRED_KEYS_BY_AGENT_MAX, RETIRED_KEYS_MAX, Registration, WEIGHT_MAX};
 pub use people::custody::refusing_key;
 pub use people::deciders::OBJECTION_S;

@@ -29,9 +29,11 @@ use crate::observe::traces::{BatchSpans, Traces};
 const BRIEF_BYTES_MAX: usize = 4 << 10;
 /// The most agents with which a small command is certain to be applied quickly.
 const BRIEF_AGENTS_MAX: u32 = 10_000;
-/// Computing the mean reputation reads every agent. The pause before the next computation is this many times as long as
+/// The metrics of reputations read every agent. The pause before the next computation is this many times as long as
 /// the last one took. Changes in between are shown with the first batch after the pause.
-const AVERAGING_PAUSE: u32 = 100;
+const REPUTATIONS_PAUSE: u32 = 100;
+/// With at most this many agents there is no pause, so the metrics are also right if no further batch follows.
+const UNPAUSED_AGENTS_MAX: u32 = 1_000;
 
 /// Channels that report the ledger's progress.
 #[derive(Clone, Debug)]
@@ -66,10 +68,10 @@ pub(super) struct LedgerMachine {
     wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
     has_seat_tasks: bool,
-    /// Whether reputations have changed since metrics last showed their mean.
+    /// Whether reputations have changed since metrics last showed them.
     has_new_reputations: bool,
-    /// The earliest time at which metrics may show a new mean.
-    average_due: Instant,
+    /// The earliest time at which metrics may show new reputations.
+    reputations_due: Instant,
     events: watch::Sender<u64>,
     due: watch::Sender<Option<LedgerTime>>,
     erased: watch::Sender<LogIndex>,
@@ -108,7 +110,7 @@ impl LedgerMachine {
             wakes_validators: false,
             has_seat_tasks: false,
             has_new_reputations: false,
-            average_due: Instant::now(),
+            reputations_due: Instant::now(),
             events,
             due,
             erased,
@@ -196,7 +198,7 @@ impl Machine for LedgerMachine {
         self.settled.clear();
         self.accepted.clear();
         self.metrics.loaded(&core);
-        self.metrics.average_reputation(ledger.average_reputation());
+        self.metrics.show_reputations(ledger.reputations());
         self.due.send_replace(ledger.next_due());
         self.erased.send_replace(ledger.last_erasure());
         self.next_erasure.send_replace(ledger.next_erasure_at());
@@ -244,7 +246,6 @@ impl Machine for LedgerMachine {
         if let Some(traces) = &mut self.traces {
             traces.begin(index.0, &entry.payload, &command.command);
         }
-        self.has_new_reputations |= ledger.is_unsettled();
         let (closings, level) = (ledger.core().closings, ledger.core().level);
         let asks_to_compare = matches!(command.command, Command::CompareTables);
         let applied = ledger
@@ -263,6 +264,8 @@ impl Machine for LedgerMachine {
         let mut tables = applied.changes.iter().map(|change| change.table);
         self.wakes_validators |=
             tables.any(|it| matches!(it, Table::Committees | Table::Certificates));
+        let mut tables = applied.changes.iter().map(|change| change.table);
+        self.has_new_reputations |= tables.any(|it| matches!(it, Table::Conduct | Table::Agents));
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
         self.agent_changes.record(index, &applied.changes);
         let answer = applied.answer.encode().into();
@@ -338,10 +341,11 @@ impl Machine for LedgerMachine {
             self.next_erasure
                 .send_if_modified(|known| std::mem::replace(known, next) != next);
             let now = Instant::now();
-            if self.has_new_reputations && self.average_due <= now {
-                self.metrics.average_reputation(ledger.average_reputation());
+            let is_due = self.reputations_due <= now || ledger.core().agents <= UNPAUSED_AGENTS_MAX;
+            if self.has_new_reputations && is_due {
+                self.metrics.show_reputations(ledger.reputations());
                 self.has_new_reputations = false;
-                self.average_due = now + now.elapsed() * AVERAGING_PAUSE;
+                self.reputations_due = now + now.elapsed() * REPUTATIONS_PAUSE;
             }
         }
         if (std::mem::take(&mut self.wakes_validators) || ballots < count)

@@ -13,6 +13,8 @@ use serde_json::Value;
 /// The suffixes that Prometheus adds to the name of a histogram.
 const HISTOGRAM_SERIES: [&str; 3] = ["_bucket", "_sum", "_count"];
 
+const ALERT_TESTS: [&str; 2] = ["alerts_test.yml", "alerts_days_test.yml"];
+
 /// Returns a file of the project. The tests run in the project's folder, but may have been compiled
 /// in another copy of it.
 pub(crate) fn project(path: &str) -> PathBuf {
@@ -129,19 +131,18 @@ fn prometheus_accepts_its_configurations() {
 
 #[test]
 fn alerts_fire_when_they_should_and_are_silent_when_not() {
-    promtool(&["test", "rules", "alerts_test.yml"]);
+    promtool(&[["test", "rules"], ALERT_TESTS].concat());
 }
 
 #[test]
 fn every_alert_is_tested_both_ways_and_explained() {
-    let (rules, tests) = (
-        read("config/prometheus/alerts.yml"),
-        read("config/prometheus/alerts_test.yml"),
-    );
-    let (rules, tests) = (yaml(&rules), yaml(&tests));
+    let rules = read("config/prometheus/alerts.yml");
+    let files = ALERT_TESTS.map(|name| read(&format!("config/prometheus/{name}")));
+    let (rules, files) = (yaml(&rules), files.each_ref().map(|text| yaml(text)));
     let (mut fires, mut silent) = (BTreeSet::new(), BTreeSet::new());
-    for case in items(&tests["tests"])
+    for case in files
         .iter()
+        .flat_map(|file| items(&file["tests"]))
         .flat_map(|test| items(&test["alert_rule_test"]))
     {
         let name = case["alertname"].as_str().unwrap();

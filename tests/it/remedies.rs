@@ -7,16 +7,19 @@ use std::process::Command;
 use std::sync::atomic::Ordering;
 
 use aegis_answers::RemedyCommand;
-use aegis_crypto::Jwk;
+use aegis_crypto::{Digest, Jwk};
 use serde_json::{Value, json};
 
 use crate::autopilot::add_learner;
-use crate::ballot::secret;
+use crate::ballot::{BallotTerms, secret};
 use crate::clocks::WrongClock;
 use crate::cluster::{BIN, Cluster, eventually, read};
 use crate::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::liars::LyingLeader;
 use crate::monitoring::project;
+
+/// The proposal whose vote is halted.
+const HALTED: &str = "prop_2";
 
 /// Declares the tests, each with the commands that it must paste. This does not compile if a command is missing.
 macro_rules! pasted_by {
@@ -48,6 +51,7 @@ pasted_by! {
     the_level_is_released_and_raised: ReleaseLevel, RaiseLevel;
     wrong_clocks_are_corrected: Status, CorrectTime;
     a_distrusted_leader_is_trusted_again: Trust;
+    a_halted_vote_is_counted_and_repeated: ListHalted, Resume;
     ten_years_of_neglect_are_repaired: Autopilot, Renew, CommitteeStatus, SaveSnapshot;
 }
 
@@ -108,6 +112,7 @@ impl Shell {
         let line = parts.find(|part| part.starts_with(&expected));
         let line = line.unwrap_or_else(|| panic!("{expected} is not in {finding}"));
         let line = line.replace("--host HOST", &format!("--host {}", cluster.ip(4)));
+        let line = line.replace("PROPOSAL", HALTED);
         // These commands ask for confirmation on a terminal.
         let consent = match command {
             RemedyCommand::CorrectTime
@@ -547,4 +552,65 @@ async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {
     let old = with_code(&found, "backup_old").unwrap();
     shell.paste_with(&cluster, old, RemedyCommand::SaveSnapshot, clock.rule());
     is_gone(&cluster, "backup_old").await;
+}
+
+async fn has_metric(cluster: &Cluster, series: &str, expected: f64) {
+    eventually(&format!("{series} is {expected}"), async || {
+        ((cluster.metric(1, series).await? - expected).abs() < 0.01).then_some(())
+    })
+    .await;
+}
+
+/// Opens a vote of `a1` to `a6`, and lets some of them vote. The first three give no reason, which gets them flagged.
+async fn vote_with_flagged_voters(cluster: &Cluster, voters: u32) -> String {
+    let words =
+        "propose --title Benches --method confidence_weighted --rounds 1 --hide-results --open -q";
+    let proposal = cluster.cli_ok(&Vec::from_iter(words.split(' ')));
+    let ballot = cluster.ballot(1, proposal.trim()).await;
+    for voter in 1..=voters {
+        let reason =
+            format!("Voter {voter} has looked at the old benches, and finds that they are rotten.");
+        let reason = Some(reason).filter(|_| voter > 3);
+        let mut claims = ballot.claims(voter, "for");
+        claims.justification_sha256 = reason.as_ref().map(Digest::of);
+        let mut body = BallotTerms::signed(voter, &claims);
+        body["justification"] = json!(reason);
+        let (status, answer) = cluster.post(1, "/votes", &body).await;
+        assert_eq!(status, 201, "{answer}");
+    }
+    ballot.proposal
+}
+
+async fn a_halted_vote_is_counted_and_repeated(shell: &mut Shell) {
+    let cluster = Cluster::start(1).await;
+    cluster.register(1, 6).await;
+    // The alert needs the series before their first value.
+    has_metric(&cluster, "aegis_flagged_ratio_count", 0.0).await;
+    // The answers of a cancelled hidden vote stay hidden, and so does the evidence about them.
+    let cancelled = vote_with_flagged_voters(&cluster, 5).await;
+    cluster.cli_ok(&["proposals", "cancel", &cancelled]);
+    assert_eq!(vote_with_flagged_voters(&cluster, 6).await, HALTED);
+    for (series, expected) in [
+        (r#"aegis_proposals{status="halted"}"#, 1.0),
+        ("aegis_flagged_ratio_sum", 0.5),
+        ("aegis_flagged_ratio_count", 1.0),
+        (r#"aegis_flagged_ratio_bucket{le="0.3"}"#, 0.0),
+        ("aegis_flagged_voters_total", 3.0),
+        (r#"aegis_reputation_agents{range="0.8-1"}"#, 6.0),
+    ] {
+        has_metric(&cluster, series, expected).await;
+    }
+    let halted = finding(&cluster, "votes_halted").await;
+    let listed = shell.paste(&cluster, &halted, RemedyCommand::ListHalted);
+    assert!(listed.contains(HALTED), "{listed}");
+    shell.paste(&cluster, &halted, RemedyCommand::Resume);
+    is_gone(&cluster, "votes_halted").await;
+
+    cluster.cli_ok(&["act", "reset-reputations"]);
+    for (series, expected) in [
+        ("consensus_network_avg_reputation", 0.7),
+        (r#"aegis_reputation_agents{range="0.6-0.8"}"#, 6.0),
+    ] {
+        has_metric(&cluster, series, expected).await;
+    }
 }

@@ -9,6 +9,8 @@ use crate::types::number::{Ppb, Ratio};
 
 /// From this round on, the side with more power wins even if the threshold is missed.
 pub const FALLBACK_ROUND: u32 = 4;
+/// With fewer voters, the share of flagged ones says nothing.
+pub const FLAGGED_SHARE_VOTERS_MIN: u64 = 5;
 
 impl Choice {
     const fn slot<T: Copy>(self, [favour, against, abstain]: [T; 3]) -> T {
@@ -219,7 +221,8 @@ impl Tally {
     }
 
     const fn is_flagged_beyond(&self, percent: u64) -> bool {
-        self.cast >= 5 && self.flagged.saturating_mul(100) > self.cast.saturating_mul(percent)
+        self.cast >= FLAGGED_SHARE_VOTERS_MIN
+            && self.flagged.saturating_mul(100) > self.cast.saturating_mul(percent)
     }
 
     /// Compares the sides, assuming that all electors in `opposed` also vote `against`.

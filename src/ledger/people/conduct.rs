@@ -50,18 +50,11 @@ impl Operation for ResetReputations {
 }
 
 impl Ledger {
-    /// The mean reputation of all agents; 1 if there are none.
-    #[must_use]
-    pub fn average_reputation(&self) -> Ppb {
+    /// Returns the reputation of each agent that can vote, without guests.
+    pub fn reputations(&self) -> impl Iterator<Item = Ppb> {
         let agents = self.agents.iter();
-        let sum = agents.fold(0, |sum, agent| {
-            let reputation = self.conduct.reputation(agent.no, self.core.time);
-            u128::saturating_add(sum, reputation.0.into())
-        });
-        match u128::try_from(self.agents.len()).unwrap_or(u128::MAX) {
-            0 => Ppb::ONE,
-            agents => Ppb::fraction(sum, agents.saturating_mul(Ppb::ONE.0.into())),
-        }
+        let voters = agents.filter(|agent| !agent.is_guest() && agent.standing.may_vote());
+        voters.map(|agent| self.conduct.reputation(agent.no, self.core.time))
     }
 
     /// Lowers an agent's reputation because of evidence in a round.

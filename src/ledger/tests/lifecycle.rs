@@ -717,16 +717,16 @@ fn a_round_that_closes_twice_costs_reputation_once() {
     }
     assert_eq!(world.status(no), Status::Escalated);
     world.settle();
-    let reputation = world.ledger.average_reputation();
+    let reputations: Vec<_> = world.ledger.reputations().collect();
     assert_eq!(
-        reputation,
-        Ppb(950_000_000),
+        reputations,
+        [Ppb(850_000_000), Ppb::ONE, Ppb::ONE],
         "not exactly one of three agents lost 0.15"
     );
     // The arbiter does not decide, which closes the round again. The penalty is not repeated.
     world.tick_at(world.now + 259_200_001);
     assert_eq!(world.status(no), Status::NoConsensus);
-    assert!(world.ledger.average_reputation() > reputation);
+    assert!(world.ledger.reputations().min() > Some(Ppb(850_000_000)));
 }
 
 #[test]

@@ -10,12 +10,17 @@ use metrics::{Counter, Gauge, Histogram};
 
 use super::values::value;
 
+/// The label `range` for each fifth of the scale of reputations. Only the last range includes its upper end.
+const REPUTATION_RANGES: [&str; 5] = ["0-0.2", "0.2-0.4", "0.4-0.6", "0.6-0.8", "0.8-1"];
+const REPUTATION_RANGE: Ppb = Ppb(200_000_000);
+
 /// Counts the events of the ledger as this node applies them.
 pub(crate) struct LedgerMetrics {
     votes: [Counter; Choice::ALL.len()],
     option_votes: Counter,
     hidden_votes: Counter,
     reputation: Gauge,
+    reputation_ranges: [Gauge; REPUTATION_RANGES.len()],
     statuses: [Gauge; Status::ALL.len()],
     participation: Histogram,
     latency: Histogram,
@@ -29,6 +34,8 @@ impl LedgerMetrics {
             option_votes: catalogue::VOTES.with([("answer", "options")]),
             hidden_votes: catalogue::VOTES.with([("answer", "hidden")]),
             reputation: catalogue::AVERAGE_REPUTATION.with([]),
+            reputation_ranges: REPUTATION_RANGES
+                .map(|range| catalogue::REPUTATION_AGENTS.with([("range", range)])),
             statuses: Status::ALL
                 .map(|status| catalogue::PROPOSALS.with([("status", status.as_str())])),
             participation: catalogue::PARTICIPATION.with([]),
@@ -103,9 +110,19 @@ impl LedgerMetrics {
         }
     }
 
-    /// Shows the mean reputation of all agents.
-    pub(crate) fn average_reputation(&self, average: Ppb) {
-        self.reputation.set(value(average.0) / value(Ppb::ONE.0));
+    /// Shows the mean and the distribution of reputations. Without any agent, the mean is 1.
+    pub(crate) fn show_reputations(&self, reputations: impl Iterator<Item = Ppb>) {
+        let (mut sum, mut counts) = (0, [0; REPUTATION_RANGES.len()]);
+        for Ppb(reputation) in reputations {
+            sum += reputation;
+            let range = usize::try_from(reputation / REPUTATION_RANGE.0).unwrap_or(usize::MAX);
+            counts[range.min(REPUTATION_RANGES.len() - 1)] += 1;
+        }
+        let mean = sum.checked_div(counts.iter().sum()).unwrap_or(Ppb::ONE.0);
+        self.reputation.set(value(mean) / value(Ppb::ONE.0));
+        for (gauge, count) in self.reputation_ranges.iter().zip(counts) {
+            gauge.set(value(count));
+        }
     }
 
     fn decided(&self, outcome: Outcome, participation: Ppb, deciding: Duration) {

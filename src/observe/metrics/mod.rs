@@ -1,6 +1,7 @@
 //! The metrics of a node. Its parts report to observers, and a task samples what no event updates.
 
 mod committee;
+mod flagged;
 mod forecast;
 pub(crate) mod gauges;
 mod host;

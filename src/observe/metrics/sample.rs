@@ -80,7 +80,7 @@ async fn watch_state(sources: &Sources) {
     let mut ticks = sampling();
     let mut sampler = Sampler::new();
     let mut working = None;
-    let mut flagged = FlaggedVoters::new();
+    let mut flagged = FlaggedVoters::default();
     set_time(&catalogue::STARTED, SystemTime::now());
     loop {
         ticks.tick().await;
@@ -144,7 +144,7 @@ impl SampledValues {
         Ok(Self {
             working: founding::sample(store, genesis, &held, worked, now)?,
             free_bytes: store.space()?.free_bytes,
-            disk_bytes: store.stats()?.disk_bytes,
+            disk_bytes: store.stats()?.disk_bytes + sources.drafting.health().bytes,
             host: HostReading::read(),
             alarms: node.alarms(),
             committee: CommitteeReading::read(&store.view(), genesis)?,

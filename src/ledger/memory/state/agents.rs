@@ -179,8 +179,4 @@ impl Agents {
     pub(crate) fn idle(&self) -> impl Iterator<Item = AgentNo> {
         self.idle.iter().copied()
     }
-
-    pub(crate) fn len(&self) -> usize {
-        self.by_id.len()
-    }
 }
