@@ -17,6 +17,8 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
+use crate::outcomes::OutcomeGrouping;
+
 /// String enums, each with a named schema, so that generated clients use the same type in requests and in answers.
 macro_rules! names {
     ($($(#[doc = $about:literal])+ $name:ident: $names:expr;)+) => {$(
@@ -107,6 +109,7 @@ choices! {
     ApprovalFilter: ["pending", "approved", "refused", "used", "open", "all"];
     TypeFilter: LedgerProposalType::ALL.map(LedgerProposalType::as_str);
     CategoryFilter: LedgerCategory::ALL.map(LedgerCategory::as_str);
+    Grouping: OutcomeGrouping::ALL.map(OutcomeGrouping::as_str);
     KeyType: ["OKP"];
     Curve: ["Ed25519"];
 }
@@ -118,6 +121,7 @@ texts! {
     SearchedKinds: "^(titles|texts|reasons|agents)(,(titles|texts|reasons|agents))*$", ["titles,reasons"];
     TimeFilter: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(Z|[+-][0-9]{2}:[0-9]{2})$", ["2027-01-01T00:00:00Z"];
     AgentId: PLAIN_NAME, ["alice"];
+    AgentIds: "^[A-Za-z0-9][A-Za-z0-9._:-]{0,63}(,[A-Za-z0-9][A-Za-z0-9._:-]{0,63})*$", ["alice,bob"];
     Name: PLAIN_NAME, ["garden"];
     ProposalId: "^prop_(0|[1-9][0-9]*)$", ["prop_12345"];
     SpaceId: "^[0-9a-f]{16}$", ["9f2c01d4e8a7b365"];

@@ -5,7 +5,10 @@ use aegis_answers::analysis::{
     LatenessFigures, NetworkHealth, OfAgent, ParticipationReport, TimelinessReport, TurnoutFigures,
     VoterBlocs, VoterClusters,
 };
+use aegis_answers::outcomes::{self, DecisionOutcomes, OutcomeGrouping};
+use aegis_answers::sybil::{self, NewcomerGroups, NewcomerQuery, TippedPage};
 use aegis_answers::{ApiPath, Target};
+use aegis_ledger::AgentId;
 
 use crate::answer::Answer;
 use crate::error::ClientError;
@@ -107,6 +110,37 @@ impl Client {
     /// Reads the cluster's totals and the reputation of its agents.
     pub async fn network_health(&self) -> Result<Answer<NetworkHealth>, ClientError> {
         self.read(&analysis::HEALTH.target()).await
+    }
+
+    /// Counts the reports on the decisions of the client's space, by default among its newest 10,000 proposals.
+    pub async fn outcomes(
+        &self,
+        by: OutcomeGrouping,
+        proposals: Option<usize>,
+    ) -> Result<Answer<DecisionOutcomes>, ClientError> {
+        let target = outcomes::READ.target().with("by", by.as_str());
+        self.read(&target.with_some("proposals", proposals)).await
+    }
+
+    /// Finds groups of agents that joined together and vote alike.
+    pub async fn newcomers(
+        &self,
+        query: &NewcomerQuery<'_>,
+    ) -> Result<Answer<NewcomerGroups>, ClientError> {
+        self.read(&query.target()).await
+    }
+
+    /// Counts a page of `limit` decisions again without these agents, and returns those that would have been different.
+    pub async fn tipped(
+        &self,
+        agents: &[AgentId],
+        cursor: Option<&str>,
+        limit: usize,
+    ) -> Result<Answer<TippedPage>, ClientError> {
+        let agents = Vec::from_iter(agents.iter().map(AgentId::as_str)).join(",");
+        let target = sybil::TIPPED.target().with("agents", agents);
+        self.read(&target.with("limit", limit).with_some("cursor", cursor))
+            .await
     }
 
     /// Reads a summary of all analyses.

@@ -583,6 +583,18 @@ impl Cluster {
         }
     }
 
+    /// Removes the time for appeals and the delay from the policy `standard`.
+    pub fn carry_out_decisions_at_once(&self) {
+        let policy = self.cli_ok(&["policy", "show", "standard", "-o", "json"]);
+        let mut policy: Value = serde_json::from_str(&policy).unwrap();
+        policy["version"] = json!(2);
+        policy["appeal_window_s"] = json!(0);
+        policy["implementation_delay_s"] = json!(0);
+        let file = self.dir.path().join("at-once.json");
+        std::fs::write(&file, policy.to_string()).unwrap();
+        self.cli_ok(&["act", "install-policy", file.to_str().unwrap()]);
+    }
+
     /// Registers agents `a1` to `a<count>`, each with the key of its number.
     pub async fn register(&self, node: u64, count: u32) {
         let agents: Vec<_> = (1..=count)

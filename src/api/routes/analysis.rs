@@ -24,7 +24,7 @@ use crate::server::reply::{HandlerResult, Reply};
 
 /// How many of the newest decisions are analysed by default, and at most.
 const PROPOSALS_DEFAULT: usize = 100;
-const PROPOSALS_MAX: usize = 1_000;
+pub(super) const PROPOSALS_MAX: usize = 1_000;
 
 /// The decisions that an analysis covers.
 #[derive(utoipa::IntoParams)]
@@ -59,7 +59,7 @@ pub(crate) struct ComparisonQuery {
     seed: Option<u32>,
 }
 
-fn number(
+pub(super) fn number(
     parameters: &mut Query<'_>,
     name: &str,
     bounds: std::ops::RangeInclusive<usize>,
@@ -71,10 +71,16 @@ fn number(
     })
 }
 
+pub(super) fn threshold(parameters: &mut Query<'_>) -> Result<Option<Ratio>, Problem> {
+    parameters.take_parsed("threshold", "a share like 0.9 or 2/3", |text| {
+        text.parse().ok()
+    })
+}
+
 /// The newest decisions that the caller may read.
-struct NewestDecisions<'a> {
-    archive: &'a dyn Archive,
-    count: usize,
+pub(super) struct NewestDecisions<'a> {
+    pub(super) archive: &'a dyn Archive,
+    pub(super) count: usize,
     history: &'a dyn Fn() -> Result<Arc<History>, ArchiveError>,
 }
 
@@ -91,7 +97,7 @@ impl NewestDecisions<'_> {
 }
 
 /// Runs an analysis of the newest decisions. The analysis itself can return a problem.
-async fn analyse<T: Serialize + Send + 'static>(
+pub(super) async fn analyse<T: Serialize + Send + 'static>(
     call: &Call,
     mut parameters: Query<'_>,
     analysis: impl FnOnce(&NewestDecisions<'_>) -> Result<T, Problem> + Send + 'static,
@@ -225,10 +231,7 @@ pub(crate) async fn agreement(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn blocs(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let threshold = parameters.take_parsed("threshold", "a share like 0.9 or 2/3", |text| {
-        text.parse::<Ratio>().ok()
-    })?;
-    let threshold = threshold.unwrap_or(SummaryThresholds::default().threshold);
+    let threshold = threshold(&mut parameters)?.unwrap_or(SummaryThresholds::default().threshold);
     let draw = draw(&mut parameters)?;
     analyse(call, parameters, move |newest| {
         let mut panel = newest.panel(&draw)?;

@@ -225,6 +225,8 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
     );
     let keys = world.read("/committee").await["joint_keys"].take();
     assert_eq!(keys, json!({"ready": 2, "in_use": 0, "lacking_shares": 0}));
+    let influence = world.read("/analysis/tipped?agents=a1,a2").await["influence"].take();
+    assert_eq!(influence, json!({"tipped": [], "secret": [id]}));
 }
 
 #[tokio::test]

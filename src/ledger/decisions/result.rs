@@ -30,7 +30,7 @@
 mod method;
 mod reading;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::{Digest, canonicalize};
 use serde::Serialize;
@@ -193,6 +193,20 @@ pub(crate) fn count_tally(
         result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners),
         winner,
     }
+}
+
+/// Returns the options that a round elects, or that it funds.
+pub(crate) fn chosen_options(poll: &Poll, frozen: &FrozenTerms) -> BTreeSet<OptionId> {
+    if frozen.options.is_empty() {
+        return BTreeSet::new();
+    }
+    let counted = CountedOptions::of(frozen, poll.profile());
+    let chosen = match counted.count {
+        MethodResult::Shares(shares) => shares.funded.iter().map(|it| it.option).collect(),
+        _ => counted.winners.elected,
+    };
+    let id = |option: OptionNo| Some(frozen.options.get(option.index())?.id.clone());
+    chosen.into_iter().filter_map(id).collect()
 }
 
 impl Voting {

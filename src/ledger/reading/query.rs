@@ -8,6 +8,7 @@
 mod approval_rules;
 mod approvals;
 mod certified;
+mod closed_vote;
 mod contributions;
 mod counted;
 mod deciders;
@@ -80,6 +81,7 @@ pub use certified::{
     founded_since, has_certificate, is_certified, newest_committee, omissions, ruling, statement,
     uncertified, waiting,
 };
+pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, new_keys_of_deciders};

@@ -1,7 +1,10 @@
 //! `aegis analysis`: shows statistics about the voters, as tables and pictures.
 
 mod heat;
+mod outcomes;
+mod rollbacks;
 mod sample;
+mod sybil;
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -18,6 +21,8 @@ use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
+/// The number of decisions that most analyses cover unless the user says otherwise.
+const PROPOSALS_DEFAULT: usize = 100;
 const BAR_CHARS: usize = 20;
 /// The most members of a group that are named.
 const NAMED: usize = 6;
@@ -28,13 +33,26 @@ const PICTURED: u32 = 240;
 pub(crate) struct AnalysisArgs {
     #[command(subcommand)]
     what: AnalysisCommand,
-    /// How many of the newest decisions to analyse, at most 1000
-    #[arg(long, global = true, value_name = "N", default_value_t = 100)]
-    proposals: usize,
+    /// How many of the newest decisions to analyse: by default 100, and at most 1000. `outcomes` covers up to 10000
+    /// proposals, and `tipped` all
+    #[arg(long, global = true, value_name = "N")]
+    proposals: Option<usize>,
 }
 
 #[derive(Debug, Subcommand)]
 enum AnalysisCommand {
+    #[command(flatten)]
+    Voters(VoterAnalysis),
+    /// Show how many decisions of a space worked, and which reports are overdue
+    Outcomes(outcomes::OutcomesArgs),
+    /// List agents that joined together and vote alike, and the decisions that they tipped
+    Newcomers(sybil::NewcomersArgs),
+    /// List the decisions that would have been different without some agents, and propose rollbacks
+    Tipped(sybil::TippedArgs),
+}
+
+#[derive(Debug, Subcommand)]
+enum VoterAnalysis {
     /// Summarise all findings in a few lines
     Summary(ComparisonArgs),
     /// Show how often each agent votes
@@ -122,42 +140,56 @@ pub(crate) async fn picture(
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Result<(), Failure> {
     let client = context.client()?;
-    let count = args.proposals;
-    if context.wants_json() {
-        return context.show_json(&args.what.ask(&client, count).await?);
+    let count = args.proposals.unwrap_or(PROPOSALS_DEFAULT);
+    match &args.what {
+        AnalysisCommand::Voters(what) => show(context, &client, what, count).await,
+        AnalysisCommand::Outcomes(it) => outcomes::run(context, &client, it, args.proposals).await,
+        AnalysisCommand::Newcomers(it) => sybil::newcomers(context, &client, it, count).await,
+        AnalysisCommand::Tipped(it) => sybil::tipped(context, &client, it, args.proposals).await,
     }
-    let text = match &args.what {
-        AnalysisCommand::Summary(compared) => {
+}
+
+async fn show(
+    context: &mut Context<'_>,
+    client: &Client,
+    what: &VoterAnalysis,
+    count: usize,
+) -> Result<(), Failure> {
+    if context.wants_json() {
+        return context.show_json(&what.ask(client, count).await?);
+    }
+    let text = match what {
+        VoterAnalysis::Summary(compared) => {
             client
                 .analysis_summary(compared.over(count))
                 .await?
                 .value
                 .text
         }
-        AnalysisCommand::Participation => {
+        VoterAnalysis::Participation => {
             participation(client.participation_of_agents(count).await?).to_string()
         }
-        AnalysisCommand::Timeliness => {
+        VoterAnalysis::Timeliness => {
             timeliness(&client.timeliness_of_agents(count).await?).to_string()
         }
-        AnalysisCommand::Agreement(compared) => {
+        VoterAnalysis::Agreement(compared) => {
             let found = client.voter_clusters(compared.over(count), 2).await?;
-            let picture = picture(&client, compared.over(count), &found).await?;
+            let picture = picture(client, compared.over(count), &found).await?;
             with_sample(picture, found.sample, sample::describe)
         }
-        AnalysisCommand::Blocs {
+        VoterAnalysis::Blocs {
             compared,
             threshold,
         } => {
             let found = client.blocs(compared.over(count), threshold).await?;
             with_sample(groups(&found.blocs), found.sample, sample::of_blocs)
         }
-        AnalysisCommand::Clusters {
+        VoterAnalysis::Clusters {
             compared,
             groups: number,
         } => {
             let found = client.voter_clusters(compared.over(count), *number).await?;
-            let picture = picture(&client, compared.over(count), &found).await?;
+            let picture = picture(client, compared.over(count), &found).await?;
             let table = groups(&found.clusters);
             with_sample(
                 format!("{table}\n\n{picture}"),
@@ -165,15 +197,15 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Resul
                 sample::of_groups,
             )
         }
-        AnalysisCommand::Conflicts | AnalysisCommand::Deadlocks(_) | AnalysisCommand::Health => {
-            let figures = args.what.ask(&client, count).await?.read()?;
+        VoterAnalysis::Conflicts | VoterAnalysis::Deadlocks(_) | VoterAnalysis::Health => {
+            let figures = what.ask(client, count).await?.read()?;
             lines("", &figures).join("\n")
         }
     };
     context.console.line(text)
 }
 
-impl AnalysisCommand {
+impl VoterAnalysis {
     /// Returns the node's answer, or its first page, as the node has sent it.
     async fn ask(&self, client: &Client, count: usize) -> Result<NodeAnswer, ClientError> {
         Ok(match self {

@@ -86,7 +86,7 @@ fn roll_call(
 }
 
 /// Returns the ballot that counted in a round, for each voter.
-fn counted(
+pub(super) fn counted(
     archive: &dyn Archive,
     frozen: &FrozenTerms,
     round: &RoundRecord,
