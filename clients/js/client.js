@@ -224,6 +224,15 @@ export class Client {
   }
 
   /**
+   * Reads changes, warnings, precedents and forecasts for a proposal or an approval. It is one node's word.
+   * @param {string} proposal
+   * @returns {Promise<Members>}
+   */
+  async advice(proposal) {
+    return this.get(pathOf(proposal, 'advice') + (this.agent ? `?agent=${encodeURIComponent(this.agent)}` : ''));
+  }
+
+  /**
    * Waits for the decision on a proposal, and verifies it. An approval can be appealed until `final_after`.
    * @param {string} proposal
    * @param {number} withinS
@@ -364,19 +373,22 @@ export class Client {
    *
    * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
    *
+   * `expect` is the effect that you expect. A report on it is due `reviewInS` seconds after voting ends.
+   *
    * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
    *
    * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
    * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
    * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
    * @param {Members} document
-   * @param {{ name?: string, secret?: boolean, exact?: boolean } & Counting} [options]
+   * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
    * @returns {Promise<string>}
    */
   async propose(document, {
-    name = '', secret = false, exact = false, seats, choose, complete, tie, threshold, absent, holdS,
+    name = '', secret = false, exact = false, seats, choose, complete, tie, threshold, absent, holdS, expect, reviewInS,
   } = {}) {
-    const { metadata } = document;
+    const review = Object.entries({ expect, after_s: reviewInS }).filter(([, value]) => value !== undefined);
+    const metadata = review.length ? { ...document.metadata, review: Object.fromEntries(review) } : document.metadata;
     const given = { seats, choose, complete, tie, threshold, absent, hold_s: holdS };
     const chosen = Object.entries(given).filter(([, value]) => value !== undefined);
     // The oldest clusters would ignore these settings.
@@ -384,7 +396,8 @@ export class Client {
       throw new RangeError(`for ${chosen.map(([setting]) => setting).join(', ')}, the cluster must be at level ${COUNTING_LEVEL} or later`);
     }
     const aegis = { ...metadata?.aegis, ...Object.fromEntries(chosen), ...(secret && { results: 'secret' }) };
-    const asked = secret || chosen.length ? { ...document, metadata: { ...metadata, aegis } } : document;
+    const written = secret || chosen.length ? { ...metadata, aegis } : metadata;
+    const asked = written ? { ...document, metadata: written } : document;
     const zoned = typeof metadata?.aegis?.time_zone === 'string' ? withZoneOffsets(asked) : asked;
     const completed = await this.#withThreshold(zoned);
     return exact

@@ -1,6 +1,7 @@
 //! Proposals, and what voters read before they sign a ballot.
 
 mod draft;
+mod review;
 pub(crate) mod secret;
 mod series;
 mod share;
@@ -19,6 +20,7 @@ use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 pub use self::draft::{DraftSettings, ProposalDraft};
+pub use self::review::PlannedReview;
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 pub use self::series::{SeriesPlan, SeriesPosition};
 pub use self::share::{parse_share, ratio_of};

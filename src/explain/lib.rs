@@ -4,6 +4,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+pub mod advice;
 pub mod approval;
 mod bottleneck;
 mod cluster;
@@ -14,6 +15,7 @@ mod election;
 mod labels;
 mod option_count;
 pub mod results;
+pub mod review;
 mod rules;
 mod secret;
 mod sentence;

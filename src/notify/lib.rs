@@ -8,6 +8,7 @@
 mod approvers;
 mod chat;
 mod cluster;
+mod comments;
 mod config;
 mod delivery;
 mod ending;
@@ -22,6 +23,7 @@ mod notice;
 mod notifier;
 mod outbound;
 mod records;
+mod reviews;
 mod schedule;
 mod signature;
 mod trial;

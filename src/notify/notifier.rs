@@ -1,4 +1,4 @@
-//! Runs a task for each webhook, and one each for approvals, votes, new keys and the mail to members.
+//! Runs a task for each webhook, and one each for approvals, votes, reports, new keys, comments and the mail to members.
 
 use std::fs::{File, TryLockError};
 use std::path::Path;
@@ -12,11 +12,13 @@ use tokio::task::JoinSet;
 
 use crate::approvers::ApprovalNotifier;
 use crate::cluster::NotifyingCluster;
+use crate::comments::CommentNotifier;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
 use crate::members::MemberNotifier;
 use crate::new_keys::KeyNotifier;
 use crate::notes::Notes;
+use crate::reviews::ReportReminder;
 use crate::voters::VoteReminder;
 use crate::webhook::WebhookSubscription;
 
@@ -61,6 +63,12 @@ impl<'c> Notifier<'c> {
             let keys = KeyNotifier::open(config, cluster.clone())?;
             let (client, notes) = shared();
             tasks.spawn(async move { keys.run(&client, &notes).await });
+            let reports = ReportReminder::open(config, cluster.clone())?;
+            let (client, notes) = shared();
+            tasks.spawn(async move { reports.run(&client, &notes).await });
+            let comments = CommentNotifier::open(config, cluster.clone())?;
+            let (client, notes) = shared();
+            tasks.spawn(async move { comments.run(&client, &notes).await });
         }
         if !config.voter.is_empty() {
             let voters = VoteReminder::open(config, cluster.clone())?;

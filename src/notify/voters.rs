@@ -313,6 +313,15 @@ impl VoteReminder {
     }
 }
 
+/// Returns `None` if the token may not read the vote.
+pub(crate) async fn read_vote(client: &Client, id: &str) -> Result<Option<RemindedVote>, ClientError> {
+    match client.proposal(id).await {
+        Ok(answer) => Ok(Some(RemindedVote(answer.value))),
+        Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
 /// Returns true if an agent may vote in this round, has not voted, and has not delegated the vote.
 pub(crate) async fn is_awaited(
     client: &Client,

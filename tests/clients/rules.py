@@ -32,9 +32,12 @@ try:
 except Mismatch as error:
     told["liar"] = type(error).__name__
 roof = {"type": "decision", "title": "Python", "description": "", "content": {"amount": 1001}}
-first, again = (client.propose(roof, name="roof.py", hold_s=86_400) for _ in range(2))
+first, again = (
+    client.propose(roof, name="roof.py", hold_s=86_400, expect="No leaks", review_in_s=60) for _ in range(2)
+)
 proposal = client.get(f"/proposals/{first}")
 told["tier"] = [proposal["category"], proposal["counting"]["absent"], proposal["counting"]["hold_s"]]
+told["review"] = proposal["metadata"]["review"]
 told["same"] = first == again
 asked = Client(endpoint, "demo-1", key, genesis=genesis).ask_approval("Pay", {"amount": 501}, rule="pay")
 told["payment"] = json.loads(asked.document)["quorum"]

@@ -482,7 +482,11 @@ registrar = "registrar"
 impl NotifySetup {
     /// Starts a cluster whose members `a1` to `a<count>` have confirmed their addresses.
     async fn with_members(count: u32) -> Self {
-        let told = Self::at_level("6", 1, MEMBERS).await;
+        Self::with_members_and(count, "").await
+    }
+
+    async fn with_members_and(count: u32, receivers: &str) -> Self {
+        let told = Self::at_level("6", 1, &format!("{MEMBERS}{receivers}")).await;
         told.cluster.register(1, count).await;
         let folder = MailFolder::of_registrar(&told.folder.join("registrar"));
         folder.prepare(PUBLIC_URL).unwrap();
@@ -568,6 +572,79 @@ async fn only_electors_whose_vote_is_missing_are_reminded() {
     told.has_mailed("still missing", "a3").await;
     assert_eq!(told.mailed("still missing"), ["a3"]);
     assert_eq!(told.mailed("A vote is open"), ["a2", "a3"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
+    let chat =
+        "[[approver]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
+    let mut told = NotifySetup::with_members_and(2, chat).await;
+    told.notify = None;
+    told.cluster.carry_out_decisions_at_once();
+    let key = told.folder.join("a2.pem");
+    write_secret(&key, &secret(2).to_pem());
+    let as_author = |cluster: &Cluster, words: &str| {
+        let signer = ["--agent", "a2", "--key", key.to_str().unwrap()];
+        cluster.cli_ok(&Vec::from_iter(words.split(' ').chain(signer)))
+    };
+    let propose = "propose --title Roof --expect Dryness --review-in 1s --open";
+    as_author(&told.cluster, propose);
+    let ballot = told.cluster.ballot(1, "prop_1").await;
+    let votes = json!({"votes": [ballot.vote(1, "for"), ballot.vote(2, "for")]});
+    told.cluster.post(1, "/votes/batch", &votes).await;
+    told.notify();
+
+    let due = "Your report on a decision is due";
+    told.has_mailed(due, "a2").await;
+    assert_eq!(told.mailed(due), ["a2"]);
+    let is_reminder = |line: &Value| line["chat"].to_string().contains("You expected: Dryness");
+    let chat = told.wait_for("the author is reminded", is_reminder).await["chat"].to_string();
+    let outcomes = told.cluster.cli_ok(&["analysis", "outcomes"]);
+    assert!(
+        outcomes.contains("OVERDUE") && outcomes.contains("Roof"),
+        "{outcomes}"
+    );
+    for command in ["proposals execute prop_1", "act report prop_1"] {
+        assert!(chat.contains(&format!("aegis {command}")), "{chat}");
+    }
+    as_author(&told.cluster, "proposals execute prop_1");
+    as_author(&told.cluster, "act report prop_1 Dry");
+    let record = told.folder.join("notify/reports.json");
+    eventually("the decision is forgotten", || async {
+        let record = fs::read_to_string(&record).unwrap();
+        (!record.contains("prop_1")).then_some(())
+    })
+    .await;
+    let reminders = told.received().into_iter().filter(is_reminder).count();
+    assert_eq!((reminders, told.mailed(due).len()), (1, 1));
+    let outcomes = told.cluster.cli_ok(&["analysis", "outcomes"]);
+    let row = outcomes.lines().nth(1).unwrap().split_whitespace();
+    assert_eq!(Vec::from_iter(row), ["standard", "1", "1", "0", "0", "0"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_author_is_told_of_a_question_without_its_words() {
+    let chat = "[[voter]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
+    let told = NotifySetup::with_members_and(2, chat).await;
+    for (n, words) in [
+        (2, "propose --title Roof --open"),
+        (1, "comment prop_1 Leaky?"),
+    ] {
+        let (agent, key) = (format!("a{n}"), told.folder.join(format!("a{n}.pem")));
+        write_secret(&key, &secret(n).to_pem());
+        let signer = ["--agent", &agent, "--key", key.to_str().unwrap()];
+        told.cluster
+            .cli_ok(&Vec::from_iter(words.split(' ').chain(signer)));
+    }
+    let news = "Others have added 1 comment to prop_1.";
+    told.has_mailed(news, "a2").await;
+    let is_news = |line: &Value| line["chat"].to_string().contains(news);
+    let chat = told.wait_for("the author is told", is_news).await["chat"].to_string();
+    assert!(
+        chat.contains(&format!("{PUBLIC_URL}/prop_1/questions")),
+        "{chat}"
+    );
+    assert!(!Value::from(told.received()).to_string().contains("Leaky"));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -3,6 +3,7 @@
 //! The programs in `tests/clients/pages` fail if a page has a barrier for people with disabilities, breaks its content
 //! security policy, is too large, or does not fit on a phone.
 
+mod drafts;
 mod site;
 
 use std::io::{BufRead as _, BufReader, Lines, Write as _};
@@ -210,8 +211,10 @@ journeys! {
     members_follow_votes_and_read_results: "results.mjs",
     a_member_of_a_private_space_proposes: "space.mjs",
     members_propose_with_settings_cancel_and_appeal: "proposing.mjs",
+    members_write_a_proposal_together_and_ask_questions: "drafts.mjs",
     members_elect_a_board_and_hold_a_run_off: "election.mjs",
     a_member_proposes_a_large_amount_as_a_standing_vote: "standing.mjs",
+    an_author_reports_on_the_effect_of_a_decision: "outcomes.mjs",
     an_owner_gives_a_space_its_own_look: "look.mjs",
     members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
     members_confirm_their_addresses_get_mail_and_unsubscribe: "mail.mjs",

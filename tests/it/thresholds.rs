@@ -143,6 +143,7 @@ fn clients_keep_thresholds_and_rules() {
             "standard": [null, null], "significant": [null, 3], "critical": [0.9, 3],
             "lower": "policy_violation", "liar": "Mismatch",
             "tier": ["critical", "1/3", 86_400], "same": true, "payment": "2/2",
+            "review": {"expect": "No leaks", "after_s": 60},
         });
         let told: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(told, expected, "{program}");

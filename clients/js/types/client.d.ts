@@ -46,6 +46,12 @@ export class Client {
      */
     read(proposal: string): Promise<Proposal>;
     /**
+     * Reads changes, warnings, precedents and forecasts for a proposal or an approval. It is one node's word.
+     * @param {string} proposal
+     * @returns {Promise<Members>}
+     */
+    advice(proposal: string): Promise<Members>;
+    /**
      * Waits for the decision on a proposal, and verifies it. An approval can be appealed until `final_after`.
      * @param {string} proposal
      * @param {number} withinS
@@ -117,19 +123,23 @@ export class Client {
      *
      * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
      *
+     * `expect` is the effect that you expect. A report on it is due `reviewInS` seconds after voting ends.
+     *
      * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
      *
      * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
      * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
      * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
      * @param {Members} document
-     * @param {{ name?: string, secret?: boolean, exact?: boolean } & Counting} [options]
+     * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
      * @returns {Promise<string>}
      */
-    propose(document: Members, { name, secret, exact, seats, choose, complete, tie, threshold, absent, holdS, }?: {
+    propose(document: Members, { name, secret, exact, seats, choose, complete, tie, threshold, absent, holdS, expect, reviewInS, }?: {
         name?: string;
         secret?: boolean;
         exact?: boolean;
+        expect?: string;
+        reviewInS?: number;
     } & Counting): Promise<string>;
     /**
      * Asks people or agents to approve exactly this action, for a single use.

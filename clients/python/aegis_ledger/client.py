@@ -148,6 +148,12 @@ class Client:
             check_joint_key(certificate, key, read.ballot["aud"], self._seats(certificate["id"]["epoch"]))
         return read
 
+    def advice(self, proposal: str) -> dict[str, Any]:
+        """Reads changes, warnings, precedents and forecasts for a proposal or approval. It is one node's word."""
+        reader = f"?agent={quote(self.agent, safe='')}" if self.agent else ""
+        advice: dict[str, Any] = self.get(_path(proposal, "advice") + reader)
+        return advice
+
     def wait(self, proposal: str, within_s: float) -> Decision:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
         `final_after`."""
@@ -240,6 +246,7 @@ class Client:
         self, document: Mapping[str, Any], *, name: str = "", secret: bool = False, seats: int | None = None,
         choose: int | None = None, complete: bool | None = None, tie: Literal["by_id", "undecided"] | None = None,
         threshold: str | float | None = None, absent: str | float | None = None, hold_s: int | None = None,
+        expect: str | None = None, review_in_s: int | None = None,
     ) -> str:  # fmt: skip
         """Creates a proposal, and returns its id. `/openapi.json` describes the members as `ProposalRequest`.
 
@@ -252,6 +259,8 @@ class Client:
         leave of a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `"4/5"`, raises the
         share that `for` must reach. With `absent`, like `"1/10"`, each missing vote counts as this share of a vote
         against. With `hold_s`, the proposal is approved as soon as it has been passing for so many seconds.
+
+        `expect` is the effect that you expect. A report on it is due `review_in_s` seconds after voting ends.
 
         If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
 
@@ -273,6 +282,9 @@ class Client:
             metadata = document.get("metadata") or {}
             settings = {**metadata.get("aegis", {}), **chosen}
             document = {**document, "metadata": {**metadata, "aegis": settings}}
+        review = {key: value for key, value in (("expect", expect), ("after_s", review_in_s)) if value is not None}
+        if review:
+            document = {**document, "metadata": {**(document.get("metadata") or {}), "review": review}}
         if isinstance(_setting(document, "time_zone"), str):
             document = with_zone_offsets(document)
         return self._propose_in_tier("/proposals", self._with_threshold(document), name).id

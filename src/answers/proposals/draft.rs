@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use jiff::tz::{Offset, TimeZone};
 use serde_json::{Map, Value, json};
 
-use super::DocumentOption;
+use super::{DocumentOption, PlannedReview};
 
 /// Without a set time, the first vote of a series may stay a draft for long. Its time zone covers a wait of a year.
 const DRAFT_WAIT_S: u64 = 366 * 86_400;
@@ -40,6 +40,7 @@ pub struct ProposalDraft {
     pub period_s: Option<u64>,
     pub deadline: Option<Timestamp>,
     pub justification: Option<String>,
+    pub review: PlannedReview,
     pub opens_at_once: bool,
     pub settings: DraftSettings,
 }
@@ -98,6 +99,9 @@ impl ProposalDraft {
         let mut metadata = self.settings.metadata();
         for (name, value) in counting {
             metadata.get_or_insert_default()["aegis"][name] = value;
+        }
+        if !self.review.is_empty() {
+            metadata.get_or_insert_default()["review"] = json!(self.review);
         }
         let document = members([
             ("title", Some(self.title.into())),

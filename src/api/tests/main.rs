@@ -7,6 +7,7 @@
     unreachable_pub
 )]
 
+mod advice;
 mod agents;
 mod approval_rules;
 mod audit;
@@ -16,6 +17,7 @@ mod client;
 mod cluster;
 mod committee;
 mod contract;
+mod drafts;
 mod events;
 mod governance;
 mod graphql;
@@ -27,6 +29,7 @@ mod nested;
 mod node;
 mod observed;
 mod orders;
+mod outcomes;
 mod owasp;
 mod pages;
 mod people;

@@ -7,6 +7,7 @@ use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_client::{Client, ClientError};
 use aegis_explain::results::hidden;
+use aegis_explain::review::report_due;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
@@ -122,6 +123,12 @@ fn render(
     }
     if let Some(why) = &text.justification {
         put("why", why);
+    }
+    if let Some(expected) = text.review().expect {
+        put("expects", &expected);
+    }
+    if let Some(due) = report_due(text) {
+        put("report", &due);
     }
     put("by", &text.author.to_string());
     let rules = format!(

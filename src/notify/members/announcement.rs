@@ -1,7 +1,7 @@
 //! Decides what members should be told about a vote at a given time.
 
 use aegis_answers::{Extensible, Time};
-use aegis_ledger::{Outcome, ProposalType, Status};
+use aegis_ledger::{AgentId, Outcome, Principal, ProposalType, Status};
 use jiff::{SignedDuration, Timestamp};
 
 use crate::schedule::PAUSES;
@@ -23,6 +23,8 @@ pub(super) enum Announcement {
         at: Timestamp,
         outcome: Extensible<Outcome>,
     },
+    /// The author's report on the effect is due.
+    ReportDue,
 }
 
 impl Announcement {
@@ -36,14 +38,20 @@ impl Announcement {
                 let outcome = outcome.known().map_or("other", Outcome::as_str);
                 format!("result-{round}-{outcome}")
             }
+            Self::ReportDue => "report-due".to_owned(),
         }
+    }
+
+    pub(super) fn is_for(&self, vote: &RemindedVote, member: &AgentId) -> bool {
+        let is_author = matches!(&*vote.0.author, Principal::Agent(id) if id == member);
+        *self != Self::ReportDue || is_author
     }
 
     /// Whether this is news to a member who has confirmed an address at this time, in Unix seconds.
     pub(super) fn is_news_since(&self, confirmed_at: i64) -> bool {
         match self {
             Self::Opened { at, .. } | Self::Result { at, .. } => confirmed_at <= at.as_second(),
-            Self::Reminder { .. } => true,
+            Self::Reminder { .. } | Self::ReportDue => true,
         }
     }
 }

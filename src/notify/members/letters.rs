@@ -14,6 +14,7 @@ use lettre::message::SinglePart;
 
 use super::announcement::Announcement;
 use crate::cluster::NotifyingCluster;
+use crate::comments::CommentNews;
 use crate::mail::{Mailer, header};
 use crate::outbound::DeliveryError;
 use crate::voters::RemindedVote;
@@ -100,6 +101,19 @@ impl LetterWriter {
         }
     }
 
+    pub(super) fn about_comments(&self, news: &CommentNews, to: &MailAddress) -> MemberLetter {
+        let page = self.cluster.page(&news.page());
+        let link = page.map_or_else(String::new, |page| format!("\n\nRead and answer: {page}"));
+        MemberLetter {
+            member: news.recipient.clone(),
+            to: to.clone(),
+            subject: format!("[{}] {}", plain(&self.cluster.name), news.heading()),
+            text: format!("{}{link}", news.sentence()),
+            unsubscribe: self.links.unsubscribe(&news.recipient, to),
+            occasion: news.occasion(),
+        }
+    }
+
     /// `group` is the name of the vote's space.
     pub(super) fn about_vote(
         &self,
@@ -134,6 +148,12 @@ impl LetterWriter {
                 format!("A vote has ended in {group}"),
                 result(vote, outcome.known()),
                 "See the count and the proof",
+            ),
+            Announcement::ReportDue => (
+                "Report",
+                format!("Your report on a decision is due in {group}"),
+                "Did it have the effect that you expected?".to_owned(),
+                "Read it and report",
             ),
         };
         let page = self.cluster.page_of(*vote.0.proposal_id);

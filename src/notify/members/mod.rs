@@ -1,11 +1,12 @@
-//! Mail to the members whose addresses a registrar keeps: invitations, confirmations, warnings, and announcements
-//! of votes and their results.
+//! Mail to the members whose addresses a registrar keeps: invitations, confirmations, warnings, announcements
+//! of votes and their results, and news of comments.
 //!
 //! One task sends all of it, in turns of a limited size, so a large space does not hold up a small one. Each mail is
 //! recorded before it is sent, and the record is undone if the server refuses it. So a crash can lose one mail, and
-//! cannot repeat any. For warnings it is the other way round.
+//! cannot repeat any. For warnings and comments it is the other way round.
 
 mod announcement;
+mod comments;
 mod letters;
 mod post;
 mod queued;
@@ -15,6 +16,7 @@ mod votes;
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::comments::RecentComment;
 use aegis_answers::events::EventDetails;
 use aegis_answers::looks;
 use aegis_answers::proposals::ProposalQuery;
@@ -27,6 +29,7 @@ use tokio::sync::mpsc;
 use tokio::time::MissedTickBehavior;
 
 use crate::cluster::NotifyingCluster;
+use crate::comments::{CommentInbox, forward_comments};
 use crate::config::{MemberSettings, NotifyConfig};
 use crate::error::NotifyError;
 use crate::events;
@@ -51,6 +54,7 @@ pub(crate) struct MemberNotifier {
     folder: MailFolder,
     records: MemberRecords,
     announcer: VoteAnnouncer,
+    comments: CommentInbox,
     post: Post,
     cluster_name: String,
 }
@@ -72,6 +76,7 @@ impl MemberNotifier {
                 records: records.clone(),
                 before: config.reminders.before(),
             },
+            comments: CommentInbox::open(records.comments_file())?,
             post: Post::new(mailer, cluster, records.clone(), notes)?,
             folder,
             records,
@@ -101,9 +106,12 @@ impl MemberNotifier {
         let schedule = Schedule::new(open.chain(self.records.votes()?));
         // The events come through a channel, since a timer would interrupt every slow attempt to connect.
         let (sender, events) = mpsc::channel(EVENTS_MAX);
+        let notes = self.post.notes.clone();
+        let (comment_sender, comments) = mpsc::channel(1);
         tokio::select! {
             failed = forward_events(client, from, sender) => failed,
-            failed = self.take_turns(client, schedule, events) => failed,
+            failed = forward_comments(client, &notes, comment_sender) => failed,
+            failed = self.take_turns(client, schedule, events, comments) => failed,
         }
     }
 
@@ -112,6 +120,7 @@ impl MemberNotifier {
         client: &Client,
         mut schedule: Schedule,
         mut events: mpsc::Receiver<FollowedEvent>,
+        mut recent_comments: mpsc::Receiver<Vec<RecentComment>>,
     ) -> Result<(), NotifyError> {
         let mut outboxes = tokio::time::interval(OUTBOX_INTERVAL);
         outboxes.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -137,6 +146,13 @@ impl MemberNotifier {
                     for space in self.folder.spaces()? {
                         queued::send(&self.folder, &space, &mut self.post).await?;
                     }
+                }
+                Some(recent) = recent_comments.recv() => self.comments.add(&recent, Timestamp::now(), |member, comment| {
+                    comments::wants(&self.folder, member, comment).map(usize::from)
+                })?,
+                news = self.comments.next() => {
+                    let again = comments::send(&self.folder, &news, &mut self.post).await?;
+                    self.comments.settle(&news, again, Timestamp::now())?;
                 }
                 id = schedule.next() => {
                     let again = self.announcer.announce(client, &id, &mut self.post).await?;
@@ -190,6 +206,14 @@ impl MemberNotifier {
                     (Some(agent), None) => (agent, MailWarning::ErasureOrdered),
                     _ => return Ok(None),
                 }
+            }
+            // A report can be due once a decision is final.
+            Ok(EventDetails::ProposalUpdated {
+                proposal_id,
+                status,
+            }) if status != Status::Voting => {
+                let id = proposal_id.to_string();
+                return Ok(self.records.has_vote(&id).then_some(id));
             }
             _ => return Ok(opened(event)),
         };

@@ -1,6 +1,7 @@
-//! Tells the members of a space that a vote is open, that their vote is missing, and how it has ended.
+//! Tells the members of a space that a vote is open, that their vote is missing, and how it has ended. Tells the author
+//! that a report is due.
 
-use aegis_answers::{Extensible, looks};
+use aegis_answers::{Extensible, Time, looks};
 use aegis_client::{Client, ClientError, until_answered};
 use aegis_ledger::{AgentId, Outcome, SpaceId, Standing};
 use aegis_mailing::{MailFolder, SpaceMail};
@@ -11,7 +12,7 @@ use super::post::{Allowance, Post, PostResult, TURN_MAX};
 use super::records::MemberRecords;
 use crate::error::NotifyError;
 use crate::schedule::PAUSES;
-use crate::voters::{RemindedVote, is_awaited};
+use crate::voters::{RemindedVote, is_awaited, read_vote};
 
 pub(super) struct VoteAnnouncer {
     pub(super) folder: MailFolder,
@@ -74,19 +75,53 @@ impl VoteAnnouncer {
         let Some(vote) = read_vote(client, id).await? else {
             return Ok(None);
         };
-        let Some(plan) = AnnouncementPlan::of(&vote, Timestamp::now(), self.before) else {
+        let for_members = self.tell_members(client, id, &vote, post).await?;
+        let for_author = self.remind_author(client, id, &vote, post).await?;
+        Ok(for_members.into_iter().chain(for_author).min())
+    }
+
+    /// The vote's records stay until the report is given, so that the reminder survives a restart and is sent once.
+    async fn remind_author(
+        &self,
+        client: &Client,
+        id: &str,
+        vote: &RemindedVote,
+        post: &mut Post,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        if !vote.0.plans_report() || !self.records.has_vote(id) {
+            return Ok(None);
+        }
+        // Until the decision is final, only an event can change anything.
+        let due_at = vote.0.report_due_at();
+        let due_at = due_at.map_or(Timestamp::MAX, Time::timestamp);
+        if Timestamp::now() < due_at {
+            return Ok(Some(due_at));
+        }
+        let space = self.folder.space(vote.0.space.clone());
+        let reminder = (vote, &Announcement::ReportDue);
+        self.send(client, reminder, &space, post).await.map(Some)
+    }
+
+    async fn tell_members(
+        &self,
+        client: &Client,
+        id: &str,
+        vote: &RemindedVote,
+        post: &mut Post,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let Some(plan) = AnnouncementPlan::of(vote, Timestamp::now(), self.before) else {
             return Ok(None);
         };
         let Some(announcement) = plan.current else {
             return Ok(Some(plan.until));
         };
         let is_result = matches!(announcement, Announcement::Result { .. });
-        if is_result && !self.records.has_journal(id, &announcement.name(&vote)) {
+        if is_result && !self.records.has_journal(id, &announcement.name(vote)) {
             return Ok(self.records.has_vote(id).then_some(plan.until));
         }
         let space = self.folder.space(vote.0.space.clone());
         let again = self
-            .send(client, (&vote, &announcement), &space, post)
+            .send(client, (vote, &announcement), &space, post)
             .await?;
         Ok(Some(again.min(plan.until)))
     }
@@ -108,7 +143,8 @@ impl VoteAnnouncer {
         let attempt = |member: &AgentId| (id.clone(), format!("{name} {member}"));
         let mut journal = self.records.journal(&id, &name)?;
         let (mut members, done) = (space.members()?, journal.members());
-        members.retain(|member| !done.contains(member.as_str()));
+        members
+            .retain(|member| announcement.is_for(vote, member) && !done.contains(member.as_str()));
         members.retain(|member| {
             let at = post.retries.at(&attempt(member));
             again = if at > now { again.min(at) } else { again };
@@ -150,15 +186,6 @@ impl VoteAnnouncer {
     }
 }
 
-/// Returns `None` if the token may not read the vote.
-async fn read_vote(client: &Client, id: &str) -> Result<Option<RemindedVote>, ClientError> {
-    match client.proposal(id).await {
-        Ok(answer) => Ok(Some(RemindedVote(answer.value))),
-        Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
-        Err(error) => Err(error),
-    }
-}
-
 /// The name by which members know their space; `None` for the space `default`.
 async fn group_name(client: &Client, id: Option<&SpaceId>) -> Result<Option<String>, ClientError> {
     let Some(id) = id else {
@@ -189,6 +216,6 @@ async fn concerns(
             elector => elector.map(|_| true),
         },
         Announcement::Reminder { .. } => is_awaited(client, &vote.0, member).await,
-        Announcement::Result { .. } => Ok(true),
+        Announcement::Result { .. } | Announcement::ReportDue => Ok(true),
     }
 }

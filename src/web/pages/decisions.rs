@@ -23,6 +23,8 @@ struct DecisionsPage {
     filters: [(String, &'static str, bool); 2],
     /// The address of the minutes.
     minutes: String,
+    /// The address of the page with the reports on decisions.
+    outcomes: String,
     proposals: Vec<ProposalRow>,
     /// The text in the search box.
     query: &'static str,
@@ -79,6 +81,7 @@ pub(super) async fn page(
             (address(true, None), "Open", only_open),
         ],
         minutes: link("/minutes", &[("space", space.as_deref())]),
+        outcomes: link("/outcomes", &[("space", space.as_deref())]),
         proposals: ProposalRow::read_all(api, found.proposals).await?,
         live: Live::every(SELDOM),
         query: "",

@@ -1,4 +1,4 @@
-//! The parts of a proposal's page that lead to appeals, to the author's steps and to a copy.
+//! The parts of a proposal's page that lead to appeals, to questions, to the author's steps and to a copy.
 
 use aegis_answers::proposals::Proposal;
 use aegis_ledger::{ProposalNo, Step};
@@ -7,6 +7,8 @@ use askama::filters::HtmlSafe;
 
 use super::appeal::{AppealRights, AppealView};
 use super::proposing::needs_run_off;
+use super::questions::NewestQuestions;
+use super::report::EffectSection;
 use super::steps::{can_copy, can_take};
 use super::text::shortened;
 use crate::api::{Api, ApiError};
@@ -15,7 +17,9 @@ use crate::shell::Shell;
 
 pub(super) struct FollowUp {
     pub(super) notice: AppealNotice,
+    pub(super) effect: EffectSection,
     pub(super) links: FollowUpLinks,
+    pub(super) questions: NewestQuestions,
     /// Whether the reader can propose a run-off between tied options.
     pub(super) offers_run_off: bool,
 }
@@ -54,7 +58,9 @@ impl FollowUp {
         let appeal = AppealView::read(api, proposal).await?;
         let rights = AppealRights::read(api, shell, proposal, appeal.as_ref()).await?;
         Ok(Self {
+            effect: EffectSection::read(api, shell, proposal).await?,
             offers_run_off: needs_run_off(proposal) && can_copy(shell, proposal),
+            questions: NewestQuestions::read(api, shell, proposal).await?,
             notice: AppealNotice {
                 id,
                 appeal,

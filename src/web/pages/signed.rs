@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::proposals::{self, DocumentOption, Proposal, SecretVoting, Voting};
+use aegis_answers::proposals::{
+    self, DocumentOption, PlannedReview, Proposal, SecretVoting, Voting,
+};
 use aegis_crypto::{Digest, canonicalize};
 use aegis_ledger::Terms;
 use serde::Deserialize;
@@ -102,6 +104,7 @@ pub(super) fn is_document_of(document: &[u8], proposal: &Proposal) -> bool {
             && signed.content.get() == proposal.content.get()
             && signed.options == proposal.options
             && signed.budget == proposal.budget
+            && PlannedReview::of_document(document) == proposal.review()
     })
 }
 
@@ -147,6 +150,7 @@ pub(super) mod tests {
             json!({"content": {"alternatives": ["Cocoa", "Tea"]}}),
             json!({"options": [{"cost": 30, "id": "a"}, {"cost": 8, "id": "b"}]}),
             json!({"budget": 900}),
+            json!({"metadata": {"review": {"expect": "No thirst"}}}),
         ] {
             assert!(!is_shown(&changes), "{changes}");
         }

@@ -1,7 +1,7 @@
 //! The forms about a proposal that `aegis ui` signs, since its pages need no script.
 
 use aegis_explain::sentence;
-use aegis_ledger::acts::{Appeal, DecideAppeal};
+use aegis_ledger::acts::{Appeal, DecideAppeal, ReportEffect};
 use aegis_ledger::{Act, ProposalNo, Step};
 
 use crate::request::BrowserRequest;
@@ -35,11 +35,17 @@ impl SignedForm {
         let proposal: ProposalNo = id.parse().ok()?;
         let next = match field(form, "copy") {
             Some(_) => format!("/propose?copy={proposal}"),
+            None if page == "execute" => format!("/{proposal}/report"),
             None => format!("/{proposal}"),
         };
         let step = match page {
             "cancel" => Step::Cancel,
             "open" => Step::Open,
+            "execute" => Step::Execute,
+            "report" => {
+                let act = Box::new(report_act(proposal, form)?);
+                return Some(Self::Act { act, next });
+            }
             "appeal" => {
                 let act = Box::new(appeal_act(proposal, form)?);
                 return Some(Self::Act { act, next });
@@ -62,16 +68,28 @@ impl SignedForm {
 }
 
 fn appeal_act(proposal: ProposalNo, form: &str) -> Option<Act> {
-    let text = |name| field(form, name).map(|text| text.replace("\r\n", "\n").trim().to_owned());
-    if let Some(grounds) = text("grounds") {
+    if let Some(grounds) = text_field(form, "grounds") {
         return Some(Appeal { proposal, grounds }.into());
     }
     let decision = DecideAppeal {
         proposal,
         revote: field(form, "revote")?.parse().ok()?,
-        reason: text("reason")?,
+        reason: text_field(form, "reason")?,
     };
     Some(decision.into())
+}
+
+fn report_act(proposal: ProposalNo, form: &str) -> Option<Act> {
+    let report = ReportEffect {
+        proposal,
+        effective: field(form, "effective")?.parse().ok()?,
+        report: text_field(form, "report")?,
+    };
+    Some(report.into())
+}
+
+fn text_field(form: &str, name: &str) -> Option<String> {
+    field(form, name).map(|text| text.replace("\r\n", "\n").trim().to_owned())
 }
 
 /// The value of a field in a URL-encoded form.
@@ -96,6 +114,22 @@ mod tests {
         assert_eq!(SignedForm::parse("/propose", "title=Tea&change=yes"), None);
         let signed = SignedForm::parse("/propose", "title=Tea&document=%7B%7D");
         assert_eq!(signed, Some(SignedForm::Proposal("{}".to_owned())));
+    }
+
+    #[test]
+    fn a_report_must_say_whether_the_decision_worked() {
+        assert_eq!(SignedForm::parse("/prop_7/report", "report=Dry"), None);
+        let report = ReportEffect {
+            proposal: ProposalNo(7),
+            effective: false,
+            report: "Wet".to_owned(),
+        };
+        let expected = SignedForm::Act {
+            act: Box::new(report.into()),
+            next: "/prop_7".to_owned(),
+        };
+        let signed = SignedForm::parse("/prop_7/report", "report=Wet&effective=false");
+        assert_eq!(signed, Some(expected));
     }
 
     #[test]

@@ -1,20 +1,22 @@
-// Signs what people do with a proposal besides voting: they cancel it, open it, appeal against it, or decide an appeal.
+// Signs what people do with a proposal besides voting: they cancel it, open it, appeal against it, decide an appeal,
+// or report on its effect.
 
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 
 /**
- * Returns the members of an appeal, or of the decision on one.
+ * Returns the members of an appeal, of the decision on one, or of a report.
  * @param {HTMLFormElement} form
  */
-function appealMembers(form) {
-  const { revote, ...texts } = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, `${value}`.trim()]));
-  return revote ? { ...texts, revote: revote === 'true' } : texts;
+function commandMembers(form) {
+  return Object.fromEntries([...new FormData(form)].map(([name, value]) => (
+    [name, ['revote', 'effective'].includes(name) ? value === 'true' : `${value}`.trim()]
+  )));
 }
 
 /** @param {HTMLFormElement} form */
 function enableStepping(form) {
-  const { proposal = '', step = '', appeal = '', route = '' } = form.dataset;
+  const { proposal = '', step = '', command = '', route = '', next = `/${proposal}` } = form.dataset;
   const text = form.querySelector('textarea');
   let isSending = false;
   // The browser's history keeps the text for Back and for a reload.
@@ -30,17 +32,17 @@ function enableStepping(form) {
       return;
     }
     isSending = true;
-    const next = /** @type {HTMLButtonElement | null} */ (event.submitter)?.name === 'copy' ? `/propose?copy=${proposal}` : `/${proposal}`;
+    const target = /** @type {HTMLButtonElement | null} */ (event.submitter)?.name === 'copy' ? `/propose?copy=${proposal}` : next;
     const client = await signingClient();
     showState(form, client ? 'sending' : 'no-key');
     const answer = client && await untilAnswered(form, client, () => (
-      step ? client.step(proposal, step) : client.act(appeal, route.replace('{id}', proposal), appealMembers(form), { proposal })
+      step ? client.step(proposal, step) : client.act(command, route.replace('{id}', proposal), commandMembers(form), { proposal })
     ));
     isSending = answer !== undefined;
     if (isSending) {
-      location.replace(next);
+      location.replace(target);
     }
   });
 }
 
-document.querySelectorAll('form[data-step], form[data-appeal]').forEach((form) => enableStepping(/** @type {HTMLFormElement} */ (form)));
+document.querySelectorAll('form[data-step], form[data-command]').forEach((form) => enableStepping(/** @type {HTMLFormElement} */ (form)));

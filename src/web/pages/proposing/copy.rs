@@ -25,6 +25,9 @@ pub(super) fn copy(
     fields.add("title", &document.title);
     fields.add("text", &document.description);
     fields.add("why", proposal.justification.as_deref().unwrap_or_default());
+    let review = proposal.review();
+    fields.add("expect", review.expect.unwrap_or_default());
+    fields.add("review", review.after_s.map(duration).unwrap_or_default());
     copy_answers(fields, proposal, document);
     copy_electors(fields, document);
     if document.category != Category::Standard {

@@ -52,10 +52,17 @@ pub(super) fn draft(
     drafter.rules();
     drafter.standing(now);
     drafter.series(now);
+    drafter.review();
     match drafter.errors.is_empty() {
         true => Ok(drafter.draft),
         false => Err(drafter.errors),
     }
+}
+
+/// Parses a duration, and returns it in seconds. A number without a unit means days.
+fn days(typed: &str) -> Option<u64> {
+    let seconds = parse_seconds(&format!("{typed}d")).or_else(|_| parse_seconds(typed));
+    seconds.ok()
 }
 
 struct Drafter<'f> {
@@ -109,6 +116,13 @@ impl<'f> Drafter<'f> {
             .clone_into(&mut self.draft.description);
         let why = self.fields.get("why");
         self.draft.justification = (!why.is_empty()).then(|| why.to_owned());
+    }
+
+    fn review(&mut self) {
+        let expected = self.fields.get("expect").replace(char::is_control, " ");
+        self.draft.review.expect = Some(expected).filter(|expected| !expected.is_empty());
+        let error = "Write the time until the report like 180 days.";
+        self.draft.review.after_s = self.optional("review", days, error);
     }
 
     fn answers(&mut self) {
@@ -335,11 +349,6 @@ impl<'f> Drafter<'f> {
         let part = |typed: &str| ratio_of(&share(typed)?);
         let error = "Write how much a missing vote counts like 1/10 or 10 %.";
         self.draft.counting.absent = self.optional("absent", part, error);
-        let days = |typed: &str| {
-            parse_seconds(&format!("{typed}d"))
-                .or_else(|_| parse_seconds(typed))
-                .ok()
-        };
         let error = "Write how long it must be passing like 7 days or 12 hours.";
         let Some(hold_s) = self.optional("hold", days, error) else {
             return;

@@ -16,7 +16,7 @@ pub(super) const CHOSEN_MAX: usize = 1_000;
 const FIELDS_MAX: usize = CHOSEN_MAX + 100;
 
 /// The fields that most proposals leave empty. The form folds them away.
-const FURTHER_SETTINGS: [&str; 13] = [
+const FURTHER_SETTINGS: [&str; 15] = [
     "absent",
     "hold",
     "start",
@@ -29,20 +29,22 @@ const FURTHER_SETTINGS: [&str; 13] = [
     "times",
     "until",
     "why",
+    "expect",
+    "review",
     "threshold",
 ];
 /// The fields that say what to do with the form, and are not part of it.
 const COMMANDS: [&str; 4] = ["change", "document", "refusal", "search-in"];
 
 #[derive(Clone, Debug)]
-pub(super) struct ProposalFields {
+pub(in crate::pages) struct ProposalFields {
     fields: Vec<(String, String)>,
     /// The time zone of times that come without an instant, because the browser runs no script.
     zone: TimeZone,
 }
 
 impl ProposalFields {
-    pub(super) fn parse(form: &str, zone: TimeZone) -> Self {
+    pub(in crate::pages) fn parse(form: &str, zone: TimeZone) -> Self {
         let mut fields = Self {
             fields: Vec::new(),
             zone,
@@ -85,16 +87,16 @@ impl ProposalFields {
     }
 
     /// The value of a field with the white space around it, so that lines keep their numbers.
-    pub(super) fn typed(&self, name: &str) -> &str {
+    pub(in crate::pages) fn typed(&self, name: &str) -> &str {
         let found = self.fields.iter().find(|(found, _)| found == name);
         found.map_or("", |(_, value)| value)
     }
 
-    pub(super) fn get(&self, name: &str) -> &str {
+    pub(in crate::pages) fn get(&self, name: &str) -> &str {
         self.typed(name).trim()
     }
 
-    pub(super) fn has(&self, name: &str) -> bool {
+    pub(in crate::pages) fn has(&self, name: &str) -> bool {
         !self.get(name).is_empty()
     }
 
@@ -104,7 +106,7 @@ impl ProposalFields {
         found.map(|(_, value)| value.as_str()).collect()
     }
 
-    pub(super) fn kind(&self) -> &str {
+    pub(in crate::pages) fn kind(&self) -> &str {
         let kind = self.get("kind");
         words(KINDS, kind).map_or("sides", |_| kind)
     }
@@ -117,7 +119,7 @@ impl ProposalFields {
         }
     }
 
-    pub(super) fn period(&self) -> String {
+    pub(in crate::pages) fn period(&self) -> String {
         match self.get("period") {
             "" => USUAL_PERIOD_S.to_string(),
             period => period.to_owned(),

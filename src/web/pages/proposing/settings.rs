@@ -50,6 +50,11 @@ impl SettingRows<'_> {
         self.electors(names, space);
         self.schedule();
         self.rules(rule);
+        self.review();
+        self.add_words("Written in the draft", "metadata/draft/id", |id| {
+            id.as_str().map(str::to_owned)
+        });
+        self.add_people("Written by", "metadata/draft/editors", names);
         self.rows
     }
 
@@ -63,11 +68,7 @@ impl SettingRows<'_> {
     fn electors(&mut self, names: &Names, space: Option<&NamedSpace>) {
         const LABEL: &str = "Who decides";
         let before = self.rows.len();
-        self.add(LABEL, "electorate", |ids| {
-            let mut people: Vec<_> = texts(ids)?.into_iter().map(|id| names.of(id)).collect();
-            people.sort();
-            Some(SettingValue::People(people))
-        });
+        self.add_people(LABEL, "electorate", names);
         self.add_words("Groups that decide", "electorate/groups", |groups| {
             Some(texts(groups)?.join(", "))
         });
@@ -139,6 +140,15 @@ impl SettingRows<'_> {
         self.add_words("Rounds, at most", "max_rounds", number);
     }
 
+    fn review(&mut self) {
+        self.add_words("Expected effect", "metadata/review/expect", |text| {
+            text.as_str().map(str::to_owned)
+        });
+        self.add_words("Report after", "metadata/review/after_s", |seconds| {
+            seconds.as_u64().map(duration)
+        });
+    }
+
     fn election(&mut self) {
         const TIE: &str = "If options are tied";
         self.add_words("Seats", "metadata/aegis/seats", number);
@@ -184,6 +194,14 @@ impl SettingRows<'_> {
         show: impl FnOnce(&Value) -> Option<String>,
     ) -> bool {
         self.add(label, path, |value| show(value).map(SettingValue::Words))
+    }
+
+    fn add_people(&mut self, label: &'static str, path: &str, names: &Names) {
+        self.add(label, path, |ids| {
+            let mut people: Vec<_> = texts(ids)?.into_iter().map(|id| names.of(id)).collect();
+            people.sort();
+            Some(SettingValue::People(people))
+        });
     }
 
     fn add_choice(&mut self, label: &'static str, path: &str, lists: &[Choices]) -> bool {
