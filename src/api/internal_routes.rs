@@ -16,6 +16,8 @@ use crate::server::route::BASES;
 
 /// The maximum length of an answer, in bytes.
 const ANSWER_BYTES_MAX: usize = 4 * 1024 * 1024;
+/// A draft or a thread comes with all its comments, which alone can have 4 MiB.
+const DISCUSSION_BYTES_MAX: usize = 4 * ANSWER_BYTES_MAX;
 const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
 #[derive(Clone)]
@@ -33,7 +35,11 @@ impl InternalRoutes {
     /// Sends a GET request to a path below the API's base path, on behalf of the caller whose request has this head.
     /// Returns the JSON text of the answer.
     pub(crate) async fn get(&self, head: &Parts, path: &str) -> Result<Bytes, OperationError> {
-        read_answer(self.forward(head, path).await?).await
+        let bytes_max = match path.starts_with("/drafts/") || path.ends_with("/comments") {
+            true => DISCUSSION_BYTES_MAX,
+            false => ANSWER_BYTES_MAX,
+        };
+        read_answer(self.forward(head, path).await?, bytes_max).await
     }
 
     /// Sends a GET request like `get`, and returns the whole response.
@@ -53,7 +59,11 @@ impl InternalRoutes {
         body: &Value,
     ) -> Result<Bytes, OperationError> {
         let body = Body::from(body.to_string());
-        read_answer(self.send(head, Method::POST, path, body).await?).await
+        read_answer(
+            self.send(head, Method::POST, path, body).await?,
+            ANSWER_BYTES_MAX,
+        )
+        .await
     }
 
     async fn send(
@@ -103,9 +113,9 @@ pub(crate) fn parse(answer: &[u8]) -> Result<Value, OperationError> {
     serde_json::from_slice(answer).map_err(|_| OperationError::new("the node's answer is not JSON"))
 }
 
-async fn read_answer(response: Response<Body>) -> Result<Bytes, OperationError> {
+async fn read_answer(response: Response<Body>, bytes_max: usize) -> Result<Bytes, OperationError> {
     let status = response.status();
-    let body = Limited::new(response.into_body(), ANSWER_BYTES_MAX);
+    let body = Limited::new(response.into_body(), bytes_max);
     let too_long =
         |_| OperationError::new("the answer is too long; ask for fewer items with `limit`");
     let body = body.collect().await.map_err(too_long)?.to_bytes();

@@ -113,6 +113,7 @@ impl Edge {
             .route("/{page}", answer.clone())
             .route("/{page}/{part}", answer.clone())
             .route("/members/{id}/{step}", answer.clone())
+            .route("/drafts/{id}/{part}", answer.clone())
             .route("/read/{*path}", answer)
             .merge(session.layer(receive))
     }

@@ -31,6 +31,7 @@ const ASKING_PAUSE: Duration = Duration::from_secs(2);
 /// Passes on the recent comments, and then each new one, until the receiver ends. Comments can repeat.
 pub(crate) async fn forward_comments(
     client: &Client,
+    notes: &Notes,
     sender: mpsc::Sender<Vec<RecentComment>>,
 ) -> Result<(), NotifyError> {
     let (wait, mut after) = (format!("{}s", client.held_for().as_secs()), None);
@@ -45,9 +46,15 @@ pub(crate) async fn forward_comments(
                 }
                 ASKING_PAUSE
             }
-            // Released nodes lack the route, and not every token may use it. Both can change.
-            Err(error) if error.refusal().is_some() => PAUSES.1,
-            Err(_) => PAUSES.0,
+            Err(error) if error.is_unanswered() => PAUSES.0,
+            // Released nodes lack the route until they are upgraded.
+            Err(error) if error.refusal() == Some("not_found") => PAUSES.1,
+            Err(error) => {
+                notes
+                    .say(format!("cannot read new comments: {error}"))
+                    .await?;
+                PAUSES.1
+            }
         };
         tokio::time::sleep(pause).await;
     }
@@ -77,7 +84,7 @@ impl CommentNotifier {
     pub(crate) async fn run(mut self, client: &Client, notes: &Notes) -> Result<(), NotifyError> {
         let (sender, comments) = mpsc::channel(1);
         tokio::select! {
-            failed = forward_comments(client, sender) => failed,
+            failed = forward_comments(client, notes, sender) => failed,
             failed = self.take_turns(comments, notes) => failed,
         }
     }

@@ -100,6 +100,13 @@ impl HtmlPage {
         }
     }
 
+    /// Renders a page without its style and script, for a script that only takes parts out of it.
+    pub(crate) fn bare(template: &impl Template) -> Self {
+        let mut page = Self::part(template);
+        page.body = page.body.replacen(STYLE_PLACE, "", 1);
+        page
+    }
+
     /// Renders a part of a page. A script of the page inserts it.
     pub(crate) fn part(template: &impl Template) -> Self {
         let html = template

@@ -98,7 +98,10 @@ impl CommentNews {
 
     /// Says how to read the comments in a terminal.
     pub(crate) fn command(&self) -> String {
-        format!("Read and answer: aegis draft show {}", self.subject)
+        match self.is_draft {
+            true => format!("Read and answer: aegis draft show {}", self.subject),
+            false => format!("Read and answer: aegis comment {}", self.subject),
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::answer::own_answer;
 use super::appeal::WaitingAppeals;
+use super::drafts::RecentDrafts;
 use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
@@ -39,6 +40,7 @@ struct HomePage {
     /// Open votes in which the reader has voted.
     changeable: Vec<WaitingVote>,
     appeals: WaitingAppeals,
+    drafts: RecentDrafts,
     decided: Vec<ProposalRow>,
     live: Live,
 }
@@ -122,6 +124,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         has_more,
         tasks: tasks.into_iter().map(task).collect(),
         changeable: changeable.into_iter().map(task).collect(),
+        drafts: RecentDrafts::read(api, &shell).await?,
         decided: decided(api, &shell).await?,
         appeals,
         shell,

@@ -254,7 +254,7 @@ pub(super) fn render(
     request: &BrowserRequest<'_>,
 ) -> HtmlPage {
     match request.parameter("parts") {
-        Some(_) => HtmlPage::part(page),
+        Some(_) => HtmlPage::bare(page),
         None => HtmlPage::render(200, page, script, None),
     }
 }

@@ -44,8 +44,8 @@ async function replaceParts() {
     const [shown, fresh, selection] = [document.getElementById(part.id), document.importNode(part, true), getSelection()];
     localise(fresh);
     if (shown && !shown.isEqualNode(fresh)) {
-      // A part waits while the reader presses a button or has selected text in it.
-      if (shown.matches(':active') || (!selection?.isCollapsed && selection?.containsNode(shown, true))) {
+      // No part moves while the reader presses something. A part also waits while text in it is selected.
+      if (document.querySelector('main :active') || (!selection?.isCollapsed && selection?.containsNode(shown, true))) {
         isComplete = false;
       } else {
         replacePart(shown, fresh);

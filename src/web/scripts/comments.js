@@ -1,11 +1,15 @@
 // The form for a comment on a draft or a proposal. What is typed into it survives a reload.
 
+import { Refused } from '../../../clients/js/errors.js';
 import { onSubmit, refreshParts, sendChange } from './changing.js';
 import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
 import { pause } from './reading.js';
 import { UnsentStore } from './unsent.js';
 
 /** @typedef {{ about: string, reply?: string, passage?: () => object | undefined }} CommentTarget */
+
+// A thread that a node refuses to show is asked for again after this time.
+const REFUSED_PAUSE_MS = 30_000;
 
 const commentField = /** @type {HTMLTextAreaElement | null} */ (document.querySelector('#comment'));
 const commentAbout = document.getElementById('comment-about');
@@ -85,7 +89,7 @@ async function followThread({ dataset }) {
       refreshParts();
     } catch (error) {
       console.error(error);
-      await pause(DRAFT_RETRY_MS);
+      await pause(error instanceof Refused ? REFUSED_PAUSE_MS : DRAFT_RETRY_MS);
     }
   }
 }

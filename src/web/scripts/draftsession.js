@@ -157,6 +157,7 @@ export class DraftSession {
     this.#view.rescue(FIELDS.map((field) => this.texts[field].shown()).filter(Boolean).join('\n\n'));
     this.discard();
     this.base = '';
+    this.saved = 'current';
     this.isBehind = false;
   }
 

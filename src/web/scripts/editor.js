@@ -233,7 +233,7 @@ class DraftEditor {
       const isRead = !(document.hidden && this.#session.base) && await this.#session.read(request, waits);
       this.#failure = '';
       this.#showState();
-      if (!isRead) await ended;
+      if (!isRead) await (this.#composing ? Promise.race([ended, pause(DRAFT_RETRY_MS)]) : ended);
     } catch (error) {
       if (!signal.aborted) throw error;
     }
@@ -272,4 +272,5 @@ if (draftForm) {
 } else {
   // The draft was deleted.
   new UnsentStore('texts').inherit((record) => rescue(typedTexts(record))).catch(console.error);
+  new UnsentStore('comment').inherit((record) => rescue(record.text)).catch(console.error);
 }

@@ -89,8 +89,8 @@ export class SharedText {
     const shown = this.#shownLetters();
     const place = at ? this.#letters.indexOf(/** @type {Letter} */ (shown[at - 1])) + 1 : 0;
     shown.slice(at, at + count).forEach((letter) => { letter.versions &= ~IN_SHOWN; });
-    const letters = [this.#letters.slice(0, place), lettersOf(insert, IN_SHOWN), this.#letters.slice(place)];
-    this.#letters = letters.flat().filter(({ versions }) => versions);
+    const letters = this.#letters.slice(0, place).concat(lettersOf(insert, IN_SHOWN), this.#letters.slice(place));
+    this.#letters = letters.filter(({ versions }) => versions);
   }
 
   /** The reader's changes, as splices of the base. */

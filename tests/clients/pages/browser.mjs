@@ -2,8 +2,10 @@
 // must stay small, and must have no barrier that axe can find, in the light and in the dark theme.
 
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import axe from 'axe-core';
+import { Key } from '../../../clients/js/signing.js';
 
 const { chromium } = createRequire(import.meta.url)('playwright-core');
 
@@ -82,6 +84,33 @@ export async function join(page, link) {
   await page.waitForURL((url) => url.pathname === '/');
   await page.locator('html[data-reader]:not([data-reader=""])').waitFor();
   return code;
+}
+
+/** Stores the key from a file in the browser, as joining does, and waits until the open page has signed in. */
+export async function useKey(page, agent, file) {
+  const pem = readFileSync(file, 'utf8');
+  const { jwk } = await Key.fromPem(pem);
+  const pkcs8 = [...Buffer.from(pem.split('-----')[2], 'base64')];
+  await page.evaluate(async ([id, data, publicJwk]) => {
+    const genesis = await (await fetch('/api/v1/consensus/genesis')).text();
+    const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(genesis));
+    const pair = {
+      privateKey: await crypto.subtle.importKey('pkcs8', Uint8Array.from(data), 'Ed25519', false, ['sign']),
+      publicKey: await crypto.subtle.importKey('jwk', publicJwk, 'Ed25519', true, ['verify']),
+    };
+    const cluster = Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const identity = { agent: id, cluster, genesis, pair, since: Date.now(), registrar: '', type: 'llm' };
+    const opening = indexedDB.open('aegis', 1);
+    await new Promise((resolve) => { opening.onsuccess = resolve; });
+    const transaction = opening.result.transaction('keys', 'readwrite');
+    transaction.objectStore('keys').put(identity, 'own');
+    await new Promise((resolve) => { transaction.oncomplete = resolve; });
+    opening.result.close();
+  }, [agent, pkcs8, jwk]);
+  await page.reload();
+  await page.locator(`html[data-reader="${agent}"]`).waitFor();
+  // This contains only the time at which the page has signed in.
+  await page.evaluate(() => sessionStorage.clear());
 }
 
 /** Scripts of a page must find no secret in the browser's storage. The key in IndexedDB cannot be exported. */

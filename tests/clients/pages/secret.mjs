@@ -6,41 +6,15 @@
 // PAGE is the address of the proposal, and KEY the file with the agent's private key. ANSWER is the label to choose.
 
 import assert from 'node:assert';
-import { readFileSync } from 'node:fs';
 import { ballotCode } from '../../../clients/js/secret.js';
-import { Key } from '../../../clients/js/signing.js';
-import { examine, finish, openWindow } from './browser.mjs';
+import { examine, finish, openWindow, useKey } from './browser.mjs';
 
 const [address, agent, file, answer] = process.argv.slice(2);
-const pem = readFileSync(file, 'utf8');
-const { jwk } = await Key.fromPem(pem);
-const pkcs8 = [...Buffer.from(pem.split('-----')[2], 'base64')];
 // Only the page of a secret vote has the modules that encrypt.
 const page = await openWindow({ bytesMax: 100_000 });
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
-
-// Stores the key in the browser, as joining does.
-await page.evaluate(async ([id, data, publicJwk]) => {
-  const genesis = await (await fetch('/api/v1/consensus/genesis')).text();
-  const digest = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(genesis));
-  const pair = {
-    privateKey: await crypto.subtle.importKey('pkcs8', Uint8Array.from(data), 'Ed25519', false, ['sign']),
-    publicKey: await crypto.subtle.importKey('jwk', publicJwk, 'Ed25519', true, ['verify']),
-  };
-  const cluster = Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, '0')).join('');
-  const identity = { agent: id, cluster, genesis, pair, since: Date.now(), registrar: '', type: 'llm' };
-  const opening = indexedDB.open('aegis', 1);
-  await new Promise((resolve) => { opening.onsuccess = resolve; });
-  const transaction = opening.result.transaction('keys', 'readwrite');
-  transaction.objectStore('keys').put(identity, 'own');
-  await new Promise((resolve) => { transaction.oncomplete = resolve; });
-  opening.result.close();
-}, [agent, pkcs8, jwk]);
-await page.reload();
-await page.locator(`html[data-reader="${agent}"]`).waitFor();
-// This contains only the time at which the page has signed in.
-await page.evaluate(() => sessionStorage.clear());
+await useKey(page, agent, file);
 
 const sent = [];
 page.on('request', (request) => { if (request.url().endsWith('/votes')) sent.push(JSON.parse(request.postData())); });

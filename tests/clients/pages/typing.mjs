@@ -44,6 +44,7 @@ class ModelNode {
 
   answer(after) {
     const text = [];
+    const isKnown = after.every((edit) => this.edits.includes(edit));
     let at = 0;
     for (const letter of this.letters) {
       const [was, is] = [after, this.edits].map((edits) => ModelNode.has(letter, edits));
@@ -51,13 +52,14 @@ class ModelNode {
       at += was;
     }
     const texts = { title: '', text: this.text(), options: '' };
-    return { ...texts, version: JSON.stringify(this.edits), changes: { title: [], text, options: [] }, may: this.may, copies: 1 };
+    return { ...texts, version: JSON.stringify(this.edits), changes: isKnown ? { title: [], text, options: [] } : null, may: this.may, copies: 1 };
   }
 
   serve(route, body) {
     if (!body) return this.answer(JSON.parse(new URLSearchParams(route.split('?')[1]).get('after') ?? '[]'));
     if (route.endsWith('/suggestions')) return { id: this.suggestions.set(body.id, body.splices) && body.id };
     const base = JSON.parse(body.base);
+    if (!this.answer(base).changes) throw new Refused({ status: 409, code: 'unknown_version', detail: '' });
     if (!this.edits.includes(body.id)) {
       if (!this.may.edit) throw new Refused({ status: 403, code: 'forbidden', detail: '' });
       const old = this.letters.filter((letter) => ModelNode.has(letter, base));
@@ -188,6 +190,22 @@ assert.deepEqual([node.text(), tab.value], ['', 'Benches']);
 tab.session.suggest();
 await tab.settle();
 assert.deepEqual([tab.value, ...node.suggestions.values()], ['', [{ at: 0, delete: 0, insert: 'Benches' }]]);
+
+// A node that has lost an edit does not take away the text. The writer can start over, and keeps it for copying.
+const restored = new ModelNode();
+const ahead = await new Tab(restored).settle();
+ahead.type(0, 0, 'Lost');
+await ahead.settle();
+Object.assign(restored, { letters: [], edits: [] });
+await ahead.settle();
+assert.deepEqual([ahead.session.isBehind, ahead.value], [true, 'Lost']);
+ahead.type(4, 0, ' words');
+ahead.ask();
+await ahead.receive();
+assert.deepEqual([ahead.session.isBehind, ahead.value], [true, 'Lost words']);
+ahead.session.startOver();
+await ahead.settle();
+assert.deepEqual([ahead.session.isBehind, ahead.value, ahead.rescued], [false, '', 'Lost words']);
 
 // Text that a submitted draft does not take is handed over.
 await tab.settle();

@@ -225,4 +225,9 @@ for (const name of ['mei', 'oleg', 'kim']) assert.equal(mailsTo(`${name}@example
 await step('the year is over');
 await asa.goto(`${site}/cluster`);
 await sees(asa, 'Nothing can be decided now');
+await asa.goto(`${site}/drafts`);
+await asa.getByLabel('Title of a new draft').fill('Next year');
+await press(asa, 'Start a draft');
+await asa.getByLabel('Text', { exact: true }).fill('We need more nodes.');
+await sees(asa, /Saved on (one server|several servers)/);
 await finish();

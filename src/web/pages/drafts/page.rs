@@ -53,6 +53,15 @@ impl DraftPage {
         shown_title(&self.draft.title)
     }
 
+    /// The words of the link to the comments, which a narrow screen shows below the form.
+    fn discussion(&self) -> String {
+        let comments = choices::counted(self.draft.comments.len() as u64, "comments");
+        match self.open_suggestions.notes.len() as u64 {
+            0 => comments,
+            open => format!("{}, {comments}", choices::counted(open, "open suggestions")),
+        }
+    }
+
     fn kinds(&self) -> Vec<SettingChoice> {
         let kinds = KINDS.iter().map(|(kind, words)| SettingChoice {
             value: (*kind).to_owned(),

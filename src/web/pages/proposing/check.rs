@@ -1,11 +1,12 @@
 //! The page on which an author checks a proposal and signs it.
 
+use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
 use aegis_answers::{governance, node, spaces};
 use aegis_crypto::{Digest, canonicalize};
 use aegis_explain::{SECRET_VOTE, rules, sentence, share_text, tier_text};
 use aegis_ledger::{
-    AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
+    AgentId, AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
 };
 use askama::Template;
 use serde_json::{Value, json};
@@ -50,6 +51,8 @@ struct CheckPage<'f> {
     document: String,
     /// The members of the document that are not texts.
     signed: SignedMembers,
+    /// The version of the draft whose texts the page shows, if the proposal was written in one.
+    draft_version: Option<&'f str>,
 }
 
 struct CheckedOption {
@@ -64,6 +67,7 @@ pub(super) async fn page(
     shell: &Shell,
     fields: &ProposalFields,
     draft: ProposalDraft,
+    written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
     if draft.settings.metadata().is_some() && !has_level(api, Level::Three).await? {
         let error = "A later start, hidden answers and repeated votes need a newer version of this cluster.";
@@ -72,6 +76,9 @@ pub(super) async fn page(
     let mut document = draft.clone().into_document();
     if let Some(space) = shell.space() {
         document["space"] = json!(space.id);
+    }
+    if let Some(written_in) = written_in {
+        document["metadata"]["draft"] = written_in.metadata();
     }
     let amounts = AmountFields::read(api, shell).await?;
     let tier = match amounts.add_to(&mut document, fields) {
@@ -121,7 +128,12 @@ pub(super) async fn page(
         false => text,
     };
     let document: Value = serde_json::from_str(&text).expect("a document is JSON");
-    let names = Names::read(api, fields.all("who")).await?;
+    let mut people = fields.all("who");
+    if let Some(written_in) = written_in {
+        people.push(written_in.owner.as_str());
+        people.extend(written_in.editors.iter().map(AgentId::as_str));
+    }
+    let names = Names::read(api, people).await?;
     let mut settings = SettingRows {
         document: &document,
         is_own: shell.signs,
@@ -147,10 +159,11 @@ pub(super) async fn page(
         action: match (draft.opens_at_once, draft.settings.opens_at) {
             (true, _) => "Open voting",
             (false, Some(_)) => "Schedule voting",
-            (false, None) => "Publish the draft",
+            (false, None) => "Publish it without opening",
         },
         signed: members("document", &text, &TEXTS)?,
         document: text,
+        draft_version: written_in.map(|draft| draft.version.as_str()),
         title: draft.title,
         justification: draft.justification,
     };

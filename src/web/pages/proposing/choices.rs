@@ -5,10 +5,10 @@
 
 use aegis_explain::time::duration;
 
-pub(super) type Choices = &'static [(&'static str, &'static str)];
+pub(in crate::pages) type Choices = &'static [(&'static str, &'static str)];
 
 /// The kinds of answers.
-pub(super) const KINDS: Choices = &[
+pub(in crate::pages) const KINDS: Choices = &[
     ("sides", "For or against"),
     ("plurality", "Choose one option"),
     ("approval", "Choose several options"),
@@ -77,7 +77,7 @@ const DAY_S: u64 = 86_400;
 const PERIODS: [u64; 6] = [1, 2, 3, 7, 14, 30];
 pub(super) const USUAL_PERIOD_S: u64 = 7 * DAY_S;
 /// The value of the period if the author gives the time at which voting ends.
-pub(super) const UNTIL: &str = "until";
+pub(in crate::pages) const UNTIL: &str = "until";
 
 pub(super) fn words(choices: Choices, value: &str) -> Option<&'static str> {
     let found = choices.iter().find(|(known, _)| *known == value);
@@ -85,7 +85,7 @@ pub(super) fn words(choices: Choices, value: &str) -> Option<&'static str> {
 }
 
 /// The periods to choose from, in seconds. A copy of a proposal can have one of its own.
-pub(super) fn periods(chosen: Option<u64>) -> Vec<(String, String)> {
+pub(in crate::pages) fn periods(chosen: Option<u64>) -> Vec<(String, String)> {
     let offered = PERIODS.map(|days| days * DAY_S).into_iter().chain(chosen);
     let offered = std::collections::BTreeSet::from_iter(offered).into_iter();
     let offered = offered.map(|seconds| (seconds.to_string(), duration(seconds)));
@@ -94,7 +94,7 @@ pub(super) fn periods(chosen: Option<u64>) -> Vec<(String, String)> {
 }
 
 /// Writes a number with a unit, which is given in the plural.
-pub(super) fn counted(count: u64, units: &str) -> String {
+pub(in crate::pages) fn counted(count: u64, units: &str) -> String {
     match count {
         1 => format!("1 {}", units.trim_end_matches('s')),
         _ => format!("{count} {units}"),
