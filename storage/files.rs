@@ -3,7 +3,7 @@
 use std::fs::{self, DirBuilder, File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The mode of every folder: only its owner has access.
 const DIR_MODE: u32 = 0o700;
@@ -77,14 +77,17 @@ pub fn is_empty_dir(dir: &Path) -> io::Result<bool> {
     Ok(true)
 }
 
-/// Returns the size of all files below `dir`. Files that are deleted in the meantime are skipped.
-pub(crate) fn disk_bytes(dir: &Path) -> io::Result<u64> {
+/// Returns the size of the files in `dir`, and in those of its subfolders that `folders` names. Files that are deleted in
+/// the meantime are skipped.
+pub(crate) fn disk_bytes(dir: &Path, folders: &[PathBuf]) -> io::Result<u64> {
     let mut total = 0u64;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
         match entry.metadata() {
             Ok(metadata) if metadata.is_dir() => {
-                total = total.saturating_add(disk_bytes(&entry.path())?)
+                if folders.iter().any(|it| entry.path().starts_with(it)) {
+                    total = total.saturating_add(disk_bytes(&entry.path(), folders)?);
+                }
             }
             Ok(metadata) => total = total.saturating_add(metadata.len()),
             Err(error) if error.kind() == io::ErrorKind::NotFound => {}

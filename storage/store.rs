@@ -395,9 +395,12 @@ impl Store {
         self.inner.space.is_low()
     }
 
-    /// Measures the disk space and memory that the store uses. This reads the size of every file in the folder.
+    /// Measures the disk space and memory that the store uses. This reads the size of each of its files, but ignores
+    /// the folders that others keep beside them.
     pub fn stats(&self) -> io::Result<Stats> {
-        collect(&self.inner.database, disk_bytes(&self.inner.layout.dir)?)
+        let layout = &self.inner.layout;
+        let bytes = disk_bytes(&layout.dir, &[layout.db(), layout.snapshots()])?;
+        collect(&self.inner.database, bytes)
     }
 }
 

@@ -54,6 +54,8 @@ const SCANS_PER_CORE: (usize, usize) = (4, 2);
 /// The maximum number of pieces of batches whose signatures are verified at the same time, for each core: of all
 /// callers, and of one caller.
 const CHECKS_PER_CORE: (usize, usize) = (2, 1);
+/// The maximum number of reads of drafts that share the queue with writes: of all callers, and of one caller.
+const DRAFT_READS: (usize, usize) = (32, 2);
 
 /// The maximum length of a proposal's document in canonical form, and of a ballot's justification, in bytes.
 pub(crate) const TEXT_BYTES_MAX: usize = 64 * 1024;
@@ -90,6 +92,7 @@ pub(crate) struct Service {
     /// Limits the writes that wait for their answers.
     writes: LimitedResource,
     pub(crate) draft_write_rates: WriteRates,
+    pub(crate) draft_reads: FairQueue,
     ballot_groups: Arc<BallotGroups>,
     pub(crate) vote_cache: VoteCache,
     pub(crate) advice_cache: Arc<aegis_advice::AdviceCache>,
@@ -132,6 +135,7 @@ impl Service {
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
             writes: LimitedResource::per_holder(settings.writes_max),
             draft_write_rates: WriteRates::default(),
+            draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
             vote_cache: VoteCache::default(),
             advice_cache: Arc::default(),
             ballot_trees: BallotTrees::default(),

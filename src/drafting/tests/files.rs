@@ -17,7 +17,10 @@ async fn the_formats_of_files_and_messages_stay_the_same() {
     let thread = ObjectKey::Thread(ProposalNo(7));
     node.write(&thread, |_, _| Delta::deletion()).await.unwrap();
     let file = fs::read(node.dir().join("prop_7.deltas")).unwrap();
-    assert_eq!(file.escape_ascii().to_string(), r"FILE");
+    assert_eq!(
+        file.escape_ascii().to_string(),
+        r"AEGISDR1\x02\x00\x00\x00\xd5 \xceK\x01\x07\x01\x00\x00\x00\x99\x19c}\x00"
+    );
     let request = SyncRequest::Merge {
         deltas: vec![(ObjectKey::Shared(None, "n".parse().unwrap()), vec![0])],
         is_repair: true,
@@ -31,7 +34,8 @@ async fn a_damaged_file_keeps_its_beginning_and_other_nodes_send_the_rest() {
     let a = key("a");
     one.create(&a, "oak").await;
     for (cut, left) in [(3, Some("oak")), (usize::MAX, None)] {
-        seconds(10).await;
+        // The edit comes between two cleanings, so it is the last record of the file.
+        seconds(12).await;
         let text = one.text(&a).await.unwrap();
         let longer = format!("{text} elm");
         one.replace(&a, &text, &longer).await.unwrap();
@@ -80,13 +84,13 @@ async fn a_word_that_was_deleted_right_before_a_crash_leaves_the_file() {
     node.create(&key("a"), "oak canary").await;
     seconds(1).await;
     node.replace(&key("a"), "canary", "elm").await.unwrap();
-    assert!(node.stores("canary"));
+    assert!(node.stores("canary").await);
     let unfinished = node.dir().join("d-0.new");
     let node = node
         .restart(|| fs::write(unfinished, "canary").unwrap())
         .await;
     seconds(1).await;
-    assert!(!node.stores("canary"));
+    assert!(!node.stores("canary").await);
 }
 
 #[tokio::test(start_paused = true)]
@@ -178,6 +182,8 @@ async fn a_backup_is_restored_without_erased_texts_and_only_if_it_is_intact() {
         backup.restore(fresh.dir(), &erased, ProposalNo(1)).unwrap(),
         2
     );
-    assert!(!fresh.stores("canary") && fresh.stores("stays") && fresh.stores("asked"));
+    assert!(
+        !fresh.stores("canary").await && fresh.stores("stays").await && fresh.stores("asked").await
+    );
     assert_eq!(fresh.text(&a).await.unwrap(), "oak");
 }

@@ -227,10 +227,15 @@ impl DraftNode {
         self.dir().join(format!("{key}.deltas"))
     }
 
-    pub(super) fn stores(&self, word: &str) -> bool {
-        let files = fs::read_dir(self.dir()).unwrap();
-        let mut contents = files.map(|file| fs::read(file.unwrap().path()).unwrap());
-        contents.any(|content| String::from_utf8_lossy(&content).contains(word))
+    /// Searches the files in a job, so that none is replaced meanwhile.
+    pub(super) async fn stores(&self, word: &'static str) -> bool {
+        let dir = self.dir();
+        let search = move |_: &mut Objects| {
+            let files = fs::read_dir(dir)?;
+            let mut contents = files.map(|file| fs::read(file.unwrap().path()).unwrap());
+            Ok::<_, DraftingError>(contents.any(|it| String::from_utf8_lossy(&it).contains(word)))
+        };
+        self.drafting.read(search).await.unwrap()
     }
 
     /// Commits the delta that `prepare` returns. Returns the number of copies.

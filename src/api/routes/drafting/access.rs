@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use aegis_answers::drafts::PASS_SCHEME;
-use aegis_drafting::{Drafting, ObjectKey};
+use aegis_drafting::{Drafting, ObjectKey, Objects};
 use aegis_drafts::{Crdt, DraftId, DraftRefusal, DraftState, Version};
 use aegis_ledger::{AgentId, Archive, DEFAULT_SPACE, Name, SpaceId};
 use http::Method;
@@ -19,6 +19,19 @@ const UNKNOWN_DRAFT: DraftRefusal = DraftRefusal::NotFound("draft");
 
 pub(super) fn drafting(call: &Call) -> &Arc<Drafting> {
     call.backend().drafting()
+}
+
+/// Runs a job that only reads, when it is the caller's turn.
+pub(super) async fn read_objects<T: Send + 'static>(
+    call: &Call,
+    job: impl FnOnce(&mut Objects) -> Result<T, Problem> + Send + 'static,
+) -> Result<T, Problem> {
+    let _turn = call
+        .service()
+        .draft_reads
+        .wait(call.identity.holder())
+        .await;
+    drafting(call).read(job).await
 }
 
 /// Returns the request's draft pass, if it has one.

@@ -13,7 +13,8 @@ use aegis_ledger::{AgentId, Archive};
 use http::StatusCode;
 
 use super::access::{
-    caller, check_editors, drafting, find_draft, named_space, visible_draft, writing_caller,
+    caller, check_editors, drafting, find_draft, named_space, read_objects, visible_draft,
+    writing_caller,
 };
 use super::input::request_id;
 use super::views::{self, agents, space_name, time};
@@ -155,7 +156,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             next_cursor,
         })
     };
-    Ok(Reply::json(&drafting(call).read(list).await?))
+    Ok(Reply::json(&read_objects(call, list).await?))
 }
 
 fn summary(archive: &dyn Archive, id: &DraftId, crdt: &Crdt) -> Result<DraftSummary, Problem> {
@@ -201,7 +202,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             let draft = || views::draft(&*view.archive, &id, crdt, &reader, after.as_ref());
             is_ready(crdt).then(draft).transpose()
         };
-        if let Some(draft) = drafting(call).read(read).await? {
+        if let Some(draft) = read_objects(call, read).await? {
             return Ok(Reply::json(&draft));
         }
         poll.wait(call, &mut changes).await;
@@ -237,5 +238,5 @@ pub(crate) async fn kept(call: &Call) -> HandlerResult {
         let kept = kept.collect();
         Ok::<_, Problem>(KeptCopies { kept })
     };
-    Ok(Reply::json(&drafting(call).read(read).await?))
+    Ok(Reply::json(&read_objects(call, read).await?))
 }

@@ -10,7 +10,7 @@ use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{CommentView, Crdt, DraftState, NoteId, SuggestionView};
 use aegis_ledger::{AgentId, Archive, SpaceId};
 
-use super::access::{caller_or_role, drafting, named_space};
+use super::access::{caller_or_role, drafting, named_space, read_objects};
 use super::threads::ThreadSubject;
 use super::views::{agents, space_name, time};
 use super::waiting::{ObjectPoll, WaitParameters};
@@ -52,7 +52,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let list = move |objects: &mut Objects| {
             recent(objects, &*view.archive, only.as_ref(), after.as_deref())
         };
-        let recent = drafting(call).read(list).await?;
+        let recent = read_objects(call, list).await?;
         if poll.is_over || !recent.items.is_empty() {
             return Ok(Reply::json(&recent));
         }

@@ -10,7 +10,7 @@ use aegis_drafts::{Crdt, DraftRefusal, Shared, SharedChange, SharedKind, SharedN
 use aegis_ledger::{Name, SpaceId};
 use serde_json::{Number, Value};
 
-use super::access::{caller, drafting, named_space, writing_caller};
+use super::access::{caller, drafting, named_space, read_objects, writing_caller};
 use super::input::{parsed, request_id};
 use super::waiting::{ObjectPoll, WaitParameters};
 use crate::problem::Problem;
@@ -66,7 +66,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             next_cursor,
         })
     };
-    Ok(Reply::json(&drafting(call).read(list).await?))
+    Ok(Reply::json(&read_objects(call, list).await?))
 }
 
 /// Read a shared object
@@ -94,7 +94,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             let object = object(&name, crdt)?;
             Ok::<_, Problem>(is_ready(crdt).then_some(object))
         };
-        if let Some(object) = drafting(call).read(read).await? {
+        if let Some(object) = read_objects(call, read).await? {
             return Ok(Reply::json(&object));
         }
         poll.wait(call, &mut changes).await;

@@ -18,7 +18,7 @@ use aegis_ledger::{
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
-use super::access::{draft_pass, drafting, find_draft, visible_draft, writing_caller};
+use super::access::{draft_pass, find_draft, read_objects, visible_draft, writing_caller};
 use super::changes::save;
 use super::input::parsed;
 use crate::backend::Consistency;
@@ -56,7 +56,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
     let (jti, submitted) = {
         let (id, caller, version) = (id.clone(), caller.clone(), version.clone());
         let read = move |objects: &mut Objects| read_draft(objects, &id, &caller, &version);
-        drafting(call).read(read).await?
+        read_objects(call, read).await?
     };
     if let Some(proposal) = submitted {
         let (index, receipt) = earlier_receipt(call.service(), proposal).await?;
@@ -175,8 +175,11 @@ impl SubmissionAttempt {
             _ => DraftChange::RenewJti,
         };
         let (id, caller) = (self.id.clone(), self.caller.clone());
-        save(self.service.backend.drafting(), id, caller, |_| change).await?;
-        outcome
+        match save(self.service.backend.drafting(), id, caller, |_| change).await {
+            // The ledger's answer stands even if somebody has deleted the draft meanwhile.
+            Err(problem) if problem.code() != DraftRefusal::Deleted.code() => Err(problem),
+            _ => outcome,
+        }
     }
 
     /// Checks that the signature is meant for this draft. The service verifies it.

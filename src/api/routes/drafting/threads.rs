@@ -9,7 +9,7 @@ use aegis_drafts::{CommentView, Crdt, Delta, DraftState, NoteId, Thread, Writer}
 use aegis_ledger::{AgentId, Archive, Principal, ProposalNo, Refusal, SpaceId, Status, query};
 use http::StatusCode;
 
-use super::access::{caller, drafting, writing_caller};
+use super::access::{caller, drafting, read_objects, writing_caller};
 use super::changes::SavedChange;
 use super::input::{CommentInput, parsed};
 use super::views::{self, agents};
@@ -157,7 +157,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
                 .then(|| subject.thread(objects, &reader))
                 .transpose()
         };
-        if let Some(thread) = drafting(call).read(read).await? {
+        if let Some(thread) = read_objects(call, read).await? {
             return Ok(Reply::json(&thread));
         }
         poll.wait(call, &mut changes).await;

@@ -53,10 +53,16 @@ pub(super) fn draft(
 ) -> Result<Draft, Problem> {
     let draft = visible_draft(crdt, caller)?;
     let (texts, submission) = (draft.texts(), draft.submission());
-    let hides_supporters = match submission {
+    let is_hidden = match submission {
         Some(submission) => may_be_hidden(archive, submission.proposal)?,
         None => false,
     };
+    // A node that is cut off can accept these after the submission. They could reveal an answer.
+    let hidden_since_ms = submission.filter(|_| is_hidden).map(|it| it.at_ms);
+    let is_shown = |at_ms| hidden_since_ms.is_none_or(|since_ms| at_ms <= since_ms);
+    let (mut comments, mut suggestions) = (draft.comments(), draft.suggestions());
+    comments.retain(|it| is_shown(it.at_ms));
+    suggestions.retain(|it| is_shown(it.at_ms));
     let after = after.filter(|after| crdt.knows(after));
     Ok(Draft {
         id: id.to_string(),
@@ -73,9 +79,9 @@ pub(super) fn draft(
         method: draft.method().map(str::to_owned),
         period_s: draft.period_s(),
         changes: after.map(|after| changes(&draft, after)).transpose()?,
-        comments: draft.comments().into_iter().map(comment).collect(),
-        suggestions: draft.suggestions().into_iter().map(suggestion).collect(),
-        supporters: (!hides_supporters).then(|| agents(draft.supporters())),
+        comments: comments.into_iter().map(comment).collect(),
+        suggestions: suggestions.into_iter().map(suggestion).collect(),
+        supporters: (!is_hidden).then(|| agents(draft.supporters())),
         submission_id: draft.jti(id),
         submission: submission.map(|submission| DraftSubmission {
             proposal_id: Text(submission.proposal),
