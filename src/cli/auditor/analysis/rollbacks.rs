@@ -1,6 +1,7 @@
 //! Proposes to undo the decisions that some agents have tipped.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::path::PathBuf;
 
 use aegis_answers::Text;
@@ -44,10 +45,10 @@ impl RollbackArgs {
         let mut proposed = BTreeMap::new();
         for decision in decisions.into_iter().filter(|it| lacks_rollback(it)) {
             let target = *decision.proposal_id;
-            if !proposed.contains_key(&target) {
+            if let Entry::Vacant(entry) = proposed.entry(target) {
                 let rollback = propose_rollback(client, &author, target).await?;
                 console.note(format_args!("Proposed {rollback} to roll back {target}."))?;
-                proposed.insert(target, rollback);
+                entry.insert(rollback);
             }
             decision.rollback_id = proposed.get(&target).copied();
         }
