@@ -13,8 +13,8 @@ use crate::{
     operator::config_check, operator::doctor, operator::enrolment, operator::init,
     operator::notify, operator::restore, operator::serve, operator::snapshot, operator::space,
     operator::status, operator::token, tools::bench, tools::completions, tools::count, tools::demo,
-    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::advice, voter::approvals, voter::ballot,
-    voter::results, voter::search, voter::vote,
+    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::advice, voter::approvals,
+    voter::ballot, voter::results, voter::search, voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose

@@ -169,11 +169,14 @@ fn change(change: &FieldChange) -> String {
     }
 }
 
-/// Quotes a string as for a shell. Other values stay JSON.
+/// Quotes a string as for a shell, also if it is a single word. Other values stay JSON.
 fn value(json: Option<&RawValue>) -> String {
     let json = json.map_or("null", RawValue::get);
     match serde_json::from_str::<String>(json) {
-        Ok(text) => word(&cut(&text).into()),
+        Ok(text) => match word(&cut(&text).into()) {
+            quoted if quoted.ends_with('\'') => quoted,
+            bare => format!("'{bare}'"),
+        },
         Err(_) => plain(&cut(json)),
     }
 }
@@ -361,7 +364,7 @@ mod tests {
         let expected = r#"changed   Since prop_8, the last run of this program that ann approved:
           The argument $'-v is new.\nwarning \u001b[2J' is new.
           The file "a b" has changed.
-          The machine was ci-1, and is ci-7 now.
+          The machine was 'ci-1', and is 'ci-7' now.
           The field x has changed.
           Further changes that are not listed: 2.
 similar   prop_6 "Deploy\": approved": approved, failed: "exit code 1"

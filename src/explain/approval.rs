@@ -262,7 +262,7 @@ fn width(text: &str) -> usize {
 }
 
 /// Wraps a text into lines that fit after `indent` columns, without terminal control characters.
-fn folded(text: &str, indent: usize) -> Vec<String> {
+pub(crate) fn folded(text: &str, indent: usize) -> Vec<String> {
     let room = WIDTH.saturating_sub(indent).max(VALUE_WIDTH_MIN);
     let mut lines = Vec::new();
     for line in text.replace("\r\n", "\n").split('\n') {

@@ -141,6 +141,7 @@ const series = { time_zone: 'Asia/Tokyo', repeats: { every: { weeks: 1 }, times:
 const proposeWeekly = () => first.propose({ ...drinks, metadata: { aegis: series } }, { name: 'weekly.mjs' });
 const weekly = await proposeWeekly();
 assert.deepEqual([await proposeWeekly(), (await first.get(`/proposals/${weekly}`)).repeats.time_zone], [weekly, 'Asia/Tokyo']);
+assert((await first.advice(weekly)).precedents.some(({ title }) => title === 'Drinks'));
 
 loses = 1;
 await first.act('delegate', 'POST /delegations', { to: 'demo-2', scope: 'all' });

@@ -160,6 +160,7 @@ assert first.step(first.propose({**drinks, "title": "Too late"}), "cancel") == "
 series = {"time_zone": "Asia/Tokyo", "repeats": {"every": {"weeks": 1}, "times": 2}}
 weekly, once_more = (first.propose({**drinks, "metadata": {"aegis": series}}, name="weekly.py") for _ in range(2))
 assert (once_more, first.get(f"/proposals/{weekly}")["repeats"]["time_zone"]) == (weekly, "Asia/Tokyo")
+assert "Drinks" in [similar["title"] for similar in first.advice(weekly)["precedents"]]
 
 Between.loses = 1
 first.act("delegate", "POST /delegations", {"to": "demo-2", "scope": "all"})

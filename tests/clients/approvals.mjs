@@ -57,7 +57,8 @@ says(await one.ask('use_approval', { id: refused }), 'is refused');
 
 // Whoever asked can use an approval after a restart, and nobody else can.
 const approved = await ask();
-await two.ask('look_up', { id: approved });
+const { advice } = await two.ask('look_up', { id: approved });
+assert(advice.includes(`warning: The similar ${refused} was rejected in the last 30 days.`), String(advice));
 await two.ask('answer_approval', { id: approved, approve: true });
 await one.close();
 const again = await agent('demo-1', endpoint);

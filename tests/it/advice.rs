@@ -102,7 +102,7 @@ fn check_changes(four: &Four) {
     let shown = four.ok(&["approvals", "show", &second.id]);
     for expected in [
         &format!("changed Since {id}, the last run of this program that b and c approved:"),
-        "The argument --skip-migrations is new.",
+        "The argument '--skip-migrations' is new.",
         "The file ./deploy.sh has changed.",
     ] {
         assert!(has_line(&shown, expected), "{expected}: {shown}");

@@ -10,6 +10,7 @@ use aegis_answers::Time;
 use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection, RuleVersion};
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
+use aegis_explain::advice::in_columns;
 use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
@@ -27,6 +28,7 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::voter::acts::ledger_time;
+use crate::voter::advice;
 pub(crate) use overrides::{KeptOverride, remove as remove_override};
 pub(crate) use rules::request_under;
 use touched::part;
@@ -139,7 +141,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
             if context.wants_json() {
                 return context.show_json(&approval.raw);
             }
-            let mut text = shown(&approval);
+            let mut text = with_advice(&client, &approval).await;
             text.push_str(&match approval.status.known() {
                 Some(ApprovalStatus::Pending) if has_enough(&approval) => {
                     "the answers are being counted".to_owned()
@@ -164,6 +166,15 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
         Some(ApprovalsCommand::RecordOverride(args)) => {
             overrides::record(context, &client, args).await
         }
+    }
+}
+
+/// Formats an approval, with the advice for it while approvers can answer.
+async fn with_advice(client: &Client, approval: &ApprovalDetails) -> String {
+    let text = shown(approval);
+    match approval.status == ApprovalStatus::Pending {
+        true => text + &in_columns(&advice::in_passing(client, *approval.approval_id, None).await),
+        false => text,
     }
 }
 
@@ -319,7 +330,8 @@ async fn answer(
         }
         read => read?,
     };
-    context.console.note(shown(&approval).trim_end())?;
+    let text = with_advice(client, &approval).await;
+    context.console.note(text.trim_end())?;
     if approval.status == ApprovalStatus::Refused {
         let ending = read_ending(client, &approval).await?.describe(&approval);
         let message = format!("{ending}; nothing was signed");

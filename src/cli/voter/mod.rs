@@ -1,6 +1,7 @@
 //! Commands for people who vote and approve.
 
 pub(crate) mod acts;
+pub(crate) mod advice;
 pub(crate) mod answer;
 pub(crate) mod approvals;
 pub(crate) mod ballot;

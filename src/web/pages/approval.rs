@@ -11,6 +11,7 @@ use askama::Template;
 use jiff::Timestamp;
 
 use super::action::ActionView;
+use super::advice::AdviceView;
 use super::answer::last_vote;
 use super::live::{Live, OFTEN, PageStage};
 use super::outcome::StateMark;
@@ -40,6 +41,7 @@ struct ApprovalPage {
     /// How the action ended, and who has reported that.
     report: Option<(StateMark, Person, String)>,
     action: ActionView,
+    advice: AdviceView,
     people: Vec<ApproverRow>,
     /// The reader's own answer, or why the reader is not asked.
     own_answer: Option<OwnAnswer>,
@@ -129,6 +131,10 @@ pub(super) async fn page(
     );
     let until = approval.until.timestamp();
     let (mark, progress) = state(&approval, &proposal);
+    let advice = match takes_answers {
+        true => AdviceView::read(api, &shell, id).await,
+        false => AdviceView::default(),
+    };
     let page = ApprovalPage {
         id: id.to_string(),
         requester: names.of(&approval.requester),
@@ -145,6 +151,7 @@ pub(super) async fn page(
             (mark, names.of(&report.by), sentence(&report.report))
         }),
         action,
+        advice,
         people: people(&approval, &names, takes_answers),
         own_answer: reader.and_then(|reader| own_answer(&approval, reader, takes_answers)),
         own_vote: vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),

@@ -10,6 +10,7 @@ use askama::Template;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
+use super::advice::AdviceView;
 use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView};
 use super::follow_up::FollowUp;
@@ -44,6 +45,7 @@ struct ProposalPage {
     description: Description,
     follow_up: FollowUp,
     justification: Option<String>,
+    advice: AdviceView,
     own_vote: Option<OwnVoteView>,
     /// The member who votes for the reader unless the reader votes.
     delegate: Option<Person>,
@@ -108,6 +110,7 @@ pub(super) async fn page(
         description: Description::of(&proposal),
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         justification: proposal.justification.clone(),
+        advice: AdviceView::default(),
         own_vote: None,
         delegate: None,
         ballot: None,
@@ -154,6 +157,7 @@ pub(super) async fn page(
         page.rules = rules.into_iter().map(Figures::of).collect();
         page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
+        page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
         page.add_ballot(api, &proposal, &voting.terms).await?;
     }
     let script = match page.ballot {

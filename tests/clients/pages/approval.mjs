@@ -55,6 +55,9 @@ await examine(ann.page, 'approved');
 // Taking an approval back is a refusal, and needs a second step.
 const refused = gate('Drop the database', '/bin/echo', 'dropped');
 await openRequest(ann, 'Drop the database');
+const advice = await ann.page.locator('#advice').innerText();
+assert.match(advice, /this program that (Ann Müller and 李小本|李小本 and Ann Müller) approved:/);
+assert.match(advice, /The argument 'dropped' is new\.\s+The argument 'a b' is gone\.\s+The argument '<b>' is gone\./);
 await approve(ann);
 const confirm = ann.page.getByRole('button', { name: 'Yes, refuse' });
 assert(await confirm.isHidden());
