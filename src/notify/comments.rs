@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use aegis_answers::comments::{self, RecentComment};
 use aegis_answers::plain;
-use aegis_client::Client;
+use aegis_client::{Client, ClientError};
 use aegis_crypto::Hasher;
 use jiff::Timestamp;
 use tokio::sync::mpsc;
@@ -47,8 +47,8 @@ pub(crate) async fn forward_comments(
                 ASKING_PAUSE
             }
             Err(error) if error.is_unanswered() => PAUSES.0,
-            // Released nodes lack the route until they are upgraded.
-            Err(error) if error.refusal() == Some("not_found") => PAUSES.1,
+            // Released nodes lack the route until they are upgraded, and a notifier without a token may not use it.
+            Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 404) => PAUSES.1,
             Err(error) => {
                 notes
                     .say(format!("cannot read new comments: {error}"))

@@ -625,7 +625,11 @@ async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_author_is_told_of_a_question_without_its_words() {
     let chat = "[[voter]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
-    let told = NotifySetup::with_members_and(2, chat).await;
+    let mut told = NotifySetup::with_members_and(2, chat).await;
+    let token = told.cluster.token_file();
+    told.notify_with(|notify| {
+        notify.env("AEGIS_TOKEN_FILE", token);
+    });
     for (n, words) in [
         (2, "propose --title Roof --open"),
         (1, "comment prop_1 Leaky?"),
