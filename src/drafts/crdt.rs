@@ -13,7 +13,9 @@ use serde::{Deserialize, Serialize};
 use crate::clock::{ReplicaId, Tag, Version, VersionVector};
 use crate::entries::{MapEntry, MapKey, RegisterName};
 use crate::ids::{DraftText, NoteId};
-use crate::limits::{CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, MAP_BYTES_MAX, MERGE_FACTOR};
+use crate::limits::{
+    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, MAP_BYTES_MAX, MERGE_FACTOR, NOTES_DELETED_MAX,
+};
 use crate::map::{ObservedMap, Removals};
 use crate::refusal::{DraftRefusal, check_count};
 use crate::rga::{Rga, TextOp};
@@ -222,6 +224,7 @@ impl Crdt {
         let mut dropped_content = self.map.remove(&changes.removals, &changes.until);
         for (tag, entry) in changes.entries.iter().filter(|(tag, _)| is_new(**tag)) {
             self.map.insert(*tag, entry.clone());
+            dropped_content |= self.map.remove_if_deleted(&entry.key());
         }
         for (tag, field, op) in edits {
             dropped_content |= self.texts[field as usize].apply(tag, op);
@@ -326,6 +329,9 @@ impl OperationBuilder<'_> {
     /// Replaces the entries that have the same key.
     pub(crate) fn put(&mut self, entry: MapEntry) -> Result<(), DraftRefusal> {
         entry.check()?;
+        if let MapKey::Note(id) = entry.key() {
+            self.check_new_note(id)?;
+        }
         if let MapKey::Note(_) | MapKey::SuggestedEdit(_) = entry.key() {
             let bytes = self.map.encoded_bytes() + entry.encoded_bytes();
             let what = "bytes of comments, suggestions and copies";
@@ -335,6 +341,17 @@ impl OperationBuilder<'_> {
         let tag = self.next_tag();
         self.changes.entries.insert(tag, entry);
         Ok(())
+    }
+
+    fn check_new_note(&self, id: NoteId) -> Result<(), DraftRefusal> {
+        if self.map.contains(&MapKey::DeletedNote(id)) {
+            let error = "what this request added was deleted; use a new id";
+            return Err(DraftRefusal::Conflict(error.to_owned()));
+        }
+        let is_deletion = |entry: &&MapEntry| matches!(entry, MapEntry::DeletedNote(_));
+        let count = self.map.values().filter(is_deletion).count();
+        let what = "deleted comments, suggestions and copies";
+        check_count(count, NOTES_DELETED_MAX, what, "continue in a new draft")
     }
 
     pub(crate) fn write(&mut self, name: RegisterName, value: String) -> Result<(), DraftRefusal> {
@@ -351,10 +368,14 @@ impl OperationBuilder<'_> {
         self.removed.extend(self.map.tags(key));
     }
 
-    pub(crate) fn remove_note(&mut self, id: &NoteId) {
-        for key in [MapKey::Note, MapKey::SuggestedEdit, MapKey::Rejection] {
-            self.remove(&key(id.clone()));
-        }
+    fn remove_note(&mut self, id: &NoteId) {
+        MapKey::of_note(id).iter().for_each(|key| self.remove(key));
+    }
+
+    /// Deletes a note for good, on whichever nodes it was added.
+    pub(crate) fn delete_note(&mut self, id: &NoteId) -> Result<(), DraftRefusal> {
+        self.remove_note(id);
+        self.put(MapEntry::DeletedNote(id.clone()))
     }
 
     pub(crate) fn finish(mut self) -> Delta {

@@ -325,7 +325,7 @@ impl<'a> DraftState<'a> {
             DraftChange::Comment(comment) => {
                 added = Some(comments::add(self.crdt, operation, actor, comment)?);
             }
-            DraftChange::RemoveNote(id) => operation.remove_note(&id),
+            DraftChange::RemoveNote(id) => operation.delete_note(&id)?,
             DraftChange::Suggest { edit, note } => {
                 added = Some(self.suggest(operation, agent, &edit, note)?);
             }

@@ -165,6 +165,9 @@ pub(crate) enum MapEntry {
         digest: [u8; 8],
         number: u64,
     },
+    /// Several nodes can have accepted the request that added a note. This entry also removes the copies that its
+    /// writer has not seen.
+    DeletedNote(NoteId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -183,6 +186,14 @@ pub(crate) enum MapKey {
     Total(Generation, ReplicaId),
     Item(Generation, String),
     Request([u8; 8]),
+    DeletedNote(NoteId),
+}
+
+impl MapKey {
+    /// Returns the keys of all entries that make up a comment, a suggestion or a kept copy.
+    pub(crate) fn of_note(id: &NoteId) -> [Self; 3] {
+        [Self::Note, Self::SuggestedEdit, Self::Rejection].map(|key| key(id.clone()))
+    }
 }
 
 impl MapEntry {
@@ -208,6 +219,7 @@ impl MapEntry {
             } => MapKey::Total(*generation, *replica),
             Self::Item(generation, item) => MapKey::Item(*generation, item.clone()),
             Self::Request { digest, .. } => MapKey::Request(*digest),
+            Self::DeletedNote(id) => MapKey::DeletedNote(id.clone()),
         }
     }
 

@@ -13,6 +13,8 @@ pub const CHARACTERS_DELETED_MAX: usize = 250_000;
 pub const EDITS_MAX: usize = 100_000;
 /// Comments and suggestions count together.
 pub const COMMENTS_MAX: usize = 1_000;
+/// The id of a deleted comment, suggestion or copy stays, so no more are accepted after this many.
+pub const NOTES_DELETED_MAX: usize = 10_000;
 pub const KEPT_COPIES_MAX: usize = 20;
 pub const EDITORS_MAX: usize = 100;
 pub const SET_ITEMS_MAX: usize = 10_000;

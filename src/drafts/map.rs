@@ -1,4 +1,4 @@
-//! An observed-remove map without tombstones (Almeida, Shoker and Baquero, 2018).
+//! An observed-remove map (Almeida, Shoker and Baquero, 2018).
 //!
 //! Each entry has the tag of the change that wrote it. A write or a removal removes only the entries that it has seen,
 //! so a concurrent write survives. An entry that the object's version vector contains and its map lacks was removed.
@@ -83,6 +83,24 @@ impl ObservedMap {
         let count_before = self.entries.len();
         tags.into_iter().for_each(|tag| self.remove_tag(tag));
         self.entries.len() < count_before
+    }
+
+    /// Removes the note that a key belongs to, if it was deleted. Returns whether any entry was removed.
+    pub(crate) fn remove_if_deleted(&mut self, key: &MapKey) -> bool {
+        let (MapKey::Note(id)
+        | MapKey::SuggestedEdit(id)
+        | MapKey::Rejection(id)
+        | MapKey::DeletedNote(id)) = key
+        else {
+            return false;
+        };
+        if !self.contains(&MapKey::DeletedNote(id.clone())) {
+            return false;
+        }
+        let keys = MapKey::of_note(id);
+        let tags: Vec<Tag> = keys.iter().flat_map(|key| self.tags(key)).collect();
+        tags.iter().for_each(|tag| self.remove_tag(*tag));
+        !tags.is_empty()
     }
 
     fn remove_tag(&mut self, tag: Tag) {

@@ -284,7 +284,9 @@ impl Rga {
         tags.insert(tag.counter, edit);
         if edit != new_edit {
             self.edits[edit].tags.push(tag);
-            return false;
+            // This copy of the edit can still have the content that was deleted here.
+            let chars = &self.chars[self.edits[edit].chars.clone()];
+            return !chars.iter().all(Character::is_live);
         }
         let mut stored = op.clone();
         let take_len = |it: &mut IdSplice| std::mem::take(&mut it.insert).chars().count();

@@ -44,7 +44,7 @@ impl<'a> Thread<'a> {
         let rule = "only its author and managers can remove a comment";
         require(actor.is_manager || *author == actor.agent, rule)?;
         let mut operation = self.0.operation(writer);
-        operation.remove_note(id);
+        operation.delete_note(id)?;
         Ok(operation.finish())
     }
 }

@@ -256,6 +256,28 @@ fn deleted_words_leave_a_node_that_was_absent_and_do_not_return() {
 }
 
 #[test]
+fn what_an_absent_node_accepted_too_stays_deleted() {
+    let [mut a, mut absent] = TestNode::with_draft("Buy benches.");
+    let edit = a.replacing("benches", "swordfish");
+    let say = || DraftChange::Comment(comment("1", "Or marlin?"));
+    let (edited, _) = absent.edit("ada", &edit).unwrap();
+    let (said, _) = absent.change("cy", say()).unwrap();
+    a.edit("ada", &edit).unwrap();
+    let id = a.add("cy", say());
+    a.replace("swordfish", "trees").unwrap();
+    a.change("cy", DraftChange::RemoveNote(id)).unwrap();
+    assert_eq!(status(a.change("cy", say())), 409);
+
+    assert!(absent.repair_from(&a).dropped_content);
+    for pushed in [edited, said] {
+        assert!(a.merge(&pushed).unwrap().dropped_content);
+    }
+    assert_eq!(a.whole_state(), absent.whole_state());
+    assert_eq!(a.text(), "Buy trees.");
+    assert!(!a.stores("swordfish") && !a.stores("marlin"));
+}
+
+#[test]
 fn an_edit_that_inserts_as_much_as_it_deletes_drops_content() {
     let [mut a, mut b] = TestNode::with_draft("one");
     a.replace("one", "three").unwrap();
