@@ -7,14 +7,14 @@ use crate::drafts::{comment, draft, shared};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::block_on;
 use crate::{
-    analyser, auditor::analysis, auditor::audit, auditor::checkpoint, auditor::mirror,
-    auditor::verify, author::policy, author::proposals, author::propose, gate, mcp,
-    operator::agent, operator::autopilot, operator::cluster, operator::committee,
-    operator::config_check, operator::doctor, operator::enrolment, operator::init,
-    operator::notify, operator::restore, operator::serve, operator::snapshot, operator::space,
-    operator::status, operator::token, tools::bench, tools::completions, tools::count, tools::demo,
-    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::advice, voter::approvals,
-    voter::ballot, voter::results, voter::search, voter::vote,
+    analyser, analysis, auditor::audit, auditor::checkpoint, auditor::mirror, auditor::verify,
+    author::policy, author::proposals, author::propose, gate, mcp, operator::agent,
+    operator::autopilot, operator::cluster, operator::committee, operator::config_check,
+    operator::doctor, operator::enrolment, operator::init, operator::notify, operator::restore,
+    operator::serve, operator::snapshot, operator::space, operator::status, operator::token,
+    tools::bench, tools::completions, tools::count, tools::demo, tools::dev, tools::import,
+    tools::keygen, ui, voter::acts, voter::advice, voter::approvals, voter::ballot, voter::results,
+    voter::search, voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose

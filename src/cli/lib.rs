@@ -8,6 +8,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod analyser;
+mod analysis;
 mod args;
 mod auditor;
 mod author;

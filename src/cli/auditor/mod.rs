@@ -1,6 +1,5 @@
-//! Commands that verify and analyse decisions.
+//! Commands that verify decisions.
 
-pub(crate) mod analysis;
 pub(crate) mod audit;
 pub(crate) mod checkpoint;
 pub(crate) mod founding_file;
