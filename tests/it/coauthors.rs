@@ -116,13 +116,15 @@ fn write_together(ada: &Coauthor, ben: &Coauthor) -> String {
         &["First", "Buy two benches."],
     );
 
-    let too_long = "seq 100000 110000 >";
-    let complaint = complaint_of(ben.command(&["draft", "edit", id]).env("EDITOR", too_long));
-    let rescued = complaint.split("your text is in ").nth(1).unwrap();
-    assert!(
-        Path::new(rescued.lines().next().unwrap()).exists(),
-        "{complaint}"
-    );
+    let (too_long, latin_1) = ("seq 100000 110000 >", r"printf 'Caf\351' >");
+    for editor in [too_long, latin_1] {
+        let complaint = complaint_of(ben.command(&["draft", "edit", id]).env("EDITOR", editor));
+        let rescued = complaint.split("your text is in ").nth(1).unwrap();
+        assert!(
+            Path::new(rescued.lines().next().unwrap()).exists(),
+            "{complaint}"
+        );
+    }
 
     let export = format!("{}/export.json", ada.dev.text("dir"));
     std::fs::write(&export, ada.ok(&["draft", "export", id])).unwrap();

@@ -89,7 +89,11 @@ pub(super) async fn run(
                 ),
             );
         }
-        (None, None) => read_text(typed.insert(open_editor(old)?).path(), old)?,
+        (None, None) => {
+            let (new, file) = open_editor(old)?;
+            typed = Some(file);
+            new
+        }
     };
     if new == old {
         return context.console.note("Nothing was changed.");
@@ -141,7 +145,8 @@ pub(super) fn read_text(path: &Path, old: &str) -> Result<String, Failure> {
     Ok(text)
 }
 
-fn open_editor(text: &str) -> Result<NamedTempFile, Failure> {
+/// Returns the text that the user has saved, and its file.
+fn open_editor(text: &str) -> Result<(String, NamedTempFile), Failure> {
     let mut builder = tempfile::Builder::new();
     let mut file = builder.prefix("aegis-draft-").suffix(".md").tempfile()?;
     file.write_all(text.as_bytes())?;
@@ -158,7 +163,10 @@ fn open_editor(text: &str) -> Result<NamedTempFile, Failure> {
         .arg(file.path())
         .status()?;
     if status.success() {
-        return Ok(file);
+        return match read_text(file.path(), text) {
+            Ok(typed) => Ok((typed, file)),
+            Err(failure) => Err(keep(file, failure)),
+        };
     }
     let failure = Failure::say(
         Exit::Failed,
