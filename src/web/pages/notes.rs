@@ -4,9 +4,9 @@ mod excerpt;
 
 use std::collections::BTreeMap;
 
-use aegis_answers::comments::{Comment, DraftField};
-use aegis_answers::drafts::{Draft, Suggestion, SuggestionStatus};
-use aegis_answers::{Extensible, Target};
+use aegis_answers::comments::{Comment, CommentSaved, DraftField};
+use aegis_answers::drafts::{self, Draft, Suggestion, SuggestionStatus};
+use aegis_answers::{ApiPath, Extensible, Target};
 use aegis_ledger::AgentId;
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -57,8 +57,10 @@ pub(super) struct ShownSuggestion {
 #[derive(Template)]
 #[template(path = "notes.html")]
 pub(super) struct NoteList {
-    /// The path of the draft or proposal in the API.
-    pub(super) path: String,
+    /// The id of the draft or the proposal.
+    pub(super) subject: String,
+    pub(super) add: ApiPath<CommentSaved>,
+    pub(super) delete: ApiPath<CommentSaved>,
     pub(super) reader: Option<String>,
     pub(super) can_reply: bool,
     pub(super) can_decide: bool,

@@ -20,7 +20,6 @@ use askama::Template;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use super::drafts::read_draft;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::page::HtmlPage;
@@ -129,7 +128,7 @@ impl ProposePage {
         let Some(id) = id.filter(|_| self.shell.member.is_some()) else {
             return Ok(None);
         };
-        let draft = read_draft(api, &self.shell, &id).await?;
+        let draft = from_draft::read_draft(api, &self.shell, &id).await?;
         match request.form {
             Some(_) => from_draft::set_texts(&mut self.fields, &draft),
             None => from_draft::fill(&mut self.fields, &draft),

@@ -92,7 +92,9 @@ pub(super) async fn page(
     let page = QuestionsPage {
         title: proposal.title.clone(),
         comments: NoteList {
-            path: format!("/proposals/{id}"),
+            subject: id.to_owned(),
+            add: comments::ADD,
+            delete: comments::DELETE,
             reader: notes::writer(&shell),
             can_reply: thread.may_comment && !shell.signs,
             can_decide: false,

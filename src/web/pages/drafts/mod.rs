@@ -7,10 +7,10 @@ mod kept;
 mod list;
 mod page;
 
-use aegis_answers::drafts::{self, Draft};
 use askama::Template;
 
-use crate::api::{Api, ApiError, read};
+use super::proposing::from_draft::read_draft;
+use crate::api::{Api, ApiError};
 use crate::page::HtmlPage;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
@@ -49,15 +49,6 @@ pub(super) async fn respond(
         Some("kept") => kept::page(api, shell, draft, request).await,
         Some(_) => Err(ApiError::hidden()),
     }
-}
-
-/// Reads a draft. The pages of `aegis ui` cannot change it, since their browser has no key for a draft pass.
-pub(super) async fn read_draft(api: &dyn Api, shell: &Shell, id: &str) -> Result<Draft, ApiError> {
-    let mut draft = read(api, drafts::READ.of(id)).await?;
-    if shell.signs {
-        draft.may = drafts::DraftRights::default();
-    }
-    Ok(draft)
 }
 
 /// A draft needs no title until it is submitted.

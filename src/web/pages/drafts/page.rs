@@ -1,6 +1,6 @@
 //! A draft: the form of a proposal, with suggestions, comments and supporters.
 
-use aegis_answers::drafts::{Draft, SuggestionStatus};
+use aegis_answers::drafts::{self, Draft, SuggestionStatus};
 use aegis_ledger::AgentId;
 use askama::Template;
 use jiff::civil::Date;
@@ -24,8 +24,6 @@ use crate::shell::Shell;
 struct DraftPage {
     shell: Shell,
     draft: Draft,
-    /// The draft's path in the API, and among the pages.
-    path: String,
     fields: ProposalFields,
     preview: Description,
     owner: Person,
@@ -97,9 +95,10 @@ pub(super) async fn page(
     let people: Vec<&AgentId> = people.chain(comments).chain(suggestions).collect();
     let names = Names::read(api, people).await?;
     let is_reader = |id: &AgentId| shell.reader.as_deref() == Some(id.as_str());
-    let path = format!("/drafts/{}", draft.id);
     let list = |notes: Vec<Note>| NoteList {
-        path: path.clone(),
+        subject: draft.id.clone(),
+        add: drafts::COMMENT,
+        delete: drafts::DELETE_COMMENT,
         reader: notes::writer(&shell),
         can_reply: draft.may.comment,
         can_decide: draft.may.edit,
@@ -127,7 +126,6 @@ pub(super) async fn page(
         decided_suggestions: list(decided),
         comments: list(comments),
         fields,
-        path,
         draft,
         shell,
     };

@@ -1,10 +1,25 @@
 //! Fills the form with the texts and the settings of a draft.
 
-use aegis_answers::drafts::Draft;
+use aegis_answers::drafts::{self, Draft};
 
 use super::choices::{KINDS, RANKINGS, words};
 use super::fields::ProposalFields;
+use crate::api::{Api, ApiError, read};
 use crate::invisible::cleaned;
+use crate::shell::Shell;
+
+/// Reads a draft. The pages of `aegis ui` cannot change it, since their browser has no key for a draft pass.
+pub(in crate::pages) async fn read_draft(
+    api: &dyn Api,
+    shell: &Shell,
+    id: &str,
+) -> Result<Draft, ApiError> {
+    let mut draft = read(api, drafts::READ.of(id)).await?;
+    if shell.signs {
+        draft.may = drafts::DraftRights::default();
+    }
+    Ok(draft)
+}
 
 pub(in crate::pages) fn fill(fields: &mut ProposalFields, draft: &Draft) {
     set_texts(fields, draft);
