@@ -145,10 +145,11 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     cluster
         .metric_is(3, "aegis_drafts_differing_nodes", 0.0)
         .await;
+    let vote = terms.vote(1, "for");
     eventually(
         "the node with the damaged files accepts a vote",
         async || {
-            let (status, _) = cluster.post(3, "/votes", &terms.vote(1, "for")).await;
+            let (status, _) = cluster.post(3, "/votes", &vote).await;
             status.is_success().then_some(())
         },
     )
