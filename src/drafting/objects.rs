@@ -26,6 +26,8 @@ use crate::summary::ObjectSummary;
 const BYTES_MAX: u64 = 1 << 30;
 /// Other nodes can send more, since each of them applies the limit by itself.
 const REPLICATED_BYTES_MAX: u64 = 2 * BYTES_MAX;
+/// Each file counts with this much more than its length, since even that of a deleted object takes a block of the disk.
+const FILE_OVERHEAD_BYTES: u64 = 4 << 10;
 /// A file is rewritten when it has grown to twice its compact size and this much more.
 const SLACK_BYTES: u64 = 64 << 10;
 
@@ -166,11 +168,11 @@ impl Objects {
         self.check_space_up_to(BYTES_MAX)
     }
 
-    fn check_space_up_to(&self, bytes_max: u64) -> Result<(), DraftingError> {
+    pub(crate) fn check_space_up_to(&self, bytes_max: u64) -> Result<(), DraftingError> {
         if self.is_low_on_space {
             return Err(DraftingError::LowSpace);
         }
-        match self.bytes < bytes_max {
+        match self.bytes + FILE_OVERHEAD_BYTES * (self.file_count() as u64) < bytes_max {
             true => Ok(()),
             false => Err(DraftingError::Full { bytes_max }),
         }
@@ -381,7 +383,7 @@ impl Objects {
         Ok(())
     }
 
-    /// Lets the next flush rewrite the files that may contain deleted content. Fails if a file cannot be read.
+    /// Rewrites the files that may contain deleted content. Fails if one of them cannot be read or written.
     pub(crate) fn compact(&mut self) -> Result<(), DraftingError> {
         let mut outcome = Ok(());
         if !self.unread.is_empty() {
@@ -391,15 +393,21 @@ impl Objects {
             }
         }
         for key in self.stale.clone() {
-            match self.load(&key) {
-                Ok(()) if self.cache.get(&key).is_some() => {
-                    self.pending.insert(key, PendingWrite::Rewrite);
-                }
-                Ok(()) => {}
-                Err(error) => outcome = Err(error.into()),
+            if let Err(error) = self.compact_file(&key) {
+                outcome = Err(error.into());
             }
         }
         outcome
+    }
+
+    /// Rewrites a file without waiting for the next flush, so that its object can leave the memory again.
+    fn compact_file(&mut self, key: &ObjectKey) -> io::Result<()> {
+        self.load(key)?;
+        if self.cache.get(key).is_some() {
+            self.write(key, &PendingWrite::Rewrite)?;
+            self.pending.remove(key);
+        }
+        Ok(())
     }
 
     /// Writes all changes to the files, and syncs them.

@@ -93,6 +93,32 @@ async fn a_word_that_was_deleted_right_before_a_crash_leaves_the_file() {
     assert!(!node.stores("canary").await);
 }
 
+#[test]
+fn the_files_of_deleted_objects_count_towards_the_limit() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut objects = Objects::open(dir.path().join(FOLDER)).unwrap();
+    let bytes_max = 10_000;
+    for name in ["a", "b", "c"] {
+        objects.check_space_up_to(bytes_max).unwrap();
+        objects.commit(&key(name), &Delta::deletion()).unwrap();
+        assert!(objects.flush().failed.is_empty());
+    }
+    let refused = objects.check_space_up_to(bytes_max);
+    assert!(matches!(refused, Err(DraftingError::Full { .. })));
+}
+
+#[tokio::test(start_paused = true)]
+async fn cleaning_after_a_restart_keeps_no_object_in_memory_for_a_flush() {
+    let (_, [node]) = start();
+    let a = key("a");
+    node.create(&a, "oak canary").await;
+    seconds(1).await;
+    node.replace(&a, "canary", "elm").await.unwrap();
+    assert!(node.stores("canary").await);
+    Objects::open(node.dir()).unwrap().compact().unwrap();
+    assert!(!node.stores("canary").await);
+}
+
 #[tokio::test(start_paused = true)]
 async fn the_file_of_a_counter_does_not_grow_with_its_increments() {
     let (_, [node]) = start();
