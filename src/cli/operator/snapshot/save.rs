@@ -79,24 +79,32 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
         // The drafts come first, so the snapshot has every proposal that they refer to.
         let drafts = match args.drafts {
-            true => receive_drafts(context, &source, &file, &args.through).await?,
-            false => None,
+            true => {
+                let download = Download::begin(&rotation::drafts_file(&file))?;
+                receive_drafts(context, &source, download, &args.through).await
+            }
+            false => Ok(None),
         };
         let content = receive(context, &source, &mut download, &args.through).await?;
         Ok((source, content, drafts))
     };
     let received = unless_stopped(receiving, "nothing was saved").await;
     // A closed output usually ends a command with the code 0, which would pass for a backup here.
-    let (source, content, drafts) = received.map_err(|failure| match failure.exit() {
+    let never_done = |failure: Failure| match failure.exit() {
         Exit::Done => failure.ending(Exit::Failed),
         _ => failure,
-    })?;
+    };
+    let (source, content, drafts) = received.map_err(never_done)?;
     // Only its owner may read a snapshot, since it contains the texts of all proposals.
     download.keep(secret::FILE_MODE)?;
-    let drafts_file = drafts.is_some().then(|| rotation::drafts_file(&file));
-    if let Some(drafts) = drafts {
+    // A failure of the drafts is reported last, so that it never costs the backup of the ledger.
+    let drafts_file = drafts.and_then(|drafts| {
+        let Some(drafts) = drafts else {
+            return Ok(None);
+        };
         drafts.keep(secret::FILE_MODE)?;
-    }
+        Ok(Some(rotation::drafts_file(&file)))
+    });
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -122,13 +130,20 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
                 "warning: the backup is saved, but the node's metrics do not show it: {error}"
             ));
         }
-        if args.into.is_some() {
+        if args.into.is_some() && drafts_file.is_ok() {
             notes.extend(rotate(&file, &origin, args.keep)?);
         }
     }
-    for note in notes {
-        context.console.note(note)?;
-    }
+    let noted = notes
+        .into_iter()
+        .try_for_each(|note| context.console.note(note));
+    let drafts_file = drafts_file.map_err(|failure| {
+        never_done(failure).noting(&format!(
+            "the snapshot is saved as {}, but the drafts are not; no older backup was removed",
+            file.display()
+        ))
+    })?;
+    noted?;
     let saved = SavedSnapshot {
         content,
         stale: origin.stale,
@@ -165,25 +180,16 @@ async fn receive(
 async fn receive_drafts(
     context: &mut Context<'_>,
     source: &SnapshotSource,
-    snapshot: &Path,
+    download: Download,
     program: &[String],
 ) -> Result<Option<Download>, Failure> {
-    let download = Download::begin(&rotation::drafts_file(snapshot))?;
-    let receiving = async {
-        let Some(mut stream) = source.request_drafts().await? else {
-            return Ok(false);
-        };
+    if let Some(mut stream) = source.request_drafts().await? {
         if program.is_empty() {
             filter::receive_plain(&mut stream, download.file()?).await?;
         } else {
             filter::receive(&mut stream, program, download.file()?, |_| Ok(())).await?;
             filter::check_output(context.local, download.path(), program)?;
         }
-        Ok(true)
-    };
-    let advice =
-        "this happened while saving the drafts; without --drafts, only the snapshot is saved";
-    if receiving.await.map_err(|it: Failure| it.noting(advice))? {
         return Ok(Some(download));
     }
     context.console.note(format_args!(
