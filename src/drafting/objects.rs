@@ -127,6 +127,11 @@ impl Objects {
         Ok(self.cache.get(key).unwrap_or(&self.empty))
     }
 
+    /// Returns an object if it is in memory.
+    pub(crate) fn cached(&self, key: &ObjectKey) -> Option<&Crdt> {
+        self.cache.get(key)
+    }
+
     #[must_use]
     pub fn summary(&self, key: &ObjectKey) -> Option<&ObjectSummary> {
         self.entries.get(key).map(|entry| &entry.summary)

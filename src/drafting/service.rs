@@ -113,6 +113,9 @@ impl Drafting {
         key: &ObjectKey,
         enough: impl Fn(&Crdt) -> bool + Clone + Send + Sync + 'static,
     ) -> Result<(), DraftingError> {
+        if self.worker.is_cached_and(key, &enough) {
+            return Ok(());
+        }
         let lacking = async |delta: Option<Delta>| {
             let (key, enough) = (key.clone(), enough.clone());
             let check = move |objects: &mut Objects| {

@@ -10,6 +10,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use aegis_drafts::Crdt;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::cluster::DraftCluster;
@@ -93,6 +94,13 @@ impl ObjectWorker {
         job: impl FnOnce(&mut Objects) -> Result<T, DraftingError> + Send + 'static,
     ) -> Result<T, DraftingError> {
         self.run(job).await?.0
+    }
+
+    /// Runs a quick check without waking a thread. Returns false if jobs are running, or if the object is not in memory.
+    pub(crate) fn is_cached_and(&self, key: &ObjectKey, check: impl FnOnce(&Crdt) -> bool) -> bool {
+        let queue = lock(&self.queue);
+        let cached = queue.objects.as_ref().and_then(|it| it.cached(key));
+        cached.is_some_and(check)
     }
 
     pub(crate) fn watch(&self, key: &ObjectKey) -> watch::Receiver<()> {
