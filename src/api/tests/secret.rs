@@ -141,6 +141,21 @@ impl ApiWorld {
 }
 
 #[tokio::test]
+async fn nobody_can_comment_during_a_secret_vote() {
+    let (world, _) = ApiWorld::with_secret_votes().await;
+    let token = world.token("a1").await;
+    let id = world
+        .propose_with(json!({"open": true, "secret": true}))
+        .await;
+    let thread = format!("/proposals/{id}/comments");
+    let shown = world.get(&thread).token(&token).send().await.ok(200);
+    assert_eq!(shown["state"], "paused");
+    let comment = json!({"text": "I voted for it"});
+    let request = world.post(&thread).token(&token).json(&comment);
+    request.send().await.problem(409, "thread_read_only");
+}
+
+#[tokio::test]
 async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
     let (world, mut secrets) = ApiWorld::with_secret_votes().await;
     let id = world
