@@ -1,0 +1,175 @@
+//! The transactions of a Safe wallet, version 1.3 or later.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::abi::{CallData, WORD_LEN, Word, dynamic, keccak, length, number};
+use super::account::{Address, OwnerSignature};
+
+const DOMAIN_TYPE: &str = "EIP712Domain(uint256 chainId,address verifyingContract)";
+const TRANSACTION_TYPE: &str = "SafeTx(address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,\
+    uint256 baseGas,uint256 gasPrice,address gasToken,address refundReceiver,uint256 nonce)";
+const EXECUTE: &str =
+    "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)";
+/// Where the arguments of variable length begin, after the ten words of [`EXECUTE`].
+const EXECUTE_HEAD_LEN: usize = 10 * WORD_LEN;
+
+/// A plain call from a Safe. The fields for delegate calls and gas refunds are always zero, so a call that fails
+/// reverts as a whole and does not use its nonce.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SafeTransaction {
+    pub chain_id: u64,
+    pub safe: Address,
+    pub to: Address,
+    pub value_wei: u128,
+    pub data: CallData,
+    pub nonce: u64,
+}
+
+impl SafeTransaction {
+    /// Returns the hash that the owners sign (EIP-712).
+    #[must_use]
+    pub fn hash(&self) -> Word {
+        let domain = [keccak(DOMAIN_TYPE), number(self.chain_id), self.safe.word()];
+        let fields = self.fields(keccak(&self.data.0), number(self.nonce));
+        let transaction = keccak([&keccak(TRANSACTION_TYPE), fields.as_flattened()].concat());
+        keccak([&b"\x19\x01"[..], &keccak(domain.concat()), &transaction].concat())
+    }
+
+    /// Returns the call of the Safe that executes the transaction. The Safe needs the signatures in the order of their
+    /// addresses.
+    #[must_use]
+    pub fn execution(&self, signatures: &BTreeMap<Address, OwnerSignature>) -> CallData {
+        let signatures: Vec<u8> = signatures.values().flat_map(|it| it.to_bytes()).collect();
+        let data = dynamic(&self.data.0);
+        let signatures_at = EXECUTE_HEAD_LEN.saturating_add(data.len());
+        let fields = self.fields(length(EXECUTE_HEAD_LEN), length(signatures_at));
+        let head = CallData::call(EXECUTE, &fields);
+        CallData([head.0, data, dynamic(&signatures)].concat())
+    }
+
+    /// Returns the ten words of the hash and of the call, which differ only in the third and the last.
+    fn fields(&self, data: Word, last: Word) -> [Word; 10] {
+        let (to, value, zero) = (self.to.word(), number(self.value_wei), [0; WORD_LEN]);
+        [to, value, data, zero, zero, zero, zero, zero, zero, last]
+    }
+}
+
+/// A call with which a Safe changes its own owners. `previous` is the owner before `old` in the Safe's list, or `None`
+/// if `old` is the first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum OwnerChange {
+    Swap {
+        previous: Option<Address>,
+        old: Address,
+        new: Address,
+    },
+    Add {
+        new: Address,
+        threshold: u8,
+    },
+    Remove {
+        previous: Option<Address>,
+        old: Address,
+        threshold: u8,
+    },
+    Threshold {
+        threshold: u8,
+    },
+}
+
+impl OwnerChange {
+    /// Returns the Safe's list of owners and its threshold after the change, or `None` if the Safe would refuse it.
+    #[must_use]
+    pub fn applied_to(&self, owners: &[Address], threshold: u8) -> Option<(Vec<Address>, u8)> {
+        let (removed, added, threshold) = match *self {
+            Self::Swap { previous, old, new } => (Some((previous, old)), Some(new), threshold),
+            Self::Add { new, threshold } => (None, Some(new), threshold),
+            Self::Remove {
+                previous,
+                old,
+                threshold,
+            } => (Some((previous, old)), None, threshold),
+            Self::Threshold { threshold } => (None, None, threshold),
+        };
+        let (mut after, mut place) = (owners.to_vec(), 0);
+        if let Some((previous, old)) = removed {
+            place = owners.iter().position(|owner| *owner == old)?;
+            if owners.get(..place)?.last() != previous.as_ref() {
+                return None;
+            }
+            after.remove(place);
+        }
+        if let Some(new) = added {
+            if owners.contains(&new) {
+                return None;
+            }
+            after.insert(place, new);
+        }
+        (1..=after.len())
+            .contains(&threshold.into())
+            .then_some((after, threshold))
+    }
+
+    #[must_use]
+    pub fn data(&self) -> CallData {
+        // The address 1 is the head of the Safe's linked list.
+        let link = |previous: Option<Address>| previous.map_or(number(1_u8), |it| it.word());
+        match *self {
+            Self::Swap { previous, old, new } => CallData::call(
+                "swapOwner(address,address,address)",
+                &[link(previous), old.word(), new.word()],
+            ),
+            Self::Add { new, threshold } => CallData::call(
+                "addOwnerWithThreshold(address,uint256)",
+                &[new.word(), number(threshold)],
+            ),
+            Self::Remove {
+                previous,
+                old,
+                threshold,
+            } => CallData::call(
+                "removeOwner(address,address,uint256)",
+                &[link(previous), old.word(), number(threshold)],
+            ),
+            Self::Threshold { threshold } => {
+                CallData::call("changeThreshold(uint256)", &[number(threshold)])
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::digest::Digest;
+    use crate::evm::account::tests::key;
+
+    #[test]
+    fn hash_signature_and_call_are_those_that_ethers_computes() {
+        let transaction = SafeTransaction {
+            chain_id: 31_337,
+            safe: "0x5FbDB2315678afecb367f032d93F642f64180aa3"
+                .parse()
+                .unwrap(),
+            to: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8"
+                .parse()
+                .unwrap(),
+            value_wei: 2_500_000_000_000_000_000,
+            data: "0xc0ffee".parse().unwrap(),
+            nonce: 7,
+        };
+        let hash = transaction.hash();
+        assert_eq!(
+            hex::encode(hash),
+            "be758a8b6580c51983f8113e81828de70d42626f459610776edd19d776a55399"
+        );
+        let call = transaction.execution(&[(key().address(), key().sign(&hash))].into());
+        assert_eq!(
+            Digest::of(call.0).to_string(),
+            "467a26be769b3bfc20e89c59b23f95800920bfea51790912f7aa42b0851afa8e"
+        );
+    }
+}
