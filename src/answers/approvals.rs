@@ -71,6 +71,10 @@ pub struct ApprovalDetails {
     /// The rule that determines the approvers. Absent if the requester chose them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<RuleVersion>,
+    /// The signer that the request creates, changes, ends or asks for a signature. Absent in other requests.
+    #[schema(value_type = Option<String>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub signer: Option<Name>,
     /// Whether the approval was given, and then cancelled before it was used. Its status is then `refused`.
     #[serde(default)]
     #[schema(required = true)]
@@ -174,6 +178,7 @@ impl From<ApprovalView> for ApprovalDetails {
             action: view.approval.action,
             run_sha256: view.approval.run_sha256,
             rule: view.rule.map(RuleVersion::from),
+            signer: view.signer,
             withdrawn,
             need: view.need,
             approved_by: view.approved_by,

@@ -15,6 +15,9 @@ pub const DRAFT: ApiPath<FoundingDraft> = ApiPath::new("/committee/founding");
 pub const FOUND: ApiPath<Raw> = ApiPath::new("/committee/founding");
 pub const CHECKPOINT: ApiPath<Raw> = ApiPath::new("/checkpoint");
 pub const HEAD: ApiPath<Raw> = ApiPath::new("/tlog/checkpoint");
+pub const POST_QUANTUM_HEAD: ApiPath<Raw> = ApiPath::new("/tlog/post-quantum/checkpoint");
+pub const KEY_LISTS: ApiPath<KeyLists> = ApiPath::new("/tlog/post-quantum/keys");
+pub const START_POST_QUANTUM: ApiPath<Raw> = ApiPath::new("/tlog/post-quantum/keys");
 
 /// A committee, and the state of this node's seat in it.
 ///
@@ -92,8 +95,22 @@ pub struct JointKeyCounts {
     pub ready: usize,
     /// The keys of secret votes that have no result yet.
     pub in_use: usize,
-    /// The keys in use of which a seat of the present committee has no share yet.
+    /// Whether the seats have the key from which the keys of signers are derived.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_signing_key: bool,
+    /// The keys in use, including the signing key, of which a seat of the present committee has no share yet.
     pub lacking_shares: usize,
+}
+
+/// The lists of a committee's quantum-safe keys.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct KeyLists {
+    /// Whether an operator has started quantum-safe checkpoints.
+    pub started: bool,
+    /// The committee's epoch.
+    pub epoch: u64,
+    /// The lists as signed notes. The one with the most keys is the last.
+    pub lists: Vec<String>,
 }
 
 /// A summary of the committee's state.

@@ -88,6 +88,11 @@ events! {
         outcome: Extensible<Outcome>,
         certified: bool,
     }
+    /// The seats have finished a threshold signature.
+    SignatureMade = "signature_made" {
+        proposal_id: Text<ProposalNo>,
+        signer: Name,
+    }
     /// There is new evidence against an agent.
     EvidenceFound = "evidence_found" {
         proposal_id: Text<ProposalNo>,

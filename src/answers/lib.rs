@@ -28,6 +28,7 @@ mod remedy;
 pub mod results;
 pub mod schema;
 pub mod search;
+pub mod signers;
 pub mod spaces;
 mod text;
 pub mod tiers;

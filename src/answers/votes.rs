@@ -7,7 +7,7 @@ use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
 use aegis_ledger::query::CountedBallot;
 use aegis_ledger::{
-    AgentId, BallotAnswer, BallotRecord, CastReceipt, ProposalNo, ProposalType, Rank, VoteId,
+    AgentId, BallotAnswer, BallotRecord, BodyReport, CastReceipt, ProposalNo, ProposalType, Rank, VoteId,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -24,6 +24,7 @@ pub const READ: ApiPath<VoteEntry> = ApiPath::new("/votes/{id}");
 pub const PROVE: ApiPath<CountedVote> = ApiPath::new("/votes/{id}/proof");
 pub const OF_PROPOSAL: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/votes");
 pub const CURRENT: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/current-votes");
+pub const OF_BODIES: ApiPath<VoteList> = ApiPath::new("/proposals/{id}/bodies");
 pub const NON_VOTERS: ApiPath<NonVoterList> = ApiPath::new("/proposals/{id}/non-voters");
 pub const OF_AGENT: ApiPath<VoteList> = ApiPath::new("/agents/{id}/votes");
 pub const OPEN_OF_AGENT: ApiPath<OpenVoteList> = ApiPath::new("/agents/{id}/open-votes");
@@ -168,6 +169,9 @@ pub struct VoteEntry {
     /// SHA-256 of the justification, as the voter signed it. It remains when the text is erased.
     #[schema(value_type = Option<String>)]
     pub justification_sha256: Option<Digest>,
+    /// How the members have voted, if the voter says that it is a body of a federation. Otherwise absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub body: Option<BodyDecision>,
     /// When the ballot was recorded.
     #[schema(value_type = String, format = DateTime)]
     pub timestamp: Time,
@@ -175,6 +179,45 @@ pub struct VoteEntry {
     pub index: u64,
     /// The voter's signed statement: a compact JWS of type `aegis-vote+jws`.
     pub signature: String,
+}
+
+/// A body's own decision, as its ballot reports it. Only the body's bundle proves it.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct BodyDecision {
+    /// The number of members for each side or option.
+    pub votes: Vec<MemberVotes>,
+    /// The number of members who could vote.
+    pub members: u64,
+    /// The id of the body's cluster.
+    #[schema(value_type = String)]
+    pub cluster_id: Digest,
+    /// The id of the body's proposal in its cluster.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The SHA-256 of the statement that the body's committee has certified.
+    #[schema(value_type = String)]
+    pub statement_sha256: Digest,
+}
+
+/// The number of a body's members who have made one choice.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MemberVotes {
+    /// `for`, `against`, `abstain` or an option.
+    pub choice: String,
+    pub members: u64,
+}
+
+impl From<BodyReport> for BodyDecision {
+    fn from(report: BodyReport) -> Self {
+        let votes = report.votes.into_iter();
+        Self {
+            votes: votes.map(|(choice, members)| MemberVotes { choice, members }).collect(),
+            members: report.members,
+            cluster_id: report.cluster,
+            proposal_id: Text(report.proposal),
+            statement_sha256: report.statement,
+        }
+    }
 }
 
 impl VoteEntry {
@@ -186,6 +229,8 @@ impl VoteEntry {
         justification: Option<String>,
     ) -> Self {
         let hidden = record.is_hidden();
+        let reason = justification.as_deref();
+        let body = reason.and_then(|reason| BodyReport::parse(&record.jti, reason));
         let (mut choice, mut approvals, mut ranking, mut allocation) = (None, None, None, None);
         let mut encrypted = None;
         match said {
@@ -216,6 +261,7 @@ impl VoteEntry {
             confidence: Decimal(record.confidence),
             power: Decimal(record.power),
             justification,
+            body: body.map(BodyDecision::from),
             justification_sha256: record.justification.map(|text| text.digest),
             timestamp: Time(record.time),
             index: record.index.0,

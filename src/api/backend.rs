@@ -320,6 +320,8 @@ pub struct SeatStanding {
     /// The newest checkpoint in the format for the tools of other transparency logs, signed by a quorum, as a signed
     /// note.
     pub head: Option<String>,
+    /// Like `head`, with quantum-safe cosignatures.
+    pub post_quantum_head: Option<String>,
 }
 
 /// Proof that a validator contradicted itself: two signed messages of which an honest validator signs at most one.

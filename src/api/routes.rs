@@ -22,10 +22,12 @@ mod looks;
 pub(crate) mod node;
 mod parameters;
 mod people;
+mod post_quantum;
 pub(crate) mod proposals;
 pub(crate) mod results;
 pub(crate) mod rounds;
 pub(crate) mod search;
+pub(crate) mod signers;
 pub(crate) mod spaces;
 mod steps;
 mod submission;
@@ -102,6 +104,7 @@ pub(crate) fn table() -> Vec<Route> {
         ),
         get(answers::votes::OF_PROPOSAL, handler!(votes::of_proposal)),
         get(answers::votes::CURRENT, handler!(turnout::current)),
+        get(answers::votes::OF_BODIES, handler!(turnout::bodies)),
         get(answers::votes::NON_VOTERS, handler!(turnout::non_voters)),
         get(
             answers::results::OF_PROPOSAL,
@@ -147,6 +150,10 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(approval_rules::overrides),
         ),
         get(answers::tiers::LIST, handler!(tiers::list)),
+        get(answers::signers::LIST, handler!(signers::list)),
+        get(answers::signers::READ, handler!(signers::read)),
+        get(answers::signers::JWKS, handler!(signers::jwks)),
+        get(answers::signers::SIGNATURE, handler!(signers::signature)),
         get(answers::events::FOLLOW, handler!(events::follow)),
         get(answers::results::DECISIONS, handler!(results::decisions)),
         get(
@@ -225,6 +232,11 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(committee::checkpoint),
         ),
         get(answers::committee::HEAD, handler!(committee::head)),
+        get(answers::committee::KEY_LISTS, handler!(post_quantum::keys)),
+        get(
+            answers::committee::POST_QUANTUM_HEAD,
+            handler!(post_quantum::checkpoint),
+        ),
         get(answers::node::STATUS, handler!(node::status)),
         get(answers::node::READINGS, handler!(node::readings)),
         get(answers::node::GENESIS, handler!(node::genesis)),
@@ -280,6 +292,11 @@ pub(crate) fn table() -> Vec<Route> {
             answers::cluster::COMPARE,
             BodyRule::Nothing,
             handler!(cluster::compare),
+        ),
+        post(
+            answers::committee::START_POST_QUANTUM,
+            BodyRule::Nothing,
+            handler!(post_quantum::start),
         ),
         get(answers::cluster::COMPARISON, handler!(cluster::comparison)),
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),

@@ -106,6 +106,7 @@ impl Local for MockLocal {
             ended_again: Vec::new(),
             to_end_again: Vec::new(),
             repeated_votes: Vec::new(),
+            has_signers: false,
             numbers_from: 1_000_001,
             restores: 1,
         })

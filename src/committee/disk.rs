@@ -1,6 +1,7 @@
 //! Stores the records of the safety module, the evidence against validators and the secrets for joint keys in the node's
 //! database, where their disk syncs are shared with the Raft log.
 
+mod signers;
 mod used_keys;
 
 use std::collections::BTreeSet;

@@ -30,6 +30,8 @@ pub(crate) enum CommitteeNotice<'a> {
     /// Announced entries for which the validator has asked.
     #[serde(borrow)]
     Fetched(Vec<&'a [u8]>),
+    /// A checkpoint with a seat's quantum-safe cosignature. Known from level 6 on.
+    PostQuantumHead(&'a str),
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use aegis_crypto::note::{CheckpointBody, Note, SeatKeys, VerifyNoteError};
+use aegis_crypto::note::{CheckpointBody, Note, PostQuantumCosigner, SeatKeys, VerifyNoteError};
 use aegis_ledger::CommitteeRecord;
 use aegis_pbft::Scope;
 
@@ -51,9 +51,37 @@ impl PublishedHead {
     pub(crate) fn add(&mut self, note: Note) -> Result<(), Dropped> {
         let body = CheckpointBody::parse(note.text()).map_err(|_| Dropped::Malformed)?;
         let seat = self.signer(&note)?;
+        self.insert(seat, &body, note);
+        Ok(())
+    }
+
+    /// Like [`Self::add`], but the second signature is a quantum-safe one. `cosigners` has the key of each seat.
+    pub(crate) fn add_cosigned(
+        &mut self,
+        note: Note,
+        cosigners: &[Option<PostQuantumCosigner>],
+    ) -> Result<(), Dropped> {
+        let body = CheckpointBody::parse(note.text()).map_err(|_| Dropped::Malformed)?;
+        let [first, second] = note.signatures() else {
+            return Err(Dropped::Invalid);
+        };
+        let mut seats = self.keys.iter().zip(cosigners).enumerate();
+        let seat = seats.find(|(_, (keys, _))| first.key_id() == keys.log.id());
+        let Some((seat, (keys, Some(cosigner)))) = seat else {
+            return Err(Dropped::OtherScope);
+        };
+        let is_signed = note.verify(std::slice::from_ref(&keys.log)).is_ok();
+        if !is_signed || !cosigner.has_cosigned(&body, second) {
+            return Err(Dropped::Invalid);
+        }
+        self.insert(seat, &body, note);
+        Ok(())
+    }
+
+    fn insert(&mut self, seat: usize, body: &CheckpointBody, note: Note) {
         let previous = self.heads.get(&seat);
         if previous.is_some_and(|(size, _)| *size > body.size()) {
-            return Ok(());
+            return;
         }
         let text = note.text().to_owned();
         self.heads.insert(seat, (body.size(), note));
@@ -65,7 +93,6 @@ impl PublishedHead {
                 .expect("a checkpoint's text and two lines of each seat make a note");
             self.note = Some(note.to_text().into());
         }
-        Ok(())
     }
 
     /// Returns the seat that has signed a note with both of its keys. There must be no other

@@ -1,28 +1,32 @@
-//! Takes part in secret votes for a seat: it makes joint keys together with the other seats, and decrypts the sums of
-//! encrypted ballots.
+//! Takes part in secret votes for a seat: it makes joint keys together with the other seats, decrypts the sums of
+//! encrypted ballots, and makes threshold signatures.
 //!
 //! After each change in the ledger that may concern it, the seat reads its [tasks](query::seat_tasks) and carries them
 //! out one after another. This happens beside the validator's thread, so the PBFT protocol never waits for it.
 
 mod contribution;
 mod inclusion;
+mod signing;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::sync::Arc;
+use std::time::Instant;
 
-use aegis_ledger::{Genesis, JointKeyId, SeatTask, query};
+use aegis_ledger::{Command, Genesis, JointKeyId, SeatTask, SigningMessage, query};
 use aegis_peers::ErrorChain;
 use aegis_storage::Store;
-use futures::future::{self, Either, try_join};
+use futures::future::{self, Either, join_all, try_join};
 use tokio::task::spawn_blocking;
+use tokio::time::timeout;
 
 use self::contribution::CannotContribute;
 pub(crate) use self::contribution::SeatSecrets;
 pub(crate) use self::inclusion::HeldContributions;
 use self::inclusion::Resubmitter;
+use self::signing::{RETRY_AFTER, SeatView, SigningState};
 use crate::error::ValidatorError;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
@@ -39,6 +43,7 @@ pub(crate) struct SecretVoting {
     held: Arc<HeldContributions>,
     /// The joint keys for which the seat has a task that it cannot carry out.
     given_up: BTreeSet<JointKeyId>,
+    signing: SigningState,
 }
 
 /// The ledger from which a seat reads its tasks.
@@ -51,6 +56,24 @@ pub(crate) struct SeatLedger {
 }
 
 impl SeatLedger {
+    fn signing_messages(
+        &self,
+        secrets: &SeatSecrets,
+        state: &mut SigningState,
+    ) -> Result<Vec<SigningMessage>, ValidatorError> {
+        let gate = self.gate.hold();
+        let Some(epoch_min) = *gate else {
+            return Ok(Vec::new());
+        };
+        let view = SeatView {
+            archive: &self.store.view(),
+            genesis: &self.genesis,
+            secrets,
+            epoch_min,
+        };
+        state.messages(&view, Instant::now())
+    }
+
     /// Reads what the seat should do. Also deletes the secrets for joint keys that nobody needs any more.
     fn tasks(&self, secrets: &SeatSecrets) -> Result<Vec<SeatTask>, ValidatorError> {
         let gate = self.gate.hold();
@@ -88,6 +111,7 @@ impl SecretVoting {
             inbox,
             held,
             given_up: BTreeSet::new(),
+            signing: SigningState::default(),
         }
     }
 
@@ -119,8 +143,32 @@ impl SecretVoting {
             for task in tasks {
                 self.carry_out(task).await?;
             }
-            self.inbox.new_seat_tasks().await;
+            self.sign().await?;
+            match self.signing.has_work() {
+                true => drop(timeout(RETRY_AFTER, self.inbox.new_seat_tasks()).await),
+                false => self.inbox.new_seat_tasks().await,
+            }
         }
+    }
+
+    /// Takes the next step for each unfinished threshold signature. The [`Resubmitter`] repeats a submission that fails.
+    async fn sign(&mut self) -> Result<(), ValidatorError> {
+        let (ledger, secrets) = (self.ledger.clone(), Arc::clone(&self.secrets));
+        let mut state = std::mem::take(&mut self.signing);
+        let read = move || (ledger.signing_messages(&secrets, &mut state), state);
+        let (messages, state) = spawn_blocking(read).await?;
+        self.signing = state;
+        let submissions = messages?.into_iter().map(|message| {
+            let command = Command::Sign(Box::new(message));
+            self.held.hold(None, command.clone());
+            self.recorder.contribute(command)
+        });
+        for result in join_all(submissions).await {
+            if let Err(error) = result {
+                tracing::debug!(%error, "the seat's part of a threshold signature is not recorded yet");
+            }
+        }
+        Ok(())
     }
 
     /// Carries out a task. The [`Resubmitter`] repeats a submission that fails.

@@ -19,6 +19,8 @@ pub struct ValidatorStatus {
     /// The newest checkpoint of the audit log that a quorum has signed, as a note for public tools for transparency
     /// logs.
     pub head: Option<Arc<str>>,
+    /// Like `head`, with quantum-safe cosignatures.
+    pub post_quantum_head: Option<Arc<str>>,
 }
 
 /// Returns a stable checkpoint of the PBFT protocol as a signed note in the format of C2SP's `tlog-checkpoint`.

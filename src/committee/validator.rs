@@ -7,6 +7,7 @@
 mod contest;
 mod inclusion;
 mod leader;
+mod post_quantum;
 mod publication;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,6 +47,7 @@ use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
 use crate::validator::contest::omitted;
+use crate::validator::post_quantum::PostQuantumSeat;
 
 /// Delay of each seat before it submits a certificate, for each seat between the primary of the certificate's view and
 /// this seat. The primary submits the certificate at once. The others submit it in turn, and only if the ledger still
@@ -78,6 +80,9 @@ struct EpochSession {
     published: PublishedHead,
     /// When this seat next signs the newest checkpoint of the audit log.
     sign_head_at: Instant,
+    post_quantum: Option<PostQuantumSeat>,
+    /// When this seat next reads the quantum-safe keys from the tables.
+    read_keys_at: Instant,
     /// The node that sent the last message of each seat.
     last_sender: BTreeMap<SeatNo, NodeId>,
     /// The objections to closings.
@@ -284,6 +289,7 @@ impl ValidatorLoop {
             }
         }
         self.submit_certificates();
+        self.tend_post_quantum_keys()?;
         self.sign_head()?;
         self.publish();
         Ok(())
@@ -395,6 +401,8 @@ impl ValidatorLoop {
             epoch: record.epoch,
             published: PublishedHead::new(&scope, &record, committee.seats().quorum()),
             sign_head_at: Instant::now(),
+            post_quantum: None,
+            read_keys_at: Instant::now(),
             verifier: MessageVerifier::new(scope, Arc::clone(&committee))
                 .with_signatures(self.context.signatures.clone()),
             record,
@@ -709,6 +717,10 @@ impl EpochSession {
             status: self.validator.status(),
             checkpoint: self.checkpoint.clone(),
             head: self.published.note(),
+            post_quantum_head: self
+                .post_quantum
+                .as_ref()
+                .and_then(|it| it.published.note()),
         }
     }
 }

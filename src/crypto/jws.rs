@@ -323,7 +323,8 @@ pub fn assemble(typ: Typ, kid: &Kid, payload: &[u8], signature: &[u8; SIGNATURE_
 }
 
 /// Returns the signed part of a statement: the header and the payload.
-fn signed_text(typ: Typ, kid: &Kid, payload: &[u8]) -> String {
+#[must_use]
+pub fn signed_text(typ: Typ, kid: &Kid, payload: &[u8]) -> String {
     let header = format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"{typ}"}}"#);
     let mut signed = String::new();
     URL_SAFE_NO_PAD.encode_string(header, &mut signed);

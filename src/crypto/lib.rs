@@ -24,6 +24,7 @@ pub mod claims;
 pub mod committee;
 pub mod digest;
 pub mod dsse;
+pub mod evm;
 mod factors;
 mod fingerprint;
 pub mod json;
@@ -34,6 +35,7 @@ pub mod note;
 mod quoted;
 pub mod secret;
 mod signatures;
+pub mod ssh;
 
 pub use base64url::Base64Error;
 pub use certificate::{Certificate, CertificateError};

@@ -25,8 +25,10 @@
 //! signatures are limited.
 
 mod checkpoint;
+mod key_list;
 mod keys;
 mod log;
+mod post_quantum;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -39,8 +41,12 @@ use crate::quoted::Quoted;
 use keys::{KEY_ID_LEN, check_name};
 
 pub use checkpoint::{CHECKPOINT_BYTES_MAX, CheckpointBody, CheckpointError, signed_text};
+pub use key_list::{KeyList, KeyListError};
 pub use keys::{KeyId, NameError, NoteKey, cosigned_text};
 pub use log::{SeatKeys, log_origin, seat_key_name};
+pub use post_quantum::{
+    PostQuantumCosigner, PostQuantumKey, PostQuantumKeyError, PostQuantumSecret,
+};
 
 /// The maximum size of a note. Verifiers must accept at least 16 signatures, and 16 of the largest
 /// kind (5 kB) fit.

@@ -16,6 +16,8 @@
 //! Fewer seats than the threshold learn nothing about a ballot. As many seats as the threshold can decrypt any ballot.
 //! A joint key must therefore never be used for the sums of two different sets of ballots: their difference would
 //! reveal single votes.
+//!
+//! A joint key that decrypts nothing can make threshold signatures instead, in a [`SigningSession`].
 
 mod announcement;
 mod ballot;
@@ -24,6 +26,7 @@ mod complaint;
 mod context;
 mod deal;
 mod decryption;
+mod edwards;
 mod encoding;
 mod equal_logarithms;
 mod joint_key;
@@ -31,6 +34,7 @@ mod random;
 mod scalar_hasher;
 mod seed;
 mod share;
+mod signing;
 mod sum_of_deals;
 
 pub use announcement::{Announcement, KeySecret, KeySetup, KeySetupError};
@@ -45,6 +49,7 @@ pub use decryption::{CombineError, DecryptedSum, FalsePartialDecryption, Partial
 pub use joint_key::{JointKey, KeyRecord, KeyShare};
 pub use random::RandomError;
 pub use seed::{BallotSeed, ParseSeedError};
+pub use signing::{NonceCommitment, SignatureShare, SigningError, SigningNonces, SigningSession};
 pub use sum_of_deals::KeyRecordError;
 
 /// The maximum number of ciphertexts in a ballot: 20 options and an abstention.

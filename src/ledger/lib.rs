@@ -36,6 +36,7 @@ pub mod count;
 mod decisions;
 mod documents;
 mod entry;
+mod federation;
 mod look;
 mod memory;
 mod people;
@@ -44,6 +45,7 @@ mod recount;
 mod refusals;
 mod rules;
 mod secret;
+mod signers;
 mod tables;
 mod texts;
 mod types;
@@ -75,7 +77,7 @@ pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::UndoRecord;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
-pub use documents::settings::{AnswerVisibility, NamedRule, ProposalSettings};
+pub use documents::settings::{AnswerVisibility, NamedRule, NamedSigner, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
 pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use entry::acts;
@@ -85,11 +87,15 @@ pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
 pub use entry::events::EVENTS_KEPT;
 pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
+pub use entry::post_quantum::{KeyAnnouncement, KeyListRecord, PostQuantumKeys, PostQuantumStep};
 pub use entry::prepared::ReceivedBallot;
+pub use federation::question::{BodyBallot, BodyVote, CopiedFields, JsonFields};
+pub use federation::report::BodyReport;
 pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
 pub use memory::poll::HOPS_MAX;
+pub use memory::signers::{SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SIGNING_S_MAX};
 pub use memory::state::Ledger;
 pub use memory::state::approval_rules::ApprovalRuleRecord;
 pub use memory::state::conduct::{ConductRecord, ContestedAnswers};
@@ -121,6 +127,7 @@ pub use recount::{
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
+pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
 pub use refusals::zone::ZoneFault;
@@ -138,6 +145,18 @@ pub use secret::making::KEY_STEP_MS;
 pub use secret::progress::{RepeatCause, SealedRound, SecretProgress, SecretStage};
 pub use secret::supply::KEYS_READY_MAX;
 pub use secret::tasks::{DealtShares, SeatAction, SeatTask};
+pub use signers::ballot::{BallotRequest, BallotSettings, BodyRegistration};
+pub use signers::definition::{SignerDefinition, decisions_signer_id, signer_id};
+pub use signers::file::{FileRequest, FileSettings};
+pub use signers::format::{Decided, Message, Submission};
+pub use signers::jwt::{DECISIONS_SIGNER, JwtRequest, JwtSettings};
+pub use signers::kind::{SignatureRequest, SignerKind};
+pub use signers::lifecycle::SIGNINGS_MAX;
+pub use signers::safe::{SafeAction, SafeRequest, SafeSettings, Wallet};
+pub use signers::sessions::REJOIN_MS;
+pub use signers::ssh::{SshRequest, SshSettings};
+pub use signers::subject::{SignerProposal, SignerSubject};
+pub use signers::submission::SIGNERS_MAX;
 pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
 pub use tables::ballot_form::BallotForm;
 pub use tables::epochs::Epoch;
@@ -152,6 +171,10 @@ pub use tables::record::{
     RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake,
     SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole,
     UncertifiedRecord, WaitingRound, key,
+};
+pub use tables::record::{
+    OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignerUse, SignersStateRecord,
+    SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,
@@ -184,6 +207,7 @@ pub use types::number::{NumberError, Ppb, Ratio};
 pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
 pub use types::salted::{salted, without_salt};
+pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
 pub use types::tier::{
     RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX,
 };

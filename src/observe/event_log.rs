@@ -73,6 +73,10 @@ pub(crate) fn log_event(event: &Event) {
             target: EVENTS, event = "TEXTS_ERASED", principal = "system",
             erasure = %erasure, texts, index
         ),
+        EventKind::SignatureMade { proposal, signer } => tracing::info!(
+            target: EVENTS, event = "SIGNATURE_MADE", principal = "system",
+            proposal = %proposal, signer = %signer, index
+        ),
         EventKind::CommitteeFounded { epoch } => tracing::warn!(
             target: EVENTS, event = "COMMITTEE_FOUNDED", principal = "administrator", epoch, index
         ),

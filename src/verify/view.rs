@@ -58,6 +58,7 @@ pub(crate) fn at_closing(
         implemented_from: None,
         given_keys: None,
         passing_since: None,
+        signer_use: None,
     };
     ProposalView {
         record,

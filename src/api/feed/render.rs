@@ -93,6 +93,10 @@ fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, Archi
             erasure_id: Text(erasure),
             texts,
         },
+        EventKind::SignatureMade { proposal, signer } => EventDetails::SignatureMade {
+            proposal_id: Text(proposal),
+            signer,
+        },
         EventKind::CommitteeFounded { epoch } => EventDetails::CommitteeFounded { epoch },
     })
 }

@@ -161,8 +161,9 @@ fn joint_key_counts(
         .iter()
         .filter(|key| matches!(key.stage, KeyStage::Used(_)));
     let everybody = (committee.epoch, committee.seats.len());
-    let lacking = in_use
-        .clone()
+    let lacking = keys
+        .iter()
+        .filter(|key| matches!(key.stage, KeyStage::Used(_) | KeyStage::Signing))
         .filter(|key| (key.id.epoch, key.confirmations.len()) != everybody);
     Ok((!keys.is_empty()).then(|| JointKeyCounts {
         ready: keys
@@ -170,6 +171,7 @@ fn joint_key_counts(
             .filter(|key| key.stage == KeyStage::Ready)
             .count(),
         in_use: in_use.count(),
+        has_signing_key: keys.iter().any(|key| key.stage == KeyStage::Signing),
         lacking_shares: lacking.count(),
     }))
 }
@@ -360,7 +362,7 @@ pub(crate) async fn head(call: &Call) -> HandlerResult {
 }
 
 /// Returns one of the signed notes that this node's seat stores.
-async fn signed_note(call: &Call, select: fn(SeatStanding) -> Option<String>) -> HandlerResult {
+pub(super) async fn signed_note(call: &Call, select: fn(SeatStanding) -> Option<String>) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
     let missing = |detail| Problem::new(http::StatusCode::NOT_FOUND, "no_checkpoint", detail);

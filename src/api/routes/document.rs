@@ -19,8 +19,8 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, invitations, looks, node, people, proposals, results,
-    rounds, search, spaces, steps, table, tiers, tokens, turnout, votes,
+    committee, erasures, events, governance, invitations, looks, node, people, post_quantum, proposals, results,
+    rounds, search, signers, spaces, steps, table, tiers, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -95,6 +95,7 @@ struct PublicDocument;
     proposals::secret_ballot,
     votes::of_proposal,
     turnout::current,
+    turnout::bodies,
     turnout::non_voters,
     results::of_proposal,
     rounds::list,
@@ -113,6 +114,10 @@ struct PublicDocument;
     approval_rules::read,
     approval_rules::overrides,
     tiers::list,
+    signers::list,
+    signers::read,
+    signers::jwks,
+    signers::signature,
     events::follow,
     results::decisions,
     governance::policies,
@@ -166,6 +171,9 @@ struct PublicDocument;
     committee::found,
     committee::checkpoint,
     committee::head,
+    post_quantum::start,
+    post_quantum::keys,
+    post_quantum::checkpoint,
     node::status,
     node::readings,
     node::genesis,

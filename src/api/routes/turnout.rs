@@ -6,7 +6,7 @@ use aegis_answers::schema;
 use aegis_answers::votes::{self, NonVoter, NonVoterList, VoteList};
 use aegis_ledger::query::ROWS_SCANNED_MAX;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Elector, HOPS_MAX, ProposalNo, ProposalRecord, Refusal, Role,
+    AgentId, Archive, ArchiveError, BallotRecord, BodyReport, Elector, HOPS_MAX, ProposalNo, ProposalRecord, Refusal, Role,
     VoteId, query,
 };
 
@@ -32,6 +32,26 @@ const ROWS_PER_READ: usize = 250;
     responses((status = 200, description = "A page of the list", body = VoteList)),
 )]
 pub(crate) async fn current(call: &Call) -> HandlerResult {
+    current_votes(call, |_| true).await
+}
+
+/// List how the bodies of a federation have voted
+///
+/// Like the current votes, but only those that bodies have cast. Each has the count of the body's members in `body`, unless
+/// its reason was erased. A page with a cursor can be empty.
+#[utoipa::path(
+    get,
+    path = votes::OF_BODIES.template(),
+    operation_id = "list_votes_of_bodies",
+    tag = "votes",
+    params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),
+    responses((status = 200, description = "A page of the list", body = VoteList)),
+)]
+pub(crate) async fn bodies(call: &Call) -> HandlerResult {
+    current_votes(call, |ballot| BodyReport::statement_in(&ballot.jti).is_some()).await
+}
+
+async fn current_votes(call: &Call, is_wanted: fn(&BallotRecord) -> bool) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
     let page = parameters.page::<BallotNo>()?;
@@ -44,7 +64,7 @@ pub(crate) async fn current(call: &Call) -> HandlerResult {
             let ballots = query::ballots(archive, no, next, page.limit - found.len())?;
             (next, scanned) = (ballots.next, scanned + ballots.items.len());
             for (vote, ballot) in ballots.items {
-                if round.vote_of(&ballot.voter)? == Some(vote) {
+                if is_wanted(&ballot) && round.vote_of(&ballot.voter)? == Some(vote) {
                     found.push((vote, ballot));
                 }
             }

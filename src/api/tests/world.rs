@@ -346,6 +346,7 @@ impl ApiWorld {
             high: Ordinal(128),
             certified_through: Ordinal(4),
             committed: (0..).map(SeatNo).zip(ordinals).collect(),
+            post_quantum_head: checkpoint.as_ref().map(|note| format!("cosigned: {note}")),
             head: checkpoint.as_ref().map(|note| format!("published: {note}")),
             checkpoint,
         });

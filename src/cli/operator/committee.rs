@@ -20,6 +20,7 @@ use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
+use crate::auditor::post_quantum::print_anchor;
 use crate::auditor::verify::TrustRoots;
 use crate::author::propose::Author;
 use crate::connection::committee::committee_of;
@@ -30,6 +31,10 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
 use crate::terminal::table::TextTable;
 use founding::FoundArgs;
+
+/// The description of a change with `--abandon-keys`, which warns the voters.
+const ABANDONS_KEYS: &str = "A change of the committee that certifies decisions. After it, signers may be unable to \
+    sign, and their Safes may be locked.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum CommitteeCommand {
@@ -45,6 +50,10 @@ pub(crate) enum CommitteeCommand {
     Keys {
         #[command(flatten)]
         roots: TrustRoots,
+        /// Print the quantum-safe keys instead, as the anchor for `aegis verify --anchor`. The first time, this starts
+        /// quantum-safe checkpoints, and needs an operator's token
+        #[arg(long)]
+        post_quantum: bool,
     },
     /// Propose a new key for a seat
     RotateKey {
@@ -53,7 +62,7 @@ pub(crate) enum CommitteeCommand {
         #[command(flatten)]
         key: NewKey,
         #[command(flatten)]
-        author: Author,
+        proposal: ChangeProposal,
     },
     /// Propose to add a seat
     Add {
@@ -62,14 +71,14 @@ pub(crate) enum CommitteeCommand {
         #[command(flatten)]
         key: NewKey,
         #[command(flatten)]
-        author: Author,
+        proposal: ChangeProposal,
     },
     /// Propose to remove a seat
     Remove {
         /// The seat's name
         name: SeatName,
         #[command(flatten)]
-        author: Author,
+        proposal: ChangeProposal,
     },
     /// Appoint a new committee, signed by administrators. This is needed if so many seats are lost that the committee
     /// can no longer certify decisions
@@ -79,6 +88,16 @@ pub(crate) enum CommitteeCommand {
         /// The node's number
         node: NodeNumber,
     },
+}
+
+/// The options of every proposal that changes the committee.
+#[derive(Debug, Args)]
+pub(crate) struct ChangeProposal {
+    /// Propose it even if signers could lose their keys, or a Safe its owners
+    #[arg(long)]
+    abandon_keys: bool,
+    #[command(flatten)]
+    author: Author,
 }
 
 /// The new key of a seat.
@@ -117,23 +136,29 @@ pub(crate) async fn run(
     match command {
         CommitteeCommand::Status => status(context, &client).await,
         CommitteeCommand::Evidence { roots } => evidence(context, &client, roots).await,
-        CommitteeCommand::Keys { roots } => keys::run(context, &client, roots).await,
-        CommitteeCommand::RotateKey { name, key, author } => {
+        CommitteeCommand::Keys {
+            roots,
+            post_quantum,
+        } => match post_quantum {
+            true => print_anchor(context, &client, roots).await,
+            false => keys::run(context, &client, roots).await,
+        },
+        CommitteeCommand::RotateKey { name, key, proposal } => {
             let change = SeatChange::with_key("rotate", name, key)?;
-            change.propose(context, &client, author).await
+            change.propose(context, &client, proposal).await
         }
-        CommitteeCommand::Add { name, key, author } => {
+        CommitteeCommand::Add { name, key, proposal } => {
             let change = SeatChange::with_key("add", name, key)?;
-            change.propose(context, &client, author).await
+            change.propose(context, &client, proposal).await
         }
-        CommitteeCommand::Remove { name, author } => {
+        CommitteeCommand::Remove { name, proposal } => {
             let change = SeatChange {
                 kind: "remove",
                 name,
                 key: None,
                 file: None,
             };
-            change.propose(context, &client, author).await
+            change.propose(context, &client, proposal).await
         }
         CommitteeCommand::Found(args) => founding::run(context, &client, args).await,
         CommitteeCommand::Trust { node } => trust(context, &client, *node).await,
@@ -237,10 +262,14 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
             0 => String::new(),
             count => format!("; {count} of these lack the share of a seat"),
         };
+        let signing = match keys.has_signing_key {
+            true => ", 1 for signers",
+            false => "",
+        };
         let (ready, in_use) = (keys.ready, keys.in_use);
         put(
             "joint keys",
-            &format!("{ready} ready for secret votes, {in_use} in use{lacking}"),
+            &format!("{ready} ready for secret votes, {in_use} in use{signing}{lacking}"),
         );
     }
     let asked = match committee.seat {
@@ -459,10 +488,15 @@ impl<'c> SeatChange<'c> {
         &self,
         context: &mut Context<'_>,
         client: &Client,
-        author: &Author,
+        proposal: &ChangeProposal,
     ) -> Result<(), Failure> {
         warn_of_lost_quorum(context, client).await?;
-        let submitted = author.submit(client, &self.document().to_string()).await;
+        let mut document = self.document();
+        if proposal.abandon_keys {
+            document["description"] = json!(ABANDONS_KEYS);
+            document["metadata"] = json!({"aegis": {"abandon_keys": true}});
+        }
+        let submitted = proposal.author.submit(client, &document.to_string()).await;
         let answer = submitted.map_err(|failure| match self.file {
             Some(file) => failure.advise(format_args!(
                 "the new key is in {}; remove that file, unless the proposal exists after all",

@@ -20,6 +20,10 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{AfterSnapshot, RestoreResult, SnapshotSummary};
 
+/// The warning of a restore and of a founding in a cluster with signers.
+pub(super) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
+    A Safe has no new owners: it pays only as long as enough seats have their old keys, so keep these.";
+
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
     /// The snapshot file from `aegis snapshot save`
@@ -105,6 +109,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
             "ended_again": restored.ended_again,
             "to_end_again": restored.to_end_again,
             "repeated_votes": restored.repeated_votes,
+            "has_signers": restored.has_signers,
             "numbers_from": restored.numbers_from,
             "restores": restored.restores,
         }));
@@ -166,6 +171,9 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
         "Revoke or remove these again yourself, because this had happened after the snapshot:",
         &restored.to_end_again,
     );
+    if restored.has_signers {
+        text.push_str(&format!("\nWARNING: {LOST_KEYS}"));
+    }
     if !is_known {
         text.push_str(
             "\nWARNING: tokens, keys, agents, roles, delegations and invitations that were revoked or removed after the\nsnapshot \

@@ -191,6 +191,8 @@ pub struct RestoreResult {
     pub to_end_again: Vec<String>,
     /// The secret votes whose ballots are void, and which begin again.
     pub repeated_votes: Vec<String>,
+    /// Whether the cluster has signers, whose keys change.
+    pub has_signers: bool,
     /// The first number of new proposals and tokens.
     pub numbers_from: u64,
     /// How often the cluster was restored, including this time.

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use aegis_client::Client;
 use aegis_files::secret;
-use aegis_ledger::acts::AllowSecretVotes;
+use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
 use aegis_registrar::ServeHttp;
 use clap::Args;
 use rustix::process::{Signal, getpid, kill_process};
@@ -187,7 +187,7 @@ fn client(folder: &ClusterFolder, endpoint: &str) -> Result<Client, Failure> {
     )?)
 }
 
-/// Allows secret votes, and registers agents.
+/// Allows secret votes and signers, and registers agents.
 async fn set_up(
     folder: &ClusterFolder,
     endpoint: &str,
@@ -198,10 +198,12 @@ async fn set_up(
     let guests = registrar
         .register_trial_agents(folder.dir(), agents)
         .await?;
-    let (token, allow) = (folder.admin_token(), AllowSecretVotes {});
-    OrderSigner::default()
-        .act(Some(&token), &client, allow.into())
-        .await?;
+    let token = folder.admin_token();
+    for allow in [AllowSecretVotes {}.into(), AllowSigners {}.into()] {
+        OrderSigner::default()
+            .act(Some(&token), &client, allow)
+            .await?;
+    }
     Ok(guests)
 }
 

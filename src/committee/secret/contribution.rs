@@ -139,7 +139,7 @@ impl SeatSecrets {
         Ok(PartialDecryption::new(&share, sums, context)?)
     }
 
-    fn stored(&self, key: &JointKeyId) -> Result<StoredKeySecret, CannotContribute> {
+    pub(super) fn stored(&self, key: &JointKeyId) -> Result<StoredKeySecret, CannotContribute> {
         let stored = self.disk.key_secret(key).map_err(ValidatorError::from)?;
         stored.ok_or(CannotContribute::SecretLost)
     }

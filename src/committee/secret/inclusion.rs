@@ -9,7 +9,8 @@ use std::convert::Infallible;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use aegis_ledger::{Command, ProposalNo, query};
+use aegis_crypto::Digest;
+use aegis_ledger::{Command, ProposalNo, SignatureId, SigningMessage, key, query};
 use aegis_peers::NodeId;
 use futures::future::join_all;
 use tokio::task::spawn_blocking;
@@ -37,6 +38,9 @@ const QUIET_CHECKS_MAX: u32 = 5;
 enum Subject {
     JointKey(u64),
     Decryption(ProposalNo),
+    Signature(SignatureId),
+    /// The seat's address for the signer whose space and name have this digest.
+    Address(Digest),
 }
 
 /// The node that sent a contribution, or `None` for this seat, and its subject.
@@ -82,6 +86,13 @@ impl HeldContributions {
         let subject = match &command {
             Command::JointKey(message) => Subject::JointKey(message.key),
             Command::Decrypt { proposal, .. } => Subject::Decryption(*proposal),
+            Command::Sign(message) => match &**message {
+                SigningMessage::Step(step, _) => Subject::Signature(step.turn.signature),
+                SigningMessage::OwnerSignature(id, _) => Subject::Signature(*id),
+                SigningMessage::Address(claim, _) => {
+                    Subject::Address(Digest::of(key::signer(claim.space.as_ref(), &claim.signer)))
+                }
+            },
             _ => return false,
         };
         let held = &mut self.lock().held;
@@ -231,7 +242,7 @@ async fn submit(recorder: &dyn Recorder, command: Command) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use aegis_crypto::{Digest, SeatNo};
+    use aegis_crypto::SeatNo;
     use aegis_ledger::{JointKeyMessage, JointKeyStep, SeatSignature};
 
     use super::*;

@@ -257,3 +257,31 @@ fn a_seat_that_has_lost_its_secret_contributes_nothing() {
         "{decrypted:?}"
     );
 }
+
+#[test]
+fn a_seat_refuses_older_definitions_of_a_signer_after_a_restart() {
+    let folders = Folders::new();
+    let accepts = |incarnation, version, defined_by| {
+        let seen = aegis_ledger::query::SignerVersion {
+            signer: Digest::ZERO,
+            version,
+            defined_by: ProposalNo(defined_by),
+        };
+        let disk = folders.disk(SeatNo(0));
+        disk.accept_signer_version(incarnation, &seen).unwrap()
+    };
+    assert!(accepts(0, 1, 1) && accepts(0, 2, 5) && accepts(0, 2, 5));
+    assert!(!accepts(0, 1, 1), "the seat accepts a replaced definition");
+    assert!(!accepts(0, 2, 6), "the seat accepts a rival change");
+    assert!(accepts(7, 1, 1), "a restore cannot undo a change");
+}
+
+#[test]
+fn a_seat_keeps_the_unproven_committees_that_it_has_seen_first() {
+    let folders = Folders::new();
+    let [first, later] = ["founded", "forged"].map(|committee| {
+        let disk = folders.disk(SeatNo(0));
+        disk.known_committees(|| Ok([Digest::of(committee)].into()))
+    });
+    assert_eq!(first.unwrap(), later.unwrap());
+}

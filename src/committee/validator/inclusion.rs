@@ -72,6 +72,10 @@ impl ValidatorLoop {
                     observer.dropped(Dropped::Flood, 1);
                 }
             }
+            Some(CommitteeNotice::PostQuantumHead(note)) => match Note::parse(note.as_bytes()) {
+                Ok(note) => self.receive_cosigned_head(note)?,
+                Err(_) => observer.dropped(Dropped::Malformed, 1),
+            },
             Some(CommitteeNotice::Head(note)) => match Note::parse(note.as_bytes()) {
                 Ok(note) => self.receive_head(note),
                 Err(_) => observer.dropped(Dropped::Malformed, 1),

@@ -40,6 +40,7 @@ impl ValidatorLoop {
         if let Some(note) = session.validator.guard().publish(keys, time_s)? {
             let notice = CommitteeNotice::Head(&note.to_text()).encode();
             self.context.notices.send(None, &notice);
+            self.cosign_head(&note, time_s)?;
             self.receive_head(note);
         }
         Ok(())

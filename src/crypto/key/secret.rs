@@ -14,6 +14,7 @@ use zeroize::Zeroizing;
 
 use super::jwk::{as_str, encode};
 use super::{Kid, PublicKey, SIGNATURE_LEN};
+use crate::digest::Hasher;
 
 /// Length of an Ed25519 private key in bytes.
 const SEED_LEN: usize = 32;
@@ -71,6 +72,12 @@ impl SecretKey {
     /// Signs a message (RFC 8032, section 5.1.6).
     pub fn sign(&self, message: &[u8]) -> [u8; SIGNATURE_LEN] {
         self.0.sign(message).to_bytes()
+    }
+
+    /// Derives the seed of another key: the tagged hash of this key's seed and a context.
+    pub fn derive(&self, tag: &str, context: &[u8]) -> Zeroizing<[u8; SEED_LEN]> {
+        let hasher = Hasher::tagged(tag).bytes(self.0.as_bytes());
+        Zeroizing::new(*hasher.bytes(context).finish().as_bytes())
     }
 
     /// Returns the key as PKCS#8 version 1 in PEM, with the same bytes that

@@ -24,6 +24,15 @@ pub(super) const KEY_ID_LEN: usize = 4;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct KeyId(pub(super) [u8; KEY_ID_LEN]);
 
+impl KeyId {
+    /// Computes the id of a named key. `encoded` is the key's kind, followed by its bytes.
+    pub(super) fn of(name: &str, encoded: &[u8]) -> Self {
+        let digest = Digest::of([name.as_bytes(), b"\n", encoded].concat());
+        let id = digest.as_bytes().first_chunk();
+        Self(*id.expect("a digest has more than 4 bytes"))
+    }
+}
+
 impl fmt::Display for KeyId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:08x}", u32::from_be_bytes(self.0))
@@ -98,10 +107,7 @@ impl NoteKey {
 
     fn of_kind(name: String, key: PublicKey, kind: NoteKeyKind) -> Result<Self, NameError> {
         check_name(&name)?;
-        let hashed = [name.as_bytes(), b"\n", &encoded(kind, &key)].concat();
-        let digest = Digest::of(hashed);
-        let id = digest.as_bytes().first_chunk();
-        let id = KeyId(*id.expect("a digest has more than 4 bytes"));
+        let id = KeyId::of(&name, &encoded(kind, &key));
         Ok(Self {
             name,
             key,

@@ -2,6 +2,7 @@ mod ballots;
 mod decryption;
 mod joint_keys;
 mod resharing;
+mod signing;
 mod vectors;
 
 use std::collections::BTreeMap;

@@ -14,6 +14,7 @@ use crate::decisions::approval_rules::required::check_required_rule;
 use crate::documents::document::read_document;
 use crate::documents::effects::UndoRecord;
 use crate::documents::settings::ProposalSettings;
+use crate::memory::signers::SignerEffect;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::{OracleTask, Reason};
@@ -21,9 +22,9 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::{
     ClosingRecord, CommitteeChange, Effect, ElectorateRecord, GivenKeyBallots, ProposalRecord,
-    Record, key,
+    Record, SignerUse, key,
 };
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::choice::Choice;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause, right_side};
@@ -386,6 +387,7 @@ impl Ledger {
             _ => {}
         }
         self.add_consensus_event(tx, closing, record.frozen.as_ref(), certified);
+        self.sign_with_certificate(tx, &record)?;
         match closing.outcome {
             // An approval can be used at once.
             Outcome::Approved if record.kind == ProposalType::Approval => {
@@ -497,7 +499,14 @@ impl Ledger {
         let due = record.next_at.take().unwrap_or(tx.time);
         match record.status {
             Status::Approved | Status::Appealed => self.implement(tx, record, due),
-            Status::Implementation => self.execute(tx, record),
+            Status::Implementation => match outcome_of(self.signer_effect(tx, &record))? {
+                Ok(for_signer) => self.execute(tx, record, for_signer),
+                // The signer does not accept the decision. The step `execute` returns the reason.
+                Err(_) => {
+                    tx.put(key::proposal(no), &record);
+                    Ok(())
+                }
+            },
             Status::Executed => {
                 self.move_to(tx, &mut record, Status::Monitoring);
                 Ok(())
@@ -523,7 +532,7 @@ impl Ledger {
             return Ok(());
         }
         record.implemented_from = Some(from);
-        let acts = record.effect.is_some();
+        let acts = record.effect.is_some() || record.signer_use == Some(SignerUse::Define);
         record.next_at = acts.then(|| record.executable_from());
         self.move_to(tx, &mut record, Status::Implementation);
         self.store_pending(tx, record);
@@ -534,7 +543,11 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
+        for_signer: Option<SignerEffect>,
     ) -> Result<(), ArchiveError> {
+        if let Some(effect) = for_signer {
+            self.apply_signer_effect(tx, effect)?;
+        }
         self.carry_out_effect(tx, &mut record)?;
         self.move_to(tx, &mut record, Status::Executed);
         self.monitor_after(tx, record, None)
@@ -570,11 +583,12 @@ impl Ledger {
             }
             .into());
         }
+        let for_signer = self.signer_effect(tx, &record)?;
         // The proposal may still have an automatic step. Remove it, since it would carry out the decision a second
         // time.
         let open = self.agenda.remove_proposal(tx, no);
         let record = open.map_or(record, |open| open.record);
-        self.execute(tx, record)?;
+        self.execute(tx, record, for_signer)?;
         Ok(Status::Monitoring)
     }
 

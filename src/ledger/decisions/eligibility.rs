@@ -85,15 +85,15 @@ fn frozen_at(
     Ok(first.or(proposal.frozen.as_ref().map(|frozen| frozen.opened_at)))
 }
 
-/// Returns true if the key that signed a ballot can be used for its proposal. For decisions that affect all spaces, a
-/// key that somebody else gave to the voter counts only after seven days.
+/// Returns true if the key that signed a ballot can be used for its proposal. For decisions that affect all spaces or
+/// a signer, a key that somebody else gave to the voter counts only after seven days.
 pub(crate) fn can_vote_with(
     archive: &dyn Archive,
     proposal: &ProposalRecord,
     ballot: &CheckedBallot,
     at: LedgerTime,
 ) -> Result<bool, ArchiveError> {
-    if !is_decided_by_deciders(archive, proposal)? {
+    if proposal.signer_use.is_none() && !is_decided_by_deciders(archive, proposal)? {
         return Ok(true);
     }
     let voter = AgentRecord::read(archive, &key::agent(&ballot.voter))?;

@@ -65,6 +65,7 @@ impl Ledger {
             space,
             settings,
             windows,
+            for_signer,
         } = self.prepare(tx, principal, text, signature)?;
         let (no, digest) = (record.no, record.digest);
         if opening.is_some() {
@@ -72,6 +73,9 @@ impl Ledger {
         }
         let status = record.status;
         self.enter(tx, &record, text, space, &settings);
+        if let Some(admitted) = for_signer {
+            self.enter_for_signer(tx, no, admitted);
+        }
         match opening {
             Some(opening) => {
                 windows.store(tx);
@@ -297,6 +301,9 @@ impl Ledger {
             PermissionSubject::Proposal(&record),
             refused,
         )?;
+        if matches!(kind, Step::Cancel | Step::Tally) {
+            self.check_relay_does_not_end(tx, principal, &record)?;
+        }
         let illegal = Refusal::IllegalTransition {
             proposal: no,
             status: record.status,
@@ -432,6 +439,8 @@ impl Ledger {
         let mut min_participants = terms.min_participants;
         if settings.is_secret() {
             min_participants = min_participants.max(SECRET_BALLOTS_MIN);
+        }
+        if settings.is_secret() || settings.signer.is_some() {
             for elector in &mut electorate.electors {
                 elector.delegate = None;
             }

@@ -35,13 +35,13 @@ use crate::types::level::Level;
 use crate::types::number::Ratio;
 
 /// The maximum number of electors that a document can name.
-const ELECTORS_MAX: usize = 1_000;
+pub(crate) const ELECTORS_MAX: usize = 1_000;
 const EVIDENCE_MAX: usize = 64;
 const TITLE_CHARS_MAX: usize = 200;
 /// The longest text in a document, in bytes. Do not raise it at later levels: released verifiers refuse documents with
 /// longer texts.
 const TEXT_BYTES_MAX: usize = 32 * 1024;
-const DEPTH_MAX: u8 = 16;
+pub(crate) const DEPTH_MAX: u8 = 16;
 /// The greatest cost and the greatest budget. Up to this amount, equal shares are computed exactly.
 const COST_MAX: u64 = 1_000_000_000_000_000;
 
@@ -242,6 +242,8 @@ pub struct Document {
     pub open: bool,
     /// The options, sorted by id. Empty if voters vote for or against.
     pub options: Vec<Alternative>,
+    /// The ids of the options in the author's order, which is that of their labels.
+    pub listed_options: Vec<OptionId>,
     /// The maximum total cost of the chosen options.
     pub budget: u64,
     /// The share of votes that `for` must reach, if the author chose it.
@@ -252,6 +254,7 @@ pub struct Document {
     pub action: Option<String>,
     /// The target of the action.
     pub target: Option<String>,
+    pub justification: Option<String>,
     /// The number of pieces of evidence.
     pub evidence: usize,
     /// The content, as JSON.
@@ -441,8 +444,10 @@ impl Wire<'_> {
         if let Some(Electorate::Agents(agents)) = &self.electorate {
             check_electors(agents)?;
         }
+        let listed = self.options.iter().flatten();
         Ok(Document {
             options,
+            listed_options: listed.map(|option| option.0.id.clone()).collect(),
             budget,
             threshold: self.consensus_threshold,
             max_rounds: self.max_rounds,
@@ -451,6 +456,7 @@ impl Wire<'_> {
             settings: self.settings(),
             action: self.action,
             target: self.target,
+            justification: self.justification,
             title: self.title,
             description: self.description,
             kind: self.r#type,

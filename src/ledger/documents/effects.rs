@@ -23,7 +23,8 @@ use serde_json::value::RawValue;
 
 use crate::authority::operation::ArgumentValue;
 use crate::documents::document::Document;
-use crate::memory::key_stock::{SECRET_BALLOTS_PARAMETER, allows_secret_votes};
+use crate::memory::key_stock::{SECRET_BALLOTS_PARAMETER, is_true};
+use crate::memory::signers::{SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER};
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -248,8 +249,12 @@ impl Ledger {
             Effect::Parameters(parameters) => {
                 let mut before = Vec::with_capacity(parameters.len());
                 for (name, value) in parameters {
-                    if name.as_str() == SECRET_BALLOTS_PARAMETER {
-                        self.key_stock.parameter = value.as_ref().map(allows_secret_votes);
+                    let is_allowed = value.as_ref().map(is_true);
+                    match name.as_str() {
+                        SECRET_BALLOTS_PARAMETER => self.key_stock.parameter = is_allowed,
+                        SIGNERS_PARAMETER => self.signers.parameter = is_allowed,
+                        SIGNING_KEY_PARAMETER => self.discard_signing_key(tx),
+                        _ => {}
                     }
                     let was = set(tx, proposal, &name, value)?;
                     before.push((name, was));

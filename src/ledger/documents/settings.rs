@@ -16,7 +16,7 @@ use crate::tables::archive::{ArchiveError, Table};
 use crate::tables::record::Record;
 use crate::types::codec;
 use crate::types::counting::{CountingSettings, TieRule};
-use crate::types::ids::{LedgerTime, Name, SpaceId};
+use crate::types::ids::{LedgerTime, Name, ProposalNo, SpaceId};
 use crate::types::level::Level;
 use crate::types::number::Ratio;
 
@@ -41,6 +41,12 @@ pub struct ProposalSettings<V = AnswerVisibility> {
     pub time_zone: Option<ZoneOffsets>,
     #[serde(skip)]
     pub counting: CountingSettings,
+    /// The signer that the proposal is about.
+    #[serde(skip)]
+    pub signer: Option<NamedSigner>,
+    /// Whether a change of the committee is accepted even if signers could lose their keys.
+    #[serde(skip)]
+    pub abandon_keys: bool,
 }
 
 /// The JSON form from level 6 on. Refusals list the known fields, so the earlier levels keep their own form.
@@ -62,6 +68,8 @@ struct SettingsInput {
     threshold: Option<Ratio>,
     absent: Option<Ratio>,
     hold_s: Option<u64>,
+    signer: Option<NamedSigner>,
+    abandon_keys: bool,
 }
 
 impl From<SettingsInput> for ProposalSettings {
@@ -73,6 +81,8 @@ impl From<SettingsInput> for ProposalSettings {
             results: input.results,
             repeats: input.repeats,
             time_zone: input.time_zone,
+            signer: input.signer,
+            abandon_keys: input.abandon_keys,
             counting: CountingSettings {
                 seats: input.seats.unwrap_or(1),
                 choose: input.choose,
@@ -131,11 +141,28 @@ impl fmt::Display for NamedRule {
     }
 }
 
-/// The stored form. The second one is used only if the proposal has settings of level 6.
+/// The signer that a proposal names, in the proposal's space.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NamedSigner {
+    pub name: Name,
+    /// The proposal that has last defined the signer. `None` if this proposal creates it.
+    #[serde(default, with = "crate::tables::statement::optional_text")]
+    pub definition: Option<ProposalNo>,
+}
+
+/// The stored form. The later ones are used only if the proposal has settings of level 6.
 #[derive(Serialize, Deserialize)]
 enum StoredSettings<S> {
     V1(S),
     V2(S, CountingSettings, Option<ZoneOffsets>),
+    V3(
+        S,
+        CountingSettings,
+        Option<ZoneOffsets>,
+        Option<NamedSigner>,
+        bool,
+    ),
 }
 
 impl Record for ProposalSettings {
@@ -144,6 +171,10 @@ impl Record for ProposalSettings {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.counting.is_default() && self.time_zone.is_none() {
+            _ if self.signer.is_some() || self.abandon_keys => {
+                let (zone, signer) = (self.time_zone.clone(), self.signer.clone());
+                StoredSettings::V3(self, self.counting, zone, signer, self.abandon_keys)
+            }
             true => StoredSettings::V1(self),
             false => StoredSettings::V2(self, self.counting, self.time_zone.clone()),
         };
@@ -157,6 +188,13 @@ impl Record for ProposalSettings {
             StoredSettings::V2(settings, counting, time_zone) => Self {
                 time_zone,
                 counting,
+                ..settings
+            },
+            StoredSettings::V3(settings, counting, time_zone, signer, abandon_keys) => Self {
+                time_zone,
+                counting,
+                signer,
+                abandon_keys,
                 ..settings
             },
         })
@@ -191,6 +229,8 @@ impl ProposalSettings {
             repeats: plain.repeats,
             time_zone: None,
             counting: CountingSettings::default(),
+            signer: None,
+            abandon_keys: false,
         })
     }
 }

@@ -39,6 +39,8 @@ pub use crate::people::names::{RenameAgent, RenameSpace};
 pub use crate::people::operators::{AppointOperator, DismissOperator};
 pub use crate::people::spaces::{ChoosePolicy, CreateSpace, GrantRole, LimitSpace};
 pub use crate::secret::rules::AllowSecretVotes;
+pub use crate::signers::lifecycle::RequestSignature;
+pub use crate::signers::submission::AllowSigners;
 pub use crate::texts::orders::{
     EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure,
 };
@@ -182,6 +184,10 @@ acts! {
     // Tiers.
     SetTiers,
     EndTiers,
+
+    // Signers.
+    AllowSigners,
+    RequestSignature,
 }
 
 impl Act {

@@ -106,6 +106,7 @@ impl Ledger {
         self.settle(&mut tx)?;
         self.delete_removed_guests(&mut tx)?;
         self.tend_joint_keys(&mut tx)?;
+        self.signers.give_up_expired(&mut tx);
         self.close_due(&mut tx)?;
         self.tend_texts(&mut tx)?;
         let answer = match self.stored_answer(&tx, &entry.principal, entry.request.as_ref())? {
@@ -242,6 +243,8 @@ impl Ledger {
                 tx.put(key::number(node), &CleanedNodeRecord { index, at });
                 Ok(Receipt::Done)
             }
+            Command::PostQuantum(step) => self.take_post_quantum_step(tx, step),
+            Command::Sign(message) => self.take_signing_message(tx, principal, &message),
             Command::JointKey(message) => self.take_key_message(tx, principal, *message),
             Command::Decrypt {
                 proposal,
@@ -369,6 +372,7 @@ impl Ledger {
         let proposal = self.agenda.first_due().map(|(due, _)| due);
         let due = proposal.into_iter().chain(self.next_deciders_at());
         let due = due.chain(self.next_key_step_at());
+        let due = due.chain(self.signers.next_expiry(self.core.time));
         due.chain(self.erasures.next_at()).min()
     }
 
@@ -382,6 +386,10 @@ impl Ledger {
             || self.erasures.moved.is_some()
             || self.erasures.next_at().is_some_and(|due| due <= time)
             || self.next_key_step_at().is_some_and(|due| due <= time)
+            || self
+                .signers
+                .next_expiry(time)
+                .is_some_and(|due| due <= time)
     }
 
     /// Returns true if the next log entry will begin by updating the conduct records of voters after closings.

@@ -15,6 +15,7 @@ use crate::documents::ballot::Ballot;
 use crate::documents::signed_ballot::BallotHint;
 use crate::entry::acts::Act;
 use crate::entry::orders::Ordered;
+use crate::entry::post_quantum::PostQuantumStep;
 use crate::people::agents::Registration;
 use crate::refusals::refusal::Refusal;
 use crate::tables::record::{OmittedBallot, Report, TokenGrant};
@@ -23,6 +24,7 @@ use crate::types::ids::{AgentId, LogIndex, Ordinal, ProposalNo, TokenNo};
 use crate::types::joint_key::JointKeyMessage;
 use crate::types::level::Level;
 use crate::types::principal::Principal;
+use crate::types::signing::SigningMessage;
 use crate::{
     decisions::casting, decisions::proposals, entry::founding, people::agents, people::tokens,
 };
@@ -195,6 +197,10 @@ pub enum Command {
     },
     /// Does nothing in the ledger. Every node hashes its tables after this entry. Known from level 6 on.
     CompareTables,
+    /// A seat's contribution to a threshold signature. Known from level 6 on.
+    Sign(Box<SigningMessage>),
+    /// Starts quantum-safe checkpoints, or adds a seat's key or signature. Known from level 6 on.
+    PostQuantum(PostQuantumStep),
 }
 
 impl Command {
@@ -222,6 +228,8 @@ impl Command {
             Self::JointKey(_) => "joint_key",
             Self::Decrypt { .. } => "decrypt",
             Self::CompareTables => "compare_tables",
+            Self::Sign(_) => "sign",
+            Self::PostQuantum(_) => "post_quantum",
         }
     }
 
@@ -234,7 +242,7 @@ impl Command {
             Self::RefuseProposal { .. } => Level::Three,
             Self::ReportCleaning { .. } => Level::Four,
             Self::JointKey(_) | Self::Decrypt { .. } => Level::Five,
-            Self::CompareTables => Level::Six,
+            Self::CompareTables | Self::Sign(_) | Self::PostQuantum(_) => Level::Six,
             Self::Act(act)
             | Self::Signed {
                 order: Ordered::Act(act),

@@ -258,6 +258,7 @@ impl Ledger {
             self.certified_from = since;
             self.repeat_undecided_rounds(tx)?;
         }
+        self.discard_signing_key(tx);
         self.repeat_secret_votes(tx)?;
         Ok(Receipt::Done)
     }

@@ -8,5 +8,6 @@ pub(crate) mod events;
 pub(crate) mod founding;
 pub(crate) mod order;
 pub(crate) mod orders;
+pub(crate) mod post_quantum;
 pub(crate) mod precheck;
 pub(crate) mod prepared;

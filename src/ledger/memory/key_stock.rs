@@ -24,8 +24,8 @@ pub(crate) struct KeyStock {
     pub(crate) keys: BTreeMap<u64, JointKeyRecord>,
 }
 
-/// Returns true if this value of [`SECRET_BALLOTS_PARAMETER`] allows secret votes.
-pub(crate) fn allows_secret_votes(value: &Scalar) -> bool {
+/// Returns true if this value of an experiment's parameter allows the experiment.
+pub(crate) fn is_true(value: &Scalar) -> bool {
     value.as_json() == "true"
 }
 
@@ -40,7 +40,7 @@ impl KeyStock {
             Ok(())
         })?;
         Ok(Self {
-            parameter: setting.map(|setting| allows_secret_votes(&setting.value)),
+            parameter: setting.map(|setting| is_true(&setting.value)),
             queue: KeyQueueRecord::read(archive, &[])?.unwrap_or_default(),
             keys,
         })
@@ -125,13 +125,18 @@ impl KeyStock {
 
     /// Returns true if a secret vote uses a joint key.
     pub(crate) fn is_in_use(&self) -> bool {
-        self.keys.values().any(JointKeyRecord::is_used)
+        self.keys.values().any(|it| it.used_by().is_some())
     }
 
-    /// Returns the new key that the seats are making.
+    /// Returns true if the seats have a signing key, or are making one.
+    pub(crate) fn has_signing_key(&self) -> bool {
+        self.keys.values().any(|it| it.id.is_for_signing())
+    }
+
+    /// Returns the new key for secret votes that the seats are making.
     pub(crate) fn being_made(&self) -> Option<&JointKeyRecord> {
         let mut keys = self.keys.values();
-        keys.find(|it| it.is_being_made() && it.previous.is_none())
+        keys.find(|it| it.is_being_made() && it.previous.is_none() && !it.id.is_for_signing())
     }
 
     pub(crate) fn correct_time(&mut self, tx: &mut Transaction<'_>) {

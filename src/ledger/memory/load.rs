@@ -6,6 +6,7 @@ use aegis_crypto::Signatures;
 
 use crate::memory::key_stock::KeyStock;
 use crate::memory::settlement::chores_left;
+use crate::memory::signers::Signers;
 use crate::memory::state::Ledger;
 use crate::memory::state::agenda::{Agenda, OpenProposal};
 use crate::memory::state::agents::Agents;
@@ -47,6 +48,7 @@ impl Ledger {
             erasures: Erasures::read(archive)?,
             conduct: Conduct::read(archive)?,
             key_stock: KeyStock::read(archive)?,
+            signers: Signers::read(archive)?,
             chores: chores_left(archive)?,
             agents: Agents::read(archive, core.level)?,
             trust,

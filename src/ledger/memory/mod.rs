@@ -6,6 +6,7 @@ pub(crate) mod load;
 pub(crate) mod marks;
 pub(crate) mod poll;
 pub(crate) mod settlement;
+pub(crate) mod signers;
 pub(crate) mod state;
 pub(crate) mod tally;
 pub(crate) mod voting_rights;

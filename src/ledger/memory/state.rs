@@ -17,6 +17,7 @@ use aegis_crypto::Signatures;
 use aegis_crypto::merkle::Frontier;
 
 use crate::memory::key_stock::KeyStock;
+use crate::memory::signers::Signers;
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{CommitteeRecord, CoreRecord};
 use crate::types::ids::{LogIndex, Ordinal, ProposalNo};
@@ -51,6 +52,7 @@ pub struct Ledger {
     pub(crate) erasures: Erasures,
     pub(crate) conduct: Conduct,
     pub(crate) key_stock: KeyStock,
+    pub(crate) signers: Signers,
     /// The numbers of the chores that are still to be done.
     pub(crate) chores: Range<u64>,
     pub(crate) tree: Frontier,

@@ -23,6 +23,8 @@ mod reasons;
 mod recount;
 mod requests;
 mod rows;
+mod signers;
+mod signing;
 mod spaces;
 mod succession;
 mod tree;
@@ -68,9 +70,13 @@ use rows::Rows;
 
 pub use crate::decisions::approval_rules::required::requires_rules;
 pub use crate::decisions::tiers::{earlier_amount, tiers};
+pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
+pub use crate::signers::decided::signer;
+pub use crate::signers::subject::signer_definition;
+pub use crate::signers::submission::signers;
 pub use approval_rules::{
     approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event,
 };
@@ -98,6 +104,14 @@ pub use recount::{
 };
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
+pub use signers::{
+    SignatureState, all_signers, allows_signers, requested_signer, signature, signer_newcomers,
+    signer_voters, signers_state, signing_key,
+};
+pub use signing::{
+    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage, signing_tasks,
+    unproven_committees, verified_signing_shares,
+};
 pub use spaces::{SpaceNames, is_withheld, space, space_of, space_of_agent, spaces, undecided};
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
 pub use tree::{consistency_proof, inclusion_proof, tree_root};

@@ -150,6 +150,8 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::Texts
         | Table::KeyCertificates
         | Table::EncryptedSums
+        | Table::Signings
+        | Table::Signatures
         | Table::ProposalSpaces => RowOwner::Proposal(ProposalNo(number()?)),
         Table::Closings
         | Table::Certificates
@@ -172,6 +174,7 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         Table::ApprovalRules
         | Table::RuledSpaces
         | Table::Retention
+        | Table::Signers
         | Table::Tiers
         | Table::TierWindows => match key::space_of_rule(key) {
             Some("") => RowOwner::Default,
@@ -200,6 +203,8 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::Justifications
         | Table::Committees
         | Table::Foundings
+        | Table::PostQuantumKeys
+        | Table::KeyLists
         | Table::Tree
         | Table::RetiredKeys
         | Table::GuestKeys
@@ -215,6 +220,8 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::CleanedNodes
         | Table::JointKeys
         | Table::KeyQueue
+        | Table::SignersState
+        | Table::SignerSlots
         | Table::Chores => RowOwner::Everybody,
     })
 }

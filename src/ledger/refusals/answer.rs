@@ -330,6 +330,8 @@ impl<T> Refused<T> {
             },
             Self::SecretVote => Refused::SecretVote,
             Self::DelegationCircle { to, hops } => Refused::DelegationCircle { to, hops },
+            Self::AlreadyAsked { proposal } => Refused::AlreadyAsked { proposal },
+            Self::NonceInUse { nonce, proposal } => Refused::NonceInUse { nonce, proposal },
             Self::ApprovalUsed { proposal } => Refused::ApprovalUsed { proposal },
         }
     }

@@ -2,10 +2,13 @@
 
 pub(crate) mod answer;
 pub(crate) mod counting;
+pub(crate) mod federation;
+pub(crate) mod format;
 pub(crate) mod invitation;
 pub(crate) mod moment;
 pub(crate) mod reason;
 pub(crate) mod refusal;
+pub(crate) mod signer;
 pub(crate) mod standing;
 pub(crate) mod tier;
 pub(crate) mod zone;

@@ -17,7 +17,9 @@ use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::counting::CountingFault;
+use crate::refusals::format::FormatFault;
 use crate::refusals::invitation::InvitationFault;
+use crate::refusals::signer::SignerFault;
 use crate::refusals::standing::StandingFault;
 use crate::refusals::tier::TierFault;
 use crate::refusals::zone::ZoneFault;
@@ -742,6 +744,10 @@ pub enum Reason {
     UnprovedLimit { limit: u8 },
     #[error("in a secret vote on {options} options, the limit of choices can be at most {max}")]
     SecretLimit { options: usize, max: usize },
+    #[error("{0}")]
+    Signer(Box<SignerFault>),
+    #[error("{0}")]
+    Format(Box<FormatFault>),
 }
 
 /// A property of a space that can have a limit.
@@ -808,6 +814,18 @@ impl From<JsonError> for Reason {
 impl From<TierFault> for Reason {
     fn from(fault: TierFault) -> Self {
         Self::Tier(Box::new(fault))
+    }
+}
+
+impl From<FormatFault> for Reason {
+    fn from(fault: FormatFault) -> Self {
+        Self::Format(Box::new(fault))
+    }
+}
+
+impl From<SignerFault> for Reason {
+    fn from(fault: SignerFault) -> Self {
+        Self::Signer(Box::new(fault))
     }
 }
 

@@ -394,6 +394,10 @@ pub enum Refused<T> {
         /// The number of delegations that lead from this agent to the one that delegates.
         hops: usize,
     },
+    #[error("the body has already been asked about this round of its parent, in {proposal}")]
+    AlreadyAsked { proposal: ProposalNo },
+    #[error("{proposal} has the nonce {nonce} of this Safe")]
+    NonceInUse { nonce: u64, proposal: ProposalNo },
 }
 
 impl Refusal {
@@ -572,6 +576,8 @@ impl<T> Refused<T> {
             Self::UnknownPolicy { .. } => "unknown_policy",
             Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => "delegation_cycle",
             Self::TooLate { .. } => "too_late",
+            Self::AlreadyAsked { .. } => "already_asked",
+            Self::NonceInUse { .. } => "nonce_in_use",
             Self::AlreadyAppealed { .. } => "already_appealed",
             Self::AlreadyJudged { .. } => "already_judged",
             Self::NoBallot { .. } => "no_ballot",
@@ -618,6 +624,7 @@ impl<T> Refused<T> {
             | Self::DelegationCycle { .. }
             | Self::DelegationCircle { .. }
             | Self::TooLate { .. }
+            | Self::AlreadyAsked { .. }
             | Self::AlreadyAppealed { .. }
             | Self::AlreadyJudged { .. }
             | Self::SecretVote => RefusalKind::Conflict,
@@ -627,6 +634,7 @@ impl<T> Refused<T> {
             | Self::InvalidField { .. }
             | Self::PolicyViolation { .. }
             | Self::IdempotencyMismatch { .. }
+            | Self::NonceInUse { .. }
             | Self::BadCertificate { .. } => RefusalKind::Unprocessable,
         }
     }

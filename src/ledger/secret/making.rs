@@ -95,7 +95,7 @@ impl JointKeyRecord {
                 previous.map_or(is_member, holds) && !self.deals.contains_key(&seat)
             }
             KeyStage::Confirming => is_member && !self.confirmations.contains_key(&seat),
-            KeyStage::Ready | KeyStage::Used(_) => false,
+            KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing => false,
         }
     }
 
@@ -153,7 +153,10 @@ impl JointKeyRecord {
                 self.confirmations.insert(seat, signature);
                 Ok(())
             }
-            (KeyStage::Ready | KeyStage::Used(_), JointKeyStep::AskForShare) => {
+            (
+                KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing,
+                JointKeyStep::AskForShare,
+            ) => {
                 self.is_share_wanted |= self.lacks_share_of(seat);
                 Ok(())
             }
@@ -202,7 +205,7 @@ impl JointKeyRecord {
                 (self.deals.len(), record.threshold(), record.seats().len())
             }
             (KeyStage::Confirming, _) => (self.confirmations.len(), holders, members),
-            (KeyStage::Ready | KeyStage::Used(_), _) => return None,
+            (KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing, _) => return None,
         };
         let needed = needed.into();
         Some(StepCount { taken, needed, all })

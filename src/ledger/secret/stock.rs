@@ -153,6 +153,7 @@ impl Ledger {
         }
         self.key_stock.queue.is_suspended = true;
         self.key_stock.put_queue(tx);
+        self.discard_signing_key(tx);
         self.repeat_secret_votes(tx)
     }
 

@@ -5,6 +5,7 @@
 //! | fewer than [`KEYS_READY_MAX`] keys are ready | the seats make a key |
 //! | a seat that was away asks for a share of a key that is ready | the seats make another key, which replaces it |
 //! | such a seat asks for a share of a key in use | the holders deal new shares to all seats |
+//! | a signer needs the signing key, and there is none | the seats make it; it is then always in use |
 //! | the committee changes | keys that are ready are deleted; the holders of a key in use deal shares to the new seats |
 //!
 //! The previous shares stay valid until the new ones are confirmed. Then they are deleted.
@@ -34,25 +35,35 @@ struct KeyMakers {
     incarnation: u64,
     epoch: u64,
     seats: SeatCount,
+    allows_secret_votes: bool,
+}
+
+impl KeyMakers {
+    const fn work_on(self, id: &JointKeyId) -> bool {
+        self.allows_secret_votes || id.is_for_signing()
+    }
 }
 
 /// Returns true if no vote uses a key, and none can, since it belongs to another committee or incarnation.
 fn is_useless(joint_key: &JointKeyRecord, makers: Option<KeyMakers>) -> bool {
     let id = joint_key.id;
     let is_current = |it: KeyMakers| (it.incarnation, it.epoch) == (id.incarnation, id.epoch);
-    !joint_key.is_used() && !makers.is_some_and(is_current)
+    !joint_key.is_used() && !makers.is_some_and(|it| is_current(it) && it.work_on(&id))
 }
 
 impl Ledger {
     /// Returns the committee if it can make joint keys now.
     fn key_makers(&self) -> Option<KeyMakers> {
-        let is_active = self.key_stock.is_allowed() && !self.key_stock.queue.is_suspended;
+        let allows_secret_votes = self.key_stock.is_allowed();
+        let is_wanted = allows_secret_votes || self.signers.state.is_key_wanted;
+        let is_active = is_wanted && !self.key_stock.queue.is_suspended;
         let committee = self.committee.as_ref().filter(|_| is_active)?;
         let seats = SeatCount::new(committee.seats.len())?;
         (seats.count() >= KEY_SEATS_MIN).then_some(KeyMakers {
             incarnation: self.core.incarnation,
             epoch: committee.epoch,
             seats,
+            allows_secret_votes,
         })
     }
 
@@ -64,7 +75,8 @@ impl Ledger {
         let (stock, makers) = (&self.key_stock, self.key_makers());
         let can_repeat = !stock.queue.waiting.is_empty() && stock.next_key().is_some();
         let has_useless = stock.keys.values().any(|it| is_useless(it, makers));
-        if can_repeat || has_useless || (makers.is_some() && self.needs_new_key()) {
+        let needs_key = makers.is_some() && (self.needs_new_key() || self.needs_signing_key());
+        if can_repeat || has_useless || needs_key {
             return Some(self.core.time);
         }
         let (makers, keys) = (makers?, stock.keys.values());
@@ -74,11 +86,27 @@ impl Ledger {
     fn needs_new_key(&self) -> bool {
         let keys = self.key_stock.keys.values();
         let good = keys.filter(|it| it.stage == KeyStage::Ready && !it.is_share_wanted);
-        good.count() < KEYS_READY_MAX && self.key_stock.being_made().is_none()
+        let is_short = good.count() < KEYS_READY_MAX && self.key_stock.being_made().is_none();
+        is_short && self.key_stock.is_allowed()
+    }
+
+    fn needs_signing_key(&self) -> bool {
+        self.signers.state.is_key_wanted && !self.key_stock.has_signing_key()
+    }
+
+    /// Deletes all shares of the signing key. The seats then make a new one, which changes the key of every signer.
+    pub(crate) fn discard_signing_key(&mut self, tx: &mut Transaction<'_>) {
+        self.key_stock.delete_all(tx, |it| it.id.is_for_signing());
+        if self.signers.state.key.take().is_some() {
+            self.signers.put_state(tx);
+        }
     }
 
     /// Returns when the present step of a key ends, or when the holders of a key in use begin to deal new shares.
     fn next_step_of(&self, joint_key: &JointKeyRecord, makers: KeyMakers) -> Option<LedgerTime> {
+        if !makers.work_on(&joint_key.id) {
+            return None;
+        }
         if !joint_key.is_used() {
             return joint_key.step_ends_at(makers.seats.count());
         }
@@ -107,7 +135,10 @@ impl Ledger {
                 }
             }
             if self.needs_new_key() {
-                self.begin_key(tx, makers, None);
+                self.begin_key(tx, makers, false, None);
+            }
+            if self.needs_signing_key() {
+                self.begin_key(tx, makers, true, None);
             }
         }
         self.begin_waiting_round(tx)
@@ -130,7 +161,7 @@ impl Ledger {
             record: record.expect("a joint key in use has a record"),
             first_epoch: joint_key.first_epoch(),
         };
-        self.begin_key(tx, makers, Some(previous));
+        self.begin_key(tx, makers, joint_key.id.is_for_signing(), Some(previous));
         joint_key.since = tx.time;
         self.key_stock.put(tx, joint_key);
     }
@@ -139,6 +170,7 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         makers: KeyMakers,
+        is_for_signing: bool,
         previous: Option<PreviousShares>,
     ) {
         let number = self.key_stock.queue.last_key.saturating_add(1);
@@ -155,7 +187,10 @@ impl Ledger {
             cluster: self.trust.cluster_id,
             incarnation: makers.incarnation,
             epoch: makers.epoch,
-            number,
+            number: match is_for_signing {
+                true => number | JointKeyId::FOR_SIGNING,
+                false => number,
+            },
             committee,
         };
         let joint_key = JointKeyRecord::begin(id, makers.seats.quorum(), previous, tx.time);
@@ -178,6 +213,13 @@ impl Ledger {
                 .expect("all shares of a key are deleted together")
                 .stage;
             self.key_stock.delete(tx, previous.id.number);
+        }
+        if joint_key.stage == KeyStage::Ready && joint_key.id.is_for_signing() {
+            joint_key.stage = KeyStage::Signing;
+            let (id, confirmations) = (joint_key.id, joint_key.confirmations.clone());
+            let record = joint_key.record.clone();
+            self.signers.state.key = record.map(|record| (id, record, confirmations));
+            self.signers.put_state(tx);
         }
         self.key_stock.put(tx, joint_key);
         let surplus = self.key_stock.ready().get(KEYS_READY_MAX).map(|it| it.id);
@@ -205,7 +247,8 @@ impl Ledger {
             return Err(invalid(Reason::InvalidKeyMessage(seat)).into());
         }
         joint_key.take(message, tx.time).map_err(invalid)?;
-        match self.key_makers().filter(|_| joint_key.is_being_made()) {
+        let makers = self.key_makers().filter(|it| it.work_on(&joint_key.id));
+        match makers.filter(|_| joint_key.is_being_made()) {
             Some(makers) => self.advance_key(tx, makers, joint_key),
             None => self.key_stock.put(tx, joint_key),
         }

@@ -11,7 +11,7 @@ use crate::memory::state::Ledger;
 use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Change, Table};
 use crate::tables::epochs;
-use crate::tables::genesis::Genesis;
+use crate::tables::genesis::{Genesis, TrustRoot};
 use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
 use crate::tables::record::{ProposalRecord, Record, key};
 use crate::types::ids::ProposalNo;
@@ -141,7 +141,7 @@ impl Ledger {
     #[must_use]
     pub fn gives_seat_tasks(&self, changes: &[Change]) -> bool {
         changes.iter().any(|change| match change.table {
-            Table::JointKeys => true,
+            Table::JointKeys | Table::Signings | Table::SignersState | Table::Committees => true,
             Table::Certificates => self.key_stock.is_in_use(),
             _ => false,
         })
@@ -160,7 +160,7 @@ fn action(verifier: &KeyVerifier<'_>, seat: SeatNo) -> Result<Option<SeatAction>
             threshold: joint_key.threshold,
         },
         KeyStage::Dealing => deal(verifier)?,
-        KeyStage::Confirming | KeyStage::Ready => {
+        KeyStage::Confirming | KeyStage::Ready | KeyStage::Signing => {
             let (shares, record) = dealt_shares(verifier)?;
             let record = joint_key.digest_to_confirm(&record);
             SeatAction::CheckShares { shares, record }
@@ -175,6 +175,25 @@ fn dealt_shares(verifier: &KeyVerifier<'_>) -> Result<(DealtShares, KeyRecord), 
     Ok((DealtShares { key, setup, deals }, record))
 }
 
+/// Returns the verified deals of a key with which the seats sign. The newest committee must descend from the one that
+/// has made the key, since administrators must not get signatures by appointing a committee.
+pub(crate) fn shares_for_signing(
+    archive: &dyn Archive,
+    trust: &TrustRoot,
+    joint_key: &JointKeyRecord,
+) -> Result<(DealtShares, KeyRecord), ArchiveError> {
+    let verifier = KeyVerifier {
+        archive,
+        trust,
+        joint_key,
+        sums: &[],
+    };
+    verifier.require(joint_key.id.is_for_signing().then_some(()), "purpose")?;
+    let newest = verifier.require(epochs::newest(archive, trust)?, "committee")?;
+    verifier.committee(newest.epoch)?;
+    dealt_shares(&verifier)
+}
+
 fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
     let setup = verifier.setup()?;
     let Some(previous) = &verifier.joint_key.previous else {
@@ -182,7 +201,9 @@ fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
     };
     let held = JointKeyRecord::read(verifier.archive, &key::number(previous.id.number))?;
     // The new seats must descend from the committee that the seat's own secret is bound to.
-    let held = held.filter(|held| held.id.committee == verifier.joint_key.id.committee);
+    let new = &verifier.joint_key.id;
+    let held = held.filter(|held| held.id.committee == new.committee);
+    let held = held.filter(|held| held.id.is_for_signing() == new.is_for_signing());
     let joint_key = &verifier.require(held, "previous shares")?;
     let (shares, _) = dealt_shares(&KeyVerifier {
         joint_key,
@@ -211,6 +232,7 @@ fn decryption(
     if !joint_key.awaits_decryption_by(seat, collected.as_ref()) {
         return Ok(None);
     }
+    verifier.require((!joint_key.id.is_for_signing()).then_some(()), "purpose")?;
     let (shares, key_record) = dealt_shares(verifier)?;
     let (sums, context) = verifier.sealed_sum(&record, sealed, &key_record)?;
     Ok(Some(SeatAction::Decrypt {

@@ -51,7 +51,7 @@ impl KeyVerifier<'_> {
     }
 
     /// Returns the committee of an epoch, after following the certificates from the committee that has made the key.
-    fn committee(&self, epoch: u64) -> Result<Committee, ArchiveError> {
+    pub(super) fn committee(&self, epoch: u64) -> Result<Committee, ArchiveError> {
         let first_epoch = self.joint_key.first_epoch();
         let first = self.stored_committee(first_epoch)?.committee().ok();
         let first = first.filter(|it| it.digest() == self.joint_key.id.committee);

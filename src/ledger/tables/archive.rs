@@ -149,11 +149,25 @@ pub enum Table {
     Tiers = 66,
     /// The amounts that the windows of tiers add up, by space, set and author.
     TierWindows = 67,
+    /// Signers by space and name.
+    Signers = 68,
+    /// The state that all signers share: one record.
+    SignersState = 69,
+    /// The requests that have claimed slots of signers, by signer and slot.
+    SignerSlots = 70,
+    /// Unfinished threshold signatures, by proposal number.
+    Signings = 71,
+    /// Threshold signatures by proposal number.
+    Signatures = 72,
+    /// The quantum-safe keys that seats have announced: one record.
+    PostQuantumKeys = 73,
+    /// The signed lists of quantum-safe keys, by epoch and number of keys.
+    KeyLists = 74,
 }
 
 impl Table {
     /// All tables, in the order of snapshots.
-    pub const ALL: [Self; 68] = [
+    pub const ALL: [Self; 75] = [
         Self::Core,
         Self::Agents,
         Self::Proposals,
@@ -222,6 +236,13 @@ impl Table {
         Self::Invitations,
         Self::Tiers,
         Self::TierWindows,
+        Self::Signers,
+        Self::SignersState,
+        Self::SignerSlots,
+        Self::Signings,
+        Self::Signatures,
+        Self::PostQuantumKeys,
+        Self::KeyLists,
     ];
 
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
@@ -309,6 +330,13 @@ impl Table {
             Self::Invitations => "invitations",
             Self::Tiers => "tiers",
             Self::TierWindows => "windows_of_tiers",
+            Self::Signers => "signers",
+            Self::SignersState => "state_of_signers",
+            Self::SignerSlots => "slots_of_signers",
+            Self::Signings => "unfinished_signatures",
+            Self::Signatures => "threshold_signatures",
+            Self::PostQuantumKeys => "post_quantum_keys",
+            Self::KeyLists => "key_lists",
         }
     }
 

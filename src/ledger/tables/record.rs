@@ -14,6 +14,7 @@ mod joint_key;
 pub mod key;
 mod proposal;
 mod setting;
+mod signer;
 mod summary;
 mod token;
 
@@ -47,9 +48,13 @@ pub use joint_key::{
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
     ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
-    Tally,
+    SignerUse, Tally,
 };
 pub use setting::SettingRecord;
+pub use signer::{
+    OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignersStateRecord, SigningProgress,
+    SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
+};
 pub use summary::{AgentSummary, HeldKey};
 pub use token::{TokenGrant, TokenHolder, TokenRecord, TokenRole};
 

@@ -183,6 +183,13 @@ impl Statement {
         }
     }
 
+    /// Returns true if the closing decides the proposal, so that no other round or closing has to follow.
+    pub(crate) const fn is_decisive(&self) -> bool {
+        use Outcome::{Contested, Escalated, Halted, Sealed};
+        self.next_round.is_none()
+            && !matches!(self.outcome, Contested | Escalated | Halted | Sealed)
+    }
+
     /// Returns the canonical JSON, which the certificate contains.
     #[must_use]
     pub fn to_canonical(&self) -> String {

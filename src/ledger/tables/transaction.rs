@@ -2,7 +2,7 @@
 
 use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
 use crate::tables::record::Record;
 use crate::types::event::Event;
 use crate::types::ids::{LedgerTime, LogIndex, SpaceId};
@@ -58,15 +58,16 @@ impl<'a> Transaction<'a> {
 
     /// Reads a record. Changes that this log entry has made so far are visible.
     pub(crate) fn read<R: Record>(&self, key: &[u8]) -> Result<Option<R>, ArchiveError> {
-        let pending = self
-            .changes
-            .iter()
-            .rev()
-            .find(|change| change.table == R::TABLE && change.key == key);
-        match pending {
+        match last_change(&self.changes, R::TABLE, key) {
             Some(change) => change.value.as_deref().map(R::decode).transpose(),
             None => R::read(self.archive, key),
         }
+    }
+
+    /// Returns an archive for code that also runs outside of transactions. Like [`Self::read`], it returns single
+    /// records with the changes of this log entry; scans do not see these changes.
+    pub(crate) fn with_changes(&self) -> impl Archive + '_ {
+        ChangedArchive(self.archive, &self.changes)
     }
 
     pub(crate) fn put<R: Record>(&mut self, key: Vec<u8>, record: &R) {
@@ -92,6 +93,33 @@ impl<'a> Transaction<'a> {
             key,
             value: None,
         });
+    }
+}
+
+fn last_change<'a>(changes: &'a [Change], table: Table, key: &[u8]) -> Option<&'a Change> {
+    let mut changes = changes.iter();
+    changes.rfind(|change| change.table == table && change.key == key)
+}
+
+struct ChangedArchive<'a>(&'a dyn Archive, &'a [Change]);
+
+impl Archive for ChangedArchive<'_> {
+    fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
+        match last_change(self.1, table, key) {
+            Some(change) => Ok(change.value.clone()),
+            None => self.0.get(table, key),
+        }
+    }
+
+    fn scan(
+        &self,
+        table: Table,
+        from: &[u8],
+        to: Option<&[u8]>,
+        order: ScanOrder,
+        visit: Visitor<'_>,
+    ) -> Result<(), ArchiveError> {
+        self.0.scan(table, from, to, order, visit)
     }
 }
 

@@ -397,7 +397,7 @@ fn act(act: impl Into<Act>) -> CalledOperation {
 /// Returns the status that a proposal must have for an operation. Returns `None` if there must be no proposal yet.
 fn status_for(kind: &str) -> Option<Status> {
     Some(match kind {
-        "install_policy" | "allow_secret_votes" => return None,
+        "install_policy" | "allow_secret_votes" | "allow_signers" => return None,
         "open" | "review" => Status::Draft,
         "execute" => Status::Implementation,
         "appeal" | "verify_outcome" | "judge" => Status::Approved,
@@ -508,6 +508,11 @@ fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             severe: false,
         }),
         "allow_secret_votes" => act(acts::AllowSecretVotes {}),
+        "allow_signers" => act(acts::AllowSigners {}),
+        "request_signature" => {
+            let signer = DECISIONS_SIGNER.parse().unwrap();
+            act(acts::RequestSignature { proposal, signer })
+        }
         "reset_reputations" => act(acts::ResetReputations {}),
         "install_policy" => act(acts::InstallPolicy {
             policy: Box::new(Policy::initial(Category::Standard)),
@@ -674,7 +679,11 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
         let row = CALLERS.map(|(who, _)| {
             let mut scene = scene.again();
             let call = sample(&scene, declared.kind);
-            scene.ask(home, who, call)
+            match scene.ask(home, who, call) {
+                // The scene has no committee, so a permitted request gets no further.
+                "not_certified" if declared.kind == "request_signature" => DONE,
+                code => code,
+            }
         });
         (declared.kind, row)
     });

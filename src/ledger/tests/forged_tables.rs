@@ -10,7 +10,7 @@ use crate::seats::{Seats, seat_key};
 use crate::secret::{vote, world, world_with};
 use crate::world::*;
 
-fn forge<R: Record>(world: &mut World, row_key: Vec<u8>, alter: impl FnOnce(&mut R)) {
+pub fn forge<R: Record>(world: &mut World, row_key: Vec<u8>, alter: impl FnOnce(&mut R)) {
     let mut record = R::read(&world.tables, &row_key).unwrap().unwrap();
     alter(&mut record);
     world.tables.write(vec![record.put(row_key)]);

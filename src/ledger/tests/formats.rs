@@ -210,7 +210,7 @@ fn refusals_are_stored_in_the_format_of_the_level() {
 #[test]
 fn the_ids_and_names_of_tables_have_not_changed() {
     let ids: Vec<_> = Table::ALL.map(Table::id).into();
-    assert_eq!(ids, (0..68).collect::<Vec<u8>>());
+    assert_eq!(ids, (0..75).collect::<Vec<u8>>());
     assert_eq!(Table::from_id(68), None);
     assert_eq!(
         Table::ALL.map(Table::name).join(" "),
@@ -224,7 +224,8 @@ fn the_ids_and_names_of_tables_have_not_changed() {
          settings_of_proposals deciders approval_rules overrides cluster_proposals schedules \
          keys_of_guests texts erasures retention_rules moved_reasons cleaned_nodes \
          joint_keys queue_for_joint_keys certificates_of_joint_keys encrypted_sums partial_decryptions \
-         spaces_that_require_rules foundings looks logos host_names invitations tiers windows_of_tiers"
+         spaces_that_require_rules foundings looks logos host_names invitations tiers windows_of_tiers \
+         signers state_of_signers slots_of_signers unfinished_signatures threshold_signatures post_quantum_keys key_lists"
     );
 }
 
@@ -322,4 +323,50 @@ proptest::proptest! {
             proptest::prop_assert_eq!(Entry::decode(&entry.clone().encode()).unwrap(), entry);
         }
     }
+}
+
+#[test]
+fn the_encoding_of_signers_has_not_changed() {
+    let name: Name = "prod".parse().unwrap();
+    let (zero, id) = ("00".repeat(32), SignatureId::of(ProposalNo(9)));
+    let signer = SignerRecord {
+        space: None,
+        name: name.clone(),
+        id: Digest::ZERO,
+        version: 2,
+        created_by: ProposalNo(3),
+        defined_by: ProposalNo(4),
+        is_ended: false,
+        has_owner_keys: true,
+        addresses: [].into(),
+        owners: None,
+    };
+    assert_eq!(
+        hex(&signer.encode()),
+        format!("00000470726f64{zero}02030400010000")
+    );
+    let sessions = SigningSessions {
+        key: 8,
+        steps: [(SeatNo(1), 2)].into(),
+        excluded: [SeatNo(3)].into(),
+        ..SigningSessions::default()
+    };
+    let signing = SigningRecord {
+        id,
+        closing: Ordinal(5),
+        signer: Digest::ZERO,
+        signer_name: name,
+        started: LogIndex(6),
+        started_at: LedgerTime(7),
+        progress: SigningProgress::Joint(sessions),
+    };
+    let expected = format!("00090005{zero}0470726f64060700080101020000000103");
+    assert_eq!(hex(&signing.encode()), expected);
+    let signature = SignatureRecord {
+        closing: Ordinal(5),
+        signed_at: LedgerTime(7),
+        signature: ThresholdSignature::Owners([].into()),
+    };
+    assert_eq!(hex(&signature.encode()), "0005070100");
+    assert_eq!(hex(&key::signature(id)), "000000000000000900");
 }

@@ -13,7 +13,7 @@ use crate::secret::{decrypt, world_with};
 use crate::world::*;
 
 /// The number of a voter's new key is this much higher than the voter's.
-const NEW: u32 = 100;
+pub const NEW: u32 = 100;
 
 fn new_key(world: &World, voter: u32) -> acts::AddKey {
     let key = secret(NEW + voter).public().into();

@@ -213,7 +213,9 @@ impl Ledger {
     fn is_decided(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         let record = self.proposal_record(tx, no)?;
         let is_decided = |record: ProposalRecord| {
-            !can_be_voted_on_again(record.status) && !self.awaits_certificate(&record)
+            !can_be_voted_on_again(record.status)
+                && !self.awaits_certificate(&record)
+                && !self.is_needed_for_signing(&record)
         };
         Ok(record.is_some_and(is_decided))
     }
@@ -294,7 +296,7 @@ impl Ledger {
         let text = String::from_utf8(stored).map_err(|error| ArchiveError {
             reason: format!("the document of {no}: {error}"),
         })?;
-        if is_document_erased(tx.archive, &record)? {
+        if is_document_erased(tx.archive, &record)? || Self::defines_signer(tx, &record)? {
             return Ok(0);
         }
         self.erase_rulings(tx, &record)?;

@@ -78,6 +78,7 @@ impl EventKind {
             Self::ProposalCreated { proposal, .. }
             | Self::ProposalUpdated { proposal, .. }
             | Self::ConsensusReached { proposal, .. }
+            | Self::SignatureMade { proposal, .. }
             | Self::EvidenceFound { proposal, .. }
             | Self::HabitsFound { proposal, .. } => *proposal,
         })
@@ -164,4 +165,6 @@ pub enum EventKind {
     },
     /// An owner asked for a link that gives a member another key.
     KeyRequested { agent: AgentId, by: AgentId },
+    /// The seats have finished a threshold signature.
+    SignatureMade { proposal: ProposalNo, signer: Name },
 }

@@ -18,7 +18,7 @@ pub struct JointKeyId {
     pub incarnation: u64,
     /// The epoch of the committee that has the shares.
     pub epoch: u64,
-    /// The number of the key, from 1.
+    /// The number of the key, from 1. 2⁴⁸ is added if the key is [for signing](Self::is_for_signing).
     pub number: u64,
     /// The [digest](aegis_crypto::Committee::digest) of the committee that has made the key. Everything that a seat
     /// signs or stores is bound to it, so a leader gains nothing by showing the seat a forged committee.
@@ -54,6 +54,15 @@ pub enum JointKeyStep {
 pub struct SeatSignature([[u8; 32]; 2]);
 
 impl JointKeyId {
+    pub(crate) const FOR_SIGNING: u64 = 1 << 48;
+
+    /// Returns true if the key signs, and false if it decrypts. A seat stores its secret under the id, so a leader
+    /// cannot have it use a key for the other purpose.
+    #[must_use]
+    pub const fn is_for_signing(&self) -> bool {
+        self.number & Self::FOR_SIGNING != 0
+    }
+
     /// The context of the key for [`KeySecret::announce`](aegis_crypto::secret::KeySecret::announce).
     #[must_use]
     pub fn context(&self) -> Digest {

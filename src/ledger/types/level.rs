@@ -98,10 +98,12 @@
 //! | several seats, a limit of choices, and the other [counting settings](crate::CountingSettings) | not available | available |
 //! | [tiers](crate::TierSet) by amount | not available | available |
 //! | looks of the cluster and of spaces, and host names | not available | available |
+//! | quantum-safe checkpoints | not available | available |
 //! | a log entry with ballots | has only the ballots | can have hints, with which nodes verify the ballots in batches |
 //! | ballots that the leader has answered | are sent to the validators | are announced to the validators by their hashes |
 //! | the audit entry for ballots | covers their statements | covers their leaf hashes |
 //! | the events of consecutive votes in one entry | have a row each | share a row |
+//! | [signers](crate::SignerDefinition) and threshold signatures | not available | available if they are allowed |
 //! | recurring votes | follow UTC | can keep their local time in a [time zone](crate::ZoneOffsets) |
 //! | a delegation that closes a circle | is refused as too long a chain | is refused as a circle |
 //! | electors who were removed or suspended before they voted | are not recorded with the round | are counted in its record |

@@ -17,4 +17,5 @@ pub(crate) mod number;
 pub(crate) mod numbers;
 pub(crate) mod principal;
 pub(crate) mod salted;
+pub(crate) mod signing;
 pub(crate) mod tier;

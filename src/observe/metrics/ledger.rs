@@ -99,6 +99,7 @@ impl LedgerMetrics {
             | EventKind::KeyRequested { .. }
             | EventKind::TextsErased { .. }
             | EventKind::CommitteeFounded { .. }
+            | EventKind::SignatureMade { .. }
             | EventKind::ApprovalOverridden { .. } => {}
         }
     }

@@ -117,6 +117,7 @@ pub(crate) fn restore(
         ended,
         left,
         repeated_votes,
+        has_signers,
         numbers_from,
         ..
     } = amended.context("no data folder was created")?;
@@ -127,6 +128,7 @@ pub(crate) fn restore(
         ended_again: ended,
         to_end_again: left,
         repeated_votes,
+        has_signers,
         numbers_from,
         restores: incarnation_start.restores,
     })
@@ -180,6 +182,7 @@ struct AmendmentResult {
     ended: Vec<String>,
     left: Vec<String>,
     repeated_votes: Vec<String>,
+    has_signers: bool,
     numbers_from: u64,
 }
 
@@ -238,6 +241,7 @@ impl Amendment<'_> {
             ended,
             left,
             repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
+            has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
             numbers_from: last + 1,
         })
     }

@@ -16,6 +16,7 @@ use clap::Args;
 use crate::auditor::founding_file;
 use crate::connection::context::Context;
 use crate::connection::folder::administrator_keys;
+use crate::operator::restore::LOST_KEYS;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
@@ -87,6 +88,7 @@ pub(crate) async fn run(
             accepted.digest, accepted.index
         ))?;
     }
+    warn_of_lost_keys(context, client).await?;
     let shown = path.display();
     let seats = claims.seats.iter();
     let seats: Vec<_> = seats
@@ -155,6 +157,18 @@ pub(crate) async fn run(
          aegis verify FILE --genesis genesis.json --accept-founding {shown}",
         committee.epoch, committee.since,
     ))
+}
+
+async fn warn_of_lost_keys(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+    let keys = match client.committee().await {
+        Ok(committee) => committee.value.joint_keys,
+        Err(error) if error.refusal() == Some("no_committee") => None,
+        Err(error) => return Err(error.into()),
+    };
+    match keys.is_some_and(|keys| keys.has_signing_key) {
+        true => context.console.note(format_args!("warning: {LOST_KEYS}")),
+        false => Ok(()),
+    }
 }
 
 /// Builds the statement to sign from the cluster's current state.

@@ -11,12 +11,14 @@
 mod approvals;
 mod cpu;
 mod decisions;
+mod federation;
 mod gossip;
 mod load;
 mod local;
 mod opened;
 mod prepare;
 mod report;
+mod signatures;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -71,8 +73,12 @@ enum BenchCommand {
     Decisions(decisions::DecisionsArgs),
     /// Measure how long approvals take if the approvers answer at once
     Approvals(approvals::ApprovalBenchArgs),
+    /// Measure how long a threshold signature takes after `execute`, in a new cluster on this machine
+    Signatures(signatures::SignatureBenchArgs),
     /// Measure votes in two new clusters on this machine, without and with a committee
     Local(local::LocalArgs),
+    /// Measure how long a federation takes to decide, in a new cluster on this machine
+    Federation(federation::FederationBenchArgs),
     /// Simulate gossip among mirrors, and compare it with Raft and PBFT
     Gossip(gossip::GossipBenchArgs),
 }
@@ -125,6 +131,8 @@ enum TargetChoice {
 pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(), Failure> {
     match &args.command {
         Some(BenchCommand::Local(args)) => return local::run(context, args).await,
+        Some(BenchCommand::Signatures(args)) => return signatures::run(context, args).await,
+        Some(BenchCommand::Federation(args)) => return federation::run(context, args).await,
         Some(BenchCommand::Gossip(args)) => return gossip::run(context, args),
         _ => {}
     }
@@ -156,7 +164,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let count = match &args.command {
         Some(BenchCommand::Decisions(args)) => args.agents_max(),
         Some(BenchCommand::Approvals(_)) => approvals::AGENTS,
-        Some(BenchCommand::Local(_) | BenchCommand::Gossip(_)) | None => args.votes.agents,
+        Some(BenchCommand::Local(_) | BenchCommand::Federation(_) | BenchCommand::Signatures(_) | BenchCommand::Gossip(_)) | None => args.votes.agents,
     };
     let agents = TemporaryAgents::new(&client, PREFIX, count.into()).await?;
     let registrar = Registrar::new(&client, registrar_key).await?;
@@ -205,7 +213,7 @@ async fn measure(
         Some(BenchCommand::Approvals(args)) => {
             approvals::run(context, client, agents, opened, pids, args).await
         }
-        Some(BenchCommand::Local(_) | BenchCommand::Gossip(_)) | None => {
+        Some(BenchCommand::Local(_) | BenchCommand::Federation(_) | BenchCommand::Signatures(_) | BenchCommand::Gossip(_)) | None => {
             votes(context, client, agents, opened, pids, &args.votes).await
         }
     }

@@ -87,13 +87,13 @@ pub fn requires_rules(
     Ok(mark.is_some())
 }
 
-/// Fails if a request with these settings names no rule, although its space requires one.
+/// Fails if a request with these settings names no rule, although its space requires one. A signer is a rule too.
 pub(crate) fn check_required_rule(
     archive: &dyn Archive,
     space: Option<&SpaceId>,
     settings: &ProposalSettings,
 ) -> Result<(), CommandError> {
-    match settings.rule.is_none() && requires_rules(archive, space)? {
+    match settings.rule.is_none() && settings.signer.is_none() && requires_rules(archive, space)? {
         true => Err(Refusal::violation("approval_rule", Reason::RuleRequired).into()),
         false => Ok(()),
     }

@@ -7,6 +7,7 @@ use crate::decisions::approval_rules::required::check_required_rule;
 use crate::decisions::tiers::ChangedWindows;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
+use crate::memory::signers::AdmittedForSigner;
 use crate::memory::state::Ledger;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::refusals::reason::Reason;
@@ -28,6 +29,7 @@ pub(crate) struct PreparedProposal {
     pub(super) space: Option<SpaceRecord>,
     pub(super) settings: ProposalSettings,
     pub(super) windows: ChangedWindows,
+    pub(super) for_signer: Option<AdmittedForSigner>,
 }
 
 impl Ledger {
@@ -62,6 +64,7 @@ impl Ledger {
             self.check_proposals_in(tx, space, text.len())?;
         }
         self.check_open_proposals(principal, &policy)?;
+        let for_signer = self.admit_for_signer(tx, principal, &document, &settings)?;
         self.check_named_electors(&document)?;
         if document.is_approval() {
             self.check_approval(principal, &document)?;
@@ -97,7 +100,9 @@ impl Ledger {
             implemented_from: None,
             given_keys: None,
             passing_since: None,
+            signer_use: for_signer.as_ref().map(|it| it.signer_use),
         };
+        self.check_keys_survive(tx.archive, &record, &settings)?;
         let windows = self.check_tiers(tx, &record, &document, text)?;
         let by_deciders = self.is_for_deciders(tx, &document, record.effect.as_ref())?;
         let opening = if document.open {
@@ -118,6 +123,7 @@ impl Ledger {
             space: space.cloned(),
             settings,
             windows,
+            for_signer,
         })
     }
 }

@@ -117,6 +117,7 @@ impl ProposalWorld {
                 erasures: Default::default(),
                 conduct: Conduct::default(),
                 key_stock: Default::default(),
+                signers: Default::default(),
                 chores: 0..0,
                 tree: Frontier::default(),
                 signatures: Signatures::default(),

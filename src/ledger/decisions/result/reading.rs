@@ -77,7 +77,29 @@ struct PathFields {
     opposition: Option<Vec<Vec<QuotedNumber>>>,
 }
 
+#[derive(Deserialize)]
+struct HeadFields {
+    choices: BTreeMap<String, WeightFields>,
+    options: WeightFields,
+    delegated: QuotedNumber,
+}
+
+#[derive(Deserialize)]
+struct WeightFields {
+    heads: QuotedNumber,
+}
+
 impl FullResult {
+    /// Returns the number of counted voters, and of those who have voted `for`. Delegated votes are subtracted from both.
+    pub(crate) fn voters(&self) -> serde_json::Result<(u64, u64)> {
+        let fields: HeadFields = serde_json::from_str(self.as_canonical())?;
+        let sides = fields.choices.values().chain([&fields.options]);
+        let all = sides.fold(0, |sum, side| side.heads.0.saturating_add(sum));
+        let in_favour = fields.choices.get("for").map_or(0, |side| side.heads.0);
+        let own = |heads: u128| u64::try_from(heads.saturating_sub(fields.delegated.0));
+        Ok((own(all).unwrap_or(0), own(in_favour).unwrap_or(0)))
+    }
+
     /// Like [`winners_in`](Self::winners_in), with the `winner` of the closing, which results of tally version 1 do not name.
     ///
     /// # Errors

@@ -101,7 +101,7 @@ pub fn overriders_of(
 }
 
 /// Calls `visit` for each agent of a space, sorted by id.
-fn each_member(
+pub(super) fn each_member(
     archive: &dyn Archive,
     space: Option<&SpaceId>,
     mut visit: impl FnMut(AgentSummary) -> Result<(), ArchiveError>,

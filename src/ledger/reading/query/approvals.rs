@@ -13,7 +13,7 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AgentSummary, ProposalRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo, VoteId};
+use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, VoteId};
 use crate::types::kinds::ProposalType;
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
@@ -71,6 +71,8 @@ pub struct ApprovalView {
     pub use_until: Option<LedgerTime>,
     /// The rule that determines the approvers, if the request follows one.
     pub rule: Option<NamedRule>,
+    /// The signer that the request is about.
+    pub signer: Option<Name>,
     /// The committee's certificate, once it exists.
     pub certificate: Option<String>,
 }
@@ -152,6 +154,9 @@ pub fn approval(
     // Only settings that nodes have checked are stored.
     let checked = Transaction::reading(archive).read::<ProposalSettings>(&key::proposal(no))?;
     Ok(Some(ApprovalView {
+        signer: checked
+            .as_ref()
+            .and_then(|it| Some(it.signer.clone()?.name)),
         rule: checked.and_then(|settings| settings.rule),
         use_until: settings.use_until,
         certificate,

@@ -1,9 +1,14 @@
-//! Checks whether the ledger waits for a seat's contribution to a secret vote.
+//! Checks whether the ledger waits for a seat's contribution to a secret vote or to a threshold signature.
+
+use aegis_crypto::Signatures;
 
 use crate::entry::command::Command;
 use crate::secret::awaited::{awaits_decryption, awaits_message};
+use crate::signers::contributions::ContributionReader;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
+use crate::tables::record::{CoreRecord, Record};
+use crate::tables::transaction::outcome_of;
 
 /// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
 /// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
@@ -18,6 +23,15 @@ pub fn awaits_contribution(
             proposal,
             partial_decryption,
         } => awaits_decryption(archive, *proposal, partial_decryption),
+        Command::Sign(message) => {
+            let reader = ContributionReader {
+                archive,
+                trust: genesis.trust(),
+                signatures: &Signatures::default(),
+                now: CoreRecord::read(archive, &[])?.unwrap_or_default().time,
+            };
+            Ok(outcome_of(reader.effect_of(message))?.is_ok_and(|effect| !effect.is_empty()))
+        }
         _ => Ok(false),
     }
 }

@@ -32,17 +32,41 @@ pub fn committee_proofs(
     let mut proofs = Vec::new();
     let mut next = newest_committee(archive, genesis)?;
     while let Some(record) = next.filter(|record| record.epoch > after) {
-        if let Some(founding) = FoundingRecord::read(archive, &key::number(record.epoch))? {
-            proofs.push(CommitteeProof::Founding(founding.statements));
+        proofs.extend(proof_of(archive, &record)?);
+        if matches!(proofs.last(), Some(CommitteeProof::Founding(_))) {
             break;
         }
-        let decided = Ordinal(record.since.0.saturating_sub(1));
-        proofs.extend(certificate(archive, decided)?.map(CommitteeProof::Certificate));
         let before = committee(archive, genesis, record.epoch.saturating_sub(1))?;
         next = before.filter(|before| before.epoch < record.epoch);
     }
     proofs.reverse();
     Ok(proofs)
+}
+
+/// Returns true if the tables prove a committee: with a founding, or with a certificate of the stored committee before it.
+pub(super) fn is_proven(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    record: &CommitteeRecord,
+) -> Result<bool, ArchiveError> {
+    let proof = proof_of(archive, record)?;
+    let before = ProvenCommittee {
+        record: committee(archive, genesis, record.epoch.saturating_sub(1))?,
+        founded: 0,
+    };
+    let proven = proof.and_then(|proof| before.successor(genesis, &proof));
+    Ok(proven.is_some_and(|proven| proven.record.as_ref() == Some(record)))
+}
+
+fn proof_of(
+    archive: &dyn Archive,
+    record: &CommitteeRecord,
+) -> Result<Option<CommitteeProof>, ArchiveError> {
+    if let Some(founding) = FoundingRecord::read(archive, &key::number(record.epoch))? {
+        return Ok(Some(CommitteeProof::Founding(founding.statements)));
+    }
+    let decided = Ordinal(record.since.0.saturating_sub(1));
+    Ok(certificate(archive, decided)?.map(CommitteeProof::Certificate))
 }
 
 /// The newest committee for which a node has seen proofs.

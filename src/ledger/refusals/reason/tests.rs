@@ -774,6 +774,7 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
             },
             "in a secret vote on 20 options, the limit of choices can be at most 11",
         ),
+        (SignerFault::Allow.into(), "allow signers"),
         (
             UnprovedLimit { limit: 3 },
             "the ballot does not prove that it has at most 3 choices; update the program that made it",
@@ -1356,6 +1357,9 @@ fn the_encoding_of_refusals_has_not_changed() {
                 &refusals.collect::<Vec<_>>(),
                 &[
                     Refused::ApprovalUsed {
+                        proposal: ProposalNo(300),
+                    },
+                    Refused::AlreadyAsked {
                         proposal: ProposalNo(300),
                     },
                     Refused::SecretVote,

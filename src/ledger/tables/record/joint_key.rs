@@ -60,6 +60,8 @@ pub enum KeyStage {
     Ready,
     /// The key belongs to the present round of this proposal.
     Used(ProposalNo),
+    /// The seats make threshold signatures with the key.
+    Signing,
 }
 
 /// The state of the seats' work on joint keys: the only record of its table.
@@ -120,7 +122,7 @@ impl Record for PartialDecryptionsRecord {
 
 impl JointKeyRecord {
     pub(crate) const fn is_used(&self) -> bool {
-        matches!(self.stage, KeyStage::Used(_))
+        matches!(self.stage, KeyStage::Used(_) | KeyStage::Signing)
     }
 
     /// The proposal whose present round has this key.

@@ -7,6 +7,7 @@ use crate::rules::tiers::TierSet;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name, ProposalNo, SpaceId, TokenNo, VoteId};
 use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
 use crate::types::principal::Principal;
+use crate::types::signing::SignatureId;
 
 #[must_use]
 pub fn number(number: u64) -> Vec<u8> {
@@ -154,6 +155,21 @@ pub(crate) fn tier_window(space: Option<&SpaceId>, set: &TierSet, author: &Princ
         .map(prefixed)
         .concat();
     [of_space(space), set, author.to_string().into_bytes()].concat()
+}
+
+#[must_use]
+pub fn signer(space: Option<&SpaceId>, signer: &Name) -> Vec<u8> {
+    [of_space(space), name(signer)].concat()
+}
+
+#[must_use]
+pub fn signature(id: SignatureId) -> Vec<u8> {
+    [proposal(id.proposal), vec![id.is_built_in.into()]].concat()
+}
+
+/// The key of a slot of the signer with this id.
+pub(crate) fn slot(signer: &Digest, slot: &[u8]) -> Vec<u8> {
+    [signer.as_bytes(), slot].concat()
 }
 
 /// Returns the space in the key of a rule. It is empty for `default`.

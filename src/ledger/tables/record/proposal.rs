@@ -165,6 +165,18 @@ pub struct ProposalRecord {
     /// The time since which a standing vote has been passing. `None` while it is not, and in other votes.
     #[serde(skip)]
     pub passing_since: Option<LedgerTime>,
+    /// `None` unless the proposal is about a signer.
+    #[serde(skip)]
+    pub signer_use: Option<SignerUse>,
+}
+
+/// The purpose of a proposal about a signer. The order of the variants is part of the stored format.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SignerUse {
+    /// The proposal creates, changes or ends the signer.
+    Define,
+    /// The proposal asks for a signature.
+    Sign,
 }
 
 /// The ballots of the present round that are signed with keys that somebody else gave to their voters during the vote.
@@ -216,6 +228,14 @@ enum StoredProposal<P> {
         CountingSettings,
         Option<LedgerTime>,
     ),
+    V5(
+        P,
+        Option<JointKey>,
+        Option<GivenKeyBallots>,
+        CountingSettings,
+        Option<LedgerTime>,
+        SignerUse,
+    ),
 }
 
 impl Record for ProposalRecord {
@@ -227,6 +247,14 @@ impl Record for ProposalRecord {
         let counting = self.frozen.as_ref().map(|frozen| frozen.counting);
         let counting = counting.unwrap_or_default();
         let stored = match (joint_key, self.given_keys) {
+            _ if let Some(signer_use) = self.signer_use => StoredProposal::V5(
+                self,
+                joint_key,
+                self.given_keys,
+                counting,
+                self.passing_since,
+                signer_use,
+            ),
             _ if !counting.is_default() => StoredProposal::V4(
                 self,
                 joint_key,
@@ -251,6 +279,16 @@ impl Record for ProposalRecord {
                 StoredProposal::V4(record, key, given, counting, passing_since) => (
                     Self {
                         passing_since,
+                        ..record
+                    },
+                    key,
+                    given,
+                    counting,
+                ),
+                StoredProposal::V5(record, key, given, counting, passing_since, signer_use) => (
+                    Self {
+                        passing_since,
+                        signer_use: Some(signer_use),
                         ..record
                     },
                     key,

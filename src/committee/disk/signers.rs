@@ -1,0 +1,78 @@
+//! Records what a seat knows about signers, so that later tables cannot make it forget. The records contain no secret
+//! and are never deleted.
+
+use std::collections::BTreeSet;
+
+use aegis_crypto::Digest;
+use aegis_ledger::query::SignerVersion;
+use aegis_ledger::{ArchiveError, ProposalNo};
+use bytes::Bytes;
+
+use super::SafetyDisk;
+use crate::error::ValidatorError;
+
+/// Key prefix of the newest versions of signers.
+const SIGNER_VERSION: u8 = b'v';
+/// The key of the committees that the seat accepts without a proof.
+const KNOWN_COMMITTEES: u8 = b'c';
+
+impl SafetyDisk {
+    /// Returns the newest version of a signer that the seat has seen, and the proposal that has defined it. Returns
+    /// `None` unless the signer was changed. A restore can undo changes, so each incarnation has its own records.
+    pub(crate) fn signer_version(
+        &self,
+        incarnation: u64,
+        signer: &Digest,
+    ) -> Result<Option<(u32, ProposalNo)>, ValidatorError> {
+        let name = self.name_of_version(incarnation, signer);
+        let record = self.store.committee_record(&name)?;
+        record.map(|record| decode(&record)).transpose()
+    }
+
+    /// Saves that the seat has seen a version of a signer. Returns false if it has seen a later or a rival one.
+    pub(crate) fn accept_signer_version(
+        &self,
+        incarnation: u64,
+        seen: &SignerVersion,
+    ) -> Result<bool, ValidatorError> {
+        let new = (seen.version, seen.defined_by);
+        match self.signer_version(incarnation, &seen.signer)? {
+            Some(known) if known.0 >= seen.version => return Ok(known == new),
+            None if seen.version == 1 => {}
+            _ => self.save(self.name_of_version(incarnation, &seen.signer), &new)?,
+        }
+        Ok(true)
+    }
+
+    /// Returns the committees that the seat accepts without a proof. The first call saves the result of `unproven`.
+    pub(crate) fn known_committees(
+        &self,
+        unproven: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
+    ) -> Result<BTreeSet<Digest>, ValidatorError> {
+        let name = self.key(KNOWN_COMMITTEES, &[]);
+        if let Some(record) = self.store.committee_record(&name)? {
+            return decode(&record);
+        }
+        let known = unproven()?;
+        self.save(name, &known)?;
+        Ok(known)
+    }
+
+    fn save(&self, name: Bytes, value: &impl serde::Serialize) -> Result<(), ValidatorError> {
+        let record = postcard::to_stdvec(value).expect("numbers and digests can be encoded");
+        let saved = self.write_all(vec![(name, Some(record.into()))]);
+        saved.map_err(ValidatorError::KeySecret)
+    }
+
+    fn name_of_version(&self, incarnation: u64, signer: &Digest) -> Bytes {
+        let name = [&incarnation.to_be_bytes()[..], signer.as_bytes()].concat();
+        self.key(SIGNER_VERSION, &name)
+    }
+}
+
+fn decode<T: serde::de::DeserializeOwned>(record: &[u8]) -> Result<T, ValidatorError> {
+    let damaged = |error| ArchiveError {
+        reason: format!("the seat's record about signers is damaged: {error}"),
+    };
+    Ok(postcard::from_bytes(record).map_err(damaged)?)
+}

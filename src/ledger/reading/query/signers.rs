@@ -1,0 +1,179 @@
+//! Queries about signers and their signatures.
+
+use aegis_crypto::committee::SeatNo;
+
+use super::approval_rules::each_member;
+use crate::documents::document::ELECTORS_MAX;
+use crate::documents::settings::ProposalSettings;
+use crate::memory::signers::Signers;
+use crate::secret::certificate::KeyCertificate;
+use crate::secret::tasks::joint_keys;
+use crate::signers::contributions::signing_shares;
+use crate::signers::decided::Signable;
+use crate::signers::definition::SignerDefinition;
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::epochs;
+use crate::tables::genesis::Genesis;
+use crate::tables::record::{
+    AgentSummary, ProposalRecord, Record, SeatRecord, SignatureRecord, SignerRecord, SignerUse,
+    SignersStateRecord, SigningProgress, SigningRecord, key,
+};
+use crate::tables::transaction::outcome_of;
+use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SpaceId};
+use crate::types::signing::SignatureId;
+
+pub fn allows_signers(archive: &dyn Archive) -> Result<bool, ArchiveError> {
+    Ok(Signers::read_settings(archive)?.is_allowed())
+}
+
+/// Returns the state that all signers share, or `None` if nobody has allowed or used signers.
+pub fn signers_state(archive: &dyn Archive) -> Result<Option<SignersStateRecord>, ArchiveError> {
+    SignersStateRecord::read(archive, &[])
+}
+
+/// Returns the certificate of the signing key, or `None` until the seats have made the key.
+pub fn signing_key(archive: &dyn Archive) -> Result<Option<KeyCertificate>, ArchiveError> {
+    let key = signers_state(archive)?.and_then(|state| state.key);
+    Ok(key.map(|(id, record, confirmations)| KeyCertificate {
+        id,
+        record,
+        confirmations,
+    }))
+}
+
+/// Returns the signers of all spaces, also those that have ended.
+pub fn all_signers(archive: &dyn Archive) -> Result<Vec<SignerRecord>, ArchiveError> {
+    let mut signers = Vec::new();
+    SignerRecord::each(archive, &[], None, |_, signer| {
+        signers.push(signer);
+        Ok(())
+    })?;
+    Ok(signers)
+}
+
+/// Returns those of a signer's people who can vote at present.
+pub fn signer_voters(
+    archive: &dyn Archive,
+    definition: &SignerDefinition,
+) -> Result<Vec<AgentId>, ArchiveError> {
+    let mut voters = Vec::new();
+    for id in &definition.people {
+        let agent = AgentSummary::read(archive, &key::agent(id))?;
+        if agent.is_some_and(|agent| agent.can_vote_for_signer()) {
+            voters.push(id.clone());
+        }
+    }
+    Ok(voters)
+}
+
+/// Returns the first members of a signer's group who can vote, but are not among its people.
+pub fn signer_newcomers(
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+    definition: &SignerDefinition,
+) -> Result<Vec<AgentId>, ArchiveError> {
+    let mut newcomers = Vec::new();
+    if definition.group.is_none() {
+        return Ok(newcomers);
+    }
+    each_member(archive, space, |agent| {
+        let is_member = agent.is_in_any(definition.group.as_slice()) && agent.can_vote_for_signer();
+        let is_new = is_member && definition.people.binary_search(&agent.id).is_err();
+        if is_new && newcomers.len() < ELECTORS_MAX {
+            newcomers.push(agent.id);
+        }
+        Ok(())
+    })?;
+    Ok(newcomers)
+}
+
+/// Returns the signer that a proposal asks for a signature.
+pub fn requested_signer(
+    archive: &dyn Archive,
+    no: ProposalNo,
+) -> Result<Option<Name>, ArchiveError> {
+    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let is_request = record.is_some_and(|it| it.signer_use == Some(SignerUse::Sign));
+    let settings = <ProposalSettings as Record>::read(archive, &key::proposal(no))?;
+    let named = settings.and_then(|it| it.signer).filter(|_| is_request);
+    Ok(named.map(|named| named.name))
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SignatureState {
+    /// The signing has not begun, or the seats have given it up.
+    NotStarted,
+    Signing {
+        missing_seats: Vec<SeatName>,
+    },
+    Signed {
+        at: LedgerTime,
+        /// The text for the other program. `None` if the proposal's text was erased.
+        output: Option<String>,
+    },
+}
+
+pub fn signature(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    id: SignatureId,
+) -> Result<SignatureState, ArchiveError> {
+    if let Some(signed) = SignatureRecord::read(archive, &key::signature(id))? {
+        let signable = Signable::recorded(archive, id, signed.closing);
+        let output = signable.and_then(|signable| signable.render(&signed.signature));
+        let (at, output) = (signed.signed_at, outcome_of(output)?.ok());
+        return Ok(SignatureState::Signed { at, output });
+    }
+    let Some(signing) = SigningRecord::read(archive, &key::signature(id))? else {
+        return Ok(SignatureState::NotStarted);
+    };
+    let missing = missing_seats(archive, genesis, signing)?.into_iter();
+    let missing_seats = missing.map(|seat| seat.name).collect();
+    Ok(SignatureState::Signing { missing_seats })
+}
+
+/// Returns the seats that have not done their part for a signature, or for the key that it needs.
+fn missing_seats(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    signing: SigningRecord,
+) -> Result<Vec<SeatRecord>, ArchiveError> {
+    let seats_of = |epoch, is_missing: &dyn Fn(SeatNo) -> bool| {
+        let committee = epochs::committee(archive, genesis.trust(), epoch)?;
+        let seats = (0..)
+            .map(SeatNo)
+            .zip(committee.into_iter().flat_map(|it| it.seats));
+        let missing = seats.filter(|(no, _)| is_missing(*no));
+        Ok(missing.map(|(_, seat)| seat).collect())
+    };
+    match signing.progress {
+        SigningProgress::Joint(sessions) => {
+            if let Some(shares) = signing_shares(archive)? {
+                let ready = sessions.with_key(shares.id.number).unused;
+                return seats_of(shares.id.epoch, &|seat| !ready.contains_key(&seat));
+            }
+            match joint_keys(archive)?
+                .iter()
+                .find(|it| it.id.is_for_signing())
+            {
+                Some(new) => seats_of(new.id.epoch, &|seat| new.waits_for(seat)),
+                None => Ok(Vec::new()),
+            }
+        }
+        SigningProgress::Owners(signed) => {
+            let signer = match outcome_of(Signable::recorded(archive, signing.id, signing.closing))?
+            {
+                Ok(Signable::Request(decision)) => {
+                    let space = decision.decided.document.space.as_ref();
+                    SignerRecord::read(archive, &key::signer(space, &decision.named.name))?
+                }
+                _ => None,
+            };
+            let committee = epochs::newest(archive, genesis.trust())?;
+            let mut seats = committee.map(|it| it.seats).unwrap_or_default();
+            let address = |seat: &SeatRecord| signer.as_ref()?.address_of(seat);
+            seats.retain(|seat| address(seat).is_none_or(|it| !signed.contains_key(&it)));
+            Ok(seats)
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Refuses a change of the committee after which the seats could no longer sign.
+
+use aegis_crypto::committee::SeatNo;
+use aegis_crypto::evm::Address;
+
+use super::contributions::signing_shares;
+use super::decided::refuse;
+use crate::documents::settings::ProposalSettings;
+use crate::memory::state::Ledger;
+use crate::refusals::signer::SignerFault;
+use crate::rules::secret::KEY_SEATS_MIN;
+use crate::tables::archive::Archive;
+use crate::tables::record::{
+    CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SafeOwners, SeatRecord, SignerRecord,
+};
+use crate::tables::transaction::CommandError;
+
+impl SignerRecord {
+    /// Returns the address that a seat has published for the signer.
+    #[must_use]
+    pub fn address_of(&self, seat: &SeatRecord) -> Option<Address> {
+        let kid = seat.public_key.public_key().kid();
+        self.addresses.get(&kid).map(|(address, _)| *address)
+    }
+
+    /// Counts the seats whose addresses are among the owners.
+    pub(super) fn owners_among(&self, seats: &[SeatRecord], owners: &[Address]) -> usize {
+        let addresses = seats.iter().filter_map(|seat| self.address_of(seat));
+        addresses.filter(|it| owners.contains(it)).count()
+    }
+
+    fn can_pay_with(&self, seats: &[SeatRecord]) -> bool {
+        let has_enough = |safe: &SafeOwners| {
+            self.owners_among(seats, &safe.owners) >= usize::from(safe.threshold)
+        };
+        self.owners.as_ref().is_none_or(has_enough)
+    }
+}
+
+impl Ledger {
+    /// Checks a new proposal if it changes the committee. A seat that leaves may be dead, so it does not count.
+    pub(crate) fn check_keys_survive(
+        &self,
+        archive: &dyn Archive,
+        record: &ProposalRecord,
+        settings: &ProposalSettings,
+    ) -> Result<(), CommandError> {
+        let change = record.committee_change().filter(|_| !settings.abandon_keys);
+        let Some((change, present)) = change.zip(self.committee.as_ref()) else {
+            return Ok(());
+        };
+        let next = present.changed(change, &self.trust)?;
+        if signing_shares(archive)?.is_some_and(|shares| !can_reshare(&shares, present, &next)) {
+            return Err(refuse(SignerFault::StrandsKey));
+        }
+        let mut stranded = None;
+        SignerRecord::each(archive, &[], None, |_, signer| {
+            if !signer.is_ended
+                && signer.can_pay_with(&present.seats)
+                && !signer.can_pay_with(&next)
+            {
+                stranded.get_or_insert(signer.created_by);
+            }
+            Ok(())
+        })?;
+        stranded.map_or(Ok(()), |no| Err(refuse(SignerFault::StrandsSafe(no))))
+    }
+}
+
+/// Returns true if the seats that stay can deal new shares to the next committee.
+fn can_reshare(shares: &JointKeyRecord, present: &CommitteeRecord, next: &[SeatRecord]) -> bool {
+    let seats = (0..).map(SeatNo).zip(&present.seats);
+    let holders =
+        seats.filter(|(no, seat)| shares.confirmations.contains_key(no) && next.contains(seat));
+    shares.id.epoch == present.epoch
+        && holders.count() >= shares.threshold.into()
+        && next.len() >= KEY_SEATS_MIN.into()
+}

@@ -1,0 +1,271 @@
+//! The checks of a new proposal about a signer, and the switch that allows signers.
+
+use super::decided::{present_signer, refuse, signer};
+use super::definition::SignerDefinition;
+use super::format::Submission;
+use super::jwt::DECISIONS_SIGNER;
+use super::kind::SignatureRequest;
+use super::subject::{SignerSubject, signer_definition};
+use crate::authority::operation::{Caller, Operation, OperationSpec, input};
+use crate::authority::permission::PermissionSubject;
+use crate::documents::document::Document;
+use crate::documents::settings::{NamedSigner, ProposalSettings};
+use crate::memory::signers::AdmittedForSigner;
+use crate::memory::state::Ledger;
+use crate::refusals::answer::Receipt;
+use crate::refusals::refusal::Refusal;
+use crate::refusals::signer::SignerFault;
+use crate::rules::secret::KEY_SEATS_MIN;
+use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::record::{AgentSummary, Record, SignerRecord, SignerUse, SlotRecord, key};
+use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
+use crate::types::level::Level;
+use crate::types::principal::{AuthorizedGroup, Permission, Principal};
+use crate::types::signing::SignatureId;
+
+/// The maximum number of signers in a space.
+pub const SIGNERS_MAX: usize = 100;
+
+input! {
+    /// Allow signers, whose cryptography is not yet reviewed
+    ///
+    /// This is possible only before the first proposal. Later, submit a proposal of the type `configuration_change` that
+    /// sets the parameter `experiments.signers`.
+    AllowSigners {}
+}
+
+impl Operation for AllowSigners {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Six,
+        ..OperationSpec::new::<Self>(
+            "allow_signers",
+            "POST /experiments/signers",
+            AuthorizedGroup::Administrator,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let (about, refused) = (PermissionSubject::Nothing, SignerFault::Allow.into());
+        Self::admit(ledger, tx, caller, about, refused)?;
+        if ledger.core.proposals > 0 {
+            let reason = SignerFault::NeedsDecision.into();
+            return Err(Refusal::violation("bootstrap", reason).into());
+        }
+        ledger.signers.state.is_allowed_at_start = true;
+        ledger.signers.put_state(tx);
+        Ok(Receipt::Done)
+    }
+}
+
+/// Returns the signers of a space, sorted by name.
+pub fn signers(
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+) -> Result<Vec<SignerRecord>, ArchiveError> {
+    let (prefix, mut signers) = (key::of_space(space), Vec::new());
+    let end = key::after_prefix(&prefix);
+    SignerRecord::each(archive, &prefix, end.as_deref(), |_, signer| {
+        signers.extend(Some(signer).filter(|signer| !signer.is_ended));
+        Ok(())
+    })?;
+    Ok(signers)
+}
+
+/// Fails unless the space can get a new signer with this name.
+pub(super) fn check_new_name(
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+    name: &Name,
+) -> Result<(), CommandError> {
+    if name.as_str() == DECISIONS_SIGNER || signer(archive, space, name)?.is_some() {
+        return Err(refuse(SignerFault::Exists(name.clone())));
+    }
+    match signers(archive, space)?.len() < SIGNERS_MAX {
+        true => Ok(()),
+        false => Err(refuse(SignerFault::TooMany { max: SIGNERS_MAX })),
+    }
+}
+
+impl AgentSummary {
+    /// Returns true if the agent can vote as one of a signer's people at present.
+    pub(crate) fn can_vote_for_signer(&self) -> bool {
+        self.can_approve() && self.is_attested
+    }
+}
+
+impl Ledger {
+    /// Fails unless the cluster can have signers.
+    pub(super) fn check_signers_are_allowed(&self) -> Result<(), CommandError> {
+        if !self.signers.is_allowed() {
+            return Err(refuse(SignerFault::NotAllowed));
+        }
+        let seats = self.committee.as_ref().map_or(0, |it| it.seats.len());
+        match seats < KEY_SEATS_MIN.into() {
+            true => Err(refuse(SignerFault::NeedsSeats { min: KEY_SEATS_MIN })),
+            false => Ok(()),
+        }
+    }
+
+    /// Checks a new proposal if it is about a signer.
+    pub(crate) fn admit_for_signer(
+        &self,
+        tx: &Transaction<'_>,
+        author: &Principal,
+        document: &Document,
+        settings: &ProposalSettings,
+    ) -> Result<Option<AdmittedForSigner>, CommandError> {
+        if settings.signer.is_none() {
+            return Ok(None);
+        }
+        self.check_signers_are_allowed()?;
+        let Some((named, subject)) = SignerSubject::of(document)? else {
+            return Ok(None);
+        };
+        if !matches!(subject, SignerSubject::Sign(_)) {
+            let (by, role) = (AuthorizedGroup::Owner, None);
+            let (owner, refused) = (Permission { by, role }, SignerFault::Define.into());
+            let space = PermissionSubject::Space(document.space.as_ref());
+            self.require(tx, author, owner, space, refused)?;
+        }
+        let present = present_definition(&tx.with_changes(), document, &named, &subject)?;
+        let definition = present.as_ref().map(|(_, definition)| definition);
+        let asked = subject.check(document, definition)?.asked;
+        let new = match &subject {
+            SignerSubject::DefineSigner(new) => Some(new),
+            _ => None,
+        };
+        if let Some(new) = new {
+            self.check_new_people(document.space.as_ref(), new, definition)?;
+        }
+        if let Some(deciding) = definition.or(new) {
+            self.check_all_are_asked(author, document, deciding, asked)?;
+        }
+        Ok(Some(match (&subject, &present) {
+            (SignerSubject::Sign(request), Some((record, definition))) => AdmittedForSigner {
+                signer_use: SignerUse::Sign,
+                wants_key: false,
+                slot: admit_request(tx, author, document, record, definition, request)?,
+            },
+            _ => AdmittedForSigner {
+                signer_use: SignerUse::Define,
+                wants_key: new.is_some_and(|new| !new.kind.has_owner_keys()),
+                slot: None,
+            },
+        }))
+    }
+
+    /// Stores what a new proposal about a signer reserves.
+    pub(crate) fn enter_for_signer(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        proposal: ProposalNo,
+        admitted: AdmittedForSigner,
+    ) {
+        if admitted.wants_key {
+            self.signers.want_key(tx);
+        }
+        if let Some((slot, definition)) = admitted.slot {
+            let record = SlotRecord {
+                proposal,
+                definition,
+            };
+            tx.put(slot, &record);
+        }
+    }
+
+    fn can_vote_for_signer(&self, id: &AgentId) -> bool {
+        let agent = self.agents.get(id);
+        agent.is_some_and(AgentSummary::can_vote_for_signer)
+    }
+
+    /// Checks that the people whom a definition adds are members of the space, and can vote.
+    fn check_new_people(
+        &self,
+        space: Option<&SpaceId>,
+        new: &SignerDefinition,
+        present: Option<&SignerDefinition>,
+    ) -> Result<(), Refusal> {
+        let is_known = |id| present.is_some_and(|it| it.people.binary_search(id).is_ok());
+        let is_member = |id| self.spaces.space_of(id).map(|space| &space.id) == space;
+        let is_valid = |id| is_known(id) || (is_member(id) && self.can_vote_for_signer(id));
+        match new.people.iter().find(|id| !is_valid(*id)) {
+            None => Ok(()),
+            Some(id) => {
+                let fault = SignerFault::CannotVote(id.clone());
+                Err(Refusal::invalid("people", fault))
+            }
+        }
+    }
+
+    /// Checks that the author has not left out people who might object.
+    fn check_all_are_asked(
+        &self,
+        author: &Principal,
+        document: &Document,
+        definition: &SignerDefinition,
+        asked: &[AgentId],
+    ) -> Result<(), Refusal> {
+        let is_requester =
+            |id: &AgentId| document.is_approval() && *author == Principal::Agent(id.clone());
+        let people = definition.people.iter();
+        let voters = people.filter(|id| self.can_vote_for_signer(id) && !is_requester(id));
+        match voters.eq(asked) {
+            true => Ok(()),
+            false => Err(Refusal::invalid("electorate", SignerFault::OtherElectors)),
+        }
+    }
+}
+
+/// Returns the signer that a proposal names with its definition, or `None` if the proposal can create the signer.
+fn present_definition(
+    archive: &dyn Archive,
+    document: &Document,
+    named: &NamedSigner,
+    subject: &SignerSubject,
+) -> Result<Option<(SignerRecord, SignerDefinition)>, CommandError> {
+    if named.definition.is_none() {
+        if matches!(subject, SignerSubject::DefineSigner(_)) {
+            check_new_name(archive, document.space.as_ref(), &named.name)?;
+        }
+        return Ok(None);
+    }
+    let record = present_signer(archive, document, named)?;
+    let definition = signer_definition(archive, record.defined_by)?;
+    let definition = definition.ok_or_else(|| refuse(SignerFault::Erased(record.defined_by)))?;
+    Ok(Some((record, definition)))
+}
+
+/// Runs the checks of the signer's kind, and returns the slot that the request claims.
+fn admit_request(
+    tx: &Transaction<'_>,
+    author: &Principal,
+    document: &Document,
+    signer: &SignerRecord,
+    definition: &SignerDefinition,
+    request: &SignatureRequest,
+) -> Result<Option<(Vec<u8>, ProposalNo)>, CommandError> {
+    let format = definition.kind.format(request)?;
+    let slot = format.slot().map(|slot| key::slot(&signer.id, &slot));
+    let taken = slot.as_ref().map(|slot| tx.read::<SlotRecord>(slot));
+    let mut slot_taken_by = None;
+    if let Some(taken) = taken.transpose()?.flatten() {
+        let signature = key::signature(SignatureId::of(taken.proposal));
+        let is_signed = tx.archive.get(Table::Signatures, &signature)?.is_some();
+        let is_usable = is_signed || taken.definition == signer.defined_by;
+        slot_taken_by = is_usable.then_some(taken.proposal);
+    }
+    format.admit(&Submission {
+        author,
+        document,
+        now: tx.time,
+        signer,
+        slot_taken_by,
+    })?;
+    Ok(slot.map(|slot| (slot, signer.defined_by)))
+}

@@ -1,0 +1,170 @@
+//! The stored records of signers and threshold signatures.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_crypto::committee::SeatNo;
+use aegis_crypto::evm::{Address, OwnerSignature};
+use aegis_crypto::key::SIGNATURE_LEN;
+use aegis_crypto::secret::{KeyRecord, NonceCommitment, SignatureShare};
+use aegis_crypto::{Digest, Jwk, Kid, PublicKey};
+use serde::{Deserialize, Serialize};
+
+use super::Record;
+use crate::tables::archive::Table;
+use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
+use crate::types::joint_key::{JointKeyId, SeatSignature};
+use crate::types::signing::SignatureId;
+
+/// A signer. Its kind and its people are in the document of the proposal that has last defined it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignerRecord {
+    pub space: Option<SpaceId>,
+    pub name: Name,
+    /// The digest from which the signer's keys are derived.
+    pub id: Digest,
+    /// The number of decisions that have created, changed or ended the signer.
+    pub version: u32,
+    pub created_by: ProposalNo,
+    pub defined_by: ProposalNo,
+    pub is_ended: bool,
+    /// Whether each seat signs with a key of its own, as an owner of a Safe.
+    pub has_owner_keys: bool,
+    /// The addresses of those keys, each with the signature of its seat, by the key of the seat.
+    pub addresses: BTreeMap<Kid, (Address, SeatSignature)>,
+    /// The owners of the Safe, as far as the ledger knows. Nodes never contact a chain.
+    pub owners: Option<SafeOwners>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SafeOwners {
+    pub owners: Vec<Address>,
+    pub threshold: u8,
+}
+
+/// The state that all signers share: the only record of its table.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignersStateRecord {
+    /// Whether an administrator has allowed signers before the first proposal.
+    pub is_allowed_at_start: bool,
+    /// Whether a signer has ever needed the signing key. Until then the seats make none.
+    pub is_key_wanted: bool,
+    /// The first shares of the signing key, with the signatures of the seats that have confirmed them.
+    pub key: Option<(JointKeyId, KeyRecord, BTreeMap<SeatNo, SeatSignature>)>,
+    /// The number of times that a signer was created, changed or ended. Seats read all signers when it changes.
+    pub changes: u64,
+}
+
+impl SignersStateRecord {
+    /// Returns true if a signer was ever created, or has signed.
+    #[must_use]
+    pub const fn is_used(&self) -> bool {
+        self.is_key_wanted || self.changes > 0
+    }
+}
+
+/// A signature that the seats are making.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SigningRecord {
+    pub id: SignatureId,
+    /// The closing on which the message is based.
+    pub closing: Ordinal,
+    /// The signer's id.
+    pub signer: Digest,
+    pub signer_name: Name,
+    pub started: LogIndex,
+    pub started_at: LedgerTime,
+    pub progress: SigningProgress,
+}
+
+/// New variants are appended, and none are reordered.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SigningProgress {
+    Joint(SigningSessions),
+    Owners(BTreeMap<Address, OwnerSignature>),
+}
+
+/// The attempts to make one signature with FROST.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SigningSessions {
+    /// The number of the shares to which everything else belongs.
+    pub key: u64,
+    /// The number of steps that each seat has taken.
+    pub steps: BTreeMap<SeatNo, u32>,
+    /// The commitments that are in no session yet.
+    pub unused: BTreeMap<SeatNo, NonceCommitment>,
+    pub open: Vec<OpenSession>,
+    /// The time at which each seat has last replaced a commitment whose nonces it had lost.
+    pub rejoined: BTreeMap<SeatNo, LedgerTime>,
+    /// The seats that have sent an invalid share.
+    pub excluded: BTreeSet<SeatNo>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenSession {
+    pub commitments: BTreeMap<SeatNo, NonceCommitment>,
+    pub shares: BTreeMap<SeatNo, SignatureShare>,
+}
+
+/// A finished signature. The message is not stored, since it can contain texts that must be erased.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignatureRecord {
+    /// The closing on which the message is based.
+    pub closing: Ordinal,
+    pub signed_at: LedgerTime,
+    pub signature: ThresholdSignature,
+}
+
+/// New variants are appended, and none are reordered.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ThresholdSignature {
+    /// One Ed25519 signature, and the signer's key at that time.
+    Joint {
+        key: Jwk,
+        signature: SeatSignature,
+    },
+    Owners(BTreeMap<Address, OwnerSignature>),
+}
+
+impl ThresholdSignature {
+    /// Returns the Ed25519 key and signature, or `None` for the signatures of owners.
+    #[must_use]
+    pub fn joint(&self) -> Option<(&PublicKey, [u8; SIGNATURE_LEN])> {
+        match self {
+            Self::Joint { key, signature } => Some((key.public_key(), signature.to_bytes())),
+            Self::Owners(_) => None,
+        }
+    }
+}
+
+/// The last request that has claimed a slot of a signer, such as a nonce of its Safe.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SlotRecord {
+    pub proposal: ProposalNo,
+    /// The definition of the signer that the request names.
+    pub definition: ProposalNo,
+}
+
+impl Record for SignerRecord {
+    const TABLE: Table = Table::Signers;
+    const NAME: &'static str = "signer";
+}
+
+impl Record for SignersStateRecord {
+    const TABLE: Table = Table::SignersState;
+    const NAME: &'static str = "state of the signers";
+}
+
+impl Record for SigningRecord {
+    const TABLE: Table = Table::Signings;
+    const NAME: &'static str = "unfinished signature";
+}
+
+impl Record for SignatureRecord {
+    const TABLE: Table = Table::Signatures;
+    const NAME: &'static str = "threshold signature";
+}
+
+impl Record for SlotRecord {
+    const TABLE: Table = Table::SignerSlots;
+    const NAME: &'static str = "slot of a signer";
+}
