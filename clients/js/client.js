@@ -10,6 +10,8 @@ const BASE = '/api/v1/consensus';
 // The longest time for which a node may delay its answer until there is news.
 const NEWS_S = 10;
 const PAUSE_S = 0.5;
+const DAY_S = 86_400;
+const NOT_APPROVED = ['rejected', 'no_quorum', 'no_consensus', 'expired', 'cancelled'];
 // A short code has the first five groups of a ballot's code.
 const SHORT_CODE_CHARS = 24;
 // The longest pause before a body is signed again. It doubles with each attempt, up to a second.
@@ -488,6 +490,87 @@ export class Client {
    */
   async refuse(approval, { reason } = {}) {
     return this.vote(approval, 'against', { reason });
+  }
+
+  /**
+   * Asks the people of a signer to approve a threshold signature. `request` names the signer's kind, like
+   * `{ ssh: {...} }`.
+   *
+   * They have `withinS` to answer: by default a day, or as the policy of the signer's category says. The claim
+   * `run_sha256` of a JWT is the digest of `runSecret`.
+   * @param {string} signer
+   * @param {string} title
+   * @param {Members} request
+   * @param {{ withinS?: number, reason?: string, runSecret?: string }} [options]
+   * @returns {Promise<Asked>}
+   */
+  async askSigner(signer, title, request, { withinS = 0, reason = '', runSecret = '' } = {}) {
+    const space = encodeURIComponent((await this.#space())?.name ?? 'default');
+    // This node may lie, but all nodes compare a request with the signer that it names.
+    const found = await this.get(`/signers/${encodeURIComponent(signer)}?space=${space}`);
+    const { category, need } = found.definition;
+    const others = found.voters.filter((/** @type {string} */ voter) => voter !== this.agent);
+    const run = await sha256(runSecret || crypto.getRandomValues(new Uint8Array(32)));
+    const terms = category ? { type: 'decision', category, electorate: found.voters, content: { sign: request } } : {
+      type: 'approval', electorate: others, quorum: `${need}/${others.length}`, voting_period_s: DAY_S,
+      content: { requester: this.agent, run_sha256: run, action: { sign: request } },
+    };
+    const document = await this.#written({
+      ...terms, ...(withinS ? { voting_period_s: withinS } : {}), title, description: reason, open: true,
+      metadata: { aegis: { signer: { name: signer, definition: found.defined_by } } },
+    });
+    return { id: await this.#propose('/proposals', document, ''), document };
+  }
+
+  /**
+   * Waits for the decision on a request to a signer, has the committee sign, and returns the text for the other
+   * program. That program verifies it. A further call returns the same text.
+   *
+   * With the signer `decisions`, returns the certified statement of any proposal as a JWT.
+   * @param {string} proposal
+   * @param {number} withinS
+   * @param {{ signer?: string }} [options]
+   * @returns {Promise<string>}
+   */
+  async awaitSignature(proposal, withinS, { signer = '' } = {}) {
+    const end = now() + withinS;
+    const path = pathOf(proposal, 'signature');
+    for (;;) {
+      const signature = await this.get(signer ? `${path}?signer=${encodeURIComponent(signer)}` : path);
+      try {
+        if (signature.status !== 'signing' && (signer || await this.#execute(proposal))) {
+          if (signature.output) {
+            return signature.output;
+          }
+          await this.act('request_signature', `POST ${path}`, { signer: signature.signer }, { proposal });
+        }
+      } catch (error) {
+        if (!(error instanceof Refused) || !['too_early', 'not_certified'].includes(error.code)) {
+          throw error;
+        }
+      }
+      if (now() > end) {
+        const missing = signature.missing_seats.map((/** @type {string} */ seat) => `; ${seat} is missing`);
+        throw new Undecided(`${proposal} was not signed within ${withinS} s${missing.join('')}`);
+      }
+      await sleep(PAUSE_S);
+    }
+  }
+
+  /**
+   * Takes the step `execute` if it is due, and returns whether it had been taken before. A Safe's signer also signs
+   * after a refusal, but only an empty transaction.
+   * @param {string} proposal
+   */
+  async #execute(proposal) {
+    const found = await this.get(`/proposals/${encodeURIComponent(proposal)}`);
+    if (NOT_APPROVED.includes(found.status)) {
+      throw new NotApproved(found.type === 'approval' ? await this.get(`/approvals/${proposal}`) : found);
+    }
+    if (found.status === 'implementation') {
+      await this.step(proposal, 'execute');
+    }
+    return Boolean(found.executed_at);
   }
 
   /**

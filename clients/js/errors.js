@@ -82,10 +82,12 @@ export class NotApproved extends AegisError {
   constructor(approval) {
     // Absent in answers of older nodes.
     const reasons = approval.reasons ?? {};
-    const named = approval.refused_by.map((/** @type {string} */ who) => (reasons[who] ? `${who} (${reasons[who]})` : who));
-    const [refused, silent] = [named, approval.awaits].map((who) => who.join(', '));
+    const named = (approval.refused_by ?? []).map((/** @type {string} */ who) => (reasons[who] ? `${who} (${reasons[who]})` : who));
+    const [refused, silent] = [named, approval.awaits ?? []].map((who) => who.join(', '));
     const why = refused ? `refused by ${refused}` : `too few answered in time; no answer from ${silent}`;
-    super(approval.status === 'used' ? 'it was used before' : why);
+    // The people of a signer can also decide by a vote. Then this is its proposal.
+    const voted = approval.proposal_id && `${approval.proposal_id} has the status ${approval.status}`;
+    super(voted || (approval.status === 'used' ? 'it was used before' : why));
     this.approval = approval;
   }
 }

@@ -15,6 +15,7 @@ use jiff::Timestamp;
 use serde_json::{Map, Value};
 use unicode_width::UnicodeWidthChar as _;
 
+use crate::signing::SubjectWords;
 use crate::time::{left, local};
 pub use ending::ApprovalEnding;
 
@@ -69,10 +70,12 @@ pub fn shown(approval: &ApprovalDetails) -> String {
         Some(until) => ["this command may run later", "the requested action"]
             .map(|heading| format!("{heading}, once, until {until}:")),
     };
-    text.push_str(&match approval.action_fields() {
-        Ok(fields) => action(&fields, &headings),
+    let subject = SubjectWords::of_approval(approval);
+    text.push_str(&match (subject, approval.action_fields()) {
+        (Some(subject), _) => signer_subject(&subject),
+        (None, Ok(fields)) => action(&fields, &headings),
         // A number can be too large to parse. The approvers then see the exact text.
-        Err(_) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
+        (None, Err(_)) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
     });
     if let Some(rule) = &approval.rule {
         let rule = NamedRule::from(rule.clone());
@@ -105,6 +108,21 @@ pub fn awaited(approval: &ApprovalDetails) -> String {
         listed(&approval.awaits),
         local(until)
     )
+}
+
+/// Describes the answers so far, and names the approvers who have not answered yet.
+pub fn standing(approval: &ApprovalDetails) -> String {
+    let mut text = String::new();
+    if !approval.refused_by.is_empty() {
+        let refused = with_reasons(approval, &approval.refused_by);
+        text.push_str(&format!("refused by {refused}\n"));
+    }
+    let next = match has_enough(approval) {
+        true => "the answers are being counted".to_owned(),
+        false => awaited(approval),
+    };
+    let (approved, need) = (approval.approved_by.len(), approval.need);
+    format!("{text}{approved} of {need} approved; {next}")
 }
 
 /// Returns true if enough approvers have approved. Then only the committee's certificate is missing.
@@ -180,6 +198,17 @@ fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
     let heading = if is_command { of_command } else { of_others };
     let mut text = format!("{heading}\n");
     put_members(&mut text, 1, known.chain(others).collect());
+    text
+}
+
+/// Formats what a signer would sign, or how it would change.
+#[must_use]
+pub fn signer_subject(subject: &SubjectWords) -> String {
+    let mut text = format!("{}:\n", subject.heading);
+    let values = subject.facts.iter().map(|(_, value)| value.as_str().into());
+    let values: Vec<Value> = values.collect();
+    let names = subject.facts.iter().map(|(name, _)| (*name).to_owned());
+    put_members(&mut text, 1, names.zip(&values).collect());
     text
 }
 

@@ -172,6 +172,36 @@ export class Client {
         reason?: string;
     }): Promise<string>;
     /**
+     * Asks the people of a signer to approve a threshold signature. `request` names the signer's kind, like
+     * `{ ssh: {...} }`.
+     *
+     * They have `withinS` to answer: by default a day, or as the policy of the signer's category says. The claim
+     * `run_sha256` of a JWT is the digest of `runSecret`.
+     * @param {string} signer
+     * @param {string} title
+     * @param {Members} request
+     * @param {{ withinS?: number, reason?: string, runSecret?: string }} [options]
+     * @returns {Promise<Asked>}
+     */
+    askSigner(signer: string, title: string, request: Members, { withinS, reason, runSecret }?: {
+        withinS?: number;
+        reason?: string;
+        runSecret?: string;
+    }): Promise<Asked>;
+    /**
+     * Waits for the decision on a request to a signer, has the committee sign, and returns the text for the other
+     * program. That program verifies it. A further call returns the same text.
+     *
+     * With the signer `decisions`, returns the certified statement of any proposal as a JWT.
+     * @param {string} proposal
+     * @param {number} withinS
+     * @param {{ signer?: string }} [options]
+     * @returns {Promise<string>}
+     */
+    awaitSignature(proposal: string, withinS: number, { signer }?: {
+        signer?: string;
+    }): Promise<string>;
+    /**
      * Signs a governance command, like `delegate`, and sends it. `/openapi.json` describes the members of each.
      *
      * `route` is its method and path, like `POST /delegations`. Members that are in the path belong into `inPath`.

@@ -27,6 +27,8 @@ BASE = "/api/v1/consensus"
 # The longest time for which a node may delay its answer until there is news.
 NEWS_S = 10
 PAUSE_S = 0.5
+DAY_S = 86_400
+NOT_APPROVED = ("rejected", "no_quorum", "no_consensus", "expired", "cancelled")
 # The longest pause before a body is signed once more, at first; it doubles each time, up to a second.
 SIGN_PAUSE_S = 0.05
 # The shortest time for a node to answer.
@@ -339,6 +341,70 @@ class Client:
     def refuse(self, approval: Proposal, *, reason: str | None = None) -> str:
         """Refuses a request that was read. A refusal is final."""
         return self.vote(approval, "against", reason=reason)
+
+    def ask_signer(
+        self, signer: str, title: str, request: Mapping[str, Any], within_s: int = 0, *, reason: str = "",
+        run_secret: str = "",
+    ) -> Asked:  # fmt: skip
+        """Asks the people of a signer to approve a threshold signature. `request` names the signer's kind, like
+        `{"ssh": {...}}`.
+
+        They have `within_s` to answer: by default a day, or as the policy of the signer's category says. The claim
+        `run_sha256` of a JWT is the digest of `run_secret`.
+        """
+        space = self._space()
+        found = self.get(f"/signers/{quote(signer, safe='')}?space={quote(space['name'] if space else 'default')}")
+        # This node may lie, but all nodes compare a request with the signer that it names.
+        definition, subject = found["definition"], {"sign": request}
+        document = {
+            "title": title, "description": reason, "open": True,
+            "metadata": {"aegis": {"signer": {"name": signer, "definition": found["defined_by"]}}},
+        }  # fmt: skip
+        if category := definition.get("category"):
+            document.update(type="decision", category=category, electorate=found["voters"], content=subject)
+        else:
+            others, within_s = [it for it in found["voters"] if it != self.agent], within_s or DAY_S
+            run_sha256 = sha256(run_secret or secrets.token_bytes(32))
+            document |= {
+                "type": "approval", "electorate": others, "quorum": f"{definition['need']}/{len(others)}",
+                "content": {"requester": self.agent, "run_sha256": run_sha256, "action": subject},
+            }  # fmt: skip
+        text = self._written({**document, "voting_period_s": within_s} if within_s else document)
+        return Asked(self._propose("/proposals", text, ""), text)
+
+    def await_signature(self, proposal: str, within_s: float, *, signer: str = "") -> str:
+        """Waits for the decision on a request to a signer, has the committee sign, and returns the text for the
+        other program. That program verifies it. A further call returns the same text.
+
+        With `signer="decisions"`, returns the certified statement of any proposal as a JWT.
+        """
+        end = time.monotonic() + within_s
+        path = _path(proposal, "signature")
+        while True:
+            signature = self.get(f"{path}?signer={quote(signer, safe='')}" if signer else path)
+            try:
+                if signature["status"] != "signing" and (signer or self._execute(proposal)):
+                    if signature["output"]:
+                        return str(signature["output"])
+                    members = {"signer": signature["signer"]}
+                    self.act("request_signature", f"POST {path}", members, {"proposal": proposal})
+            except Refused as refused:
+                if refused.code not in ("too_early", "not_certified"):
+                    raise
+            if time.monotonic() > end:
+                missing = "".join(f"; {seat} is missing" for seat in signature["missing_seats"])
+                raise Undecided(f"{proposal} was not signed within {within_s} s{missing}")
+            time.sleep(PAUSE_S)
+
+    def _execute(self, proposal: str) -> bool:
+        """Takes the step `execute` if it is due, and returns whether it had been taken before. A Safe's signer
+        also signs after a refusal, but only an empty transaction."""
+        found = self.get(f"/proposals/{quote(proposal, safe='')}")
+        if found["status"] in NOT_APPROVED:
+            raise NotApproved(self.get(f"/approvals/{proposal}") if found["type"] == "approval" else found)
+        if found["status"] == "implementation":
+            self.step(proposal, "execute")
+        return bool(found.get("executed_at"))
 
     def act(
         self, command: str, route: str, members: Mapping[str, Any], in_path: Mapping[str, Any] | None = None

@@ -61,10 +61,13 @@ class Undecided(AegisError):
 
 class NotApproved(AegisError):
     """An approval was refused or used before, or too few people answered. `approval` contains their answers and
-    reasons."""
+    reasons, or the proposal if a signer's people have decided by a vote."""
 
     def __init__(self, approval: Mapping[str, Any]) -> None:
         self.approval = approval
+        if "proposal_id" in approval:
+            super().__init__(f"{approval['proposal_id']} has the status {approval['status']}")
+            return
         # Absent in answers of older nodes.
         reasons: Mapping[str, str] = approval.get("reasons", {})
         refused = ", ".join(f"{who} ({reasons[who]})" if who in reasons else who for who in approval["refused_by"])

@@ -46,7 +46,7 @@ use nodes::different_nodes;
 use pending::PendingApproval;
 pub(crate) use pending::use_up;
 pub(crate) use receipt::TrustArgs;
-use run_number::draw_run;
+pub(crate) use run_number::draw_run;
 use ticket::Ticket;
 
 const EXIT_CODES: &str = "\
@@ -165,7 +165,7 @@ pub(crate) struct GateArgs {
 }
 
 /// Parses one id of a comma-separated list. Many people write a space after the comma.
-fn parse_id(text: &str) -> Result<AgentId, IdError> {
+pub(crate) fn parse_id(text: &str) -> Result<AgentId, IdError> {
     text.trim().parse()
 }
 

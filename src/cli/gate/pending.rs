@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_client::Client;
 use aegis_crypto::Digest;
-use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, with_reasons};
+use aegis_explain::approval::{standing, with_reasons};
 use aegis_explain::time::local;
 use aegis_ledger::acts::ReportEffect;
 use aegis_ledger::query::ApprovalStatus;
@@ -23,7 +23,7 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::voter::acts::give;
-use crate::voter::approvals::read_ending;
+use crate::voter::approvals::{failure_of, read_ending};
 
 /// The longest time that a node may wait for a change before it answers, in seconds.
 const WAIT_MAX_S: u64 = 20;
@@ -252,30 +252,8 @@ impl PendingApproval {
 
 /// Explains why the approval was not given, and chooses the exit code.
 async fn not_given(client: &Client, approval: &ApprovalDetails) -> Failure {
-    let ending = match read_ending(client, approval).await {
-        Ok(ending) => ending,
-        Err(failure) => return in_doubt(failure),
-    };
-    let exit = match ending {
-        ApprovalEnding::Void => Exit::InDoubt,
-        ApprovalEnding::Withdrawn => Exit::Silence,
-        _ if !approval.refused_by.is_empty() => Exit::NotApproved,
-        _ => Exit::Silence,
-    };
-    Failure::say(exit, ending.describe(approval)).advise("the command did not run")
-}
-
-/// Describes the answers so far, and names the approvers who have not answered yet.
-fn standing(approval: &ApprovalDetails) -> String {
-    let mut text = String::new();
-    if !approval.refused_by.is_empty() {
-        let refused = with_reasons(approval, &approval.refused_by);
-        text.push_str(&format!("refused by {refused}\n"));
+    match read_ending(client, approval).await {
+        Ok(ending) => failure_of(ending, approval).advise("the command did not run"),
+        Err(failure) => in_doubt(failure),
     }
-    let next = match has_enough(approval) {
-        true => "the answers are being counted".to_owned(),
-        false => awaited(approval),
-    };
-    let (approved, need) = (approval.approved_by.len(), approval.need);
-    format!("{text}{approved} of {need} approved; {next}")
 }

@@ -11,6 +11,7 @@ use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection, RuleVersion};
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
+use aegis_explain::signing::signer_in;
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
 use aegis_ledger::query::ApprovalStatus;
@@ -282,6 +283,7 @@ pub(crate) async fn read(
     let text: SignedDocument = ballot.document.read()?;
     // The signed document always has these settings; answers of older nodes lack them.
     (approval.use_until, approval.rule) = (text.use_until(), text.rule());
+    approval.signer = text.metadata.as_ref().and_then(signer_in);
     match text.is_shown_by(&approval) {
         true => Ok((ballot, approval)),
         false => Err(Failure::say(
@@ -289,6 +291,17 @@ pub(crate) async fn read(
             "the node describes another request than the one that it asks you to sign; nothing was signed",
         )),
     }
+}
+
+/// Returns the message and the exit code for a requester whose approval was not given.
+pub(crate) fn failure_of(ending: ApprovalEnding, approval: &ApprovalDetails) -> Failure {
+    let exit = match ending {
+        ApprovalEnding::Void => Exit::InDoubt,
+        ApprovalEnding::Withdrawn => Exit::Silence,
+        _ if !approval.refused_by.is_empty() => Exit::NotApproved,
+        _ => Exit::Silence,
+    };
+    Failure::say(exit, ending.describe(approval))
 }
 
 /// Finds out why an approval was not given.

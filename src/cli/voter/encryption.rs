@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_client::{CheckedBallotForm, Client};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
-use aegis_crypto::{Certificate, Committee};
+use aegis_crypto::{Certificate, Committee, Digest};
 use aegis_explain::SECRET_VOTE;
 use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis};
 use aegis_verify::Epochs;
@@ -84,18 +84,40 @@ impl CommitteeSource {
         Ok(Self::Trusted(Box::new(genesis), foundings))
     }
 
+    pub(crate) async fn cluster_id(&self, client: &Client) -> Result<Digest, Failure> {
+        match self {
+            Self::Trusted(genesis, _) => Ok(genesis.cluster_id()),
+            Self::Nodes => Ok(client.cluster_id().await?),
+        }
+    }
+
+    /// Returns the committee that has made a key, unless administrators have replaced it since.
+    pub(crate) async fn present_committee(
+        &self,
+        client: &Client,
+        epoch: u64,
+    ) -> Result<Committee, Failure> {
+        if let Self::Trusted(_, foundings) = self
+            && foundings.iter().any(|it| it.committee.epoch > epoch)
+        {
+            return Err(Failure::say(
+                Exit::Negative,
+                "the key belongs to a committee that administrators have replaced",
+            ));
+        }
+        self.committee(client, epoch).await
+    }
+
     /// Returns the committee of an epoch.
-    async fn committee(self, client: &Client, epoch: u64) -> Result<Committee, Failure> {
+    pub(crate) async fn committee(
+        &self,
+        client: &Client,
+        epoch: u64,
+    ) -> Result<Committee, Failure> {
         let Self::Trusted(genesis, foundings) = self else {
             return committee_of(client, None, epoch).await;
         };
-        if foundings.iter().any(|it| it.committee.epoch > epoch) {
-            return Err(Failure::say(
-                Exit::Negative,
-                "nothing was signed, since the key of this vote belongs to a committee that administrators have replaced",
-            ));
-        }
-        let mut epochs = Epochs::of(&genesis, foundings).map_err(Failure::failed)?;
+        let mut epochs = Epochs::of(genesis, foundings.clone()).map_err(Failure::failed)?;
         if epochs.committee(epoch).is_err() {
             for envelope in committee_changes(client).await? {
                 // Older certificates decided on committees that are known already.
@@ -127,7 +149,8 @@ impl<'b> Encrypter<'b> {
         let Some(epoch) = ballot.key_epoch() else {
             return Ok(None);
         };
-        let committee = source()?.committee(client, epoch).await?;
+        let committee = source()?.present_committee(client, epoch).await;
+        let committee = committee.map_err(|failure| failure.noting("nothing was signed"))?;
         Ok(Some(Self { ballot, committee }))
     }
 

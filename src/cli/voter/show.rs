@@ -6,8 +6,10 @@ use std::fmt::Write as _;
 use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_client::{Client, ClientError};
+use aegis_explain::approval::signer_subject;
 use aegis_explain::results::hidden;
 use aegis_explain::series::series_text;
+use aegis_explain::signing::SubjectWords;
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
@@ -104,7 +106,9 @@ fn render(
         put("text", text.description.trim());
     }
     let labels = OptionLabels::of(text);
-    if let Some(content) = content(&text.content, &labels) {
+    if let Some(subject) = SubjectWords::of_decision(text) {
+        put("effect", &signer_subject(&subject));
+    } else if let Some(content) = content(&text.content, &labels) {
         put("content", &content);
     }
     for option in text.options() {

@@ -1,8 +1,10 @@
 //! The action that approvers are asked to approve.
 
 use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::proposals::Proposal;
 use aegis_explain::approval::{COMMAND, command_line, named, word};
 use aegis_explain::capitalised;
+use aegis_explain::signing::SubjectWords;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use serde_json::{Map, Value};
@@ -22,6 +24,8 @@ const FOLDED: [&str; 5] = [
 pub(super) struct ActionView {
     /// The program with its arguments, if the action is a command.
     pub(super) command: Option<String>,
+    /// What a signer would do, if the proposal is about one.
+    heading: Option<String>,
     shown: Vec<(String, String)>,
     folded: Vec<(String, String)>,
 }
@@ -31,6 +35,9 @@ impl HtmlSafe for ActionView {}
 
 impl ActionView {
     pub(super) fn new(approval: &ApprovalDetails) -> Self {
+        if let Some(subject) = SubjectWords::of_approval(approval) {
+            return Self::of_signer(subject);
+        }
         match approval.action_fields() {
             Ok(fields) => Self::of(fields),
             // A number can be too large to parse. The approvers then see the exact text.
@@ -38,6 +45,22 @@ impl ActionView {
                 shown: vec![("Action".to_owned(), approval.action.get().to_owned())],
                 ..Self::default()
             },
+        }
+    }
+
+    /// Returns `None` unless the decision is about a signer.
+    pub(super) fn of_decision(proposal: &Proposal) -> Option<Self> {
+        SubjectWords::of_decision(proposal).map(Self::of_signer)
+    }
+
+    fn of_signer(subject: SubjectWords) -> Self {
+        let facts = subject.facts.into_iter();
+        Self {
+            heading: Some(capitalised(&subject.heading)),
+            shown: facts
+                .map(|(name, value)| (capitalised(name), value))
+                .collect(),
+            ..Self::default()
         }
     }
 
@@ -99,6 +122,7 @@ mod tests {
         });
         let expected = ActionView {
             command: Some("./deploy 'a b' c".to_owned()),
+            heading: None,
             shown: pairs(&[
                 ("Machine", "build-7"),
                 ("May change", "prod.db"),

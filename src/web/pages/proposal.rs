@@ -10,6 +10,7 @@ use askama::Template;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
+use super::action::ActionView;
 use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView};
 use super::follow_up::FollowUp;
@@ -42,6 +43,7 @@ struct ProposalPage {
     until: Option<Moment>,
     remarks: Vec<String>,
     description: Description,
+    signer_action: Option<ActionView>,
     follow_up: FollowUp,
     justification: Option<String>,
     own_vote: Option<OwnVoteView>,
@@ -106,6 +108,7 @@ pub(super) async fn page(
         until: state.voting_deadline.map(Moment::from),
         remarks: remarks(&proposal),
         description: Description::of(&proposal),
+        signer_action: ActionView::of_decision(&proposal),
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         justification: proposal.justification.clone(),
         own_vote: None,

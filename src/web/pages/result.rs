@@ -7,6 +7,7 @@ use aegis_explain::series::series_text;
 use aegis_ledger::Status;
 use askama::Template;
 
+use super::action::ActionView;
 use super::answer::{answer, last_vote, own_answer};
 use super::count::{CountView, VoteCount};
 use super::follow_up::FollowUp;
@@ -34,6 +35,7 @@ struct ResultPage {
     /// `None` if voting never opened.
     count: Option<CountView>,
     description: Description,
+    signer_action: Option<ActionView>,
     justification: Option<String>,
     follow_up: FollowUp,
     own_vote: Option<OwnVote>,
@@ -87,6 +89,7 @@ pub(super) async fn page(
         headline: Headline::new(&proposal, count.as_ref()),
         count: count_view,
         description: Description::of(&proposal),
+        signer_action: ActionView::of_decision(&proposal),
         justification: proposal.justification.clone(),
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,

@@ -1,0 +1,13 @@
+//! `aegis signer` manages signers, and `aegis seal` asks one for a threshold signature.
+
+mod amount;
+mod chain;
+mod definition;
+mod follow;
+mod key;
+mod owners;
+pub(crate) mod proposal;
+mod request;
+pub(crate) mod seal;
+pub(crate) mod signer;
+mod sync;

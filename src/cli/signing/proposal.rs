@@ -1,0 +1,185 @@
+//! Submits proposals about a signer.
+
+use aegis_answers::signers::SignerAnswer;
+use aegis_client::{Client, SignerDocument};
+use aegis_crypto::Digest;
+use aegis_explain::approval::signer_subject;
+use aegis_explain::signing::{SubjectWords, deciders};
+use aegis_explain::time::parse_seconds;
+use aegis_ledger::{
+    AgentId, Name, NamedSigner, Principal, ProposalNo, SignerDefinition, SignerKind,
+    SignerProposal, SignerSubject, Wallet,
+};
+use clap::Args;
+use serde_json::json;
+
+use crate::author::propose::Author;
+use crate::connection::context::Context;
+use crate::gate::draw_run;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+
+const TITLE_CHARS_MAX: usize = 200;
+/// Approvers have this long to answer, unless the requester chooses another time.
+const APPROVAL_S: u64 = 86_400;
+
+/// The options of every proposal about a signer.
+#[derive(Debug, Args)]
+pub(crate) struct ProposalArgs {
+    /// The proposal's title, in one line
+    #[arg(long, value_name = "TEXT")]
+    title: Option<String>,
+    /// Why the signer's people should approve
+    #[arg(long, value_name = "TEXT", hide_short_help = true)]
+    reason: Option<String>,
+    /// How long they have to answer; by default a day, or as the policy of the signer's category says
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, hide_short_help = true)]
+    within: Option<u64>,
+    #[command(flatten)]
+    pub(crate) author: Author,
+}
+
+/// The signer whose people decide on a proposal.
+pub(crate) struct DecidingSigner {
+    pub(crate) named: NamedSigner,
+    pub(crate) definition: SignerDefinition,
+    pub(crate) voters: Vec<AgentId>,
+}
+
+impl DecidingSigner {
+    pub(crate) async fn read(client: &Client, name: &Name) -> Result<Self, Failure> {
+        Self::of(&client.signer(name).await?.value)
+    }
+
+    pub(crate) fn of(answer: &SignerAnswer) -> Result<Self, Failure> {
+        let name = answer.name.clone();
+        let unknown = format!("this version of aegis cannot read the definition of {name}");
+        Ok(Self {
+            definition: answer
+                .parsed_definition()
+                .map_err(Failure::context(unknown))?,
+            named: NamedSigner {
+                name,
+                definition: Some(*answer.defined_by),
+            },
+            voters: answer.voters.clone(),
+        })
+    }
+
+    /// Returns the Safe of a signer of that kind.
+    pub(super) fn wallet(&self) -> Result<Wallet, Failure> {
+        let name = &self.named.name;
+        match &self.definition.kind {
+            SignerKind::Safe(settings) => settings.wallet.ok_or_else(|| {
+                Failure::say(Exit::Failed, format_args!("{name} has no Safe yet")).advise(format_args!(
+                    "create one with the owners that `aegis signer key {name}` prints, then run: aegis signer change \
+                     {name} --safe ADDRESS --chain ID"
+                ))
+            }),
+            other => {
+                let what = format!("{name} has the kind {}, and no Safe", other.name());
+                Err(Failure::say(Exit::Usage, what))
+            }
+        }
+    }
+}
+
+/// A proposal that is not submitted yet.
+pub(crate) struct SignerDraft<'a> {
+    pub(crate) signer: &'a DecidingSigner,
+    pub(crate) subject: SignerSubject,
+    /// The title, unless the author gives one.
+    pub(crate) title: String,
+    /// The digest of the requester's secret. Without it, the proposal names a secret that nobody keeps.
+    pub(crate) run_sha256: Option<Digest>,
+}
+
+impl<'a> SignerDraft<'a> {
+    pub(crate) const fn new(
+        signer: &'a DecidingSigner,
+        subject: SignerSubject,
+        title: String,
+    ) -> Self {
+        Self {
+            signer,
+            subject,
+            title,
+            run_sha256: None,
+        }
+    }
+
+    /// Submits the proposal, and shows the author what the signer's people are asked.
+    pub(crate) async fn submit(
+        &self,
+        context: &mut Context<'_>,
+        client: &Client,
+        args: &ProposalArgs,
+    ) -> Result<ProposalNo, Failure> {
+        let mut author = args.author.clone();
+        author.complete(client).await?;
+        let document = self.document(args, author.agent())?;
+        let id = *author.submit(client, &document).await?.proposal_id;
+        if let Some(words) = SubjectWords::new(&self.signer.named.name, &self.subject) {
+            let words = signer_subject(&words);
+            context.console.note(format_args!(
+                "{id}: if it is approved, {}",
+                words.trim_end()
+            ))?;
+        }
+        let definition = &self.signer.definition;
+        let answer = match definition.category {
+            None => format!("aegis approvals approve {id}"),
+            Some(_) => format!("aegis vote {id} for"),
+        };
+        let note = match self.signer.named.definition {
+            Some(_) => format!("it needs {}: {answer}", deciders(definition)),
+            None => format!("its people decide with: {answer}"),
+        };
+        context.console.note(note)?;
+        Ok(id)
+    }
+
+    fn document(
+        &self,
+        args: &ProposalArgs,
+        requester: Option<&AgentId>,
+    ) -> Result<String, Failure> {
+        let DecidingSigner {
+            named,
+            definition,
+            voters,
+        } = self.signer;
+        let requester = requester.cloned();
+        let title: String = plain(&self.title).chars().take(TITLE_CHARS_MAX).collect();
+        let title = args.title.as_ref().unwrap_or(&title);
+        let document = SignerDocument {
+            proposal: SignerProposal {
+                signer: named.clone(),
+                definition,
+                voters,
+                requester: &requester.map_or(Principal::Administrator, Principal::Agent),
+                run_sha256: match self.run_sha256 {
+                    Some(digest) => digest,
+                    None => Digest::of(draw_run()?.as_bytes()),
+                },
+                subject: &self.subject,
+            },
+            title,
+            description: args.reason.as_deref().unwrap_or_default(),
+            within_s: args
+                .within
+                .or(definition.category.is_none().then_some(APPROVAL_S)),
+        };
+        document.text().map_err(Failure::failed)
+    }
+}
+
+/// Prints the id of a new proposal, as the result of a command.
+pub(super) fn print_id(context: &mut Context<'_>, id: ProposalNo) -> Result<(), Failure> {
+    match context.wants_json() {
+        true => context
+            .console
+            .json(&json!({"proposal_id": id.to_string()})),
+        false => context.console.line(id),
+    }
+}

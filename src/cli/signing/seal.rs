@@ -1,0 +1,380 @@
+//! `aegis seal`: asks the people of a signer for a decision, and then gets the threshold signature.
+//!
+//! The command needs no genesis document, since the program that reads the signature verifies it.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use aegis_answers::signers::{NOTICE, SignatureAnswer, SignatureStatus};
+use aegis_client::{Answer, Client, certificate};
+use aegis_crypto::Digest;
+use aegis_explain::approval::{listed, word};
+use aegis_explain::time::local;
+use aegis_files::secret;
+use aegis_ledger::acts::RequestSignature;
+use aegis_ledger::{DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject};
+use clap::Args;
+use jiff::Timestamp;
+
+use super::follow::Follower;
+use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
+use super::request::{PreparedRequest, RequestArgs};
+use crate::connection::context::Context;
+use crate::gate::draw_run;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+use crate::voter::acts::give;
+
+const EXIT_CODES: &str = "\
+Exit codes:
+  0    the signature was written
+  120  the signer's people refused
+  121  too few of them answered in time, or the request was withdrawn
+  122  the cluster did not answer, or too few seats have signed; --resume tries again
+  123  with --no-wait: the decision is not final yet
+  1-5  another error; aegis --help explains these codes";
+
+/// The options that apply only to a new request.
+const OF_REQUESTS: [&str; 13] = [
+    "signer",
+    "input",
+    "login",
+    "lifetime",
+    "action",
+    "run_secret",
+    "to",
+    "replace",
+    "title",
+    "reason",
+    "within",
+    "detach",
+    "value",
+];
+/// The most transactions of a Safe that may wait before a new one.
+const WAITING_MAX: usize = 32;
+
+#[derive(Debug, Args)]
+#[command(after_long_help = EXIT_CODES)]
+pub(crate) struct SealArgs {
+    /// The signer's name; `aegis signer list` shows the names and kinds
+    #[arg(required_unless_present = "resume")]
+    signer: Option<Name>,
+    #[command(flatten)]
+    request: RequestArgs,
+    /// Where to write the signature, or - for standard output; by default beside FILE
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Only ask, and print the request's id for --resume
+    #[arg(long)]
+    detach: bool,
+    /// Wait for an earlier request, and print its signature
+    #[arg(long, value_name = "PROPOSAL", conflicts_with_all = OF_REQUESTS)]
+    resume: Option<ProposalNo>,
+    /// Do not wait for the decision: exit with 123 if it is not final yet
+    #[arg(long, requires = "resume", hide_short_help = true)]
+    no_wait: bool,
+    #[command(flatten)]
+    proposal: ProposalArgs,
+}
+
+/// A submitted request, and where its signature goes.
+struct AskedSignature {
+    id: ProposalNo,
+    signer: Name,
+    /// The built-in signer has no request.
+    request: Option<SignatureRequest>,
+    out: Option<PathBuf>,
+}
+
+pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<(), Failure> {
+    let client = context.client()?;
+    context.console.note(NOTICE)?;
+    let asked = match (args.resume, &args.signer) {
+        (Some(id), _) => AskedSignature::read(&client, id, args.out.clone()).await?,
+        (None, Some(name)) if name.as_str() == DECISIONS_SIGNER => {
+            return statement(context, &client, args, name).await;
+        }
+        (None, Some(name)) => ask(context, &client, args, name).await?,
+        (None, None) => return Err(Failure::say(Exit::Usage, "name a signer, or give --resume")),
+    };
+    let resume = asked.resume_command();
+    if args.detach {
+        context
+            .console
+            .note(format_args!("to get the signature: {resume}"))?;
+        return print_id(context, asked.id);
+    }
+    let mut stop = StopSignals::new()?;
+    let ended = tokio::select! {
+        ended = finish(context, &client, args, &asked) => ended,
+        () = stop.asked() => Err(Failure::say(Exit::Interrupted, format_args!("interrupted; {} is not withdrawn", asked.id))),
+    };
+    ended.map_err(|failure| match (failure.exit(), &asked.request) {
+        (Exit::Interrupted | Exit::InDoubt | Exit::Undecided, _) => failure.noting(&format!("to continue: {resume}")),
+        (Exit::NotApproved | Exit::Silence, Some(SignatureRequest::Safe(safe))) => failure.advise(format_args!(
+            "later transactions wait for the nonce {nonce}: send the output of `aegis seal --resume {} --empty`, or ask \
+             for another one with --replace {nonce}",
+            asked.id,
+            nonce = safe.nonce
+        )),
+        _ => failure,
+    })
+}
+
+async fn ask(
+    context: &mut Context<'_>,
+    client: &Client,
+    args: &SealArgs,
+    name: &Name,
+) -> Result<AskedSignature, Failure> {
+    let signer = DecidingSigner::read(client, name).await?;
+    let prepared = args.request.prepare(&signer, timeout(context)).await?;
+    let PreparedRequest {
+        mut request,
+        title,
+        out,
+    } = prepared;
+    let mut draft = SignerDraft::new(&signer, SignerSubject::Sign(request.clone()), title);
+    if let Some(path) = &args.request.run_secret {
+        let run = draw_run()?;
+        secret::create(path, &run).map_err(Failure::failed)?;
+        draft.run_sha256 = Some(Digest::of(run.as_bytes()));
+    }
+    let mut waiting = 0;
+    let id = loop {
+        match (
+            draft.submit(context, client, &args.proposal).await,
+            &mut request,
+        ) {
+            (Err(failure), SignatureRequest::Safe(safe))
+                if failure.refusal() == Some("nonce_in_use") =>
+            {
+                waiting += 1;
+                if waiting > WAITING_MAX {
+                    return Err(
+                        failure.advise("too many transactions wait; send the earlier ones first")
+                    );
+                }
+                context.console.note(format_args!(
+                    "an earlier transaction must be sent first: {failure}"
+                ))?;
+                safe.nonce = safe.nonce.saturating_add(1);
+                draft.subject = SignerSubject::Sign(request.clone());
+            }
+            (Err(failure), _) => {
+                // Without an answer the request may exist, and then its secret is needed.
+                if let (Some(path), Some(_)) = (&args.request.run_secret, failure.refusal()) {
+                    fs::remove_file(path).map_err(Failure::context(path.display()))?;
+                }
+                return Err(failure);
+            }
+            (Ok(id), _) => break id,
+        }
+    };
+    Ok(AskedSignature {
+        id,
+        signer: name.clone(),
+        request: Some(request),
+        out: args.out.clone().or(out),
+    })
+}
+
+/// Has the built-in signer sign the certified statement of a proposal.
+async fn statement(
+    context: &mut Context<'_>,
+    client: &Client,
+    args: &SealArgs,
+    name: &Name,
+) -> Result<(), Failure> {
+    args.request.check_kind(DECISIONS_SIGNER)?;
+    let id = args
+        .request
+        .input
+        .as_ref()
+        .and_then(|id| id.to_str()?.parse().ok());
+    let id = id.ok_or_else(|| {
+        Failure::say(Exit::Usage, "name a proposal: aegis seal decisions prop_17")
+    })?;
+    certificate(client, id, timeout(context)).await?;
+    let asked = AskedSignature {
+        id,
+        signer: name.clone(),
+        request: None,
+        out: args.out.clone(),
+    };
+    let signature = asked.signature(context, client, args).await?;
+    asked.write(context, &signature)
+}
+
+async fn finish(
+    context: &mut Context<'_>,
+    client: &Client,
+    args: &SealArgs,
+    asked: &AskedSignature,
+) -> Result<(), Failure> {
+    let id = asked.id;
+    let follower = Follower {
+        client,
+        id,
+        by: args.proposal.author.orderer(),
+        waits: !args.no_wait,
+    };
+    if args.resume.is_some() && args.request.empty {
+        asked.check_has_empty_transaction(client).await?;
+        certificate(client, id, timeout(context)).await?;
+    } else {
+        follower.execute(context).await?;
+    }
+    let signature = asked.signature(context, client, args).await?;
+    asked.write(context, &signature)
+}
+
+fn timeout(context: &Context<'_>) -> Duration {
+    Duration::from_secs(context.global.timeout)
+}
+
+impl AskedSignature {
+    async fn read(client: &Client, id: ProposalNo, out: Option<PathBuf>) -> Result<Self, Failure> {
+        let document = client.document(id).await?.body;
+        let document =
+            Document::parse(&String::from_utf8_lossy(&document)).map_err(Failure::failed)?;
+        match SignerSubject::of(&document).map_err(Failure::failed)? {
+            Some((named, SignerSubject::Sign(request))) => Ok(Self {
+                id,
+                signer: named.name,
+                request: Some(request),
+                out,
+            }),
+            _ => Err(Failure::say(
+                Exit::Usage,
+                format_args!("{id} is not a request for a signature"),
+            )),
+        }
+    }
+
+    fn resume_command(&self) -> String {
+        let out = self
+            .out
+            .as_ref()
+            .map(|out| word(&out.to_string_lossy().into()));
+        let out = out.map(|out| format!(" --out {out}"));
+        format!("aegis seal --resume {}{}", self.id, out.unwrap_or_default())
+    }
+
+    async fn check_has_empty_transaction(&self, client: &Client) -> Result<(), Failure> {
+        let (id, proposal) = (self.id, client.proposal(self.id).await?);
+        let what = match &self.request {
+            Some(SignatureRequest::Safe(_)) if proposal.state.executed_at.is_some() => {
+                "was approved and carried out"
+            }
+            Some(SignatureRequest::Safe(safe)) if safe.replace => "is a replacement",
+            Some(SignatureRequest::Safe(_)) => return Ok(()),
+            _ => "is not for a Safe",
+        };
+        Err(Failure::say(
+            Exit::Usage,
+            format_args!("{id} {what}, so it has no empty transaction"),
+        ))
+    }
+
+    /// Waits for the seats. If they have not begun or have given up, it asks them to sign.
+    async fn signature(
+        &self,
+        context: &Context<'_>,
+        client: &Client,
+        args: &SealArgs,
+    ) -> Result<Answer<SignatureAnswer>, Failure> {
+        let (proposal, signer) = (self.id, self.signer.clone());
+        let built_in = self.request.is_none().then_some(&self.signer);
+        let read = async |wait| {
+            let answer = client.signature(proposal, built_in, wait).await;
+            answer
+                .map_err(Failure::from)
+                .map_err(|failure| match failure.exit() {
+                    Exit::Unreachable => failure.ending(Exit::InDoubt),
+                    _ => failure,
+                })
+        };
+        let mut answer = read(Duration::ZERO).await?;
+        if answer.status == SignatureStatus::NotStarted {
+            let by = args.proposal.author.orderer();
+            give(
+                context,
+                client,
+                &by,
+                RequestSignature { proposal, signer }.into(),
+            )
+            .await?;
+        }
+        if answer.output.is_none() {
+            answer = read(timeout(context)).await?;
+        }
+        if answer.output.is_none() {
+            let missing = match answer.missing_seats.as_slice() {
+                [] => "the seats have not finished".to_owned(),
+                seats => format!("these seats are missing: {}", listed(seats)),
+            };
+            return Err(Failure::say(
+                Exit::InDoubt,
+                format_args!("{proposal} is not signed yet; {missing}"),
+            ));
+        }
+        Ok(answer)
+    }
+
+    fn write(
+        &self,
+        context: &mut Context<'_>,
+        signature: &Answer<SignatureAnswer>,
+    ) -> Result<(), Failure> {
+        let output = signature.output.as_deref().unwrap_or_default();
+        let file = self.out.as_deref().filter(|out| *out != Path::new("-"));
+        if let Some(file) = file {
+            let unable = format!("cannot write {}", file.display());
+            let written = fs::write(file, format!("{output}\n")).map_err(Failure::context(unable));
+            written.map_err(|failure| {
+                failure.advise(format_args!(
+                    "print it with: aegis seal --resume {}",
+                    self.id
+                ))
+            })?;
+            context
+                .console
+                .note(format_args!("wrote {}", file.display()))?;
+        }
+        if let Some(note) = self.use_of(output) {
+            context.console.note(note)?;
+        }
+        match file {
+            _ if context.wants_json() => context.show_json(&signature.raw),
+            Some(_) => Ok(()),
+            None => output
+                .lines()
+                .try_for_each(|line| context.console.line(plain(line))),
+        }
+    }
+
+    /// Says how long a certificate is valid, or where a transaction must be sent.
+    fn use_of(&self, output: &str) -> Option<String> {
+        match self.request.as_ref()? {
+            SignatureRequest::Ssh(ssh) => {
+                let until_s = ssh.public_key.certified_until_s(output)?;
+                let until = Timestamp::from_second(until_s.try_into().ok()?).ok()?;
+                Some(match until > Timestamp::now() {
+                    true => format!("the certificate is valid until {}", local(until)),
+                    false => format!(
+                        "warning: the certificate has expired at {}; ask again",
+                        local(until)
+                    ),
+                })
+            }
+            SignatureRequest::Safe(safe) => Some(format!(
+                "anybody can send this data to {} on the chain {}, once the Safe has reached the nonce {}",
+                safe.wallet.address, safe.wallet.chain_id, safe.nonce
+            )),
+            _ => None,
+        }
+    }
+}

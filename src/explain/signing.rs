@@ -1,0 +1,320 @@
+//! Says in words what a proposal about a signer would sign or change.
+
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::plain;
+use aegis_answers::proposals::Proposal;
+use aegis_crypto::evm::{Address, CallData, OwnerChange};
+use aegis_ledger::{
+    BallotRequest, Name, SafeAction, SafeRequest, SignatureRequest, SignerDefinition, SignerKind,
+    SignerSubject, Wallet,
+};
+use serde::Deserialize as _;
+use serde_json::Value;
+
+use crate::sentence::joined;
+use crate::time::duration;
+
+const WEI_PER_ETHER: u128 = 1_000_000_000_000_000_000;
+
+/// Names and values. A value can contain a requester's text, but no control characters.
+pub type Facts = Vec<(&'static str, String)>;
+
+/// The subject of a proposal about a signer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SubjectWords {
+    pub heading: String,
+    pub facts: Facts,
+}
+
+impl SubjectWords {
+    /// Returns `None` if the approval is not about a signer, or about one of a kind that this version does not know.
+    #[must_use]
+    pub fn of_approval(approval: &ApprovalDetails) -> Option<Self> {
+        let subject = serde_json::from_str(approval.action.get()).ok()?;
+        Self::new(approval.signer.as_ref()?, &subject)
+    }
+
+    /// Like [`Self::of_approval`], for a decision.
+    #[must_use]
+    pub fn of_decision(proposal: &Proposal) -> Option<Self> {
+        let subject = serde_json::from_str(proposal.content.get()).ok()?;
+        let metadata = serde_json::from_str(proposal.metadata.as_ref()?.get()).ok()?;
+        Self::new(&signer_in(&metadata)?, &subject)
+    }
+
+    #[must_use]
+    pub fn new(signer: &Name, subject: &SignerSubject) -> Option<Self> {
+        let (heading, facts) = match subject {
+            SignerSubject::DefineSigner(new) => (
+                format!("the signer {signer} gets this definition"),
+                definition_facts(new),
+            ),
+            SignerSubject::EndSigner {} => {
+                let lost =
+                    "its key is lost for ever, and so is any money that only this signer can reach";
+                (
+                    format!("the signer {signer} ends"),
+                    vec![("warning", lost.to_owned())],
+                )
+            }
+            SignerSubject::Sign(request) => {
+                let (what, facts) = request_facts(request)?;
+                (format!("the signer {signer} signs {what}"), facts)
+            }
+        };
+        let facts = facts.into_iter().map(|(name, value)| (name, plain(&value)));
+        Some(Self {
+            heading,
+            facts: facts.collect(),
+        })
+    }
+}
+
+/// Returns the signer that the field `metadata` of a document names.
+#[must_use]
+pub fn signer_in(metadata: &Value) -> Option<Name> {
+    Name::deserialize(metadata.pointer("/aegis/signer/name")?).ok()
+}
+
+/// Says who decides, as in `2 of 3 people, by approval`.
+#[must_use]
+pub fn deciders(definition: &SignerDefinition) -> String {
+    let (need, people) = (definition.need, definition.people.len());
+    match definition.category {
+        None => format!("{need} of {people} people, by approval"),
+        Some(category) => format!(
+            "{need} of {people} people, in a {} decision",
+            category.as_str()
+        ),
+    }
+}
+
+#[must_use]
+pub fn definition_facts(definition: &SignerDefinition) -> Facts {
+    let longest = |seconds: u32| ("valid for", format!("at most {}", duration(seconds.into())));
+    let signs = |what: &str| ("signs", what.to_owned());
+    let mut facts = match &definition.kind {
+        SignerKind::Jwt(jwt) => {
+            let audience = jwt.audience.clone().map(|audience| ("audience", audience));
+            let facts = [signs("receipts (JWT)"), longest(jwt.longest_s)];
+            facts.into_iter().chain(audience).collect()
+        }
+        SignerKind::Ssh(ssh) => vec![
+            signs("SSH certificates"),
+            ("logins", joined(&ssh.logins)),
+            longest(ssh.longest_s),
+        ],
+        SignerKind::File(file) => vec![signs("files"), ("namespace", file.namespace.clone())],
+        SignerKind::Ballot(body) => vec![
+            signs("its people's decisions, as ballots in a parent body"),
+            ("parent cluster", body.parent.to_string()),
+            ("relay", body.relay.to_string()),
+            (
+                "votes",
+                if body.secret { "secret" } else { "open" }.to_owned(),
+            ),
+        ],
+        SignerKind::Safe(safe) => {
+            let wallet = safe.wallet.map_or_else(|| "none yet".to_owned(), wallet);
+            vec![signs("transactions of a Safe"), ("Safe", wallet)]
+        }
+    };
+    let people: Vec<_> = definition.people.iter().map(|id| id.as_str()).collect();
+    facts.extend([("needs", deciders(definition)), ("people", joined(&people))]);
+    let later = |group| {
+        format!("{group}; its later members count only after these people have approved them")
+    };
+    facts.extend(
+        definition
+            .group
+            .as_ref()
+            .map(|group| ("group", later(group))),
+    );
+    facts
+}
+
+fn request_facts(request: &SignatureRequest) -> Option<(&'static str, Facts)> {
+    let lifetime = |seconds: u32| {
+        (
+            "valid for",
+            format!("{} after the decision is final", duration(seconds.into())),
+        )
+    };
+    Some(match request {
+        SignatureRequest::Jwt(jwt) => (
+            "a receipt (JWT) for this action",
+            vec![
+                ("action", jwt.action.get().to_owned()),
+                lifetime(jwt.lifetime_s),
+            ],
+        ),
+        SignatureRequest::Ssh(ssh) => (
+            "an SSH certificate",
+            vec![
+                ("logs in as", ssh.login.clone()),
+                ("on", "every server that trusts this signer".to_owned()),
+                ("with the key", ssh.public_key.fingerprint()),
+                lifetime(ssh.lifetime_s),
+                (
+                    "permits",
+                    "any command and a terminal, but no forwarding".to_owned(),
+                ),
+            ],
+        ),
+        SignatureRequest::File(file) => (
+            "the file with this digest",
+            vec![
+                ("SHA-256", file.sha256.to_string()),
+                ("namespace", file.namespace.clone()),
+                ("name (unsigned)", file.name.clone()),
+            ],
+        ),
+        SignatureRequest::Safe(safe) => ("a transaction of its Safe", transaction_facts(safe)),
+        SignatureRequest::Ballot(BallotRequest::Registration(body)) => (
+            "its registration in the parent body",
+            vec![
+                ("as the agent", body.agent_id.to_string()),
+                ("type", body.r#type.as_str().to_owned()),
+                ("weight", body.weight.to_string()),
+            ],
+        ),
+        // The proposal itself shows the parent's question.
+        SignatureRequest::Ballot(BallotRequest::Vote(_)) => return None,
+    })
+}
+
+fn transaction_facts(request: &SafeRequest) -> Facts {
+    let mut facts = match &request.action {
+        SafeAction::Call {
+            to,
+            value_wei,
+            data,
+        } => {
+            let amount = format!("{} ETH (or of the chain's own coin)", ether(*value_wei));
+            let mut facts = vec![("pays", amount), ("to", to.to_string())];
+            if !data.is_empty() {
+                facts.extend([("calls it", call(data)), ("data", data.to_string())]);
+            }
+            facts
+        }
+        SafeAction::ChangeOwners(change) => owner_facts(*change, request.threshold),
+        SafeAction::Empty => vec![("does", "nothing but use its nonce".to_owned())],
+    };
+    let nonce = match request.replace {
+        true => format!("{}, in place of an earlier request", request.nonce),
+        false => request.nonce.to_string(),
+    };
+    facts.extend([("Safe", wallet(request.wallet)), ("nonce", nonce)]);
+    facts
+}
+
+fn owner_facts(change: OwnerChange, present: u8) -> Facts {
+    let (old, new, threshold) = match change {
+        OwnerChange::Swap { old, new, .. } => (Some(old), Some(new), present),
+        OwnerChange::Add { new, threshold } => (None, Some(new), threshold),
+        OwnerChange::Remove { old, threshold, .. } => (Some(old), None, threshold),
+        OwnerChange::Threshold { threshold } => (None, None, threshold),
+    };
+    let old = old.map(|old| ("removes owner", old.to_string()));
+    let new = new.map(|new| ("adds owner", new.to_string()));
+    let threshold = (
+        "threshold",
+        format!("{threshold} owners must sign afterwards"),
+    );
+    old.into_iter().chain(new).chain([threshold]).collect()
+}
+
+/// Describes the two calls that move tokens (ERC-20), and warns of all others.
+fn call(data: &CallData) -> String {
+    let token_call = |function| {
+        let [party, amount] = data.arguments(function)?;
+        let amount = match amount.strip_prefix(&[0; 16]) {
+            Some(low) => u128::from_be_bytes(low.try_into().ok()?).to_string(),
+            None => "an unlimited number".to_owned(),
+        };
+        Some((Address::from_word(party)?, amount))
+    };
+    if let Some((to, amount)) = token_call("transfer(address,uint256)") {
+        return format!("as a token, to send {amount} of its smallest units to {to}");
+    }
+    match token_call("approve(address,uint256)") {
+        Some((to, amount)) => {
+            format!("as a token, to let {to} take {amount} of its smallest units at any time")
+        }
+        None => "with data that Aegis cannot explain, and that may move any token of the Safe"
+            .to_owned(),
+    }
+}
+
+fn wallet(wallet: Wallet) -> String {
+    format!("{} on the chain {}", wallet.address, wallet.chain_id)
+}
+
+/// Writes an amount in ether, exactly and without trailing zeros.
+#[must_use]
+pub fn ether(wei: u128) -> String {
+    let text = format!("{}.{:018}", wei / WEI_PER_ETHER, wei % WEI_PER_ETHER);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    const PARTY: &str = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+
+    fn words(request: &Value) -> SubjectWords {
+        let subject = serde_json::from_str(&json!({"sign": request}).to_string()).unwrap();
+        SubjectWords::new(&"treasury".parse().unwrap(), &subject).unwrap()
+    }
+
+    fn call_of(data: &str) -> String {
+        call(&data.parse().unwrap())
+    }
+
+    #[test]
+    fn a_call_is_explained_only_if_it_is_exactly_a_transfer_or_an_allowance() {
+        let party = format!("{:0>64}", &PARTY[2..]);
+        let transfer = format!("0xa9059cbb{party}{:064x}", 2_500_000);
+        assert_eq!(
+            call_of(&transfer),
+            format!("as a token, to send 2500000 of its smallest units to {PARTY}")
+        );
+        let allowance = call_of(&format!("0x095ea7b3{party}{}", "f".repeat(64)));
+        assert!(allowance.contains(&format!("let {PARTY} take an unlimited number")));
+        let dirty_address = transfer.replacen("cbb00", "cbb01", 1);
+        for other in [&format!("{transfer}00"), &transfer[..72], &dirty_address] {
+            assert!(call_of(other).contains("cannot explain"), "{other}");
+        }
+    }
+
+    #[test]
+    fn a_replacement_says_that_it_is_one() {
+        let words = words(&json!({"safe": {
+            "wallet": {"chain_id": 1, "address": PARTY}, "nonce": 5, "replace": true, "owners": [], "threshold": 3,
+            "action": {"call": {"to": PARTY, "value_wei": "10000000000000000000"}},
+        }}));
+        assert_eq!(
+            words.heading,
+            "the signer treasury signs a transaction of its Safe"
+        );
+        assert!(words.facts[0].1.starts_with("10 ETH "), "{words:?}");
+        assert_eq!(
+            words.facts[3],
+            ("nonce", "5, in place of an earlier request".to_owned())
+        );
+    }
+
+    #[test]
+    fn the_name_of_a_file_cannot_reverse_the_text() {
+        let file =
+            json!({"name": "a\u{202e}gz.exe", "sha256": "0".repeat(64), "namespace": "file"});
+        assert!(
+            !words(&json!({"file": file})).facts[2]
+                .1
+                .contains('\u{202e}')
+        );
+    }
+}

@@ -1,0 +1,324 @@
+//! The kind `safe`: a transaction of a Safe wallet, whose owners are the seats.
+//!
+//! Nodes never contact a chain, so a request states the Safe's nonce and owners. If these are wrong, the Safe refuses the
+//! transaction.
+
+use std::collections::BTreeSet;
+
+use aegis_crypto::evm::{Address, CallData, OwnerChange, SafeTransaction};
+use aegis_crypto::{PublicKey, SeatCount};
+use serde::{Deserialize, Serialize};
+
+use super::format::{Decided, Format, Message, Start, Submission, other_kind};
+use crate::documents::document::Document;
+use crate::refusals::format::{CALL_DATA_LEN_MAX, FormatFault, SAFE_OWNERS_MAX};
+use crate::refusals::refusal::Refusal;
+use crate::refusals::signer::SignerFault;
+use crate::tables::record::{SafeOwners, SignerRecord, ThresholdSignature};
+
+/// A Safe on one chain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Wallet {
+    pub chain_id: u64,
+    pub address: Address,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SafeSettings {
+    /// A new Safe needs the seats' addresses, which depend on the signer. A change of the signer then names it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub wallet: Option<Wallet>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SafeRequest {
+    pub wallet: Wallet,
+    pub action: SafeAction,
+    pub nonce: u64,
+    /// Whether the request may take the nonce of an earlier one.
+    #[serde(default)]
+    pub replace: bool,
+    /// The owners are in the order of the Safe's list.
+    pub owners: Vec<Address>,
+    pub threshold: u8,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum SafeAction {
+    Call {
+        to: Address,
+        #[serde(with = "crate::tables::statement::text")]
+        value_wei: u128,
+        #[serde(default, skip_serializing_if = "CallData::is_empty")]
+        data: CallData,
+    },
+    ChangeOwners(OwnerChange),
+    /// The transaction only uses its nonce.
+    Empty,
+}
+
+impl SafeRequest {
+    /// Returns the requested transaction if it was approved, and otherwise an empty one with the same nonce.
+    fn transaction(&self, decided: &Decided) -> SafeTransaction {
+        let safe = self.wallet.address;
+        let (to, value_wei, data) = match Some(&self.action).filter(|_| decided.is_approved()) {
+            Some(SafeAction::Call {
+                to,
+                value_wei,
+                data,
+            }) => (*to, *value_wei, data.clone()),
+            Some(SafeAction::ChangeOwners(change)) => (safe, 0, change.data()),
+            Some(SafeAction::Empty) | None => (safe, 0, CallData::default()),
+        };
+        SafeTransaction {
+            chain_id: self.wallet.chain_id,
+            safe,
+            to,
+            value_wei,
+            data,
+            nonce: self.nonce,
+        }
+    }
+
+    fn changed_owners(&self) -> Option<SafeOwners> {
+        let SafeAction::ChangeOwners(change) = self.action else {
+            return None;
+        };
+        let (owners, threshold) = change.applied_to(&self.owners, self.threshold)?;
+        Some(SafeOwners { owners, threshold })
+    }
+
+    fn check_owners(&self) -> Result<(), Refusal> {
+        let count = self.owners.len();
+        let is_valid = count <= SAFE_OWNERS_MAX
+            && (1..=count).contains(&self.threshold.into())
+            && BTreeSet::from_iter(&self.owners).len() == count;
+        match is_valid {
+            true => Ok(()),
+            false => Err(Refusal::invalid("owners", FormatFault::Owners)),
+        }
+    }
+
+    fn check_action(&self) -> Result<(), Refusal> {
+        let (field, fault) = match &self.action {
+            SafeAction::Call { to, .. } if *to == self.wallet.address => {
+                ("to", FormatFault::CallOfSafe)
+            }
+            SafeAction::Call { data, .. } if data.0.len() > CALL_DATA_LEN_MAX => {
+                ("data", FormatFault::CallData)
+            }
+            SafeAction::ChangeOwners(_) if self.changed_owners().is_none() => {
+                ("change_owners", FormatFault::OwnerChange)
+            }
+            _ => return Ok(()),
+        };
+        Err(Refusal::invalid(field, fault))
+    }
+
+    /// Checks that the seats can sign, and that a change of owners concerns only seats and leaves a quorum in control.
+    fn check_seats(&self, signer: &SignerRecord) -> Result<(), Refusal> {
+        let seats = BTreeSet::from_iter(signer.addresses.values().map(|(address, _)| *address));
+        let seats_among =
+            |owners: &[Address]| owners.iter().filter(|it| seats.contains(it)).count();
+        let (need, found) = (self.threshold, seats_among(&self.owners));
+        if found < need.into() {
+            return Err(Refusal::invalid(
+                "owners",
+                SignerFault::TooFewOwners { need, found },
+            ));
+        }
+        let Some(after) = self.changed_owners() else {
+            return Ok(());
+        };
+        let [old, new] = [&self.owners, &after.owners].map(BTreeSet::from_iter);
+        if let Some(other) = old
+            .symmetric_difference(&new)
+            .find(|it| !seats.contains(it))
+        {
+            return Err(Refusal::invalid(
+                "change_owners",
+                FormatFault::NoSeat(**other),
+            ));
+        }
+        let max = seats_among(&after.owners);
+        let min = SeatCount::new(max)
+            .map_or(need, SeatCount::quorum)
+            .min(need);
+        match (min.into()..=max).contains(&after.threshold.into()) {
+            true => Ok(()),
+            false => Err(Refusal::invalid(
+                "change_owners",
+                FormatFault::Threshold { min, max },
+            )),
+        }
+    }
+}
+
+impl Format for (&SafeSettings, &SafeRequest) {
+    fn check(&self, _: &Document) -> Result<(), Refusal> {
+        let (settings, request) = self;
+        let wallet = settings
+            .wallet
+            .ok_or_else(|| Refusal::invalid("wallet", FormatFault::NoSafe))?;
+        if wallet != request.wallet {
+            let Wallet { chain_id, address } = wallet;
+            return Err(Refusal::invalid(
+                "wallet",
+                FormatFault::OtherSafe { chain_id, address },
+            ));
+        }
+        request.check_owners()?;
+        request.check_action()
+    }
+
+    fn slot(&self) -> Option<Vec<u8>> {
+        let (_, request) = self;
+        let Wallet { chain_id, address } = request.wallet;
+        Some(format!("{chain_id}/{address}/{}", request.nonce).into_bytes())
+    }
+
+    fn admit(&self, submission: &Submission<'_>) -> Result<(), Refusal> {
+        let (_, request) = self;
+        if let Some(proposal) = submission.slot_taken_by.filter(|_| !request.replace) {
+            let nonce = request.nonce;
+            return Err(Refusal::NonceInUse { nonce, proposal });
+        }
+        request.check_seats(submission.signer)
+    }
+
+    /// A refused replacement yields no empty transaction, since that could cancel an approved one.
+    fn start(&self, decided: &Decided) -> Start {
+        let (_, request) = self;
+        match (decided.is_approved(), request.replace) {
+            (true, _) => Start::Execute,
+            (false, false) => Start::Certificate,
+            (false, true) => Start::Never,
+        }
+    }
+
+    fn message(&self, decided: &Decided, _: Option<&PublicKey>) -> Result<Message, Refusal> {
+        let (_, request) = self;
+        Ok(Message::Owners {
+            digest: request.transaction(decided).hash(),
+            owners: request.owners.clone(),
+            threshold: request.threshold,
+        })
+    }
+
+    fn owners_after(&self) -> Option<SafeOwners> {
+        let (_, request) = self;
+        request.changed_owners()
+    }
+
+    fn render(&self, decided: &Decided, signature: &ThresholdSignature) -> Result<String, Refusal> {
+        let ((_, request), ThresholdSignature::Owners(signatures)) = (self, signature) else {
+            return Err(other_kind());
+        };
+        Ok(request
+            .transaction(decided)
+            .execution(signatures)
+            .to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_crypto::{Digest, JsonLimits, SecretKey, from_slice_strict};
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::types::ids::ProposalNo;
+    use crate::types::joint_key::SeatSignature;
+
+    fn address(number: u8) -> Address {
+        format!("0x{number:040}").parse().unwrap()
+    }
+
+    /// The seats have the addresses 11 to 15, of which 15 is new. The owner 99 is a recovery key.
+    fn checked(action: &Value, owners: &[u8]) -> Result<(), String> {
+        let seat = |number| {
+            let kid = SecretKey::from_seed(&[number; 32]).public().kid();
+            (kid, (address(number), SeatSignature::new(&[0; 64])))
+        };
+        let signer = SignerRecord {
+            space: None,
+            name: "treasury".parse().unwrap(),
+            id: Digest::ZERO,
+            version: 1,
+            created_by: ProposalNo(1),
+            defined_by: ProposalNo(1),
+            is_ended: false,
+            has_owner_keys: true,
+            addresses: (11..=15).map(seat).collect(),
+            owners: None,
+        };
+        let owners: Vec<_> = owners.iter().copied().map(address).collect();
+        let request = json!({
+            "wallet": {"chain_id": 1, "address": address(50)}, "action": action, "nonce": 0, "owners": owners,
+            "threshold": 3,
+        });
+        let request = from_slice_strict(request.to_string().as_bytes(), JsonLimits::default());
+        let request: SafeRequest = request.map_err(|error| error.to_string())?;
+        let checked = request.check_owners().and_then(|()| request.check_action());
+        checked
+            .and_then(|()| request.check_seats(&signer))
+            .map_err(|refusal| refusal.to_string())
+    }
+
+    #[test]
+    fn a_request_cannot_give_others_control_of_the_safe() {
+        let owners = [11, 12, 13, 14, 99];
+        let call = |name: &str, value: Value| {
+            let mut call = json!({"to": address(60), "value_wei": "1"});
+            call[name] = value;
+            json!({"call": call})
+        };
+        let change = |change: Value| json!({"change_owners": change});
+        let swap = |previous, old, new| {
+            change(
+                json!({"swap": {"previous": address(previous), "old": address(old), "new": address(new)}}),
+            )
+        };
+        assert_eq!(checked(&call("data", json!("0x00")), &owners), Ok(()));
+        assert_eq!(checked(&swap(11, 12, 15), &owners), Ok(()));
+        for (action, expected) in [
+            (call("operation", json!(1)), "operation"),
+            (call("gas_price", json!(1)), "gas_price"),
+            (call("to", json!(address(50))), "may not call itself"),
+            (
+                call("data", json!(CallData(vec![0; CALL_DATA_LEN_MAX + 1]))),
+                "at most 8192 bytes",
+            ),
+            (swap(11, 12, 66), "0066 is not the address of a seat"),
+            (swap(14, 99, 15), "0099 is not the address of a seat"),
+            (swap(13, 12, 15), "does not fit"),
+            (swap(11, 12, 13), "does not fit"),
+            (
+                change(json!({"threshold": {"threshold": 2}})),
+                "from 3 to 4",
+            ),
+            (
+                change(json!({"threshold": {"threshold": 5}})),
+                "from 3 to 4",
+            ),
+        ] {
+            let refusal = checked(&action, &owners).unwrap_err();
+            assert!(refusal.contains(expected), "{action}: {refusal}");
+        }
+    }
+
+    #[test]
+    fn a_request_is_refused_if_the_seats_could_not_sign_it() {
+        for (owners, expected) in [
+            ([11, 12, 99], "only 2 of those named"),
+            ([11, 12, 12], "different owners"),
+        ] {
+            let refusal = checked(&json!("empty"), &owners).unwrap_err();
+            assert!(refusal.contains(expected), "{refusal}");
+        }
+    }
+}
