@@ -7,7 +7,8 @@ use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
 use aegis_ledger::query::CountedBallot;
 use aegis_ledger::{
-    AgentId, BallotAnswer, BallotRecord, BodyReport, CastReceipt, ProposalNo, ProposalType, Rank, VoteId,
+    AgentId, BallotAnswer, BallotRecord, BodyReport, CastReceipt, ProposalNo, ProposalType, Rank,
+    VoteId,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -211,7 +212,9 @@ impl From<BodyReport> for BodyDecision {
     fn from(report: BodyReport) -> Self {
         let votes = report.votes.into_iter();
         Self {
-            votes: votes.map(|(choice, members)| MemberVotes { choice, members }).collect(),
+            votes: votes
+                .map(|(choice, members)| MemberVotes { choice, members })
+                .collect(),
             members: report.members,
             cluster_id: report.cluster,
             proposal_id: Text(report.proposal),

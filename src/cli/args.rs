@@ -11,9 +11,9 @@ use crate::{
     operator::agent, operator::autopilot, operator::cluster, operator::committee,
     operator::config_check, operator::doctor, operator::enrolment, operator::init,
     operator::notify, operator::restore, operator::serve, operator::snapshot, operator::space,
-    operator::status, operator::token, tools::bench, tools::completions, tools::count, tools::demo,
-    tools::dev, tools::import, tools::keygen, ui, voter::acts, voter::approvals, voter::ballot,
-    voter::results, voter::search, voter::vote,
+    operator::status, operator::token, signing::seal, signing::signer, tools::bench,
+    tools::completions, tools::count, tools::demo, tools::dev, tools::import, tools::keygen, ui,
+    voter::acts, voter::approvals, voter::ballot, voter::results, voter::search, voter::vote,
 };
 
 /// A decision ledger: proposals, signed votes and results that nobody can silently change, skew or lose
@@ -46,6 +46,9 @@ pub(crate) enum CliCommand {
     Registrar(enrolment::RegistrarCommand),
     /// Join a cluster to which you are invited
     Join(enrolment::JoinArgs),
+    /// Let a group vote as one body in another space or cluster
+    #[command(subcommand)]
+    Federation(crate::federation::FederationCommand),
     /// Manage spaces, each with its own members and proposals
     #[command(subcommand)]
     Space(space::SpaceCommand),
@@ -61,6 +64,11 @@ pub(crate) enum CliCommand {
     Ballot(ballot::BallotCommand),
     /// Run a command only after named people or agents approve it
     Gate(gate::GateArgs),
+    /// Get an SSH certificate, a signature or a payment once it is approved
+    Seal(Box<seal::SealArgs>),
+    /// Manage the keys with which the committee signs for other programs
+    #[command(subcommand)]
+    Signer(Box<signer::SignerCommand>),
     /// Let a language model propose, vote and ask for approvals (MCP)
     Mcp(mcp::McpArgs),
     /// Send mail, chat messages and webhooks about votes and approvals
@@ -141,12 +149,15 @@ impl CliCommand {
             Self::Agent(command) => block_on(agent::run(context, &command)),
             Self::Registrar(command) => block_on(enrolment::run(context, &command)),
             Self::Join(args) => block_on(enrolment::join(context, &args)),
+            Self::Federation(command) => block_on(crate::federation::run(context, &command)),
             Self::Space(command) => block_on(space::run(context, &command)),
             Self::Token(command) => block_on(token::run(context, &command)),
             Self::Propose(args) => block_on(propose::run(context, *args)),
             Self::Vote(args) => block_on(vote::run(context, args)),
             Self::Ballot(command) => block_on(ballot::run(context, &command)),
             Self::Gate(args) => block_on(gate::run(context, args)),
+            Self::Seal(args) => block_on(seal::run(context, &args)),
+            Self::Signer(command) => block_on(signer::run(context, &command)),
             Self::Mcp(args) => block_on(mcp::run(context, &args)),
             Self::Notify(command) => block_on(notify::run(context, &command)),
             Self::Approvals(args) => block_on(approvals::run(context, &args)),

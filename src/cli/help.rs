@@ -20,10 +20,21 @@ pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
             "policy",
         ],
     ),
-    ("Ask for approval", &["gate", "approvals", "notify", "mcp"]),
+    (
+        "Ask for approval",
+        &["gate", "seal", "signer", "approvals", "notify", "mcp"],
+    ),
     (
         "Manage members",
-        &["agent", "registrar", "join", "keygen", "space", "token"],
+        &[
+            "agent",
+            "registrar",
+            "join",
+            "keygen",
+            "space",
+            "token",
+            "federation",
+        ],
     ),
     (
         "Run a cluster",

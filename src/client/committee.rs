@@ -1,6 +1,8 @@
 //! The committee that certifies decisions.
 
-use aegis_answers::committee::{self, CommitteeEvidence, CommitteeOverview, FoundingDraft};
+use aegis_answers::committee::{
+    self, CommitteeEvidence, CommitteeOverview, FoundingDraft, KeyLists,
+};
 use aegis_ledger::{FoundingFile, Genesis};
 use bytes::Bytes;
 
@@ -49,6 +51,24 @@ impl Client {
     /// Reads the newest checkpoint that a quorum has signed, as a signed note.
     pub async fn checkpoint(&self) -> Result<Bytes, ClientError> {
         Ok(self.fetch(&committee::CHECKPOINT.target()).await?.body)
+    }
+
+    /// Asks the seats to sign checkpoints with quantum-safe keys from now on. Needs an operator's token.
+    pub async fn start_post_quantum(&self) -> Result<NodeAnswer, ClientError> {
+        let path = committee::START_POST_QUANTUM.template();
+        self.post_once(path, &serde_json::json!({})).await
+    }
+
+    /// Reads the signed lists of quantum-safe keys of an epoch, by default of the newest.
+    pub async fn key_lists(&self, epoch: Option<u64>) -> Result<Answer<KeyLists>, ClientError> {
+        self.read(&committee::KEY_LISTS.target().with_some("epoch", epoch))
+            .await
+    }
+
+    /// Reads the newest checkpoint with quantum-safe cosignatures.
+    pub async fn post_quantum_checkpoint(&self) -> Result<Bytes, ClientError> {
+        let target = committee::POST_QUANTUM_HEAD.target();
+        Ok(self.fetch(&target).await?.body)
     }
 
     /// Reads the newest checkpoint in the format for the tools of other transparency logs.

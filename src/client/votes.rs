@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use aegis_answers::votes::{
-    self, CountedVote, OpenVote, Vote, VoteEntry, VoteRecorded, VoteResults,
+    self, CountedVote, OpenVote, Vote, VoteEntry, VoteList, VoteRecorded, VoteResults,
 };
 use aegis_ledger::{AgentId, ProposalNo, VoteId};
 
@@ -37,6 +37,15 @@ impl Client {
     /// Reads all ballots on a proposal, in the order in which they were recorded.
     pub async fn votes(&self, proposal: impl Display) -> Result<Vec<VoteEntry>, ClientError> {
         self.read_all(&votes::OF_PROPOSAL.of(proposal).largest_pages())
+            .await
+    }
+
+    /// Reads the first page of the ballots that bodies of a federation have cast on a proposal.
+    pub async fn votes_of_bodies(
+        &self,
+        proposal: impl Display,
+    ) -> Result<Answer<VoteList>, ClientError> {
+        self.read(&votes::OF_BODIES.of(proposal).largest_pages())
             .await
     }
 

@@ -2,7 +2,10 @@
 
 use aegis_answers::Extensible;
 use aegis_answers::results::{GivenKeyCounts, ProposalResults};
-use aegis_ledger::{EvidenceKind, Method, Outcome, Ppb, Status};
+use aegis_answers::votes::{BodyDecision, MemberVotes};
+use aegis_ledger::{Choice, EvidenceKind, Method, Outcome, Ppb, Status};
+
+use crate::labels::OptionLabels;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
@@ -249,6 +252,20 @@ pub fn given_keys(results: &ProposalResults) -> Option<String> {
         "Ballots with a key that somebody else added for the voter during the vote: {ballots}, of which {replacing} \
          replaced an earlier ballot."
     ))
+}
+
+/// Says how the members of a body have voted, like "9 for, 31 against, of 52 members".
+#[must_use]
+pub fn body_count(body: &BodyDecision, labels: &OptionLabels) -> String {
+    let votes =
+        body.votes.iter().map(
+            |MemberVotes { choice, members }| match Choice::parse(choice) {
+                Some(Choice::Abstain) => format!("{members} abstained, "),
+                Some(_) => format!("{members} {choice}, "),
+                None => format!("{members} for {}, ", labels.name(choice)),
+            },
+        );
+    format!("{}of {} members", votes.collect::<String>(), body.members)
 }
 
 #[cfg(test)]

@@ -103,9 +103,21 @@ impl RegistrarClient {
         let invitation = Invitation::read(&text)?;
         let claims = invitation.claims(&key.public().into());
         let proof = jws::sign(Typ::REGISTRATION, key, &claims);
+        let proof = proof.expect("claims have only members that serialize");
+        let enrolled = self.join_with(&invitation, text, proof).await?;
+        Ok((invitation, enrolled))
+    }
+
+    /// Like [`join`](Self::join), for a key that has signed its registration elsewhere.
+    pub async fn join_with(
+        &self,
+        invitation: &Invitation,
+        text: String,
+        proof: String,
+    ) -> Result<Enrolled, JoinError> {
         let request = JoinWithInvitation {
             invitation: text,
-            proof: proof.expect("claims have only members that serialize"),
+            proof,
         };
         let enrolled = match self.ask("/join", &request).await? {
             JoinAnswer::Enrolled(enrolled) => enrolled,
@@ -115,7 +127,7 @@ impl RegistrarClient {
         if genesis.is_some_and(|genesis| Digest::of(genesis) != invitation.aud) {
             return Err(JoinError::OtherCluster);
         }
-        Ok((invitation, enrolled))
+        Ok(enrolled)
     }
 
     async fn ask<T: DeserializeOwned>(

@@ -113,7 +113,7 @@ impl Invitation {
     }
 
     /// Reads an invitation without verifying its signature. Only the registrar can verify it.
-    pub(crate) fn read(text: &str) -> Result<Self, NotEnrolled> {
+    pub fn read(text: &str) -> Result<Self, NotEnrolled> {
         let statement = Jws::parse(text, Typ::INVITATION, STATEMENT_BYTES_MAX);
         let claims = statement.and_then(|statement| statement.claims());
         claims.map_err(NotEnrolled::Invitation)

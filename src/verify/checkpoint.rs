@@ -133,7 +133,7 @@ fn line<T: FromStr + ToString>(
         })
 }
 
-fn signers(
+pub(crate) fn signers(
     epochs: &Epochs,
     epoch: u64,
     note: &Note,

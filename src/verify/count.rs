@@ -9,6 +9,7 @@ use aegis_ledger::{
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
+use crate::bodies::BodyBallots;
 use crate::bundle::BundleReader;
 use crate::checks::{Checks, VerifyError};
 use crate::decryption;
@@ -29,6 +30,7 @@ pub(crate) struct RecountResult {
     pub(crate) followed: bool,
     /// The approvers who answered; `None` if the proposal is not an approval.
     pub(crate) approvers: Option<Approvers>,
+    pub(crate) bodies: BodyBallots,
 }
 
 /// The inputs of a recount.
@@ -104,6 +106,7 @@ impl Recounting<'_> {
             winner: recounted.winner().cloned(),
             followed: recounted.is_followed(closed),
             approvers: Approvers::of(self.document, cast.answers, &terms.frozen(self.document)),
+            bodies: cast.bodies,
         })
     }
 
@@ -128,6 +131,7 @@ impl Recounting<'_> {
             winner: None,
             followed: false,
             approvers: None,
+            bodies: BodyBallots::default(),
         })
     }
 
@@ -267,6 +271,9 @@ impl Recounting<'_> {
                 if counts && self.document.is_approval() {
                     cast.answers.take(ballot, reason);
                 }
+                if counts {
+                    cast.bodies.take(ballot);
+                }
                 findings.weigh(number, ballot, reason, counts, recount);
                 Ok(())
             },
@@ -372,6 +379,7 @@ struct CastBallots {
     reasons: u64,
     /// The approvers' answers, if the proposal is an approval.
     answers: ApprovalAnswers,
+    bodies: BodyBallots,
     new_keys: NewKeys,
 }
 

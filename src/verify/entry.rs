@@ -26,7 +26,7 @@ pub(crate) fn check(
     })
 }
 
-fn check_entry(
+pub(crate) fn check_entry(
     statement: &Statement,
     counted: &RecountResult,
     entry: &AuditEntry,

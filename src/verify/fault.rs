@@ -6,6 +6,8 @@ use aegis_ledger::{
     BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
 };
 
+use crate::anchor::AnchorFault;
+use crate::bodies::BodyFault;
 use crate::bundle::BundleError;
 use crate::checkpoint::CheckpointFault;
 use crate::decision_file::FormError;
@@ -62,6 +64,10 @@ pub enum CheckFault {
     KeySignature,
     #[error("the bundle has a checkpoint, but also a reason why it has none")]
     CheckpointNotMissing,
+    #[error(transparent)]
+    Anchor(#[from] AnchorFault),
+    #[error(transparent)]
+    Body(#[from] BodyFault),
     #[error(transparent)]
     Bundle(#[from] BundleError),
     #[error(transparent)]

@@ -9,6 +9,8 @@
 //! | a certificate or a decision file | [`CertificateFile`], with the committees in [`Epochs`] |
 //! | a bundle | [`BundleFile`], which becomes a [`ProvenBundle`] |
 //! | a checkpoint | [`verify_checkpoint`] |
+//! | a decision, without trusting Ed25519 | [`ProvenBundle::check_anchor`] |
+//! | the decisions of bodies behind their ballots | [`check_bodies`] |
 //! | a fork | [`ForkProof`], which [`SignedHistory`] makes |
 //!
 //! Each check is passed to a [`CheckReporter`] as soon as it is made, since a bundle can have a million ballots.
@@ -17,7 +19,9 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod anchor;
 mod approvers;
+mod bodies;
 mod bundle;
 mod certificate;
 mod checkpoint;
@@ -42,9 +46,12 @@ mod recount;
 mod rule;
 #[cfg(test)]
 mod tests;
+mod tlog_proof;
 mod view;
 
+pub use anchor::{Anchor, AnchorFault};
 pub use approvers::{ApproverAnswer, Approvers};
+pub use bodies::{BodyFault, check_bodies};
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
 pub use checkpoint::{CheckpointFault, SignedCheckpoint, verify_checkpoint};
@@ -62,3 +69,4 @@ pub use issued::Pin;
 pub use last_ballot::last_ballot;
 pub use recount::{BundleFile, ProvenBundle};
 pub use rule::DemandedRule;
+pub use tlog_proof::TlogProof;

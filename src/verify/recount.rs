@@ -8,7 +8,9 @@ use aegis_ledger::{
     CommitteeRecord, Document, Founding, FullResult, Genesis, NextCommittee, Outcome, RecountError,
 };
 
+use crate::anchor::Anchor;
 use crate::approvers::Approvers;
+use crate::bodies::BodyBallots;
 use crate::bundle::{BundleError, BundleReader};
 use crate::checks::{Checks, VerifyError};
 use crate::count::{RecountResult, Recounting};
@@ -120,6 +122,23 @@ impl ProvenBundle {
         }
     }
 
+    /// Checks that the closing is under a checkpoint with quantum-safe signatures. `proof` is the text of a
+    /// [`TlogProof`](crate::TlogProof).
+    ///
+    /// # Errors
+    /// A check failed.
+    pub fn check_anchor(
+        &self,
+        checks: &mut Checks<'_>,
+        anchor: &Anchor,
+        proof: &[u8],
+    ) -> Result<(), VerifyError> {
+        let (statement, entry) = (&self.decision.statement, self.head.audit_entry.clone());
+        let recorded = entry::check_entry(statement, &self.counted, &entry.into());
+        recorded.map_err(|fault| checks.fails("audit entry", fault))?;
+        anchor.check(checks, statement, proof)
+    }
+
     #[must_use]
     pub const fn decision(&self) -> &Decision {
         &self.decision
@@ -148,6 +167,10 @@ impl ProvenBundle {
     #[must_use]
     pub const fn approvers(&self) -> Option<&Approvers> {
         self.counted.approvers.as_ref()
+    }
+
+    pub(crate) const fn body_ballots(&self) -> &BodyBallots {
+        &self.counted.bodies
     }
 
     /// Creates the decision file for the proven decision.

@@ -395,6 +395,16 @@ async fn the_command_and_both_clients_get_receipts(four: &Four) {
 async fn other_programs_obey_what_the_people_of_a_signer_have_decided() {
     let four = Four::start().await;
     printed(aegis(&four, "act allow-signers"));
+    let mut policy = four
+        .ask(&["-o", "json", "policy", "show", "standard"])
+        .unwrap();
+    policy["version"] = json!(policy["version"].as_u64().unwrap() + 1);
+    (policy["appeal_window_s"], policy["implementation_delay_s"]) = (json!(1), json!(1));
+    fs::write(four.path("policy.json"), policy.to_string()).unwrap();
+    printed(aegis(
+        &four,
+        "act install-policy policy.json --category standard",
+    ));
     sshd_lets_in_only_whom_the_people_have_approved(&four).await;
     ssh_keygen_verifies_a_release_on_which_a_group_has_voted(&four).await;
     the_command_and_both_clients_get_receipts(&four).await;

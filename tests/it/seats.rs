@@ -86,6 +86,17 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
 async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     let mut four = Four::start().await;
     let (genesis, key) = (four.path("c/genesis.json"), four.path("new.pem"));
+    let anchor = four.path("anchor.txt");
+    let keys = eventually(
+        "all seats have signed their quantum-safe keys",
+        async || {
+            let words = ["committee", "keys", "--post-quantum", "--genesis", &genesis];
+            let keys = String::from_utf8(four.run(&words).stdout).unwrap();
+            (keys.matches("\naegis/").count() == 4).then_some(keys)
+        },
+    )
+    .await;
+    std::fs::write(&anchor, keys).unwrap();
     let words = [
         "-o",
         "json",
@@ -98,7 +109,7 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     let asked = four.ask(&words).unwrap();
     let change = four.approve(asked["proposal_id"].as_str().unwrap());
     // Later decisions belong to the next epoch. The certificate of the change proves its committee.
-    let (_, next) = four.decide("Dinner");
+    let (dinner, next) = four.decide("Dinner");
     assert_eq!(code_of(&["verify", &next, "--genesis", &genesis]), Some(1));
     let verify = |file: &str| {
         let words = ["verify", file, "--genesis", &genesis];
@@ -109,6 +120,13 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     std::fs::copy(&key, four.node(4).join("seat-key.pem")).unwrap();
     four.kill(4);
     four.start_node(4);
+    eventually("the old seats have vouched for the new key", async || {
+        let keys = four.ask(&["-o", "json", "committee", "keys", "--post-quantum"])?;
+        let list = keys["anchor"].as_str()?;
+        // Each of the four seats has a line with its key, and two with its signatures.
+        (keys["epoch"] == 1 && list.matches("/node-").count() == 12).then_some(())
+    })
+    .await;
     // Now every remaining seat has to sign, including the one with the new key.
     four.kill(1);
     let (proposal, last) = four.decide("Supper");
@@ -141,4 +159,28 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     let stderr = String::from_utf8_lossy(&unknown.stderr);
     assert_eq!(unknown.status.code(), Some(1), "{stderr}");
     assert!(stderr.contains("--committee-certificates"), "{stderr}");
+
+    // The anchor of the first committee leads to the quantum-safe checkpoint, which needs the new key.
+    let bundle = four.path("dinner.bundle");
+    let words = [
+        "proposals",
+        "bundle",
+        &dinner,
+        "--post-quantum",
+        "--out",
+        &bundle,
+    ];
+    eventually(
+        "a quantum-safe checkpoint covers the decision",
+        async || four.run(&words).status.success().then_some(()),
+    )
+    .await;
+    let words = ["verify", "--bundle", &bundle, "--anchor", &anchor];
+    let output = aegis_ok(&words);
+    assert!(
+        output.contains("ML-DSA-44 by a quorum of epoch 1"),
+        "{output}"
+    );
+    std::fs::remove_file(four.path("dinner.tlog-proof")).unwrap();
+    assert_eq!(code_of(&words), Some(5));
 }

@@ -362,7 +362,10 @@ pub(crate) async fn head(call: &Call) -> HandlerResult {
 }
 
 /// Returns one of the signed notes that this node's seat stores.
-pub(super) async fn signed_note(call: &Call, select: fn(SeatStanding) -> Option<String>) -> HandlerResult {
+pub(super) async fn signed_note(
+    call: &Call,
+    select: fn(SeatStanding) -> Option<String>,
+) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
     let missing = |detail| Problem::new(http::StatusCode::NOT_FOUND, "no_checkpoint", detail);

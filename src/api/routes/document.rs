@@ -19,8 +19,9 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, erasures, events, governance, invitations, looks, node, people, post_quantum, proposals, results,
-    rounds, search, signers, spaces, steps, table, tiers, tokens, turnout, votes,
+    committee, erasures, events, governance, invitations, looks, node, people, post_quantum,
+    proposals, results, rounds, search, signers, spaces, steps, table, tiers, tokens, turnout,
+    votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;

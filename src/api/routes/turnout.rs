@@ -6,8 +6,8 @@ use aegis_answers::schema;
 use aegis_answers::votes::{self, NonVoter, NonVoterList, VoteList};
 use aegis_ledger::query::ROWS_SCANNED_MAX;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, BallotRecord, BodyReport, Elector, HOPS_MAX, ProposalNo, ProposalRecord, Refusal, Role,
-    VoteId, query,
+    AgentId, Archive, ArchiveError, BallotRecord, BodyReport, Elector, HOPS_MAX, ProposalNo,
+    ProposalRecord, Refusal, Role, VoteId, query,
 };
 
 use super::votes::entries;
@@ -48,7 +48,10 @@ pub(crate) async fn current(call: &Call) -> HandlerResult {
     responses((status = 200, description = "A page of the list", body = VoteList)),
 )]
 pub(crate) async fn bodies(call: &Call) -> HandlerResult {
-    current_votes(call, |ballot| BodyReport::statement_in(&ballot.jti).is_some()).await
+    current_votes(call, |ballot| {
+        BodyReport::statement_in(&ballot.jti).is_some()
+    })
+    .await
 }
 
 async fn current_votes(call: &Call, is_wanted: fn(&BallotRecord) -> bool) -> HandlerResult {

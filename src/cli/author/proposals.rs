@@ -8,14 +8,16 @@ use aegis_answers::Time;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
 use aegis_client::{AnswerStream, Client, certificate};
+use aegis_crypto::Certificate;
 use aegis_explain::time::{left, local};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Status, Step};
+use aegis_ledger::{AgentId, Statement, Status, Step};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use serde_json::json;
 
+use crate::auditor::post_quantum;
 use crate::connection::context::Context;
 use crate::connection::steps::StepArgs;
 use crate::terminal::console::bar;
@@ -89,6 +91,9 @@ enum ProposalsCommand {
         /// Include the voters' reasons, except those that were erased
         #[arg(long)]
         justifications: bool,
+        /// Also write a quantum-safe proof next to the bundle, for `aegis verify --anchor`
+        #[arg(long, requires = "out")]
+        post_quantum: bool,
     },
 }
 
@@ -186,10 +191,16 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
             round,
             destination,
             justifications,
+            post_quantum,
         }) => {
             destination
                 .await_certificate(context, &client, proposal)
                 .await?;
+            if let Some(out) = destination.out.as_deref().filter(|_| *post_quantum) {
+                let round = round.round;
+                return save_with_proof(context, &client, proposal, round, *justifications, out)
+                    .await;
+            }
             let stream = client
                 .bundle(proposal, round.round, *justifications)
                 .await?;
@@ -218,6 +229,38 @@ async fn save(
     };
     let bytes = download::save(&mut stream, out).await?;
     tell_saved(context, out, bytes, hint)
+}
+
+/// Writes a bundle and its quantum-safe proof.
+async fn save_with_proof(
+    context: &mut Context<'_>,
+    client: &Client,
+    proposal: &str,
+    round: Option<u32>,
+    justifications: bool,
+    out: &Path,
+) -> Result<(), Failure> {
+    let target = CERTIFICATE.of(proposal).with_some("round", round);
+    let statement = stated_in(&client.fetch(&target).await?.body)?;
+    let proof = post_quantum::proof(context, client, &statement).await?;
+    let round = Some(statement.round);
+    let mut stream = client.bundle(proposal, round, justifications).await?;
+    let bytes = download::save(&mut stream, out).await?;
+    let proof_file = post_quantum::proof_path(out);
+    secret::create_public(&proof_file, proof.to_string().as_bytes()).map_err(Failure::failed)?;
+    tell_saved(context, out, bytes, |file| {
+        format!(
+            "Wrote {file} and {}. Recount the decision offline:\n  aegis verify --bundle {file} --anchor ANCHOR",
+            quoted(&proof_file.display().to_string())
+        )
+    })
+}
+
+/// Reads the statement of a certificate, without verifying it.
+fn stated_in(envelope: &[u8]) -> Result<Statement, Failure> {
+    let what = "the node's certificate";
+    let certificate = Certificate::parse(envelope).map_err(Failure::context(what))?;
+    Statement::parse(certificate.statement()).map_err(Failure::context(what))
 }
 
 /// Writes a certificate, together with the proposal's document and the full result.

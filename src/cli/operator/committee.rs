@@ -143,11 +143,19 @@ pub(crate) async fn run(
             true => print_anchor(context, &client, roots).await,
             false => keys::run(context, &client, roots).await,
         },
-        CommitteeCommand::RotateKey { name, key, proposal } => {
+        CommitteeCommand::RotateKey {
+            name,
+            key,
+            proposal,
+        } => {
             let change = SeatChange::with_key("rotate", name, key)?;
             change.propose(context, &client, proposal).await
         }
-        CommitteeCommand::Add { name, key, proposal } => {
+        CommitteeCommand::Add {
+            name,
+            key,
+            proposal,
+        } => {
             let change = SeatChange::with_key("add", name, key)?;
             change.propose(context, &client, proposal).await
         }

@@ -129,7 +129,9 @@ impl<'a> SignerDraft<'a> {
         let definition = &self.signer.definition;
         let answer = match definition.category {
             None => format!("aegis approvals approve {id}"),
-            Some(_) => format!("aegis vote {id} for"),
+            Some(_) => format!(
+                "aegis vote {id} for\nit takes effect only after the appeal window and the delay of its policy"
+            ),
         };
         let note = match self.signer.named.definition {
             Some(_) => format!("it needs {}: {answer}", deciders(definition)),

@@ -1,10 +1,13 @@
 //! `aegis results`: shows the votes and the outcome of proposals.
 
+mod bodies;
+
 use std::collections::BTreeMap;
 
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{OptionsResult, ProposalResults, ResultFigures};
+use aegis_answers::votes::VoteEntry;
 use aegis_client::Client;
 use aegis_explain::results::{given_keys, percent, quorum, support, tie, why_left_out, withheld};
 use aegis_explain::standing::{self, HoldProgress};
@@ -43,6 +46,8 @@ struct ResultSheetData {
     electors: Electors,
     /// The voters whose ballots are left out, each with the reason.
     left_out: Vec<(String, &'static str)>,
+    /// The ballots that bodies of a federation have cast, each with the body's name.
+    bodies: Vec<(String, VoteEntry)>,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result<(), Failure> {
@@ -79,6 +84,7 @@ impl ResultSheetData {
             .map(|piece| (piece.agent.to_string(), why_left_out(&piece.kind)))
             .collect();
         Ok(Self {
+            bodies: bodies::fetch(client, &results).await?,
             results,
             options,
             text,
@@ -120,7 +126,9 @@ impl ResultSheetData {
             self.waits(now),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
-        format!("{head}\n\n{counted}\n\n{}", details.join("\n"))
+        let bodies = bodies::table(&self.bodies, text);
+        let bodies = bodies.map_or_else(String::new, |table| format!("{table}\n\n"));
+        format!("{head}\n\n{counted}\n\n{bodies}{}", details.join("\n"))
     }
 
     /// Names the only winner, and a tie that it has won. The count itself names the winners of other votes.

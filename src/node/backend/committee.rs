@@ -29,6 +29,7 @@ pub(super) fn standing(seats: &[SeatHandle]) -> Option<SeatStanding> {
             .collect(),
         checkpoint: standing.checkpoint.map(|note| note.to_string()),
         head: standing.head.map(|note| note.to_string()),
+        post_quantum_head: standing.post_quantum_head.map(|note| note.to_string()),
     })
 }
 

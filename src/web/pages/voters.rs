@@ -5,7 +5,8 @@
 
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_explain::results::percent;
+use aegis_explain::OptionLabels;
+use aegis_explain::results::{body_count, percent};
 use aegis_ledger::{Method, Ppb};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -102,6 +103,7 @@ impl Voters {
             return Ok(None);
         };
         let names = Names::read(api, page.votes.iter().map(|vote| &vote.voter)).await?;
+        let labels = OptionLabels::of(proposal);
         let rows = page.votes.into_iter().filter_map(|vote| {
             Some(VoteRow {
                 voter: names.of(&vote.voter),
@@ -109,7 +111,13 @@ impl Voters {
                 strength: strength(&vote, proposal),
                 is_reason_erased: vote.justification.is_none()
                     && vote.justification_sha256.is_some(),
-                reason: vote.justification,
+                reason: match &vote.body {
+                    Some(body) => Some(format!(
+                        "A body that reports {}.",
+                        body_count(body, &labels)
+                    )),
+                    None => vote.justification,
+                },
             })
         });
         self.votes = rows.collect();

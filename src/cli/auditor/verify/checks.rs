@@ -30,6 +30,8 @@ enum Audience {
 pub(super) struct PrintedChecks<'c> {
     console: &'c mut Console,
     audience: Audience,
+    /// The name of another file while that is verified. Its checks are reported only if they do not hold.
+    pub(super) within: Option<String>,
     made: Vec<MadeCheck>,
     /// Facts that could not be checked.
     lacking: Vec<String>,
@@ -56,7 +58,11 @@ impl CheckReporter for PrintedChecks<'_> {
             Check::Fails(check) => (Some(false), check),
             Check::Unproven(fact) => (None, fact),
         };
-        let check = plain(&check);
+        let check = match &self.within {
+            Some(_) if mark == Some(true) => return Ok(()),
+            Some(file) => plain(&format!("{file}: {check}")),
+            None => plain(&check),
+        };
         if self.audience == Audience::People {
             let mark = mark.map_or("-   ", |holds| self.console.mark(holds));
             if let Err(failure) = self.console.line(format_args!("{mark} {check}")) {
@@ -91,6 +97,7 @@ impl<'c> PrintedChecks<'c> {
         Self {
             console,
             audience,
+            within: None,
             made: Vec::new(),
             lacking: Vec::new(),
             unwritten: None,

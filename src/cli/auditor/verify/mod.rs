@@ -19,8 +19,8 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::{Certificate, Digest, SeatCount};
 use aegis_ledger::{Founding, Genesis, Name, SpaceId, Statement};
 use aegis_verify::{
-    CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule, EpochError,
-    Epochs, Pin, SignedCheckpoint, verify_checkpoint,
+    Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule,
+    EpochError, Epochs, Pin, SignedCheckpoint, verify_checkpoint,
 };
 use clap::Args;
 
@@ -60,6 +60,26 @@ pub(crate) struct VerifyArgs {
         conflicts_with = "genesis"
     )]
     cluster_id: Option<Digest>,
+    /// With --bundle: also demand a quantum-safe proof under these keys, from `aegis committee keys --post-quantum`.
+    /// The proof has the bundle's name, with the extension .tlog-proof
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "bundle",
+        conflicts_with = "file"
+    )]
+    anchor: Option<PathBuf>,
+    /// With --bundle: the bundle of a body's own decision, which must give the body's ballot; repeat it for each body
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "bundle",
+        conflicts_with = "file"
+    )]
+    with: Vec<PathBuf>,
+    /// Like --accept-founding, for the clusters of bodies
+    #[arg(long, value_name = "FILE", requires = "with")]
+    with_founding: Vec<PathBuf>,
     /// With --bundle: fail unless the bundle proves an approval that was given under this rule
     #[arg(
         long,
@@ -169,13 +189,21 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
     }
     match (&args.file, &args.bundle, pinned) {
         (_, Some(bundle), pinned) => {
-            let pin = match (&pinned, args.cluster_id) {
+            let anchor = args.anchor.as_deref().map(read_anchor).transpose()?;
+            let anchored = anchor.as_ref().map(|anchor| anchor.list().cluster());
+            let pin = match (&pinned, args.cluster_id.or(anchored)) {
                 (Some(genesis), _) => Pin::Genesis(genesis),
                 (None, Some(cluster)) => Pin::Id(cluster),
                 (None, None) => Pin::None,
             };
             let (foundings, rule) = (&args.roots.accept_founding, args.demanded_rule(pin)?);
-            recount::verify(printed, files(bundle), pin, foundings, rule.as_ref())
+            let demands = recount::Demands {
+                rule,
+                anchor,
+                bodies: &args.with,
+                body_foundings: &args.with_founding,
+            };
+            recount::verify(printed, files(bundle), pin, foundings, &demands)
         }
         (Some(file), None, Some(genesis)) => {
             certificate::verify(printed, files(file), &genesis, &args.roots)
@@ -195,6 +223,14 @@ fn read(path: &Path) -> Result<Vec<u8>, Failure> {
         bytes.drain(..BYTE_ORDER_MARK.len());
     }
     Ok(bytes)
+}
+
+fn read_anchor(path: &Path) -> Result<Anchor, Failure> {
+    Anchor::parse(&read(path)?).ok_or_else(|| {
+        let what = format!("{} is not an anchor", path.display());
+        Failure::say(Exit::Failed, what)
+            .advise("use the unchanged output of `aegis committee keys --post-quantum`")
+    })
 }
 
 /// Creates the decision file from a bundle, after a recount has confirmed the bundle.

@@ -5,15 +5,18 @@ use std::io::{self, Seek as _};
 use std::path::{Path, PathBuf};
 
 use aegis_explain::{DecisionTexts, Explanation};
-use aegis_ledger::{Outcome, Statement};
-use aegis_verify::{Approvers, BundleFile, DecisionFile, DemandedRule, Pin, ProvenBundle};
+use aegis_ledger::{Founding, Genesis, Outcome, Statement};
+use aegis_verify::{
+    Anchor, Approvers, BundleFile, DecisionFile, DemandedRule, Pin, ProvenBundle, check_bodies,
+};
 use serde::Serialize;
 
 use super::checks::PrintedChecks;
 use super::failures::VerifiedFiles;
 use super::text::to_text;
 use crate::auditor::founding_file;
-use crate::terminal::failure::Failure;
+use crate::auditor::post_quantum::proof_path;
+use crate::terminal::failure::{Exit, Failure};
 
 /// The certified result as JSON.
 #[derive(Serialize)]
@@ -27,17 +30,45 @@ struct RecountJson<'f> {
     approval: Option<&'f Approvers>,
 }
 
+/// The checks that the user asks for besides the recount.
+pub(super) struct Demands<'d> {
+    pub(super) rule: Option<DemandedRule>,
+    pub(super) anchor: Option<Anchor>,
+    /// The bundles of bodies, and the foundings in their clusters.
+    pub(super) bodies: &'d [PathBuf],
+    pub(super) body_foundings: &'d [PathBuf],
+}
+
 /// Recounts a bundle and reports all checks.
 pub(super) fn verify(
     mut printed: PrintedChecks<'_>,
     files: VerifiedFiles<'_>,
     pin: Pin<'_>,
     foundings: &[PathBuf],
-    rule: Option<&DemandedRule>,
+    demands: &Demands<'_>,
 ) -> Result<(), Failure> {
     let proven = recount(&mut printed, files, pin, foundings)?;
     files.check(&mut printed, |checks| proven.check_log(checks))?;
-    if let Some(rule) = rule {
+    if let Some(anchor) = &demands.anchor {
+        let proof = super::read(&proof_path(files.verified)).map_err(|failure| {
+            let advice =
+                "`aegis proposals bundle --post-quantum` writes the proof next to the bundle";
+            printed.fail(failure.ending(Exit::Negative).advise(advice))
+        })?;
+        files.check(&mut printed, |checks| {
+            proven.check_anchor(checks, anchor, &proof)
+        })?;
+    }
+    if !demands.bodies.is_empty() {
+        let foundings = [foundings, demands.body_foundings].concat();
+        let bodies = demands.bodies.iter();
+        let bodies = bodies.map(|path| recount_body(&mut printed, path, &foundings));
+        let bodies: Vec<_> = bodies.collect::<Result<_, _>>()?;
+        files.check(&mut printed, |checks| {
+            check_bodies(checks, &proven, &bodies)
+        })?;
+    }
+    if let Some(rule) = &demands.rule {
         files.check(&mut printed, |checks| rule.check(checks, &proven))?;
     }
     let (decision, approvers) = (proven.decision(), proven.approvers());
@@ -91,6 +122,41 @@ fn recount(
     pin: Pin<'_>,
     foundings: &[PathBuf],
 ) -> Result<ProvenBundle, Failure> {
+    recount_with(printed, files, pin, |genesis| {
+        founding_file::read_all(foundings, genesis)
+    })
+}
+
+/// Recounts the bundle of a body. Its cluster needs no pin, since the body's ballot names it. `foundings` can belong to any
+/// cluster.
+fn recount_body(
+    printed: &mut PrintedChecks<'_>,
+    path: &Path,
+    foundings: &[PathBuf],
+) -> Result<ProvenBundle, Failure> {
+    let files = VerifiedFiles {
+        verified: path,
+        genesis: None,
+    };
+    let signed = foundings.iter().map(|file| founding_file::read(file));
+    let signed: Vec<_> = signed.collect::<Result<_, _>>()?;
+    printed.within = Some(path.display().to_string());
+    let proven = recount_with(printed, files, Pin::None, |genesis| {
+        let own = signed
+            .iter()
+            .flat_map(|file| Founding::read(genesis, &file.statements));
+        Ok(own.collect())
+    });
+    printed.within = None;
+    proven
+}
+
+fn recount_with(
+    printed: &mut PrintedChecks<'_>,
+    files: VerifiedFiles<'_>,
+    pin: Pin<'_>,
+    foundings: impl FnOnce(&Genesis) -> Result<Vec<Founding>, Failure>,
+) -> Result<ProvenBundle, Failure> {
     let path = files.verified;
     let file = open(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
     let (bundle, genesis) = files.check(printed, |checks| {
@@ -98,7 +164,7 @@ fn recount(
         let genesis = bundle.genesis(checks, pin)?;
         Ok((bundle, genesis))
     })?;
-    let foundings = founding_file::read_all(foundings, &genesis)?;
+    let foundings = foundings(&genesis)?;
     files.check(printed, |checks| {
         bundle.recount(checks, &genesis, foundings)
     })

@@ -3,6 +3,7 @@
 //! These tests compute the ledger's hashes independently, from their documentation. So they also test the ledger's
 //! code.
 
+mod anchors;
 mod decision_files;
 mod forks;
 mod judges;

@@ -15,6 +15,7 @@ use super::report::{self, BallotRun};
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::Local;
 use crate::tools::demo::nodes::DemoNodes;
 
 /// How long the nodes may take to become ready.
@@ -69,7 +70,10 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
             false => "Measuring three voting nodes without a committee.",
             true => "Measuring three voting nodes and a witness, each with a committee seat.",
         })?;
-        let measured = measure(context, args, committee).await?.into_iter();
+        let measured = in_new_cluster(context.local, committee, async |folder, endpoints, pids| {
+            bench(args, folder, endpoints, pids).await
+        });
+        let measured = measured.await?.into_iter();
         runs.extend(measured.map(|run| LocalRun { committee, run }));
     }
     let heading = format!("| cluster {}", report::HEADING.replace('\n', "\n| --- "));
@@ -84,18 +88,19 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
     Ok(())
 }
 
-async fn measure(
-    context: &mut Context<'_>,
-    args: &LocalArgs,
+/// Runs a measurement in a cluster of its own. `measure` gets its folder, its endpoints and the nodes' process ids.
+pub(super) async fn in_new_cluster<T>(
+    local: &dyn Local,
     has_committee: bool,
-) -> Result<Vec<BallotRun>, Failure> {
+    measure: impl AsyncFnOnce(&ClusterFolder, &[String], &str) -> Result<T, Failure>,
+) -> Result<T, Failure> {
     let temporary = tempfile::Builder::new()
         .prefix("aegis-bench-")
         .tempdir()
         .map_err(Failure::context("cannot make a temporary folder"))?;
     let plan = plan(has_committee)?;
     let dir = temporary.path().join("cluster");
-    let (folder, _) = ClusterFolder::create(context.local, &dir, "bench", 1, &plan)?;
+    let (folder, _) = ClusterFolder::create(local, &dir, "bench", 1, &plan)?;
     let ids: Vec<u64> = plan.iter().map(|node| node.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
     let pids = ids.iter().filter_map(|id| nodes.pid(*id));
@@ -103,8 +108,15 @@ async fn measure(
         .map(|pid| pid.to_string())
         .collect::<Vec<_>>()
         .join(",");
+    let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
+    let measuring = async {
+        for endpoint in &endpoints {
+            wait_until_ready(endpoint).await?;
+        }
+        measure(&folder, &endpoints, &pids).await
+    };
     let measured = tokio::select! {
-        measured = bench(args, &folder, &plan, &pids) => measured,
+        measured = measuring => measured,
         ended = nodes.ended() => Err(ended?.failure()),
     };
     nodes.stop().await?;
@@ -148,13 +160,9 @@ fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
 async fn bench(
     args: &LocalArgs,
     folder: &ClusterFolder,
-    plan: &[NodePlan],
+    endpoints: &[String],
     pids: &str,
 ) -> Result<Vec<BallotRun>, Failure> {
-    let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
-    for endpoint in &endpoints {
-        wait_until_ready(endpoint).await?;
-    }
     let connections: Vec<String> = args.connections.iter().map(u32::to_string).collect();
     let binary = std::env::current_exe()
         .map_err(Failure::context("cannot find the file of this program"))?;

@@ -164,7 +164,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let count = match &args.command {
         Some(BenchCommand::Decisions(args)) => args.agents_max(),
         Some(BenchCommand::Approvals(_)) => approvals::AGENTS,
-        Some(BenchCommand::Local(_) | BenchCommand::Federation(_) | BenchCommand::Signatures(_) | BenchCommand::Gossip(_)) | None => args.votes.agents,
+        Some(
+            BenchCommand::Local(_)
+            | BenchCommand::Federation(_)
+            | BenchCommand::Signatures(_)
+            | BenchCommand::Gossip(_),
+        )
+        | None => args.votes.agents,
     };
     let agents = TemporaryAgents::new(&client, PREFIX, count.into()).await?;
     let registrar = Registrar::new(&client, registrar_key).await?;
@@ -213,9 +219,13 @@ async fn measure(
         Some(BenchCommand::Approvals(args)) => {
             approvals::run(context, client, agents, opened, pids, args).await
         }
-        Some(BenchCommand::Local(_) | BenchCommand::Federation(_) | BenchCommand::Signatures(_) | BenchCommand::Gossip(_)) | None => {
-            votes(context, client, agents, opened, pids, &args.votes).await
-        }
+        Some(
+            BenchCommand::Local(_)
+            | BenchCommand::Federation(_)
+            | BenchCommand::Signatures(_)
+            | BenchCommand::Gossip(_),
+        )
+        | None => votes(context, client, agents, opened, pids, &args.votes).await,
     }
 }
 

@@ -33,6 +33,7 @@ fn counted(results: ProposalResults, text: Proposal) -> ResultSheetData {
         text,
         electors: Electors::default(),
         left_out: Vec::new(),
+        bodies: Vec::new(),
     }
 }
 

@@ -1,0 +1,100 @@
+//! `aegis federation`: registers a body in its parent, and relays votes between the two.
+
+mod join;
+mod parent_file;
+pub(crate) mod relay;
+pub(crate) mod requests;
+
+use std::path::PathBuf;
+
+use aegis_client::{Client, Signer};
+use aegis_crypto::SecretKey;
+use aegis_files::secret;
+use aegis_ledger::AgentId;
+use clap::{Args, Subcommand};
+use futures::StreamExt as _;
+use futures::stream::select_all;
+
+use crate::connection::context::Context;
+use crate::connection::{home, waiting};
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+pub(crate) use join::register;
+use parent_file::ParentFile;
+use relay::BodyRelay;
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum FederationCommand {
+    /// Register a body in its parent, after its members have approved that
+    Join(Box<join::FederationJoinArgs>),
+    /// Open a vote of the body for each vote of its parent, and cast the result there
+    Serve(RelayArgs),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct RelayArgs {
+    /// The relay: the agent that submits the body's proposals
+    #[arg(long, value_name = "ID", env = "AEGIS_AGENT")]
+    agent: AgentId,
+    /// The relay's private key (PKCS#8 PEM, mode 0600)
+    #[arg(long, value_name = "FILE", env = "AEGIS_KEY_FILE")]
+    key: PathBuf,
+    /// The folder in which `join` notes how each body reaches its parent
+    #[arg(long, value_name = "DIR", default_value = "federation")]
+    dir: PathBuf,
+}
+
+impl RelayArgs {
+    async fn identity(&self, client: &Client) -> Result<(AgentId, SecretKey), Failure> {
+        let key = secret::read_key(&self.key).map_err(Failure::failed)?;
+        Ok((home::agent(client, &self.agent).await?, key))
+    }
+}
+
+pub(crate) async fn run(
+    context: &mut Context<'_>,
+    command: &FederationCommand,
+) -> Result<(), Failure> {
+    match command {
+        FederationCommand::Join(args) => join::run(context, args).await,
+        FederationCommand::Serve(args) => {
+            let mut stop = StopSignals::new()?;
+            tokio::select! {
+                served = serve(context, args) => served,
+                () = stop.asked() => Ok(()),
+            }
+        }
+    }
+}
+
+async fn serve(context: &mut Context<'_>, args: &RelayArgs) -> Result<(), Failure> {
+    let files = ParentFile::read_all(&args.dir)?;
+    if files.is_empty() {
+        let what = format!("{} has no bodies", args.dir.display());
+        let advice = "run `aegis federation join` first, or name its folder with --dir";
+        return Err(Failure::say(Exit::Usage, what).advise(advice));
+    }
+    let local = context.client()?;
+    waiting::for_cluster(&mut context.console, &local).await?;
+    let (id, key) = args.identity(&local).await?;
+    let relay = Signer { id: &id, key: &key };
+    let mut bodies = Vec::new();
+    for file in files {
+        // A wrong space or relay must show now, and not when the parent opens a vote.
+        requests::Body::read(&local, &file.signer, relay).await?;
+        let (parent, name) = (file.access.client(context)?, &file.signer);
+        context.console.line(format_args!(
+            "{name} votes in its parent as {}",
+            file.agent_id
+        ))?;
+        let body = BodyRelay::new(&local, file.signer, relay, parent, file.agent_id);
+        bodies.push(Box::pin(body.run()));
+    }
+    context.console.note(aegis_answers::signers::NOTICE)?;
+    let mut news = select_all(bodies);
+    while let Some(line) = news.next().await {
+        context.console.line(plain(&line))?;
+    }
+    Ok(())
+}
