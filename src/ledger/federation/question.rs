@@ -171,8 +171,11 @@ impl BodyVote {
 
     fn justification(&self, parent: &Document) -> String {
         let (proposal, round) = (self.proposal, self.round);
-        let note =
+        let mut note =
             format!("The result is our ballot on {proposal} of the parent, in round {round}.");
+        if !parent.options.is_empty() {
+            note.push_str(" After a tie, we abstain there.");
+        }
         match &parent.justification {
             Some(reason) => format!("{note} Its author writes:\n\n{reason}"),
             None => note,
