@@ -18,6 +18,7 @@ mod rules;
 mod secret;
 mod sentence;
 pub mod series;
+pub mod signing;
 pub mod standing;
 #[cfg(test)]
 mod tests;

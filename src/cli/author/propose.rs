@@ -60,7 +60,7 @@ pub(crate) struct ProposeArgs {
 }
 
 /// The agent that proposes.
-#[derive(Debug, Args)]
+#[derive(Clone, Debug, Args)]
 pub(crate) struct Author {
     /// Sign as this agent; by default the owner of the token acts, without a signature
     #[arg(long, value_name = "ID", env = "AEGIS_AGENT", requires = "key")]
