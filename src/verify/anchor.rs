@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 
-use aegis_crypto::Digest;
 use aegis_crypto::merkle::{leaf_hash, verify_inclusion};
 use aegis_crypto::note::{CheckpointBody, KeyList, Note, PostQuantumCosigner, SignatureLine};
 use aegis_ledger::Statement;
@@ -13,29 +12,8 @@ use aegis_ledger::Statement;
 use crate::checkpoint::{CheckpointFault, signers};
 use crate::checks::{Checks, VerifyError};
 use crate::epochs::Epochs;
+use crate::fault::AnchorFault;
 use crate::tlog_proof::TlogProof;
-
-/// The reason why a decision is not proven under an anchor.
-#[derive(Debug, thiserror::Error)]
-pub enum AnchorFault {
-    #[error("the anchor belongs to the cluster {found}, but the decision to {expected}")]
-    OtherCluster { found: Digest, expected: Digest },
-    #[error("the proof is not in the format tlog-proof")]
-    Form,
-    #[error("the proof's checkpoint does not belong to this cluster's log")]
-    Checkpoint,
-    #[error(
-        "no quorum of the keys that follow from the anchor has cosigned the checkpoint; they end with epoch {newest}. \
-         Either the proof is forged, or it needs a newer anchor, as after a founding"
-    )]
-    NoQuorum { newest: u64 },
-    #[error("the proof is about entry {found}, but the closing has entry {expected}")]
-    OtherEntry { found: u64, expected: u64 },
-    #[error(
-        "the closing has no ballots, and only ballots tie the proposal's text to the audit log"
-    )]
-    NoBallots,
-}
 
 /// A list of quantum-safe keys that the caller trusts.
 #[derive(Clone, Debug)]

@@ -3,38 +3,12 @@
 //! The ballot names the digest of the body's statement, which contains the id of the body's cluster. So the parent's
 //! bundle also vouches for the genesis document in the body's bundle.
 
-use std::collections::BTreeMap;
-
 use aegis_crypto::Digest;
-use aegis_ledger::{AgentId, BodyReport, BodyVote, CheckedBallot, Document};
+use aegis_ledger::{BodyReport, BodyVote, CheckedBallot, Document};
 
 use crate::checks::{Checks, VerifyError};
+use crate::fault::BodyFault;
 use crate::recount::ProvenBundle;
-
-/// The reason why a bundle is not the decision behind a body's ballot.
-#[derive(Debug, thiserror::Error)]
-pub enum BodyFault {
-    #[error("its proposal is not a body's vote, or has no result that could be a ballot")]
-    NoBallot,
-    #[error("no counted ballot in the other bundles comes from this decision")]
-    NotCounted,
-    #[error("the ballot of {0} names this decision, but does not follow from it")]
-    OtherBallot(AgentId),
-}
-
-/// The counted ballots that say that they are a body's, by voter.
-#[derive(Default)]
-pub(crate) struct BodyBallots(BTreeMap<AgentId, CheckedBallot>);
-
-impl BodyBallots {
-    /// Takes a ballot that counts, and replaces the voter's earlier one.
-    pub(crate) fn take(&mut self, ballot: &CheckedBallot) {
-        match BodyReport::statement_in(&ballot.jti) {
-            Some(_) => self.0.insert(ballot.voter.clone(), ballot.clone()),
-            None => self.0.remove(&ballot.voter),
-        };
-    }
-}
 
 fn digest_of(bundle: &ProvenBundle) -> Digest {
     Digest::of(bundle.decision().statement.to_canonical())
@@ -51,7 +25,7 @@ pub fn check_bodies(
 ) -> Result<(), VerifyError> {
     // Digests cannot form a circle, so every body that is found here leads up to `parent`.
     let bundles = [parent].into_iter().chain(bodies);
-    let ballots = bundles.flat_map(|bundle| bundle.body_ballots().0.values());
+    let ballots = bundles.flat_map(|bundle| bundle.body_ballots().iter());
     let mut unproven: Vec<&CheckedBallot> = ballots.collect();
     let counted = unproven.clone();
     for body in bodies {

@@ -9,7 +9,7 @@ use aegis_ledger::{
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
-use crate::bodies::BodyBallots;
+use crate::body_ballots::BodyBallots;
 use crate::bundle::BundleReader;
 use crate::checks::{Checks, VerifyError};
 use crate::decryption;

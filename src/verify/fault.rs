@@ -3,11 +3,9 @@
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::ProofError;
 use aegis_ledger::{
-    BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
+    AgentId, BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
 };
 
-use crate::anchor::AnchorFault;
-use crate::bodies::BodyFault;
 use crate::bundle::BundleError;
 use crate::checkpoint::CheckpointFault;
 use crate::decision_file::FormError;
@@ -120,4 +118,37 @@ pub enum RuleFault {
     },
     #[error("the request is {}, not approved", .0.as_str())]
     NotApproved(Outcome),
+}
+
+/// The reason why a decision is not proven under an anchor.
+#[derive(Debug, thiserror::Error)]
+pub enum AnchorFault {
+    #[error("the anchor belongs to the cluster {found}, but the decision to {expected}")]
+    OtherCluster { found: Digest, expected: Digest },
+    #[error("the proof is not in the format tlog-proof")]
+    Form,
+    #[error("the proof's checkpoint does not belong to this cluster's log")]
+    Checkpoint,
+    #[error(
+        "no quorum of the keys that follow from the anchor has cosigned the checkpoint; they end with epoch {newest}. \
+         Either the proof is forged, or it needs a newer anchor, as after a founding"
+    )]
+    NoQuorum { newest: u64 },
+    #[error("the proof is about entry {found}, but the closing has entry {expected}")]
+    OtherEntry { found: u64, expected: u64 },
+    #[error(
+        "the closing has no ballots, and only ballots tie the proposal's text to the audit log"
+    )]
+    NoBallots,
+}
+
+/// The reason why a bundle is not the decision behind a body's ballot.
+#[derive(Debug, thiserror::Error)]
+pub enum BodyFault {
+    #[error("its proposal is not a body's vote, or has no result that could be a ballot")]
+    NoBallot,
+    #[error("no counted ballot in the other bundles comes from this decision")]
+    NotCounted,
+    #[error("the ballot of {0} names this decision, but does not follow from it")]
+    OtherBallot(AgentId),
 }

@@ -22,6 +22,7 @@
 mod anchor;
 mod approvers;
 mod bodies;
+mod body_ballots;
 mod bundle;
 mod certificate;
 mod checkpoint;
@@ -49,9 +50,9 @@ mod tests;
 mod tlog_proof;
 mod view;
 
-pub use anchor::{Anchor, AnchorFault};
+pub use anchor::Anchor;
 pub use approvers::{ApproverAnswer, Approvers};
-pub use bodies::{BodyFault, check_bodies};
+pub use bodies::check_bodies;
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
 pub use checkpoint::{CheckpointFault, SignedCheckpoint, verify_checkpoint};
@@ -60,7 +61,7 @@ pub use committee_chain::{CommitteeChain, newest_changes};
 pub use cosigned::{CosignedCheckpoint, verify_cosigned};
 pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
-pub use fault::{CheckFault, RuleFault};
+pub use fault::{AnchorFault, BodyFault, CheckFault, RuleFault};
 pub use findings::FindingFault;
 pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory};
 pub use fork_file::verify_fork;

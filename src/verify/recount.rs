@@ -10,7 +10,7 @@ use aegis_ledger::{
 
 use crate::anchor::Anchor;
 use crate::approvers::Approvers;
-use crate::bodies::BodyBallots;
+use crate::body_ballots::BodyBallots;
 use crate::bundle::{BundleError, BundleReader};
 use crate::checks::{Checks, VerifyError};
 use crate::count::{RecountResult, Recounting};

@@ -1,6 +1,5 @@
 //! Downloads the anchor of quantum-safe keys, and the proofs that `aegis verify --anchor` checks with it.
 
-use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_client::{Client, ClientError};
@@ -18,11 +17,6 @@ use crate::terminal::failure::{Exit, Failure};
 const PAUSE: Duration = Duration::from_millis(200);
 const START_ADVICE: &str = "an operator starts them once, with the token of an operator or administrator:\n  \
                             aegis committee keys --post-quantum --token-file TOKEN";
-
-/// Returns the file in which the proof for a bundle is by default.
-pub(crate) fn proof_path(bundle: &Path) -> PathBuf {
-    bundle.with_extension("tlog-proof")
-}
 
 fn not_started() -> Failure {
     let what = "this cluster does not sign quantum-safe checkpoints yet";

@@ -246,7 +246,7 @@ async fn save_with_proof(
     let round = Some(statement.round);
     let mut stream = client.bundle(proposal, round, justifications).await?;
     let bytes = download::save(&mut stream, out).await?;
-    let proof_file = post_quantum::proof_path(out);
+    let proof_file = verify::proof_path(out);
     secret::create_public(&proof_file, proof.to_string().as_bytes()).map_err(Failure::failed)?;
     tell_saved(context, out, bytes, |file| {
         format!(

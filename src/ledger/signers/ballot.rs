@@ -6,8 +6,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::format::{Decided, Format, Message, Start, Submission};
-use super::kind::SignatureRequest;
-use super::subject::SignerSubject;
 use crate::documents::document::{Document, read_document};
 use crate::federation::question::{BodyBallot, BodyVote};
 use crate::memory::state::Ledger;
@@ -185,12 +183,9 @@ impl Ledger {
         if proposal.signer_use.is_none() || *principal != proposal.author {
             return Ok(());
         }
-        match SignerSubject::of(&read_document(tx.archive, proposal.no)?) {
-            Ok(Some((
-                _,
-                SignerSubject::Sign(SignatureRequest::Ballot(BallotRequest::Vote(_))),
-            ))) => Err(Refusal::from(FederationFault::EndedByRelay).into()),
-            _ => Ok(()),
+        match BodyVote::named_in(&read_document(tx.archive, proposal.no)?.content) {
+            Some(_) => Err(Refusal::from(FederationFault::EndedByRelay).into()),
+            None => Ok(()),
         }
     }
 }

@@ -225,6 +225,11 @@ fn read(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(bytes)
 }
 
+/// Returns the path of the quantum-safe proof for a bundle.
+pub(crate) fn proof_path(bundle: &Path) -> PathBuf {
+    bundle.with_extension("tlog-proof")
+}
+
 fn read_anchor(path: &Path) -> Result<Anchor, Failure> {
     Anchor::parse(&read(path)?).ok_or_else(|| {
         let what = format!("{} is not an anchor", path.display());

@@ -15,7 +15,6 @@ use super::checks::PrintedChecks;
 use super::failures::VerifiedFiles;
 use super::text::to_text;
 use crate::auditor::founding_file;
-use crate::auditor::post_quantum::proof_path;
 use crate::terminal::failure::{Exit, Failure};
 
 /// The certified result as JSON.
@@ -50,7 +49,7 @@ pub(super) fn verify(
     let proven = recount(&mut printed, files, pin, foundings)?;
     files.check(&mut printed, |checks| proven.check_log(checks))?;
     if let Some(anchor) = &demands.anchor {
-        let proof = super::read(&proof_path(files.verified)).map_err(|failure| {
+        let proof = super::read(&super::proof_path(files.verified)).map_err(|failure| {
             let advice =
                 "`aegis proposals bundle --post-quantum` writes the proof next to the bundle";
             printed.fail(failure.ending(Exit::Negative).advise(advice))
