@@ -64,7 +64,7 @@ pub(crate) enum CliCommand {
     Ballot(ballot::BallotCommand),
     /// Run a command only after named people or agents approve it
     Gate(gate::GateArgs),
-    /// Get an SSH certificate, a signature or a payment once it is approved
+    /// Get an SSH certificate, a signature or a payment, if approved
     Seal(Box<seal::SealArgs>),
     /// Manage the keys with which the committee signs for other programs
     #[command(subcommand)]

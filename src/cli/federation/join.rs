@@ -57,7 +57,7 @@ pub(crate) struct FederationJoinArgs {
     /// The parent's nodes, if it is another cluster and its registrar does not name them
     #[arg(long, value_name = "URL", value_delimiter = ',')]
     parent_endpoint: Vec<String>,
-    /// With --registrar-key: a token that may register agents in the parent; in the same cluster by default --token-file
+    /// With --registrar-key: a token that may register agents in the parent; in the same cluster by default yours
     #[arg(long, value_name = "FILE", requires = "registrar_key")]
     parent_token_file: Option<PathBuf>,
     /// The certificate of the authority of the parent's cluster

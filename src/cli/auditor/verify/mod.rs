@@ -60,8 +60,9 @@ pub(crate) struct VerifyArgs {
         conflicts_with = "genesis"
     )]
     cluster_id: Option<Digest>,
-    /// With --bundle: also demand a quantum-safe proof under these keys, from `aegis committee keys --post-quantum`.
-    /// The proof has the bundle's name, with the extension .tlog-proof
+    /// With --bundle: also demand a quantum-safe proof under these keys
+    ///
+    /// `aegis committee keys --post-quantum` prints them. The proof has the bundle's name, with the extension .tlog-proof
     #[arg(
         long,
         value_name = "FILE",
@@ -69,7 +70,7 @@ pub(crate) struct VerifyArgs {
         conflicts_with = "file"
     )]
     anchor: Option<PathBuf>,
-    /// With --bundle: the bundle of a body's own decision, which must give the body's ballot; repeat it for each body
+    /// With --bundle: the bundle of a body that has voted; can be repeated
     #[arg(
         long,
         value_name = "FILE",
@@ -78,7 +79,7 @@ pub(crate) struct VerifyArgs {
     )]
     with: Vec<PathBuf>,
     /// Like --accept-founding, for the clusters of bodies
-    #[arg(long, value_name = "FILE", requires = "with")]
+    #[arg(long, value_name = "FILE", requires = "with", hide_short_help = true)]
     with_founding: Vec<PathBuf>,
     /// With --bundle: fail unless the bundle proves an approval that was given under this rule
     #[arg(
@@ -92,7 +93,7 @@ pub(crate) struct VerifyArgs {
     #[arg(long, value_name = "N", requires = "rule")]
     rule_version: Option<u32>,
     /// With --rule: the id of the rule's space, which `aegis space show` prints; by default the space `default`
-    #[arg(long, value_name = "ID", requires = "rule")]
+    #[arg(long, value_name = "ID", requires = "rule", hide_short_help = true)]
     rule_space: Option<SpaceId>,
 }
 

@@ -69,15 +69,15 @@ pub(crate) struct BenchArgs {
 /// The subcommands of `aegis bench`. Without one, votes are measured.
 #[derive(Debug, Subcommand)]
 enum BenchCommand {
-    /// Measure how long decisions take, from the proposal to the certificate
+    /// Measure the time from a proposal to its certificate
     Decisions(decisions::DecisionsArgs),
     /// Measure how long approvals take if the approvers answer at once
     Approvals(approvals::ApprovalBenchArgs),
-    /// Measure how long a threshold signature takes after `execute`, in a new cluster on this machine
+    /// Measure threshold signatures in a new local cluster
     Signatures(signatures::SignatureBenchArgs),
-    /// Measure votes in two new clusters on this machine, without and with a committee
+    /// Measure votes in new local clusters, without and with a committee
     Local(local::LocalArgs),
-    /// Measure how long a federation takes to decide, in a new cluster on this machine
+    /// Measure the decisions of a federation in a new local cluster
     Federation(federation::FederationBenchArgs),
     /// Simulate gossip among mirrors, and compare it with Raft and PBFT
     Gossip(gossip::GossipBenchArgs),
