@@ -70,7 +70,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     responses((status = 200, description = "The signer", body = SignerAnswer)),
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
-    let name = name_in_path(call)?;
+    let name = parse_name(call.param())?;
     let view = call.read(call.query()?.finish()?).await?;
     let (index, space, backend) = (view.index, own_space(call), call.backend().clone());
     let answer = call.off_thread(view, move |archive| {
@@ -96,7 +96,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     responses((status = 200, description = "The key set", body = KeySet)),
 )]
 pub(crate) async fn jwks(call: &Call) -> HandlerResult {
-    let name = name_in_path(call)?;
+    let name = parse_name(call.param())?;
     let view = call.read(call.query()?.finish()?).await?;
     let (index, space) = (view.index, own_space(call));
     let cluster = call.backend().genesis().cluster_id();
@@ -127,7 +127,7 @@ pub(crate) async fn jwks(call: &Call) -> HandlerResult {
     params(
         ("id" = inline(schema::ProposalId), Path, description = "The proposal's id"),
         ("signer" = Option<String>, Query, description = "The signer's name; if absent, the one that the proposal names, or else `decisions`"),
-        ("wait" = Option<String>, Query, description = "Wait for the signature for this many seconds, at most 60, like `30s`"),
+        ("wait" = inline(Option<schema::Seconds>), Query, description = "How long to wait for the signature, at most 60 s"),
         super::parameters::ConsistencyParameter,
     ),
     responses((status = 200, description = "The signature, or how far it is", body = SignatureAnswer)),
@@ -135,9 +135,10 @@ pub(crate) async fn jwks(call: &Call) -> HandlerResult {
 pub(crate) async fn signature(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
-    let asked: Option<Name> = parameters.take_parsed("signer", "a name", |it| it.parse().ok())?;
+    let asked = parameters.take_parsed("signer", "a name", |name| Some(name.to_owned()))?;
     let poll = LongPoll::begin(call, no, &mut parameters)?;
     let mut consistency = parameters.finish()?;
+    let asked = asked.as_deref().map(parse_name).transpose()?;
     loop {
         let change = poll.subscribe();
         let view = call.read(consistency).await?;
@@ -167,8 +168,8 @@ fn unknown(name: &str) -> Problem {
     })
 }
 
-fn name_in_path(call: &Call) -> Result<Name, Problem> {
-    call.param().parse().map_err(|_| unknown(call.param()))
+fn parse_name(name: &str) -> Result<Name, Problem> {
+    name.parse().map_err(|_| unknown(name))
 }
 
 fn find(

@@ -73,6 +73,7 @@ impl<'d> CheckedOperation<'d> {
             "approval-rules" => "deploy",
             "cluster" => "2",
             "policies" => "standard",
+            "signers" => "decisions",
             "spaces" => "board",
             "tokens" => "tok_1",
             "votes" => "vote_1_1",

@@ -22,7 +22,7 @@ use crate::terminal::local::{AfterSnapshot, RestoreResult, SnapshotSummary};
 
 /// The warning of a restore and of a founding in a cluster with signers.
 pub(super) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
-    A Safe has no new owners: it pays only as long as enough seats have their old keys, so keep these.";
+    A Safe has no new owners: it pays only as long as a quorum of the seats have their old keys, so keep these.";
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {

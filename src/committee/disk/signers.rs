@@ -15,6 +15,8 @@ use crate::error::ValidatorError;
 const SIGNER_VERSION: u8 = b'v';
 /// The key of the committees that the seat accepts without a proof.
 const KNOWN_COMMITTEES: u8 = b'c';
+/// Key prefix of the founded committees that the seat knew when it first saw a key.
+const KNOWN_FOUNDINGS: u8 = b'f';
 
 impl SafetyDisk {
     /// Returns the newest version of a signer that the seat has seen, and the proposal that has defined it. Returns
@@ -49,11 +51,28 @@ impl SafetyDisk {
         &self,
         unproven: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
     ) -> Result<BTreeSet<Digest>, ValidatorError> {
-        let name = self.key(KNOWN_COMMITTEES, &[]);
+        self.first_seen(self.key(KNOWN_COMMITTEES, &[]), unproven)
+    }
+
+    /// Returns the founded committees that the seat knew when it first saw the signing key, or the id of a Safe's signer.
+    /// The first call saves the result of `founded`.
+    pub(crate) fn known_foundings(
+        &self,
+        key: &[u8; 32],
+        founded: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
+    ) -> Result<BTreeSet<Digest>, ValidatorError> {
+        self.first_seen(self.key(KNOWN_FOUNDINGS, key), founded)
+    }
+
+    fn first_seen(
+        &self,
+        name: Bytes,
+        present: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
+    ) -> Result<BTreeSet<Digest>, ValidatorError> {
         if let Some(record) = self.store.committee_record(&name)? {
             return decode(&record);
         }
-        let known = unproven()?;
+        let known = present()?;
         self.save(name, &known)?;
         Ok(known)
     }

@@ -28,6 +28,8 @@ pub(super) const RETRY_AFTER: Duration = Duration::from_millis(REJOIN_MS / 2);
 enum CannotSign {
     #[error("the tables have a committee that no certificate and no founding proves")]
     UnprovenCommittee,
+    #[error("administrators have founded a committee that must not use this key")]
+    Founded,
     #[error("the decisions in the tables are no reason to sign")]
     Unverified(#[source] Refusal),
     #[error("the request names a definition of the signer that was replaced")]
@@ -117,6 +119,9 @@ impl SigningState {
         let Some(committee) = committee.filter(|it| it.epoch >= view.epoch_min) else {
             return Ok(Vec::new());
         };
+        if let Some((_, record, _)) = &state.key {
+            view.known_foundings(&record.key().to_bytes())?;
+        }
         let mut messages = Vec::new();
         let seat_key = view.secrets.key.public();
         let incarnation = query::core(archive)?.incarnation;
@@ -126,6 +131,9 @@ impl SigningState {
             let is_seat = seats.any(|seat| *seat.public_key.public_key() == seat_key);
             let signers = query::all_signers(archive)?;
             view.remember_versions(incarnation, &signers)?;
+            for signer in signers.iter().filter(|signer| signer.has_owner_keys) {
+                view.known_foundings(signer.id.as_bytes())?;
+            }
             let claims = signers.iter().filter_map(|signer| view.address(signer));
             messages.extend(claims.filter(|_| is_seat));
         }
@@ -227,6 +235,30 @@ impl SeatView<'_> {
         self.secrets.disk.known_committees(unproven)
     }
 
+    fn known_foundings(&self, key: &[u8; 32]) -> Result<BTreeSet<Digest>, ValidatorError> {
+        let founded = || query::founded_committees(self.archive);
+        self.secrets.disk.known_foundings(key, founded)
+    }
+
+    /// Returns false if administrators could have certified a request with seats of their own. A founding deletes the
+    /// signing key, so honest tables have no founding that is newer than this key.
+    fn accepts_foundings(
+        &self,
+        signer: &Digest,
+        joint_key: Option<JointKey>,
+    ) -> Result<bool, ValidatorError> {
+        let Some(key) = joint_key else {
+            let known = self.known_foundings(signer.as_bytes())?;
+            return Ok(query::foundings_keep_seats(
+                self.archive,
+                self.genesis,
+                &known,
+            )?);
+        };
+        let known = self.known_foundings(&key.to_bytes())?;
+        Ok(query::founded_committees(self.archive)?.is_subset(&known))
+    }
+
     fn verifier(&self) -> Result<Option<DecisionVerifier<'_>>, ValidatorError> {
         let known = self.known_committees()?;
         Ok(DecisionVerifier::new(self.archive, self.genesis, &known)?)
@@ -290,6 +322,9 @@ impl SeatView<'_> {
         let verifier = self.verifier()?.ok_or(CannotSign::UnprovenCommittee)?;
         let verified = verifier.message(task, joint_key)?;
         let verified = verified.map_err(CannotSign::Unverified)?;
+        if !self.accepts_foundings(&verified.definition.signer, joint_key)? {
+            return Err(CannotSign::Founded);
+        }
         let disk = &self.secrets.disk;
         match disk.accept_signer_version(verified.incarnation, &verified.definition)? {
             true => Ok(verified),

@@ -109,8 +109,9 @@ pub use signers::{
     signer_voters, signers_state, signing_key,
 };
 pub use signing::{
-    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage, signing_tasks,
-    unproven_committees, verified_signing_shares,
+    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage,
+    founded_committees, foundings_keep_seats, signing_tasks, unproven_committees,
+    verified_signing_shares,
 };
 pub use spaces::{SpaceNames, is_withheld, space, space_of, space_of_agent, spaces, undecided};
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};

@@ -257,7 +257,8 @@ fn admit_request(
     if let Some(taken) = taken.transpose()?.flatten() {
         let signature = key::signature(SignatureId::of(taken.proposal));
         let is_signed = tx.archive.get(Table::Signatures, &signature)?.is_some();
-        let is_usable = is_signed || taken.definition == signer.defined_by;
+        // A nonce is never free again, since the request may have replaced one that is signed.
+        let is_usable = signer.has_owner_keys || is_signed || taken.definition == signer.defined_by;
         slot_taken_by = is_usable.then_some(taken.proposal);
     }
     format.admit(&Submission {

@@ -211,7 +211,7 @@ fn refusals_are_stored_in_the_format_of_the_level() {
 fn the_ids_and_names_of_tables_have_not_changed() {
     let ids: Vec<_> = Table::ALL.map(Table::id).into();
     assert_eq!(ids, (0..75).collect::<Vec<u8>>());
-    assert_eq!(Table::from_id(68), None);
+    assert_eq!(Table::from_id(75), None);
     assert_eq!(
         Table::ALL.map(Table::name).join(" "),
         "core agents proposals open_proposals documents electorates tallies ballots \

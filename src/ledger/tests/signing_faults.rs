@@ -330,3 +330,29 @@ fn a_founding_below_level_6_has_no_proof_and_must_be_known() {
     let other = [Digest::ZERO].into();
     assert!(accepts(&known) && !accepts(&other));
 }
+
+#[test]
+fn a_founding_keeps_a_safe_only_with_a_quorum_of_the_old_seats() {
+    // The old seats have the keys 0 to 3.
+    let accepts = |foundings: &[&[u8]]| {
+        let mut world = crate::requests::at_newest_level(World::with_committee(4));
+        for (epoch, keys) in (1..).zip(foundings) {
+            let mut claims = claims(&world);
+            let seat = |key: &u8| aegis_crypto::claims::FoundedSeat {
+                name: format!("w{key}"),
+                public_key: seat_key(*key).public().into(),
+            };
+            (claims.epoch, claims.seats) = (epoch, keys.iter().map(seat).collect());
+            found(&mut world, vec![sign(&claims, ADMINISTRATOR)]).unwrap();
+        }
+        let keeps = |known| query::foundings_keep_seats(&world.tables, &world.genesis, &known);
+        let founded = query::founded_committees(&world.tables).unwrap();
+        assert_eq!(founded.len(), foundings.len());
+        assert!(keeps(founded).unwrap());
+        keeps(BTreeSet::new()).unwrap()
+    };
+    assert!(accepts(&[&[0, 1, 2, 4]]));
+    assert!(!accepts(&[&[0, 1, 4, 5]]));
+    assert!(!accepts(&[&[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]]));
+    assert!(!accepts(&[&[0, 1, 2, 4], &[0, 1, 4, 5]]));
+}

@@ -19,7 +19,7 @@ use crate::signers::decided::{Signable, SignerDecision, refuse};
 use crate::signers::definition::{decisions_signer_id, signer_id};
 use crate::signers::format::Message;
 use crate::signers::subject::SignerSubject;
-use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
@@ -152,11 +152,58 @@ pub fn unproven_committees(
     })?;
     for (is_in_place, record) in committees {
         if !is_in_place || !is_proven(archive, genesis, &record)? {
-            let digest = record.committee().map(|committee| committee.digest());
-            unproven.insert(digest.unwrap_or(Digest::ZERO));
+            unproven.insert(digest_of(&record));
         }
     }
     Ok(unproven)
+}
+
+/// Returns the digests of the committees that administrators have founded.
+pub fn founded_committees(archive: &dyn Archive) -> Result<BTreeSet<Digest>, ArchiveError> {
+    let committees = later_committees(archive)?.into_iter();
+    let founded = committees.filter(|(_, is_founded)| *is_founded);
+    Ok(founded.map(|(record, _)| digest_of(&record)).collect())
+}
+
+/// Returns true if each founded committee is `known`, or has a quorum of seats from the last committee that is known or
+/// certified. Administrators could otherwise take a Safe, by appointing its owners beside a quorum of their own seats.
+pub fn foundings_keep_seats(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    known: &BTreeSet<Digest>,
+) -> Result<bool, ArchiveError> {
+    let mut trusted = genesis.seats().to_vec();
+    for (record, is_founded) in later_committees(archive)? {
+        if !is_founded || known.contains(&digest_of(&record)) {
+            trusted = record.seats;
+            continue;
+        }
+        let keys = record.seats.iter().map(|seat| seat.public_key);
+        let kept = keys.filter(|key| trusted.iter().any(|seat| seat.public_key == *key));
+        let (kept, committee) = (kept.count(), record.committee());
+        if !committee.is_ok_and(|it| kept >= usize::from(it.seats().quorum())) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// Returns the committees after the first one, and whether each was founded.
+fn later_committees(archive: &dyn Archive) -> Result<Vec<(CommitteeRecord, bool)>, ArchiveError> {
+    let mut records = Vec::new();
+    CommitteeRecord::each(archive, &[], None, |_, record| {
+        records.push(record);
+        Ok(())
+    })?;
+    let with_origin = |record: CommitteeRecord| {
+        let founding = archive.get(Table::Foundings, &key::number(record.epoch))?;
+        Ok((record, founding.is_some()))
+    };
+    records.into_iter().map(with_origin).collect()
+}
+
+fn digest_of(record: &CommitteeRecord) -> Digest {
+    record.committee().map_or(Digest::ZERO, |it| it.digest())
 }
 
 /// A definition of a signer that its people have approved.
