@@ -1362,6 +1362,10 @@ fn the_encoding_of_refusals_has_not_changed() {
                     Refused::AlreadyAsked {
                         proposal: ProposalNo(300),
                     },
+                    Refused::NonceInUse {
+                        nonce: 300,
+                        proposal: ProposalNo(300),
+                    },
                     Refused::SecretVote,
                     Refused::DelegationCircle {
                         to: id("x"),
