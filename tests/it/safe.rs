@@ -129,6 +129,7 @@ impl Treasury {
             120,
             "refused by",
         );
+        printed(self.run(&format!("proposals certificate {replacement} --wait")));
         let request = format!("act request-signature {replacement} treasury");
         assert_fails(&self.run(&request), 1, "no decision that treasury can sign");
 
