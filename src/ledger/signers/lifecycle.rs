@@ -33,7 +33,7 @@ use crate::types::signing::SignatureId;
 pub const SIGNINGS_MAX: usize = 1_000;
 
 input! {
-    /// Have the committee sign a decision with a threshold signature
+    /// Ask for a threshold signature of a decision
     ///
     /// The built-in signer `decisions` signs the certified statement of any proposal. The signer that a proposal names
     /// signs by itself; ask it again only if the seats have given up, or if its key was replaced.
