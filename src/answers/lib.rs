@@ -33,6 +33,7 @@ pub mod results;
 pub mod schema;
 pub mod search;
 pub mod shared;
+pub mod signers;
 pub mod spaces;
 pub mod sybil;
 mod text;

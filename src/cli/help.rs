@@ -22,10 +22,21 @@ pub(crate) const GROUPS: [(&str, &[&str]); 7] = [
         ],
     ),
     ("Work together", &["draft", "comment", "shared"]),
-    ("Ask for approval", &["gate", "approvals", "notify", "mcp"]),
+    (
+        "Ask for approval",
+        &["gate", "seal", "signer", "approvals", "notify", "mcp"],
+    ),
     (
         "Manage members",
-        &["agent", "registrar", "join", "keygen", "space", "token"],
+        &[
+            "agent",
+            "registrar",
+            "join",
+            "keygen",
+            "space",
+            "token",
+            "federation",
+        ],
     ),
     (
         "Run a cluster",

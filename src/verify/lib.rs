@@ -9,6 +9,8 @@
 //! | a certificate or a decision file | [`CertificateFile`], with the committees in [`Epochs`] |
 //! | a bundle | [`BundleFile`], which becomes a [`ProvenBundle`] |
 //! | a checkpoint | [`verify_checkpoint`] |
+//! | a decision, without trusting Ed25519 | [`ProvenBundle::check_anchor`] |
+//! | the decisions of bodies behind their ballots | [`check_bodies`] |
 //! | a fork | [`ForkProof`], which [`SignedHistory`] makes |
 //!
 //! Each check is passed to a [`CheckReporter`] as soon as it is made, since a bundle can have a million ballots.
@@ -17,7 +19,10 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod anchor;
 mod approvers;
+mod bodies;
+mod body_ballots;
 mod bundle;
 mod certificate;
 mod checkpoint;
@@ -42,9 +47,12 @@ mod recount;
 mod rule;
 #[cfg(test)]
 mod tests;
+mod tlog_proof;
 mod view;
 
+pub use anchor::Anchor;
 pub use approvers::{ApproverAnswer, Approvers};
+pub use bodies::check_bodies;
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
 pub use checkpoint::{CheckpointFault, SignedCheckpoint, verify_checkpoint};
@@ -53,7 +61,7 @@ pub use committee_chain::{CommitteeChain, newest_changes};
 pub use cosigned::{CosignedCheckpoint, verify_cosigned};
 pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
-pub use fault::{CheckFault, RuleFault};
+pub use fault::{AnchorFault, BodyFault, CheckFault, RuleFault};
 pub use findings::FindingFault;
 pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory};
 pub use fork_file::verify_fork;
@@ -62,3 +70,4 @@ pub use issued::Pin;
 pub use last_ballot::last_ballot;
 pub use recount::{BundleFile, ProvenBundle};
 pub use rule::DemandedRule;
+pub use tlog_proof::TlogProof;

@@ -20,7 +20,8 @@ use utoipa_swagger_ui::Config;
 use super::{
     acts, advice, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
     committee, drafting, erasures, events, governance, invitations, looks, node, outcomes, people,
-    proposals, results, rounds, search, spaces, steps, sybil, table, tiers, tokens, turnout, votes,
+    post_quantum, proposals, results, rounds, search, signers, spaces, steps, sybil, table, tiers,
+    tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::body::BodyRule;
@@ -97,6 +98,7 @@ struct PublicDocument;
     proposals::secret_ballot,
     votes::of_proposal,
     turnout::current,
+    turnout::bodies,
     turnout::non_voters,
     advice::read,
     results::of_proposal,
@@ -141,6 +143,10 @@ struct PublicDocument;
     approval_rules::read,
     approval_rules::overrides,
     tiers::list,
+    signers::list,
+    signers::read,
+    signers::jwks,
+    signers::signature,
     events::follow,
     results::decisions,
     governance::policies,
@@ -197,6 +203,9 @@ struct PublicDocument;
     committee::found,
     committee::checkpoint,
     committee::head,
+    post_quantum::start,
+    post_quantum::keys,
+    post_quantum::checkpoint,
     node::status,
     node::readings,
     node::genesis,

@@ -106,6 +106,7 @@ impl LedgerMetrics {
             | EventKind::KeyRequested { .. }
             | EventKind::TextsErased { .. }
             | EventKind::CommitteeFounded { .. }
+            | EventKind::SignatureMade { .. }
             | EventKind::ApprovalOverridden { .. } => {}
         }
     }
