@@ -17,7 +17,7 @@ const STYLE_PLACE: &str = "<style></style>";
 const LOOK_STYLE: &str = "<style data-look>";
 const SCRIPT_PLACE: &str = "<script type=\"module\"></script>";
 
-/// The style sheet without comments and indentation.
+/// The style sheet without comments and needless white space.
 static STYLE: LazyLock<String> = LazyLock::new(|| {
     let mut css = String::new();
     let mut rest = include_str!("style.css");
@@ -27,10 +27,14 @@ static STYLE: LazyLock<String> = LazyLock::new(|| {
     }
     css.push_str(rest);
     let lines = css.lines().map(str::trim).filter(|line| !line.is_empty());
-    let css = lines.collect::<Vec<_>>().join("\n");
+    // Each line ends with a brace, a semicolon or a comma.
+    let css: String = lines.collect();
     css.replace(": ", ":")
         .replace("; ", ";")
         .replace(" { ", "{")
+        .replace(", ", ",")
+        .replace(" > ", ">")
+        .replace(";}", "}")
 });
 static STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&STYLE));
 
