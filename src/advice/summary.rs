@@ -246,11 +246,18 @@ fn printable(value: &Value, chars_max: usize) -> Option<String> {
     (fits && plain(&text) == text).then_some(text)
 }
 
-/// Returns true if `part` is in `text` and begins at a word. Otherwise `safe to use` would be in `unsafe to use`.
+/// Returns true if `part` is in `text` and cuts no word. Otherwise `safe to use` would be in `unsafe to use`, and
+/// `we can` in `we can't`.
 fn has_words(text: &str, part: &str) -> bool {
     let is_spaced = |char: char| char.is_alphanumeric() && char < '\u{0e00}';
+    let joins = ['\'', '’', '-'];
+    let cuts_word = |before: &str, after: &str| {
+        let before = before.strip_suffix(joins).unwrap_or(before);
+        let after = after.strip_prefix(joins).unwrap_or(after);
+        before.ends_with(is_spaced) && after.starts_with(is_spaced)
+    };
     text.match_indices(part)
-        .any(|(at, _)| !(text[..at].ends_with(is_spaced) && part.starts_with(is_spaced)))
+        .any(|(at, _)| !cuts_word(&text[..at], part) && !cuts_word(part, &text[at + part.len()..]))
 }
 
 /// Returns a sentence of the model, unless it puts words into quotation marks that are not in `source`.

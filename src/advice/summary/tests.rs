@@ -42,6 +42,15 @@ fn only_reasons_of_this_side_count_as_voters() {
 }
 
 #[test]
+fn a_quotation_cannot_cut_off_a_negation() {
+    for reason in ["I think we cannot pay", "I think we can't pay"] {
+        assert!(!has_words(reason, "I think we can"), "{reason}");
+    }
+    assert!(!has_words("It is non-toxic paint", "toxic paint"));
+    assert!(has_words("She said 'we can pay', twice", "we can pay"));
+}
+
+#[test]
 fn a_point_that_fails_a_check_is_dropped() {
     let lies = [
         ("Invented", 1, "the roof has collapsed"),
