@@ -164,6 +164,11 @@ impl SpaceHistory {
     pub(crate) fn accepted(&self) -> impl Iterator<Item = &ComparedProposal> + Clone {
         self.accepted.iter().map(|&index| &self.proposals[index])
     }
+
+    pub(crate) fn is_accepted(&self, no: ProposalNo) -> bool {
+        let newest_first = |&index: &usize| no.cmp(&self.proposals[index].no());
+        self.accepted.binary_search_by(newest_first).is_ok()
+    }
 }
 
 /// Returns true if a vote was open to everybody or had the subject's electors. A request must have followed the subject's

@@ -41,14 +41,19 @@ impl WarningChecks<'_> {
         Ok(found.0)
     }
 
-    /// Checks the most similar proposals that were decided. So an author cannot push a failure out of sight with copies
-    /// on which nobody votes.
+    /// Checks the decided proposals from the most similar one on, until three that the same people have approved. So an
+    /// author cannot push a failure out of sight with copies that a friend approves, or on which nobody votes.
     fn check_precedents(&self, found: &mut WarningList) -> Result<(), ArchiveError> {
-        let decided =
-            self.similar.iter().copied().filter(|other| {
-                matches!(other.outcome(), Some(Outcome::Approved | Outcome::Rejected))
-            });
-        let mut checked: Vec<_> = decided.take(PRECEDENTS_MAX).collect();
+        let (mut checked, mut accepted) = (Vec::new(), 0);
+        for &other in self.similar {
+            if accepted == PRECEDENTS_MAX {
+                break;
+            }
+            if matches!(other.outcome(), Some(Outcome::Approved | Outcome::Rejected)) {
+                accepted += usize::from(self.history.is_accepted(other.no()));
+                checked.push(other);
+            }
+        }
         let is_new = |last: &&ComparedProposal| checked.iter().all(|it| it.no() != last.no());
         checked.extend(self.last_approved.filter(is_new));
         for other in checked {

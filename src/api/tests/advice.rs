@@ -103,6 +103,22 @@ async fn a_request_is_compared_with_what_its_own_approvers_have_approved() {
 }
 
 #[tokio::test]
+async fn copies_that_a_friend_approves_do_not_hide_a_refusal() {
+    let world = world(2).await;
+    let action = json!({"program": "./deploy.sh", "arguments": []});
+    let refused = request(&world, &["a1"], action.clone()).await;
+    world.cast(1, &refused, "against").await;
+    for _ in 0..3 {
+        let copy = request(&world, &["a2"], action.clone()).await;
+        world.cast(2, &copy, "for").await;
+    }
+    let asked = request(&world, &["a1"], action).await;
+    let found = advice(&world, &asked).await;
+    let kinds = column(&found["warnings"], "kind");
+    assert_eq!(kinds, ["precedent_rejected", "first_request"]);
+}
+
+#[tokio::test]
 async fn a_vote_is_compared_with_earlier_votes_and_their_effects() {
     let world = world(2).await;
     let roof = |title, amount: Value, to| json!({"title": title, "description": "", "open": true, "content": {"amount": amount, "to": to}});
