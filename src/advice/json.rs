@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use aegis_answers::plain;
 use serde_json::Value;
@@ -20,6 +21,14 @@ pub(crate) enum JsonTree {
     Literal(String),
     List(Vec<JsonTree>),
     Object(BTreeMap<String, JsonTree>),
+}
+
+/// The place of a value in a tree.
+#[derive(Clone, Copy)]
+pub(crate) struct FieldPath<'p, 'a> {
+    pub(crate) names: &'p [&'a str],
+    /// Paths are compared by this hash of their names, since an author can put thousands of values below a very long name.
+    pub(crate) hash: u64,
 }
 
 impl JsonTree {
@@ -78,28 +87,31 @@ impl JsonTree {
     }
 
     /// Calls `visit` with the path and the text of each scalar. The items of a list have the path of the list.
-    pub(crate) fn each_scalar<'a>(&'a self, visit: &mut dyn FnMut(&[&'a str], &'a str)) {
-        self.each_scalar_below(&mut Vec::new(), visit);
+    pub(crate) fn each_scalar<'a>(&'a self, visit: &mut dyn FnMut(FieldPath<'_, 'a>, &'a str)) {
+        self.each_scalar_below(&mut Vec::new(), 0, visit);
     }
 
     fn each_scalar_below<'a>(
         &'a self,
-        path: &mut Vec<&'a str>,
-        visit: &mut dyn FnMut(&[&'a str], &'a str),
+        names: &mut Vec<&'a str>,
+        hash: u64,
+        visit: &mut dyn FnMut(FieldPath<'_, 'a>, &'a str),
     ) {
         match self {
             Self::Null => {}
-            Self::Text(text) | Self::Literal(text) => visit(path, text),
+            Self::Text(text) | Self::Literal(text) => visit(FieldPath { names, hash }, text),
             Self::List(items) => {
                 for item in items {
-                    item.each_scalar_below(path, visit);
+                    item.each_scalar_below(names, hash, visit);
                 }
             }
             Self::Object(fields) => {
                 for (name, value) in fields {
-                    path.push(name);
-                    value.each_scalar_below(path, visit);
-                    path.pop();
+                    let mut hasher = DefaultHasher::new();
+                    (hash, name).hash(&mut hasher);
+                    names.push(name);
+                    value.each_scalar_below(names, hasher.finish(), visit);
+                    names.pop();
                 }
             }
         }
@@ -148,6 +160,17 @@ mod tests {
     fn numbers_stay_as_they_were_written() {
         let text = r#"{"a":[1e999,{"b":"\"\n"}],"c":12345678901234567890123,"d":null}"#;
         assert_eq!(JsonTree::parse(text).unwrap().to_string(), text);
+    }
+
+    #[test]
+    fn only_equal_paths_have_equal_hashes() {
+        let text = r#"{"a":[{"b":1},{"b":2}],"a.b":3,"ab":4,"b":5,"c":{"b":6}}"#;
+        let (tree, mut found) = (JsonTree::parse(text).unwrap(), Vec::new());
+        tree.each_scalar(&mut |path, _| found.push((path.names.to_vec(), path.hash)));
+        assert_eq!(found.len(), 6);
+        for (a, b) in found.iter().flat_map(|a| found.iter().map(move |b| (a, b))) {
+            assert_eq!(a.0 == b.0, a.1 == b.1, "{a:?} {b:?}");
+        }
     }
 
     #[test]

@@ -5,7 +5,7 @@ use aegis_answers::advice::{AdviceWarning, WarningKind};
 use aegis_ledger::ProposalNo;
 
 /// The most warnings of one kind.
-const SAME_KIND_MAX: usize = 5;
+pub(super) const SAME_KIND_MAX: usize = 5;
 
 #[derive(Default)]
 pub(super) struct WarningList(pub(super) Vec<AdviceWarning>);

@@ -1,11 +1,11 @@
 //! Finds what no approved proposal had: a program, a machine, a requester, a recipient, or a number of this size.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use aegis_answers::advice::WarningKind;
 use aegis_ledger::ProposalNo;
 
-use super::list::WarningList;
+use super::list::{SAME_KIND_MAX, WarningList};
 use crate::history::{ComparedProposal, SpaceHistory};
 use crate::json::quoted;
 
@@ -75,46 +75,65 @@ impl<'a> Amount<'a> {
     fn of(path: &[&str], text: &'a str) -> Option<Self> {
         let name = path.last()?;
         let is_id = *name == "id" || name.ends_with("_id") || name.ends_with("_at");
+        let text = text.trim().trim_start_matches('+');
         let is_number = text.starts_with(|char: char| char.is_ascii_digit());
         let value = text.parse().ok().filter(|_| is_number)?;
         (!is_id && !is_recipient(path)).then_some(Self { text, value })
     }
 }
 
+/// The largest number that the subject has in a field, and the largest approved one.
+struct NumberField<'a> {
+    names: Vec<&'a str>,
+    asked: Amount<'a>,
+    largest: Option<(Amount<'a>, ProposalNo)>,
+}
+
 fn check_numbers(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
-    type Largest<'a> = Option<(Amount<'a>, ProposalNo)>;
-    let mut fields: BTreeMap<Vec<&str>, (Amount<'_>, Largest<'_>)> = BTreeMap::new();
+    let mut fields = BTreeMap::new();
     subject.content().each_scalar(&mut |path, text| {
-        if let Some(amount) = Amount::of(path, text) {
-            let (asked, _) = fields.entry(path.to_vec()).or_insert((amount, None));
-            if amount.value > asked.value {
-                *asked = amount;
+        if let Some(asked) = Amount::of(path.names, text) {
+            let field = fields.entry(path.hash).or_insert_with(|| NumberField {
+                names: path.names.to_vec(),
+                asked,
+                largest: None,
+            });
+            if asked.value > field.asked.value {
+                field.asked = asked;
             }
         }
     });
+    if fields.is_empty() {
+        return;
+    }
     for other in history.accepted() {
         other.content().each_scalar(&mut |path, text| {
-            if let Some((_, largest)) = fields.get_mut(path)
-                && let Some(amount) = Amount::of(path, text)
-                && amount.value > largest.map_or(0.0, |(largest, _)| largest.value)
+            if let Some(field) = fields.get_mut(&path.hash)
+                && let Some(amount) = Amount::of(path.names, text)
+                && amount.value > field.largest.map_or(0.0, |(largest, _)| largest.value)
             {
-                *largest = Some((amount, other.no()));
+                field.largest = Some((amount, other.no()));
             }
         });
     }
-    for (path, (asked, largest)) in fields {
-        if let Some((largest, no)) = largest.filter(|(it, _)| asked.value > 2.0 * it.value) {
-            let times = match (asked.value / largest.value * 10.0).floor() / 10.0 {
-                times if times > 1e6 => "more than a million".to_owned(),
-                times => times.to_string(),
-            };
-            let [asked, largest] = [asked, largest].map(|it| quoted(it.text).replace('"', ""));
-            let text = format!(
-                "{} is {asked}. That is {times} times the largest one approved so far, {largest} in {no}.",
-                quoted(&path.join(".")),
-            );
-            found.add(WarningKind::LargeNumber, Some(no), text);
-        }
+    let compared = fields.values().filter_map(|field| {
+        let (largest, no) = field.largest?;
+        Some((field.asked.value / largest.value, field, largest, no))
+    });
+    let mut large: Vec<_> = compared.filter(|(times, ..)| *times > 2.0).collect();
+    // The largest increases come first, so that an author cannot bury one under smaller ones.
+    large.sort_by(|(a, ..), (b, ..)| b.total_cmp(a));
+    for (times, field, largest, no) in large.into_iter().take(SAME_KIND_MAX) {
+        let times = match (times * 10.0).floor() / 10.0 {
+            times if times > 1e6 => "more than a million".to_owned(),
+            times => times.to_string(),
+        };
+        let [asked, largest] = [field.asked, largest].map(|it| quoted(it.text).replace('"', ""));
+        let text = format!(
+            "{} is {asked}. That is {times} times the largest one approved so far, {largest} in {no}.",
+            quoted(&field.names.join(".")),
+        );
+        found.add(WarningKind::LargeNumber, Some(no), text);
     }
 }
 
@@ -124,23 +143,27 @@ fn is_recipient(path: &[&str]) -> bool {
 }
 
 fn check_recipients(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
-    let mut unknown = BTreeSet::new();
+    let mut unknown = BTreeMap::new();
     subject.content().each_scalar(&mut |path, text| {
-        if is_recipient(path) {
-            unknown.insert((path.join("."), text));
+        if is_recipient(path.names) {
+            unknown.insert((text, path.hash), path.names.to_vec());
         }
     });
     let mut has_recipients = false;
     for other in history.accepted() {
+        if unknown.is_empty() {
+            return;
+        }
         other.content().each_scalar(&mut |path, text| {
-            if is_recipient(path) {
+            if is_recipient(path.names) {
                 has_recipients = true;
-                unknown.remove(&(path.join("."), text));
+                unknown.remove(&(text, path.hash));
             }
         });
     }
-    for (field, name) in unknown.into_iter().filter(|_| has_recipients) {
-        let (field, name) = (quoted(&field), quoted(name));
+    let unknown = unknown.into_iter().filter(|_| has_recipients);
+    for ((name, _), field) in unknown.take(SAME_KIND_MAX) {
+        let (field, name) = (quoted(&field.join(".")), quoted(name));
         let text = format!("Nothing that was approved so far had {name} as its {field}.");
         found.add(WarningKind::NewRecipient, None, text);
     }
