@@ -40,7 +40,9 @@ impl WordBag {
             if stands_alone || !char.is_alphanumeric() {
                 self.end_word(&mut word);
             }
-            if char.is_alphanumeric() {
+            if char.is_ascii_alphanumeric() {
+                word.push(char.to_ascii_lowercase());
+            } else if char.is_alphanumeric() {
                 word.extend(char.to_lowercase());
             }
             if stands_alone {
@@ -83,19 +85,23 @@ pub(crate) fn ranked(subject: WordBag, texts: impl Iterator<Item = WordBag>) -> 
         let found = subject.binary_search_by_key(&term, |(term, _)| *term);
         found.map_or(0.0, |index| subject[index].1)
     };
-    let rarity = |term: Term| match texts_with[&term] {
-        with if term.is_id && (with == 1 || in_subject(term) == 0.0) => 0.0,
-        with => 1.0 + (float(count(texts.len()) + 2) / float(with + 1)).ln(),
-    };
+    // Each word has its squared rarity, and its frequency in the subject.
+    let weights = texts_with.into_iter().map(|(term, with)| {
+        let in_subject = in_subject(term);
+        let rarity = match term.is_id && (with == 1 || in_subject == 0.0) {
+            true => 0.0,
+            false => 1.0 + (float(count(texts.len()) + 2) / float(with + 1)).ln(),
+        };
+        (term, (rarity * rarity, in_subject))
+    });
+    let weights: HashMap<Term, (f64, f64)> = weights.collect();
     // This returns the squared length of a text's vector, and its product with that of the subject.
     let products = |text: &[(Term, f64)]| {
         let terms = text.iter();
         terms.fold((0.0, 0.0), |(length, product), &(term, frequency)| {
-            let weight = frequency * rarity(term).powi(2);
-            (
-                length + weight * frequency,
-                product + weight * in_subject(term),
-            )
+            let (rarity, in_subject) = weights[&term];
+            let weight = frequency * rarity;
+            (length + weight * frequency, product + weight * in_subject)
         })
     };
     let (subject_length, _): (f64, f64) = products(&subject);
