@@ -204,7 +204,16 @@ fn transaction_facts(request: &SafeRequest) -> Facts {
         true => format!("{}, in place of an earlier request", request.nonce),
         false => request.nonce.to_string(),
     };
-    facts.extend([("Safe", wallet(request.wallet)), ("nonce", nonce)]);
+    let signed_by = format!(
+        "{} of {} owners, as the requester states",
+        request.threshold,
+        request.owners.len()
+    );
+    facts.extend([
+        ("Safe", wallet(request.wallet)),
+        ("nonce", nonce),
+        ("signed by", signed_by),
+    ]);
     facts
 }
 
@@ -293,7 +302,7 @@ mod tests {
     #[test]
     fn a_replacement_says_that_it_is_one() {
         let words = words(&json!({"safe": {
-            "wallet": {"chain_id": 1, "address": PARTY}, "nonce": 5, "replace": true, "owners": [], "threshold": 3,
+            "wallet": {"chain_id": 1, "address": PARTY}, "nonce": 5, "replace": true, "owners": [PARTY], "threshold": 1,
             "action": {"call": {"to": PARTY, "value_wei": "10000000000000000000"}},
         }}));
         assert_eq!(
@@ -305,6 +314,7 @@ mod tests {
             words.facts[3],
             ("nonce", "5, in place of an earlier request".to_owned())
         );
+        assert_eq!(words.facts[4].1, "1 of 1 owners, as the requester states");
     }
 
     #[test]
