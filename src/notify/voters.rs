@@ -314,7 +314,10 @@ impl VoteReminder {
 }
 
 /// Returns `None` if the token may not read the vote.
-pub(crate) async fn read_vote(client: &Client, id: &str) -> Result<Option<RemindedVote>, ClientError> {
+pub(crate) async fn read_vote(
+    client: &Client,
+    id: &str,
+) -> Result<Option<RemindedVote>, ClientError> {
     match client.proposal(id).await {
         Ok(answer) => Ok(Some(RemindedVote(answer.value))),
         Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
