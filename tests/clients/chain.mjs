@@ -6,6 +6,7 @@
 //   node chain.mjs balance URL ADDRESS              prints the balance in wei
 //   node chain.mjs chain URL ID                     gives the chain another id
 import { createRequire } from 'node:module';
+import { setTimeout as pause } from 'node:timers/promises';
 import { ethers } from 'ethers';
 
 const require = createRequire(import.meta.url);
@@ -18,13 +19,21 @@ if (command === 'anvil') {
 const chain = new ethers.JsonRpcProvider(url, undefined, { cacheTimeout: -1, pollingInterval: 50 });
 const payer = await chain.getSigner(0);
 
+/** Waits until a transaction has succeeded. By itself, `wait` can miss its block, and this chain makes no further one. */
+async function mined(sent) {
+  while (!await chain.getTransactionReceipt(sent.hash)) await pause(20);
+  await sent.wait();
+}
+
 async function deploy(contract) {
   const { abi, bytecode } = require(`@safe-global/safe-smart-account/build/artifacts/contracts/${contract}.json`);
-  return (await new ethers.ContractFactory(abi, bytecode, payer).deploy()).waitForDeployment();
+  const deployed = await new ethers.ContractFactory(abi, bytecode, payer).deploy();
+  await mined(deployed.deploymentTransaction());
+  return deployed;
 }
 
 async function pay(transaction) {
-  await (await payer.sendTransaction(transaction)).wait();
+  await mined(await payer.sendTransaction(transaction));
 }
 
 const commands = {

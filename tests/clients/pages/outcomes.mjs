@@ -23,6 +23,7 @@ await field('What effect do you expect?').fill('No <b>leaks</b> this winter');
 await field('Report on the effect after').fill('1s');
 await press('Check before you open it');
 assert.match(await textOf('#settings'), /Expected effect No <b>leaks<\/b> this winter Report after 1 second/);
+await page.waitForLoadState();
 await press('Open voting');
 await page.waitForURL(/\/prop_\d+$/);
 const roof = page.url();
@@ -40,6 +41,7 @@ do {
 assert.match(await textOf('#overdue'), /New roof Proposed by Ann Müller\. Nobody has recorded that it was carried out/);
 await page.goto(roof);
 await page.getByRole('link', { name: 'Report on the effect' }).click();
+await page.waitForURL(`${roof}/report`);
 await press('It was carried out');
 await field('No').check();
 await field('What happened?').fill('It still drips.');
