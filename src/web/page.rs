@@ -17,10 +17,16 @@ const STYLE_PLACE: &str = "<style></style>";
 const LOOK_STYLE: &str = "<style data-look>";
 const SCRIPT_PLACE: &str = "<script type=\"module\"></script>";
 
-/// The style sheet without comments and needless white space.
-static STYLE: LazyLock<String> = LazyLock::new(|| {
+static STYLE: LazyLock<String> = LazyLock::new(|| minified(include_str!("style.css")));
+static STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&STYLE));
+/// Only the page of a draft needs these further rules.
+static DRAFT_STYLE: LazyLock<String> =
+    LazyLock::new(|| STYLE.clone() + &minified(include_str!("draft.css")));
+static DRAFT_STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&DRAFT_STYLE));
+
+/// Removes comments and needless white space from a style sheet.
+fn minified(mut rest: &str) -> String {
     let mut css = String::new();
-    let mut rest = include_str!("style.css");
     while let Some((before, comment)) = rest.split_once("/*") {
         css.push_str(before);
         rest = comment.split_once("*/").map_or("", |(_, after)| after);
@@ -35,8 +41,7 @@ static STYLE: LazyLock<String> = LazyLock::new(|| {
         .replace(", ", ",")
         .replace(" > ", ">")
         .replace(";}", "}")
-});
-static STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&STYLE));
+}
 
 /// An answer for a browser.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,6 +64,10 @@ impl HtmlPage {
         let html = template
             .render()
             .expect("templates only write to memory, and all their values can be shown");
+        let (style, style_hash) = match script {
+            Script::Drafting => (&*DRAFT_STYLE, &*DRAFT_STYLE_HASH),
+            _ => (&*STYLE, &*STYLE_HASH),
+        };
         let script = script.module();
         let look = html
             .split_once(LOOK_STYLE)
@@ -67,7 +76,7 @@ impl HtmlPage {
             format!(" 'sha256-{}'", hash(style))
         });
         let html = visible(&html)
-            .replacen(STYLE_PLACE, &format!("<style>{}</style>", *STYLE), 1)
+            .replacen(STYLE_PLACE, &format!("<style>{style}</style>"), 1)
             .replacen(
                 SCRIPT_PLACE,
                 &format!("<script type=\"module\">{}</script>", script.text),
@@ -78,7 +87,7 @@ impl HtmlPage {
             "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'{look}; connect-src 'self'{connects}; \
              img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'; \
              require-trusted-types-for 'script'; trusted-types 'none'",
-            script.hash, *STYLE_HASH
+            script.hash, style_hash
         );
         Self {
             status,

@@ -3,7 +3,8 @@
 //! They are ES modules in `scripts/` and `clients/js`, which a type checker can read. Since a page loads no script file,
 //! the modules that it needs are joined to one here: imports and comments are left out, and so is the word `export`.
 //! All modules share one scope then, so their top-level names must differ. A module whose functions a page never calls can
-//! be left out, like `verifying.js` where nothing is verified. Tests run each script in a browser.
+//! be left out, like `verifying.js` where nothing is verified, and so are the methods of the client that it never
+//! calls. Tests run each script in a browser.
 
 use std::sync::LazyLock;
 
@@ -259,11 +260,44 @@ fn with_draft_modules(more: &[&str]) -> Module {
 
 fn join(more: &[&str]) -> Module {
     let sources = SHARED.iter().chain(more);
-    let text: String = sources.map(|source| without_imports(source)).collect();
+    let others = sources.clone().filter(|source| !is_client(source));
+    let callers: String = others.copied().collect();
+    let shortened = |source: &&str| match is_client(source) {
+        true => without_imports(&without_unused_methods(source, &callers)),
+        false => without_imports(source),
+    };
+    let text: String = sources.map(shortened).collect();
     Module {
         hash: hash(&text),
         text,
     }
+}
+
+fn is_client(source: &str) -> bool {
+    source.contains("export class Client {")
+}
+
+/// Removes the asynchronous methods of a class that neither its other methods nor `callers` call.
+fn without_unused_methods(class: &str, callers: &str) -> String {
+    const START: &str = "\n  async ";
+    const END: &str = "\n  }\n";
+    let unused_method = |source: &str| {
+        source.match_indices(START).find_map(|(start, _)| {
+            let (before, method) = source.split_at(start);
+            let (name, _) = method.strip_prefix(START)?.split_once('(')?;
+            let (_, after) = method.split_once(END)?;
+            let call = format!(".{name}(");
+            let is_used = [callers, before, after]
+                .iter()
+                .any(|text| text.contains(&call));
+            (!is_used).then(|| format!("{before}\n{after}"))
+        })
+    };
+    let mut source = class.to_owned();
+    while let Some(shorter) = unused_method(&source) {
+        source = shorter;
+    }
+    source
 }
 
 /// Removes imports, comments, types, indentation and needless line breaks from a module.
@@ -317,6 +351,18 @@ mod tests {
     }
 
     #[test]
+    fn methods_that_nothing_calls_are_left_out() {
+        let method = |name, body| format!("  async {name}() {{\n    {body};\n  }}\n");
+        let class = |methods: &[String]| format!("class Client {{\n{}}}\n", methods.concat());
+        let used = [method("vote", "this.#sign()"), method("#sign", "sign()")];
+        let unused = [method("#ask", "ask()"), method("seal", "this.#ask()")];
+        assert_eq!(
+            without_unused_methods(&class(&[unused, used.clone()].concat()), "client.vote()"),
+            class(&used)
+        );
+    }
+
+    #[test]
     fn browsers_that_type_at_the_same_time_lose_nothing() {
         let test = concat!(
             env!("CARGO_MANIFEST_DIR"),
@@ -353,7 +399,7 @@ mod tests {
             assert!(!module.text.contains("</script"), "{script:?}");
             let max = match script {
                 // Only secret votes need the arithmetic for encryption.
-                Script::SecretVoting => 75_000,
+                Script::SecretVoting => 72_000,
                 _ => 55_000,
             };
             assert!(module.text.len() < max, "{script:?}: {}", module.text.len());
