@@ -776,6 +776,10 @@ fn newer_reasons() -> Vec<(Reason, &'static str)> {
         ),
         (SignerFault::Allow.into(), "allow signers"),
         (
+            FormatFault::NoSeat(format!("0x{:040}", 1).parse().unwrap()).into(),
+            "0x0000000000000000000000000000000000000001 is not the address of a seat",
+        ),
+        (
             UnprovedLimit { limit: 3 },
             "the ballot does not prove that it has at most 3 choices; update the program that made it",
         ),
