@@ -116,7 +116,13 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
                 None => world.get(&path),
             };
             let answer = request.send().await;
-            let text = String::from_utf8_lossy(&answer.body);
+            let mut text = String::from_utf8_lossy(&answer.body).into_owned();
+            // The position in the list of comments begins with a random id of the process.
+            if let Some((before, position)) = text.split_once("\"next\":\"")
+                && path == "/comments"
+            {
+                text = format!("{before}{}", position.split_once('.').unwrap().1);
+            }
             shown.push((format!("{path} {}", answer.status), without_digests(&text)));
         }
     }

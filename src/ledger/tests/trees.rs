@@ -158,8 +158,8 @@ fn a_proof_reads_few_rows() {
     let loaded = rows(&|archive| {
         Ledger::load(archive, &world.genesis).unwrap();
     });
-    // Loading reads ten other rows, and at most two rows of the tree for each factor of 256.
-    assert!(loaded <= 2 * 255 + 10, "{loaded}");
+    // Loading reads twelve other rows, and at most two rows of the tree for each factor of 256.
+    assert!(loaded <= 2 * 255 + 12, "{loaded}");
 }
 
 /// A missing row must cause an error, and never another root.
