@@ -7,7 +7,7 @@ import { examine, finish, join, openWindow } from './browser.mjs';
 
 const [link] = process.argv.slice(2);
 // The page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 100_000 });
+const page = await openWindow({ bytesMax: 95_000 });
 await join(page, link);
 const origin = new URL(page.url()).origin;
 

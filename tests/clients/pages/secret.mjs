@@ -11,7 +11,7 @@ import { examine, finish, openWindow, useKey } from './browser.mjs';
 
 const [address, agent, file, answer] = process.argv.slice(2);
 // Only the page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 100_000 });
+const page = await openWindow({ bytesMax: 95_000 });
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
 await useKey(page, agent, file);
