@@ -181,7 +181,7 @@ async fn a_failed_leadership_transfer_is_reported() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_panic_of_the_state_machine_stops_the_node() {
     for command in ["panic", "panic!"] {
-        let cluster = RaftCluster::founded(1, test_settings()).await;
+        let cluster = RaftCluster::founded(1, RaftSettings::default()).await;
         let raft = cluster.raft(1);
         let submitted = cluster.submit(1, command);
         let failed = async { timeout(LONG, raft.failed()).await.unwrap() };
