@@ -70,7 +70,8 @@ async fn api3_protected_members_cannot_be_set() {
     }
     world.register(1);
     let token = world.token("a1").await;
-    let secret = token.rsplit('_').next().unwrap();
+    // The secret can contain underscores itself.
+    let secret = token.splitn(3, '_').nth(2).unwrap();
     for path in ["/tokens", "/agents", "/audit"] {
         let answer = world.get(path).token(ADMIN).send().await.ok(200);
         assert!(!answer.to_string().contains(secret), "{path}");
