@@ -18,14 +18,13 @@ import random
 import statistics
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from cluster import Cluster, default_binary, ms, state_of_things, table
+from cluster import Cluster, default_binary, ms, state_of_things, table, temporary_cluster
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "clients/python"))
 from aegis_ledger import Client  # noqa: E402
@@ -112,14 +111,10 @@ def measure(space: Space, submit: Callable[[int], str], proposals: int) -> list[
 
 
 def run(binary: str, kind: str, proposals: int) -> list[str]:
-    with tempfile.TemporaryDirectory(prefix="aegis-advice-") as name:
-        cluster = Cluster(pathlib.Path(name), binary, PORT, ["--nodes", "1"])
-        try:
-            space = Space(cluster, pathlib.Path(name))
-            submit = space.request if kind == "requests" else space.proposal
-            return [f"{proposals:,} {kind}", *measure(space, submit, proposals)]
-        finally:
-            cluster.stop()
+    with temporary_cluster(binary, PORT, ["--nodes", "1"]) as cluster:
+        space = Space(cluster, cluster.data.parent)
+        submit = space.request if kind == "requests" else space.proposal
+        return [f"{proposals:,} {kind}", *measure(space, submit, proposals)]
 
 
 def main() -> None:

@@ -6,8 +6,10 @@ import pathlib
 import signal
 import subprocess
 import sys
+import tempfile
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 from urllib.request import urlopen
 
@@ -86,6 +88,17 @@ class Cluster:
             process.send_signal(signal.SIGTERM)
         for process in self.processes:
             process.wait(60)
+
+
+@contextmanager
+def temporary_cluster(binary: str | pathlib.Path, port: int, words: Iterable[str]) -> Iterator[Cluster]:
+    """Runs a cluster in a temporary folder."""
+    with tempfile.TemporaryDirectory(prefix="aegis-bench-") as folder:
+        cluster = Cluster(pathlib.Path(folder), binary, port, words)
+        try:
+            yield cluster
+        finally:
+            cluster.stop()
 
 
 def ms(us: float) -> str:

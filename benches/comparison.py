@@ -7,15 +7,13 @@ Run `make release` first. It prints a Markdown table: the latency of votes befor
 """
 
 import argparse
-import pathlib
 import statistics
 import sys
-import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from casting import PORT, aegis, cast, prepare
-from cluster import Cluster, default_binary, state_of_things, table
+from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster
 
 VOTES_PER_SECOND = 50
 
@@ -59,14 +57,10 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     args = parser.parse_args()
     print(state_of_things() + "\n")
-    with tempfile.TemporaryDirectory(prefix="aegis-comparison-") as folder:
-        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--committee"])
-        try:
-            cluster.bench("--ballots", args.ballots, "--batch", 256, "--connections", 4, "--duration", 3600)
-            cluster.rest()
-            measure(cluster, args.seconds, args.rounds)
-        finally:
-            cluster.stop()
+    with temporary_cluster(args.binary, PORT, ["--committee"]) as cluster:
+        cluster.bench("--ballots", args.ballots, "--batch", 256, "--connections", 4, "--duration", 3600)
+        cluster.rest()
+        measure(cluster, args.seconds, args.rounds)
 
 
 if __name__ == "__main__":

@@ -11,18 +11,16 @@ that many mirrors put on the cluster. A figure of 0 leaves its table out.
 import argparse
 import contextlib
 import json
-import pathlib
 import socket
 import subprocess
 import sys
 import tempfile
 import threading
 import time
-from collections.abc import Iterator
 from typing import Any
 from urllib.request import urlopen
 
-from cluster import Cluster, default_binary, state_of_things, table, wait_for
+from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster, wait_for
 
 PORT = 25803
 FIRST_MIRROR_PORT = 25900
@@ -30,16 +28,6 @@ FIRST_MIRROR_PORT = 25900
 SPREAD_DECISIONS = 5
 # After this time without news, all pauses have their full length.
 SLOWING_S = 140
-
-
-@contextlib.contextmanager
-def running_cluster(binary: str) -> Iterator[Cluster]:
-    with tempfile.TemporaryDirectory(prefix="aegis-mirrors-") as folder:
-        cluster = Cluster(pathlib.Path(folder), binary, PORT, ["--committee"])
-        try:
-            yield cluster
-        finally:
-            cluster.stop()
 
 
 def decide(cluster: Cluster, decisions: int, voters: int) -> None:
@@ -185,13 +173,13 @@ def main() -> None:
     args = parser.parse_args()
     print(f"{state_of_things()}\n", flush=True)
     if args.ballots:
-        with running_cluster(args.binary) as cluster:
+        with temporary_cluster(args.binary, PORT, ["--committee"]) as cluster:
             large_vote(cluster, args.ballots)
     if args.decisions:
-        with running_cluster(args.binary) as cluster:
+        with temporary_cluster(args.binary, PORT, ["--committee"]) as cluster:
             many_decisions(cluster, args.decisions)
     if args.mirrors:
-        with running_cluster(args.binary) as cluster:
+        with temporary_cluster(args.binary, PORT, ["--committee"]) as cluster:
             many_mirrors(cluster, args.mirrors, args.idle_minutes)
 
 

@@ -10,15 +10,13 @@ With --beside, it prints the first table for another version and for this one in
 
 import argparse
 import json
-import pathlib
 import resource
 import statistics
-import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from casting import PORT, aegis, cast, connect, prepare, request
-from cluster import Cluster, default_binary, ms, state_of_things, table, wait_for
+from cluster import Cluster, default_binary, ms, state_of_things, table, temporary_cluster, wait_for
 
 CONNECTIONS = 16
 ORDINARY_PER_SECOND = 50
@@ -83,12 +81,8 @@ def main() -> None:
     args = parser.parse_args()
     print(state_of_things() + "\n")
     for binary in [args.beside, args.binary] if args.beside else [args.binary]:
-        with tempfile.TemporaryDirectory(prefix="aegis-secret-") as folder:
-            cluster = Cluster(pathlib.Path(folder), binary, PORT, ["--committee"])
-            try:
-                measure(cluster, args)
-            finally:
-                cluster.stop()
+        with temporary_cluster(binary, PORT, ["--committee"]) as cluster:
+            measure(cluster, args)
 
 
 if __name__ == "__main__":

@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
 """Gives a binary the work for which the compiler should optimise it. scripts/dist-binary runs this."""
 
-import pathlib
 import sys
-import tempfile
 
 from casting import PORT, aegis, cast, connect, prepare, request
-from cluster import Cluster
+from cluster import Cluster, temporary_cluster
 
 TEXT = "The café by the park needs más árboles, a quiet place to sit, and вода. " * 200
 READS = ["/status", "/agents", "/proposals", "/proposals/prop_1", "/proposals/prop_1/votes", "/audit",
@@ -45,12 +43,8 @@ def train(cluster: Cluster, has_committee: bool) -> None:
 
 def main() -> None:
     for has_committee in (False, True):
-        with tempfile.TemporaryDirectory(prefix="aegis-train-") as folder:
-            cluster = Cluster(pathlib.Path(folder), sys.argv[1], PORT, ["--committee"] if has_committee else [])
-            try:
-                train(cluster, has_committee)
-            finally:
-                cluster.stop()
+        with temporary_cluster(sys.argv[1], PORT, ["--committee"] if has_committee else []) as cluster:
+            train(cluster, has_committee)
 
 
 if __name__ == "__main__":

@@ -11,16 +11,14 @@ import argparse
 import http.client
 import json
 import multiprocessing
-import pathlib
 import statistics
-import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 from multiprocessing.synchronize import Event
 from typing import Any
 
 from casting import BASE, PORT, aegis, cast, prepare
-from cluster import Cluster, default_binary, state_of_things, table
+from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster
 
 VOTES_PER_SECOND = 50
 FIRST_TEXT = "The benches in the park are worn out. " * 100
@@ -127,12 +125,8 @@ def main() -> None:
     parser.add_argument("--turns", type=int, default=4)
     args = parser.parse_args()
     print(state_of_things() + "\n")
-    with tempfile.TemporaryDirectory(prefix="aegis-typing-") as folder:
-        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--nodes", "3"])
-        try:
-            measure(cluster, args)
-        finally:
-            cluster.stop()
+    with temporary_cluster(args.binary, PORT, ["--nodes", "3"]) as cluster:
+        measure(cluster, args)
 
 
 if __name__ == "__main__":
