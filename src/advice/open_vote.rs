@@ -23,7 +23,7 @@ const ELECTORS_MAX: usize = 1_000;
 const USUAL_MIN: usize = 3;
 const USUAL_OF: usize = 5;
 
-/// Where the reader stands in a vote.
+/// Tells whether a vote still waits for the reader's ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ReaderPart {
     Unknown,

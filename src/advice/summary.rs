@@ -30,7 +30,7 @@ const LISTS_MAX: usize = 16;
 #[derive(Clone, Debug)]
 pub struct ModelPrompt {
     pub instructions: String,
-    /// What authors and voters wrote, as JSON.
+    /// The texts of authors and voters, as JSON.
     pub data: String,
     /// The JSON Schema of the answer.
     pub schema: Value,

@@ -1,4 +1,4 @@
-//! What the ledger already knows about a proposal.
+//! Advice on a proposal: changes, warnings, precedents and forecasts.
 
 use aegis_ledger::{AgentId, ProposalNo, Status};
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ pub struct Advice {
     pub title: String,
     /// The number of other proposals of the same space that were compared with this one.
     pub compared: u64,
-    /// What has changed since the last approved request for the same program or rule. Null for a vote, and if there is no
+    /// The changes since the last approved request for the same program or rule. Null for a vote, and if there is no
     /// such request.
     pub changed: Option<RequestChanges>,
     /// The checks that have found something.
@@ -47,7 +47,7 @@ pub struct RequestChanges {
     /// The earlier request.
     #[schema(value_type = String)]
     pub since: Text<ProposalNo>,
-    /// What both requests have in common: their `program`, their `rule`, or the names of their `fields`.
+    /// Both requests have this in common: their `program`, their `rule`, or the names of their `fields`.
     #[schema(value_type = String)]
     pub same: Extensible<CommonPart>,
     /// The agents who approved the earlier request.
@@ -159,7 +159,7 @@ pub enum AppealState {
     Revote,
 }
 
-/// What somebody has reported about a decision that was carried out.
+/// The report on a decision that was carried out.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PrecedentReport {
     /// `worked` (it had the intended effect), `ran` (an approved action ended without an error) or `failed`.
@@ -192,10 +192,10 @@ pub struct TurnoutAdvice {
     pub missing: Vec<AgentId>,
     /// The forecast, or null.
     pub forecast: Option<TurnoutForecast>,
-    /// Why there is no forecast: `too_little_history` or `no_better_than_baseline`. Null if there is one.
+    /// The reason why there is no forecast: `too_little_history` or `no_better_than_baseline`. Null if there is one.
     #[schema(value_type = Option<String>)]
     pub withheld: Option<Extensible<NoForecast>>,
-    /// How well such forecasts have done in this space.
+    /// The score of earlier such forecasts in this space.
     pub score: ForecastScore,
 }
 
@@ -218,11 +218,11 @@ pub struct OutcomeAdvice {
     /// Whether approval is `likely`, `open` or `unlikely`. Null if there is no forecast.
     #[schema(value_type = Option<String>)]
     pub forecast: Option<Extensible<Likelihood>>,
-    /// Why there is no forecast: `hidden`, `not_two_sides`, `unequal_power`, `too_little_history`,
+    /// The reason why there is no forecast: `hidden`, `not_two_sides`, `unequal_power`, `too_little_history`,
     /// `no_better_than_baseline`, `not_voted`, `unknown_reader` or `no_ballots`. Null if there is one.
     #[schema(value_type = Option<String>)]
     pub withheld: Option<Extensible<NoForecast>>,
-    /// How well such forecasts have done in this space.
+    /// The score of earlier such forecasts in this space.
     pub score: ForecastScore,
 }
 
@@ -275,7 +275,7 @@ impl ForecastScore {
     }
 }
 
-/// How well both kinds of forecasts have done in a space.
+/// The scores of both kinds of forecasts in a space.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ForecastQuality {
     /// The forecasts of whether a vote reaches its quorum.

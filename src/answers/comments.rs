@@ -21,7 +21,7 @@ pub struct Comment {
     /// The agent that wrote the comment, as a node recorded it.
     #[schema(value_type = String)]
     pub author: AgentId,
-    /// When the comment was written.
+    /// The time at which the comment was written.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
     /// The comment as plain text.
@@ -161,7 +161,7 @@ pub struct RecentComment {
     /// The agent that wrote the item.
     #[schema(value_type = String)]
     pub author: AgentId,
-    /// When the item was written.
+    /// The time at which the item was written.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
     /// The draft's owner and editors or the proposal's author, and the author of what the item answers. The item's own

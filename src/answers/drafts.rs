@@ -53,13 +53,13 @@ pub struct Draft {
     /// The other agents that may edit the draft.
     #[schema(value_type = Vec<String>)]
     pub editors: Vec<AgentId>,
-    /// When the draft was created.
+    /// The time at which the draft was created.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
-    /// When the draft was last changed.
+    /// The time at which the draft was last changed.
     #[schema(value_type = String, format = DateTime)]
     pub changed_at: Time,
-    /// When the draft will be deleted, unless it changes before it is submitted.
+    /// The time at which the draft will be deleted, unless it changes before it is submitted.
     #[schema(value_type = String, format = DateTime)]
     pub expires_at: Time,
     /// The version of this answer. Send it as the `base` of an edit, or as `after` to wait for a change.
@@ -88,7 +88,7 @@ pub struct Draft {
     pub submission_id: String,
     /// The draft's submission, or null if it can still be changed.
     pub submission: Option<DraftSubmission>,
-    /// What the caller may do with the draft now.
+    /// The caller's present rights on the draft.
     pub may: DraftRights,
 }
 
@@ -120,14 +120,14 @@ pub struct Suggestion {
     /// The agent that made the suggestion.
     #[schema(value_type = String)]
     pub author: AgentId,
-    /// When the suggestion was made.
+    /// The time at which the suggestion was made.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
     /// The text that the suggestion changes.
     pub field: DraftField,
     /// The author's explanation. It can be empty.
     pub note: String,
-    /// What accepting it would do to the text in this answer. Empty once it is accepted.
+    /// The changes that the suggestion would make to the text in this answer. Empty once it is accepted.
     pub splices: Vec<TextSplice>,
     /// Whether an editor has decided on the suggestion.
     #[schema(value_type = SuggestionStatus)]
@@ -152,14 +152,14 @@ pub struct DraftSubmission {
     /// The id of the proposal.
     #[schema(value_type = String)]
     pub proposal_id: Text<ProposalNo>,
-    /// When the draft was submitted.
+    /// The time at which the draft was submitted.
     #[schema(value_type = String, format = DateTime)]
     pub submitted_at: Time,
     /// Whether the draft has edits that arrived later, and are not part of the proposal.
     pub has_later_edits: bool,
 }
 
-/// What the caller may do with a draft.
+/// The caller's rights on a draft.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DraftRights {
     /// Whether the caller may comment, suggest and support.
@@ -198,7 +198,7 @@ pub struct DraftSummary {
     /// The other agents that may edit the draft.
     #[schema(value_type = Vec<String>)]
     pub editors: Vec<AgentId>,
-    /// When the draft was last changed.
+    /// The time at which the draft was last changed.
     #[schema(value_type = String, format = DateTime)]
     pub changed_at: Time,
     /// The number of comments.
@@ -250,7 +250,7 @@ pub struct KeptCopy {
     /// The agent that kept the copy.
     #[schema(value_type = String)]
     pub author: AgentId,
-    /// When the copy was made.
+    /// The time at which the copy was made.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
     /// The title at that time.

@@ -1,4 +1,4 @@
-//! What has become of decisions, according to the reports on them.
+//! The effects of decisions, according to the reports on them.
 
 use aegis_ledger::{Principal, ProposalNo};
 use serde::{Deserialize, Serialize};
@@ -94,7 +94,7 @@ pub struct OverdueReport {
     /// The id of the proposal's author, or `administrator`.
     #[schema(value_type = String)]
     pub author: Text<Principal>,
-    /// When the report was due.
+    /// The time at which the report was due.
     #[schema(value_type = String, format = DateTime)]
     pub due_at: Time,
     /// Whether somebody has recorded that the decision was carried out.

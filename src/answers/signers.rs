@@ -176,7 +176,7 @@ pub struct SignatureAnswer {
     /// The text that the other program reads, such as a JWT. Null until the status is `signed`, and after the proposal's
     /// text was erased.
     pub output: Option<String>,
-    /// When the seats finished the signature, or null.
+    /// The time at which the seats finished the signature, or null.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub signed_at: Option<Time>,
     /// While the status is `signing`: the seats that have not done their part.

@@ -54,10 +54,10 @@ pub struct NewcomerGroup {
     /// The ids of the agents, sorted.
     #[schema(value_type = Vec<String>)]
     pub agents: Vec<AgentId>,
-    /// When the first of them was registered.
+    /// The time at which the first of them was registered.
     #[schema(value_type = String, format = DateTime)]
     pub joined_from: Time,
-    /// When the last of them was registered.
+    /// The time at which the last of them was registered.
     #[schema(value_type = String, format = DateTime)]
     pub joined_until: Time,
     /// The number of disputed decisions on which they were compared.
@@ -66,7 +66,7 @@ pub struct NewcomerGroup {
     pub newcomers: u64,
     /// The number of compared voters that joined at other times.
     pub others: u64,
-    /// How many of `others` vote like the group.
+    /// The number of `others` who vote like the group.
     pub others_alike: u64,
     pub influence: Influence,
 }

@@ -170,7 +170,7 @@ pub struct VoteEntry {
     /// SHA-256 of the justification, as the voter signed it. It remains when the text is erased.
     #[schema(value_type = Option<String>)]
     pub justification_sha256: Option<Digest>,
-    /// How the members have voted, if the voter says that it is a body of a federation. Otherwise absent.
+    /// The count of the members' votes, if the voter says that it is a body of a federation. Otherwise absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub body: Option<BodyDecision>,
     /// When the ballot was recorded.

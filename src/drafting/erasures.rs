@@ -1,4 +1,4 @@
-//! What the ledger's orders to erase texts mean for drafts and threads.
+//! Applies the ledger's orders to erase texts to drafts and threads.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -55,7 +55,7 @@ struct ObjectEntry {
     compact_bytes: u64,
 }
 
-/// What an object's file lacks.
+/// A write that an object's file still needs.
 enum PendingWrite {
     Records(Vec<u8>),
     Rewrite,

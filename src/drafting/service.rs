@@ -41,7 +41,7 @@ pub struct Drafting {
     fetching: Mutex<()>,
 }
 
-/// What operators need to know about the objects of a node.
+/// The problems with the objects of a node, for alarms and metrics.
 #[derive(Clone, Debug, Default)]
 pub struct DraftingHealth {
     /// The size of all files.

@@ -512,7 +512,7 @@ impl CharPositions<'_> {
         changes.filter(|(_, old, new)| old != new).collect()
     }
 
-    /// What others have typed between the deleted characters stays, so a splice can have become several changes.
+    /// Text that others have typed between the deleted characters stays, so a splice can have become several changes.
     fn preview_splice(&self, splice: &IdSplice) -> Vec<(usize, String, String)> {
         let start = match splice.deletes.first() {
             Some(run) => self.before(run.first),

@@ -1,4 +1,4 @@
-//! What forecasts know about a vote. It says nothing about any single voter.
+//! The data of a vote that forecasts use. It says nothing about any single voter.
 
 use super::outcome::{SideHeads, TwoSides};
 use crate::numbers::{count, float, rounded};

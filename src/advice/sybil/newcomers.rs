@@ -70,7 +70,7 @@ fn add_influence(
 #[derive(Default)]
 struct SpaceAnswers {
     decisions: usize,
-    /// When voting opened on the oldest of the decisions.
+    /// The time at which voting opened on the oldest of the decisions.
     first_opened_at: Option<LedgerTime>,
     by_voter: BTreeMap<AgentId, Vec<GivenAnswer>>,
 }

@@ -1,4 +1,4 @@
-//! What an author expects of a decision, and when to look at its effect: the field `review` in the `metadata`.
+//! The field `metadata.review` states the expected effect of a decision, and the time until its report is due.
 //!
 //! The ledger does not read this field, so a document can have anything in its place.
 

@@ -1,4 +1,4 @@
-//! What has become of decisions.
+//! The route that counts the reports on decisions.
 
 use aegis_advice::{OutcomeQuery, forecast_quality};
 use aegis_answers::outcomes::{self, DecisionOutcomes, OutcomeGrouping, PROPOSALS_MAX};
@@ -11,8 +11,8 @@ use crate::service::clock;
 
 /// Count the reports on decisions
 ///
-/// How many decisions of one space worked, failed or have no report, which reports are overdue, and how good the
-/// forecasts were. Without `space`, this is about the caller's own space. Reports are their authors' word.
+/// The answer counts the decisions of one space that worked, failed or have no report. It also lists overdue reports,
+/// and scores the forecasts. Without `space`, this is about the caller's own space. Reports are their authors' word.
 #[utoipa::path(
     get,
     path = outcomes::READ.template(),

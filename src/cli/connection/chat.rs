@@ -87,7 +87,7 @@ impl ModelUnavailable {
     }
 }
 
-/// What a model has written.
+/// The answer of a model.
 #[derive(Debug)]
 pub(crate) struct Completion {
     /// The answer, without the reasoning before it.
@@ -133,7 +133,7 @@ fn or_nothing(words: String) -> String {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ChatRequest<'a> {
     pub(crate) instructions: &'a str,
-    /// What other people wrote, as JSON.
+    /// The texts of other people, as JSON.
     pub(crate) data: &'a str,
     /// The JSON Schema of the answer. Some endpoints refuse a request that has one.
     pub(crate) schema: Option<&'a Value>,

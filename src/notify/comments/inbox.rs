@@ -31,7 +31,7 @@ pub(crate) struct CommentNews {
     is_draft: bool,
     comments: u32,
     suggestions: u32,
-    /// When the newest of them was written.
+    /// The time at which the newest of them was written.
     written_at: Timestamp,
 }
 
@@ -40,7 +40,7 @@ struct InboxFile {
     /// The comments that were counted, each with the time when it was written.
     seen: BTreeMap<String, Timestamp>,
     waiting: BTreeMap<String, CommentNews>,
-    /// When each message was last sent, within the pause.
+    /// The time at which each message was last sent, until its pause has ended.
     sent: BTreeMap<String, Timestamp>,
 }
 

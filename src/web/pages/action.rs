@@ -24,7 +24,7 @@ const FOLDED: [&str; 5] = [
 pub(super) struct ActionView {
     /// The program with its arguments, if the action is a command.
     pub(super) command: Option<String>,
-    /// What a signer would do, if the proposal is about one.
+    /// Describes the signer's action, if the proposal is about one.
     heading: Option<String>,
     shown: Vec<(String, String)>,
     folded: Vec<(String, String)>,

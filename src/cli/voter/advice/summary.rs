@@ -18,7 +18,7 @@ use crate::connection::chat::{
 };
 use crate::terminal::failure::{Exit, Failure};
 
-/// How often a busy endpoint is asked again, and the longest pause before that.
+/// The number of retries if the endpoint is busy.
 const RETRIES: u32 = 2;
 const PAUSE_MAX: Duration = Duration::from_secs(30);
 
