@@ -7,7 +7,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, answer, ended, has_line, script};
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::four::Four;
 
 /// Starts a cluster in which `b` and `c` are the group `ops`, and `b` may override the rule `production`.
@@ -22,7 +22,7 @@ async fn with_a_rule() -> Four {
 }
 
 fn gate(four: &Four, agent: &str, words: &[&str]) -> Command {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(["gate", "--agent", agent])
         .args(["--key", &four.path(&format!("{agent}.pem"))])
@@ -110,7 +110,7 @@ fn detach(four: &Four, ticket: &str, words: &[&str]) -> String {
 }
 
 fn resume(four: &Four, ticket: &str) -> (Option<i32>, String) {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(["gate", "--resume", ticket, "--agent", "a", "--key", "a.pem"])
         .args(["--genesis", "c/genesis.json"])

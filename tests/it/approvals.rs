@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::{ChildStderr, Command, Stdio};
 
-use crate::cluster::{BIN, eventually};
+use crate::cluster::{bin, eventually};
 use crate::four::Four;
 use crate::running::Running;
 
@@ -16,7 +16,7 @@ pub fn gate(four: &Four, words: &[&str]) -> Command {
 
 /// Agent `a` asks `b` and `c` whether it may run the command `gated`, and `need` of them must approve.
 fn gate_of(four: &Four, need: &str, words: &[&str], gated: &[&str]) -> Command {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(["gate", "--need", need, "--of", "b,c"])
         .args(["--agent", "a", "--key", &four.path("a.pem")])
@@ -227,7 +227,7 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
 
 /// Runs a command at a terminal where somebody types `keys`. Returns whether it succeeded, and its output.
 fn typed(four: &Four, words: &[&str], keys: &str) -> (bool, String) {
-    let command = [&[BIN], words].concat().join(" ");
+    let command = [&[bin()], words].concat().join(" ");
     let mut terminal = Command::new("script")
         .args(["--quiet", "--return", "--command", &command, "/dev/null"])
         .env("AEGIS_ENDPOINT", four.endpoints().join(","))
@@ -285,7 +285,7 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
         &key,
     ];
     for words in ["", "n\n", "y\n"] {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(approve)
             .env("AEGIS_ENDPOINT", four.endpoints().join(","));
@@ -414,7 +414,7 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     // Nobody is asked if the nodes belong to another cluster than the genesis document.
     let other = four.path("other");
     four.ok(&["init", "--committee", "--dir", &other]);
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command.args(["gate", "--need", "1", "--of", "b", "--agent", "a"]);
     command.args([
         "--key",
@@ -454,7 +454,7 @@ async fn a_command_can_be_approved_now_and_run_later() {
         gate(four, &words).env("DEPLOY_TOKEN", "hunter2").output()
     };
     let resume = |four: &Four, ticket: &str, words: &[&str]| {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(["gate", "--resume", &four.path(ticket), "--agent", "a"])
             .args(["--key", &four.path("a.pem")])

@@ -53,7 +53,7 @@ async fn add_standby(cluster: &mut Cluster, alter: impl FnOnce(&mut Command)) ->
 #[test]
 fn a_witness_cannot_be_a_standby() {
     let cluster = Cluster::init_with_committee();
-    let mut check = Command::new(crate::cluster::BIN);
+    let mut check = Command::new(crate::cluster::bin());
     check
         .args(["config", "check"])
         .arg(cluster.node_dir(4).join("node.toml"));

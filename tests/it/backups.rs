@@ -17,7 +17,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpSocket;
 
 use self::proxy::Disturbance;
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::rights;
 
 const BACKUP: &str = "aegis_backup_last_success_timestamp_seconds";
@@ -107,7 +107,7 @@ async fn a_backup_accepts_a_token_from_systemd() {
     let saved = cluster.dir.path().join("saved");
     fs::create_dir(&saved).unwrap();
     let save = |variable: &str| {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(["snapshot", "save", "--keep", "14", "--into"])
             .arg(&saved)
@@ -237,7 +237,7 @@ async fn clusters_that_share_a_folder_rotate_only_their_own_backups() {
 }
 
 fn command(cluster: &Cluster, endpoint: &str) -> Command {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .env("AEGIS_ENDPOINT", endpoint)
         .env("AEGIS_TOKEN_FILE", cluster.token_file());

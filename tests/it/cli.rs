@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
-use crate::cluster::{BIN, Cluster, aegis, aegis_ok, client, eventually};
+use crate::cluster::{Cluster, aegis, aegis_ok, bin, client, eventually};
 use crate::running::Running;
 
 /// Returns the exit code of a command, and everything that it printed.
@@ -208,7 +208,7 @@ async fn a_watched_status_shows_the_new_leader_after_a_transfer() {
     let cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     let to = leader % 3 + 1;
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(["-o", "json", "status", "--watch"])
         .env("AEGIS_ENDPOINT", cluster.endpoints());
@@ -283,7 +283,7 @@ async fn a_benchmark_counts_the_accepted_ballots() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_trial_cluster_prints_its_token_and_removes_its_files() {
-    let (trial, mut out) = Running::start(Command::new(BIN).args(["dev", "--free-ports"]));
+    let (trial, mut out) = Running::start(Command::new(bin()).args(["dev", "--free-ports"]));
     let mut told = String::new();
     while !told.contains("Ctrl-C stops it") {
         let begun = told.len();

@@ -6,6 +6,7 @@ use std::net::Ipv4Addr;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU8, Ordering};
 use std::time::{Duration, Instant};
 
@@ -18,10 +19,12 @@ use tempfile::TempDir;
 use crate::ballot::{BallotTerms, secret};
 use crate::rights;
 
-pub const BIN: &str = match option_env!("AEGIS_TEST_BINARY") {
-    Some(release) => release,
-    None => env!("CARGO_BIN_EXE_aegis"),
-};
+/// Returns the path of the binary under test. `AEGIS_TEST_BINARY` can name another one than cargo has built.
+pub fn bin() -> &'static str {
+    static CHOSEN: LazyLock<Option<String>> =
+        LazyLock::new(|| std::env::var("AEGIS_TEST_BINARY").ok());
+    CHOSEN.as_deref().unwrap_or(env!("CARGO_BIN_EXE_aegis"))
+}
 
 /// How long a test waits for something that must happen.
 pub const PATIENCE: Duration = Duration::from_secs(60);
@@ -46,7 +49,7 @@ where
 
 /// Runs the binary to its end and returns what it printed.
 pub fn aegis(args: &[&str]) -> std::process::Output {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(args)
         .env_remove("AEGIS_ENDPOINT")
@@ -120,7 +123,7 @@ impl Cluster {
 
     /// Creates three voters and a witness, each with a committee seat.
     pub fn init_with_committee() -> Self {
-        Self::init_with_committee_by(Path::new(BIN))
+        Self::init_with_committee_by(Path::new(bin()))
     }
 
     /// Like [`Cluster::init_with_committee`], with the binary of another version.
@@ -131,7 +134,7 @@ impl Cluster {
     /// Like [`Cluster::init`], in this folder.
     pub fn init_in(dir: TempDir, nodes: u8) -> Self {
         let count = nodes.to_string();
-        Self::make(Path::new(BIN), dir, nodes, &["--nodes", &count])
+        Self::make(Path::new(bin()), dir, nodes, &["--nodes", &count])
     }
 
     fn make(binary: &Path, dir: TempDir, nodes: u8, words: &[&str]) -> Self {
@@ -226,7 +229,7 @@ impl Cluster {
 
     /// Starts a node, after `alter` has changed its command.
     pub fn start_with(&mut self, id: u64, alter: impl FnOnce(&mut Command)) {
-        self.start_binary(id, Path::new(BIN), alter);
+        self.start_binary(id, Path::new(bin()), alter);
     }
 
     /// Starts a node with the binary of another version, after `alter` has changed its command.
@@ -309,7 +312,7 @@ impl Cluster {
 
     /// Runs a command against this cluster as its administrator.
     pub fn cli(&self, args: &[&str]) -> std::process::Output {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .env("AEGIS_ENDPOINT", self.endpoints())
             .env("AEGIS_TOKEN_FILE", self.token_file());

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::examples::Dev;
 use crate::monitoring::project;
 
@@ -39,7 +39,7 @@ impl<'a> Coauthor<'a> {
     }
 
     fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command.args(words).env_remove("VISUAL").envs([
             ("AEGIS_ENDPOINT", self.dev.text("endpoint")),
             ("AEGIS_AGENT", &self.id),
@@ -107,7 +107,10 @@ fn write_together(ada: &Coauthor, ben: &Coauthor) -> String {
     ben.ok(&["draft", "keep", id, "--name", "First"]);
 
     // The suggestion is accepted while the editor is open.
-    let editor = format!("{BIN} draft accept {id} {suggestion} && sed -i s/Buy/Rent/");
+    let editor = format!(
+        "{} draft accept {id} {suggestion} && sed -i s/Buy/Rent/",
+        bin()
+    );
     let merged = output_of(ben.command(&["draft", "edit", id]).env("EDITOR", editor));
     assert_has(&merged, &["merged with the edits of others"]);
     assert_has(&ada.ok(&["draft", "show", id]), &["Rent three benches."]);
@@ -231,5 +234,10 @@ fn people_programs_and_models_write_proposals_together() {
         output_of(node().arg(program("drafts.mjs")).args(place)),
         TOLD
     );
-    output_of(node().arg(program("draft-tools.mjs")).arg(BIN).args(place));
+    output_of(
+        node()
+            .arg(program("draft-tools.mjs"))
+            .arg(bin())
+            .args(place),
+    );
 }

@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::monitoring::project;
 use crate::rights;
 
@@ -16,7 +16,7 @@ fn the_cluster_in_compose_yaml_certifies_decisions_and_restarts() {
         .args(["--mount", "--net", "--pid", "--fork", "--kill-child"])
         .arg("--mount-proc")
         .arg(project("tests/it/own-root.sh"))
-        .args([BIN, "tests/it/compose.py", "/program/aegis"])
+        .args([bin(), "tests/it/compose.py", "/program/aegis"])
         .output()
         .unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);

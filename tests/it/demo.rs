@@ -4,7 +4,7 @@ use std::fs::File;
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
-use crate::cluster::{BIN, aegis, eventually, read};
+use crate::cluster::{aegis, bin, eventually, read};
 
 const VOTES: &str = "tests/data/house-votes-84.csv";
 
@@ -26,7 +26,7 @@ impl Drop for RunningDemo {
 impl RunningDemo {
     fn start(folder: &Path) -> Self {
         let create = |name| File::create(folder.join(name)).unwrap();
-        let child = Command::new(BIN)
+        let child = Command::new(bin())
             .current_dir(folder)
             .args(["demo", "--data", "data", "--host", &host()])
             .stdin(Stdio::null())

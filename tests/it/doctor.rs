@@ -7,14 +7,14 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, Cluster, aegis, eventually, read};
+use crate::cluster::{Cluster, aegis, bin, eventually, read};
 use crate::disk::SmallDisk;
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
 use crate::rights;
 
 /// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
 pub fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(["-o", "json", "doctor"])
         .env("AEGIS_ENDPOINT", cluster.endpoints())

@@ -11,7 +11,7 @@ use aegis_crypto::{Jws, Typ};
 use aegis_files::secret;
 use serde_json::{Map, Value};
 
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::examples::Dev;
 use crate::monitoring::project;
 use crate::pages::{completes, journey};
@@ -111,7 +111,7 @@ impl EnrolmentSetup {
     }
 
     fn command_at(&self, endpoint: &str, words: &[&str]) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(["--endpoint", endpoint])
             .args(["--token-file", &self.token_file])
@@ -203,7 +203,7 @@ const RELEASED_CLAIMS: [&str; 7] = ["agent_id", "aud", "exp", "keys", "kid", "na
 fn released_versions_can_join_with_invitations_of_weight_1() {
     let place = EnrolmentSetup::new();
     let _registrar = place.registrar(&[]);
-    let program = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| BIN.to_owned());
+    let program = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
     place.ok(&["space", "create", "garden"]);
     let invite = [
         "registrar",
@@ -243,7 +243,7 @@ async fn below_level_6_links_have_no_record_and_are_revoked_later() {
     cluster.ready().await;
     let place = EnrolmentSetup::of(&cluster);
     let serve_with = |token: &str| {
-        let mut serve = Command::new(BIN);
+        let mut serve = Command::new(bin());
         serve.args(["--endpoint", &place.endpoint, "--token-file", token]);
         serve.args(["registrar", "serve", "--listen", "127.0.0.1:0"]);
         serve.args(["--registrar-key", &place.registrar_key]);
@@ -637,7 +637,7 @@ fn joining_writes_all_files_that_are_needed_to_vote() {
         let output = Command::new("sh")
             .args(["-ec", words])
             .env_clear()
-            .env("AEGIS", BIN)
+            .env("AEGIS", bin())
             .env("LINK", &link)
             .current_dir(elsewhere.path())
             .output()
@@ -719,7 +719,7 @@ fn an_invalid_id_token_leads_to_no_invitation() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_registrar_waits_for_its_cluster() {
     let mut cluster = Cluster::init(1);
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args([
             "registrar",

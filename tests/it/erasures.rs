@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::approvals::script;
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::disk::SmallDisk;
 use crate::four::Four;
 use crate::rights;
@@ -32,7 +32,7 @@ fn level_four(command: &mut Command) {
 /// Verifies a file, also with an older version if `make upgrade-test` has built one.
 fn verify(words: &[&str]) {
     let older = std::env::var_os("AEGIS_OLDER_BINARY");
-    for binary in [Some(BIN.into()), older].into_iter().flatten() {
+    for binary in [Some(bin().into()), older].into_iter().flatten() {
         let verified = Command::new(&binary).arg("verify").args(words).output();
         let verified = verified.unwrap();
         assert!(
@@ -161,7 +161,7 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
         "ops",
     ]);
     let (key, title) = (four.path("a.pem"), format!("Expel {CANARY}"));
-    let overridden = Command::new(BIN)
+    let overridden = Command::new(bin())
         .args(["gate", "--rule", "deploy", "--override", CANARY])
         .args(["--agent", "a", "--key", &key, "--genesis", "c/genesis.json"])
         .args(["--", "./deploy.sh"])

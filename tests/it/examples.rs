@@ -11,7 +11,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use crate::cluster::{BIN, aegis_ok, eventually, read};
+use crate::cluster::{aegis_ok, bin, eventually, read};
 use crate::monitoring::project;
 use crate::running::Running;
 
@@ -29,7 +29,7 @@ pub struct Dev {
 
 impl Dev {
     pub fn start() -> Self {
-        Self::start_as(&mut Command::new(BIN))
+        Self::start_as(&mut Command::new(bin()))
     }
 
     /// Starts `aegis dev` with a command whose environment is already set.

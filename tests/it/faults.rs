@@ -88,7 +88,10 @@ pub fn preload(command: &mut Command, library: &Path) {
 /// Writes a script that runs the binary with a prefix such as `prlimit --nofile=9`, for [`Cluster::start_binary`].
 pub fn wrapped_binary(cluster: &Cluster, node: u64, prefix: &str) -> PathBuf {
     let script = cluster.dir.path().join(format!("start-{node}"));
-    let text = format!("#!/bin/sh\nexec {prefix} {} \"$@\"\n", crate::cluster::BIN);
+    let text = format!(
+        "#!/bin/sh\nexec {prefix} {} \"$@\"\n",
+        crate::cluster::bin()
+    );
     // A file that this process has written cannot be run while a child of another test still holds it open.
     let written = Command::new("sh")
         .args(["-c", r#"printf %s "$1" >"$0" && chmod +x "$0""#])

@@ -12,7 +12,7 @@ use aegis_client::{Client, Signer};
 use aegis_files::secret;
 use serde_json::Value;
 
-use crate::cluster::{BIN, PATIENCE, client, eventually, read};
+use crate::cluster::{PATIENCE, bin, client, eventually, read};
 use crate::examples::Dev;
 use crate::monitoring::project;
 use crate::running::Running;
@@ -34,7 +34,7 @@ fn as_agent<'w>(words: &[&'w str], (id, key): Member<'w>) -> Vec<&'w str> {
 
 impl Place<'_> {
     fn command(self, words: &[&str]) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(words)
             .env("AEGIS_ENDPOINT", self.dev.text("endpoint"))

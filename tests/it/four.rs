@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::cluster::{BIN, aegis_ok, eventually};
+use crate::cluster::{aegis_ok, bin, eventually};
 
 /// An address that the clusters of the other tests do not use.
 fn host() -> String {
@@ -102,7 +102,7 @@ impl Four {
             .create(true)
             .open(self.node(id).join("log"))
             .unwrap();
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(["serve", "--config"])
             .arg(self.node(id).join("node.toml"))
@@ -135,7 +135,7 @@ impl Four {
     }
 
     pub fn run(&self, words: &[&str]) -> Output {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(words)
             .env("AEGIS_ENDPOINT", self.endpoints().join(","))

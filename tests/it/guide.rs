@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::monitoring::project;
 use crate::rights;
 
@@ -24,7 +24,7 @@ fn every_command_of_the_manual_works() {
         return;
     }
     let output = Command::new(project("tests/it/own-root.sh"))
-        .args([BIN, "bash", "tests/it/guide.sh", "/program"])
+        .args([bin(), "bash", "tests/it/guide.sh", "/program"])
         .args(PAGES.map(|page| format!("/project/docs/{page}")))
         .output()
         .unwrap();

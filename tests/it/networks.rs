@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
 
-use crate::cluster::{BIN, Cluster, aegis_ok};
+use crate::cluster::{Cluster, aegis_ok, bin};
 use crate::monitoring::project;
 
 /// The name in the node's certificate, which only the proxy can resolve.
@@ -101,7 +101,7 @@ async fn a_companys_proxy_is_used() {
     let read = read_status(&[&endpoint, "20", &authority], through).await;
     assert_eq!(read, [reached.clone(), reached]);
 
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     let words = ["--endpoint", &endpoint, "--ca-file", &authority, "status"];
     through(command.args(words));
     let output = tokio::task::spawn_blocking(move || command.output().unwrap());

@@ -15,7 +15,7 @@ use crate::approvals::{Gate, ended};
 use crate::ballot::secret;
 use crate::cli::write_secret;
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::monitoring::project;
 use crate::running::Running;
 
@@ -90,7 +90,7 @@ impl NotifySetup {
     }
 
     fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .arg("notify")
             .args(words)
@@ -376,7 +376,7 @@ async fn everybody_involved_is_notified_once_how_a_request_ended() {
         write_secret(&path, &secret(n).to_pem());
         path.to_str().unwrap().to_owned()
     };
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args([
             "gate",
@@ -671,7 +671,7 @@ async fn removal_and_erasure_delete_addresses() {
     .await;
     let key = told.cluster.data().join("operator/registrar.pem");
     let _registrar = Running::start(
-        Command::new(BIN)
+        Command::new(bin())
             .args(["registrar", "serve", "--listen", "127.0.0.1:0"])
             .current_dir(&told.folder)
             .env("AEGIS_ENDPOINT", told.cluster.endpoints())
@@ -732,7 +732,7 @@ async fn everybody_is_notified_of_an_override() {
     }
     let key = told.folder.join("a1.pem");
     write_secret(&key, &secret(1).to_pem());
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args([
             "gate",

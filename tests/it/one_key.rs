@@ -5,7 +5,7 @@ use std::fs;
 use std::process::{Child, Command, Stdio};
 
 use crate::approvals::script;
-use crate::cluster::{BIN, eventually};
+use crate::cluster::{bin, eventually};
 use crate::four::Four;
 use crate::monitoring::project;
 
@@ -34,7 +34,7 @@ async fn parallel_jobs_of_one_agent_each_run_once() {
     let four = Four::start().await;
     let endpoints = four.endpoints().join(",");
     let aegis = |agent: &str, words: &[&str]| {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(words)
             .args([

@@ -135,7 +135,7 @@ fn the_clients_list_the_same_offsets_of_a_time_zone_as_the_command_line() {
         ("Australia/Lord_Howe", "--times=104", 4),
         ("Asia/Kolkata", "--times=52", 0),
     ] {
-        let mut propose = Command::new(crate::cluster::BIN);
+        let mut propose = Command::new(crate::cluster::bin());
         propose.args([
             "propose",
             "--print",

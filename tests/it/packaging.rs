@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::monitoring::{items, project, read, yaml};
 use crate::rights;
 
@@ -100,7 +100,7 @@ fn the_units_work_under_systemd() {
         return rights::skip("it needs root to run systemd");
     }
     let output = Command::new(project("tests/it/systemd.py"))
-        .arg(BIN)
+        .arg(bin())
         .output()
         .unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);

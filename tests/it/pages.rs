@@ -9,7 +9,7 @@ mod site;
 use std::io::{BufRead as _, BufReader, Lines, Write as _};
 use std::process::{ChildStdin, ChildStdout, Command, Stdio};
 
-use crate::cluster::{BIN, read};
+use crate::cluster::{bin, read};
 use crate::monitoring::project;
 use crate::running::Running;
 use site::Site;
@@ -31,7 +31,7 @@ impl Trial {
 
     fn with_options(options: &[&str]) -> Self {
         let files = tempfile::tempdir().unwrap();
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command.env("TMPDIR", files.path());
         let (process, output) = Running::start(command.args(["dev", "--free-ports"]).args(options));
         let mut lines = output.lines().map(Result::unwrap);
@@ -54,7 +54,7 @@ impl Trial {
 
     /// A command that acts as one of the demo agents.
     fn command_of(&self, agent: &str) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .env("AEGIS_ENDPOINT", self.endpoint())
             .env(

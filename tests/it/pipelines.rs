@@ -9,7 +9,7 @@ use std::process::Command;
 use aegis_crypto::Digest;
 
 use crate::approvals::{Gate, answer};
-use crate::cluster::{BIN, aegis_ok};
+use crate::cluster::{aegis_ok, bin};
 use crate::four::Four;
 use crate::monitoring::read;
 
@@ -107,7 +107,7 @@ impl Runner {
         ]);
         let script = self.four.path("step.sh");
         fs::write(&script, &pipeline.gates()[step]).unwrap();
-        let programs = Path::new(BIN).parent().unwrap().display();
+        let programs = Path::new(bin()).parent().unwrap().display();
         let path = format!("{programs}:{}", std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command

@@ -12,7 +12,7 @@ use tokio::runtime::Handle;
 
 use crate::approvals::{Gate, answer, gate, script};
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, client, eventually};
+use crate::cluster::{bin, client, eventually};
 use crate::four::Four;
 use crate::server::serve_all;
 
@@ -214,7 +214,7 @@ async fn an_approval_is_used_once_on_any_machine_and_after_a_restore() {
 
     let key = four.path("a.pem");
     let step = |step: &str, endpoint: &str| {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(["--endpoint", endpoint, "proposals", step, &id])
             .args(["--agent", "a", "--key", &key])

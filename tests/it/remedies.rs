@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::autopilot::add_learner;
 use crate::ballot::{BallotTerms, secret};
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, Cluster, eventually, read};
+use crate::cluster::{Cluster, bin, eventually, read};
 use crate::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::liars::LyingLeader;
 use crate::monitoring::project;
@@ -128,7 +128,7 @@ impl Shell {
 
 /// Runs a line in a shell with the two variables of the manual. It must succeed. Returns all that it printed.
 fn run(cluster: &Cluster, line: &str, alter: impl Fn(&mut Command)) -> String {
-    let folder = Path::new(BIN).parent().unwrap().display();
+    let folder = Path::new(bin()).parent().unwrap().display();
     let mut shell = Command::new("sh");
     shell
         .args(["-c", line])

@@ -12,7 +12,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, answer, has_line};
-use crate::cluster::{BIN, eventually};
+use crate::cluster::{bin, eventually};
 use crate::four::Four;
 use crate::monitoring::project;
 use crate::running::Running;
@@ -23,7 +23,7 @@ pub fn aegis(four: &Four, line: &str) -> Output {
 }
 
 fn command(four: &Four, line: &str) -> Command {
-    let mut command = Command::new(BIN);
+    let mut command = Command::new(bin());
     command
         .args(line.split(' '))
         .args(["--timeout", "120"])

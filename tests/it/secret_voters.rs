@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::ballot::secret;
 use crate::cli::write_secret;
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::monitoring::project;
 use crate::packages::run;
 use crate::pages::journey;
@@ -47,7 +47,7 @@ fn vote(cluster: &Cluster, n: u32, words: &[&str]) -> String {
 
 /// Lets an agent check one ballot and cast the next. Returns what the command writes to standard error.
 fn vote_after_a_challenge(cluster: &Cluster, n: u32, words: &[&str]) -> String {
-    let mut child = Command::new(BIN)
+    let mut child = Command::new(bin())
         .args(["--endpoint", &cluster.endpoints(), "vote", "--challenge"])
         .args([
             "--agent",

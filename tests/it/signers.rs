@@ -14,7 +14,7 @@ use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::{OptionTerms, Terms};
 use serde_json::{Value, json};
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::monitoring::project;
 
 /// What a node says about `prop_1`, by the last part of the path.
@@ -139,7 +139,7 @@ fn voters(endpoint: &str, key: &Path) -> Vec<(&'static str, Command)> {
         command.env("PYTHONPATH", project("clients/python"));
         (name, command)
     };
-    let mut cli = Command::new(BIN);
+    let mut cli = Command::new(bin());
     cli.args(["--endpoint", endpoint, "vote", "--agent", "ann", "--key"]);
     cli.arg(key).args(["prop_1", "for"]);
     vec![

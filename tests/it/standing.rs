@@ -5,7 +5,7 @@ use std::process::Command;
 use crate::approvals::{Gate, answer, has_line, script};
 use crate::auditors::other_verifier;
 use crate::clocks::WrongClock;
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::four::Four;
 
 fn words(line: &str) -> Vec<&str> {
@@ -93,7 +93,7 @@ async fn the_majority_follows_the_amount_the_turnout_and_the_time() {
         "act set-tiers payments content.action.amount --rule pay --over 500=2",
     ));
     script(&four, "#!/bin/sh\n");
-    let mut gate = Command::new(BIN);
+    let mut gate = Command::new(bin());
     gate.args(words(
         "gate --agent a --key a.pem --genesis c/genesis.json --rule pay -- ./deploy.sh",
     ));

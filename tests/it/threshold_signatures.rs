@@ -4,7 +4,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::cluster::{BIN, aegis_ok, client, eventually};
+use crate::cluster::{aegis_ok, bin, client, eventually};
 use crate::four::Four;
 use crate::monitoring::project;
 use crate::seal::{aegis, approve, define, printed};
@@ -93,7 +93,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let statement = verified(&four, "decisions", &statement, 0).await;
     assert_eq!(statement["statement"]["outcome"], "approved");
 
-    let verifier = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| BIN.to_owned());
+    let verifier = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
     for proposal in ["prop_1", &id] {
         let bundle = four.path(&format!("{proposal}.bundle"));
         printed(aegis(

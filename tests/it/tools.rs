@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use crate::cluster::BIN;
+use crate::cluster::bin;
 use crate::examples::Dev;
 use crate::monitoring::project;
 
@@ -20,7 +20,7 @@ fn run(command: &mut Command) -> String {
 #[test]
 fn the_official_clients_call_every_tool() {
     let dev = Dev::start();
-    let arguments = [BIN, dev.text("endpoint"), dev.text("dir")];
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("tools.mjs").args(arguments));
     assert_eq!(output, "every tool answers: true\n");
     let mut python = Command::new("/usr/bin/python3");
@@ -32,7 +32,7 @@ fn the_official_clients_call_every_tool() {
 #[test]
 fn approvals_of_models_end_as_they_should() {
     let dev = Dev::start();
-    let arguments = [BIN, dev.text("endpoint"), dev.text("dir")];
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("approvals.mjs").args(arguments));
     assert_eq!(output, "approvals end as they should\n");
 }
@@ -57,7 +57,7 @@ fn a_node_conforms_to_the_protocol() {
 
 /// Starts `aegis mcp` in a folder where it has to fail, and returns what it printed.
 fn refused(dev: &Dev, folder: &str, agent: [&str; 2]) -> String {
-    let output = Command::new(BIN)
+    let output = Command::new(bin())
         .args(["mcp", "--endpoint", dev.text("endpoint")])
         .args(["--agent", agent[0], "--key", agent[1]])
         .current_dir(folder)

@@ -12,7 +12,7 @@ use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::trace::v1::Span;
 use prost::Message as _;
 
-use crate::cluster::{BIN, eventually};
+use crate::cluster::{bin, eventually};
 use crate::examples::Dev;
 
 /// All spans that the collector has received.
@@ -71,7 +71,7 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
     const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
     let (url, told) = collector();
     let dev = Dev::start_as(
-        Command::new(BIN)
+        Command::new(bin())
             .env("OTEL_EXPORTER_OTLP_ENDPOINT", &url)
             .env("OTEL_BSP_SCHEDULE_DELAY", "50"),
     );
@@ -86,7 +86,7 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
         agent,
     ];
     let proposal = dev.aegis(&words);
-    let voted = Command::new(BIN)
+    let voted = Command::new(bin())
         .args(["vote", "--endpoint", dev.text("endpoint"), "--agent", agent])
         .args(["--key", key, proposal.trim(), "for"])
         .env("TRACEPARENT", format!("00-{TRACE}-00f067aa0ba902b7-01"))

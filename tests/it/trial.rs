@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::cluster::{BIN, PATIENCE, aegis, aegis_ok, client, eventually, metric, read};
+use crate::cluster::{PATIENCE, aegis, aegis_ok, bin, client, eventually, metric, read};
 use crate::running::Running;
 
 /// A running `aegis dev`. Its folder is removed after the test, even if the process does not remove
@@ -61,7 +61,7 @@ fn administer_ok(about: &Value, words: &[&str]) -> String {
 
 fn run(dir: &Path, words: &[&str]) -> Running {
     let create = |name| File::create(dir.join(name)).unwrap();
-    let child = Command::new(BIN)
+    let child = Command::new(bin())
         .args(words)
         .env("TMPDIR", dir)
         .stdin(Stdio::null())

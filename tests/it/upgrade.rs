@@ -10,7 +10,7 @@ use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, script};
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 use crate::four::Four;
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
@@ -62,7 +62,7 @@ fn keeps_back(node: u64, reason: &str) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
-    let binary = older_binary().unwrap_or_else(|| BIN.into());
+    let binary = older_binary().unwrap_or_else(|| bin().into());
     let mut cluster = Cluster::init_with_committee_by(&binary);
     for id in cluster.ids() {
         start_older(&mut cluster, id);
@@ -185,7 +185,7 @@ async fn an_unreachable_member_delays_the_level_until_an_operator_decides() {
 
 /// Creates a command of the older version for a cluster of this version.
 fn older_command(four: &Four, words: &[&str]) -> Command {
-    let mut command = Command::new(older_binary().unwrap_or_else(|| BIN.into()));
+    let mut command = Command::new(older_binary().unwrap_or_else(|| bin().into()));
     command
         .args(words)
         .env("AEGIS_ENDPOINT", four.endpoints().join(","))

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::proxy::{self, Disturbance};
 use super::{BACKUP, api_address, folder, names, save, snapshots, stderr};
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 
 /// Starts a cluster whose node 1 is cut off, and lacks the three proposals that the others have.
 async fn with_first_node_cut_off(binary: &Path) -> Cluster {
@@ -35,7 +35,7 @@ async fn with_first_node_cut_off(binary: &Path) -> Cluster {
 /// `make upgrade-test` runs this test with the nodes of a released version.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_without_a_leader_is_saved_only_on_request() {
-    let binary = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| BIN.to_owned());
+    let binary = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
     let mut cluster = with_first_node_cut_off(Path::new(&binary)).await;
     let folder = folder(&cluster);
     let into = ["--keep", "1", "--into", folder.to_str().unwrap()];
@@ -93,7 +93,7 @@ async fn a_node_without_a_leader_is_saved_only_on_request() {
     );
     assert_eq!(snapshots(&folder).len(), 3);
     // Released nodes count every download.
-    if binary == BIN {
+    if binary == bin() {
         assert_eq!(cluster.metric(2, BACKUP).await, counted);
         assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
     }

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::cluster::{BIN, PATIENCE, client};
+use crate::cluster::{PATIENCE, bin, client};
 
 pub struct MirrorProcess {
     pub url: String,
@@ -52,7 +52,7 @@ impl MirrorProcess {
     }
 
     fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command.args(&self.words).arg("--allow-private").args(words);
         command.stdin(Stdio::null());
         command

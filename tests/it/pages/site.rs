@@ -9,7 +9,7 @@ use std::sync::{Arc, Weak};
 
 use tokio::sync::Mutex;
 
-use crate::cluster::{BIN, Cluster, eventually, read};
+use crate::cluster::{Cluster, bin, eventually, read};
 use crate::monitoring::project;
 use crate::running::Running;
 
@@ -67,7 +67,7 @@ impl Site {
         let snapshot = folder.join("state.snapshot").display().to_string();
         self.cluster.cli_ok(&["snapshot", "save", &snapshot]);
         self.cluster.kill_all();
-        let mut restore = Command::new(BIN);
+        let mut restore = Command::new(bin());
         restore.args(["restore", &snapshot, "--operator"]);
         restore.arg(self.cluster.data().join("operator"));
         for id in self.cluster.ids() {
@@ -91,7 +91,7 @@ impl Site {
         command
             .arg(project("tests/clients/pages").join(name))
             .env("SITE_URL", &self.url)
-            .env("SITE_BINARY", BIN);
+            .env("SITE_BINARY", bin());
         command
     }
 
@@ -123,7 +123,7 @@ impl Site {
     }
 
     fn start_registrar(&mut self) {
-        let mut registrar = self.as_operator(BIN);
+        let mut registrar = self.as_operator(bin());
         registrar
             .args(["registrar", "serve", "--listen", &self.registrar_address()])
             .args(["--public-url", &format!("{}/registrar", self.url)]);
@@ -143,7 +143,7 @@ impl Site {
         );
         fs::write(&config, text).unwrap();
         fs::set_permissions(&config, fs::Permissions::from_mode(0o600)).unwrap();
-        self.serve(self.as_operator(BIN).args(["notify", "serve"]));
+        self.serve(self.as_operator(bin()).args(["notify", "serve"]));
     }
 
     async fn start_caddy(&mut self) {

@@ -18,7 +18,7 @@ use tempfile::TempDir;
 use super::answers::{self, AllowedChange, RESTORE, TIME};
 use super::{Release, THIRD};
 use crate::clocks::WrongClock;
-use crate::cluster::{BIN, Cluster, eventually};
+use crate::cluster::{Cluster, bin, eventually};
 
 /// A time after which all deadlines, schedules and orders in the data of a release have passed.
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
@@ -101,7 +101,7 @@ impl ReleasedCluster {
 
     /// Runs a command as the administrator, in the cluster's folder and with its clock.
     fn run(&self, words: &[&str]) -> String {
-        let mut command = Command::new(BIN);
+        let mut command = Command::new(bin());
         command
             .args(words)
             .current_dir(self.cluster.data())
