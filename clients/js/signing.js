@@ -1,4 +1,4 @@
-// Keys, and the texts that they sign. docs/clients.md of Aegis describes the formats.
+// Keys, and the texts that they sign. docs/api.md of Aegis describes the formats.
 
 import { BadKey, Invalid } from './errors.js';
 

@@ -7,13 +7,15 @@ use crate::monitoring::project;
 use crate::rights;
 
 /// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
-const PAGES: [&str; 6] = [
+const PAGES: [&str; 8] = [
     "operations.md",
     "operations/setup.md",
     "operations/changes.md",
     "operations/backups.md",
     "operations/problems.md",
+    "joining.md",
     "access.md",
+    "spaces.md",
 ];
 
 /// `guide.sh` runs the commands unchanged. It has namespaces of its own, in which each machine is a network address and
