@@ -13,6 +13,8 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 
 # All builds but the release use these options, so that they share their libraries.
 DEV := --workspace --no-default-features
+# Clippy and rustdoc have a folder of their own, so that a build does not wait for their lock.
+LINT := $(DEV) --target-dir "$(CARGO_TARGET_DIR)/lint"
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
@@ -20,7 +22,7 @@ PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/
 JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
-UNCHECKED_SCRIPTS := .ci/run scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
+UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
 # The ports of the four demo nodes, for clients, other nodes and events.
 PORTS := 8003 8004 8006 8013 8014 8016 8023 8024 8026 8033 8034 8036
 
@@ -39,7 +41,9 @@ drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attac
 
 .PHONY: upgrade-test
 upgrade-test: deps test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again
-	@scripts/upgrade-test "$(FROM)"
+	@[ -n "$(FROM)" ] || { echo 'usage: make upgrade-test FROM=<commit>' >&2; exit 2; }
+	older=$$(scripts/older-binary "$(FROM)"); AEGIS_OLDER_BINARY=$$older cargo test $(DEV) --test cluster -- \
+	    upgrade:: erasures:: backups::freshness:: enrolment::released_versions
 
 .PHONY: clean-data
 clean-data: ## Remove ./data, so that `make run` starts over
@@ -73,7 +77,7 @@ types: test-deps ## Write clients/js/types from the JavaScript client
 .PHONY: lint
 lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
 	cargo fmt --all --check
-	cargo clippy $(DEV) --all-targets -- -D warnings
+	cargo clippy $(LINT) --all-targets -- -D warnings
 	flake8 --max-line-length 115 $(PYTHON)
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
@@ -83,7 +87,7 @@ lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and 
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors
-	RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
+	RUSTDOCFLAGS="-D warnings" cargo doc $(LINT) --no-deps
 
 .PHONY: layers
 layers: deps ## Check the dependencies between crates, and on libraries
@@ -101,6 +105,12 @@ bench-committee: release ## Measure certified decisions with four local nodes
 .PHONY: soak
 soak: deps ## Simulate SEEDS (default 2000) committees with faults and dishonest validators
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) cargo test --release -p aegis-sim --test it -- soak
+
+.PHONY: life
+life: release test-deps ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
+	older=$$(scripts/older-binary 9009866); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
+	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
+	    cargo test $(DEV) --test cluster -- life:: --nocapture
 
 .PHONY: count-beside
 count-beside: deps ## Count random elections with Aegis and with public libraries from PyPI
