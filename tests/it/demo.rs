@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
 use crate::cluster::{aegis, bin, eventually, read};
+use crate::monitoring::project;
 
 const VOTES: &str = "tests/data/house-votes-84.csv";
 
@@ -89,6 +90,35 @@ fn stderr(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
+/// Runs a script in the folder of the demonstration, and returns its output.
+fn paste(folder: &Path, script: &str) -> String {
+    let shell = Command::new("bash")
+        .current_dir(folder)
+        .args(["-euc", script])
+        .output()
+        .unwrap();
+    let text = stdout(&shell);
+    assert!(shell.status.success(), "{text}\n{}", stderr(&shell));
+    text
+}
+
+/// Pastes the lines that the README names from the printed commands, and then the README's own commands.
+fn follow_the_readme(folder: &Path, printed: &str) {
+    let readme = read(&project("README.md"));
+    let setup = printed
+        .lines()
+        .filter(|line| line.starts_with("export ") || line.starts_with("aegis()"));
+    let commands = readme.lines().filter_map(|line| line.strip_prefix("$ "));
+    let script: Vec<_> = setup.chain(commands).collect();
+    let text = paste(folder, &script.join("\n"));
+    for shown in [
+        "vote_19_1 recorded: demo-1 votes for on prop_19",
+        "certificate: 3 of 4 seats of epoch 0",
+    ] {
+        assert!(readme.contains(shown) && text.contains(shown), "{text}");
+    }
+}
+
 #[tokio::test]
 async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     let folder = tempfile::tempdir().unwrap();
@@ -116,23 +146,18 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
         .map(|line| format!("{line}\n"))
         .collect();
     assert!(pasted.contains("kill -9"), "{pasted}");
-    let shell = Command::new("bash")
-        .current_dir(folder.path())
-        .args(["-euc", &pasted])
-        .output()
-        .unwrap();
-    let text = stdout(&shell);
-    assert!(shell.status.success(), "{text}\n{}", stderr(&shell));
+    follow_the_readme(folder.path(), &pasted);
+    let text = paste(folder.path(), &pasted);
     for expected in [
-        "prop_19  approved",
         "prop_20  approved",
+        "prop_21  approved",
         "the audit log is valid",
         "  decision  rejected",
         "prop_1, round 1, closing 1 of cluster ",
         "ok   count: 187 for, 236 against, 12 abstain make it rejected",
         "ok   inclusion: ",
-        "prop_19 is approved",
         "prop_20 is approved",
+        "prop_21 is approved",
         "certified: ",
     ] {
         assert!(text.contains(expected), "{text}");

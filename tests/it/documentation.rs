@@ -166,7 +166,10 @@ fn links(text: &str) -> Vec<&str> {
 
 #[test]
 fn links_in_documents_have_existing_targets() {
-    for document in &documents() {
+    let folders = ["clients/js", "clients/python", "examples", "tests/data"];
+    let mut documents = documents();
+    documents.extend(folders.map(|folder| format!("{folder}/README.md")));
+    for document in &documents {
         let text = read(document);
         for link in links(&text)
             .into_iter()
@@ -194,6 +197,19 @@ fn links_in_documents_have_existing_targets() {
             }
         }
     }
+}
+
+#[test]
+fn every_page_is_linked_from_the_readme_or_the_index_of_adrs() {
+    let (readme, adrs) = (read("README.md"), read("docs/adr/README.md"));
+    let mut unlisted = documents();
+    unlisted.retain(|page| {
+        let is_listed_adr = page
+            .strip_prefix("docs/adr/")
+            .is_some_and(|file| links(&adrs).contains(&file));
+        page != "README.md" && !is_listed_adr && !links(&readme).contains(&page.as_str())
+    });
+    assert!(unlisted.is_empty(), "nothing lists {unlisted:?}");
 }
 
 /// A link whose text is the name of an item, such as `Ledger::apply`, must lead to the file that defines the item.
