@@ -65,7 +65,6 @@ mod schema;
 mod snapshot;
 mod space;
 mod state;
-mod stats;
 mod store;
 mod torn;
 mod view;
@@ -94,7 +93,6 @@ pub use snapshot::{
 };
 pub use space::DiskSpace;
 pub use state::CommitError;
-pub use stats::Stats;
 pub use store::Store;
 pub use view::{LiveTables, StoreView};
 pub use writer::{AppendError, WriteCallback};

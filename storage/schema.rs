@@ -133,10 +133,6 @@ impl Tuning {
         }
     }
 
-    pub(crate) fn cache(&self) -> &Cache {
-        &self.cache
-    }
-
     /// The settings of the database.
     pub(crate) fn database(&self) -> rocksdb::Options {
         let mut database = rocksdb::Options::default();
@@ -153,6 +149,9 @@ impl Tuning {
         database.set_bytes_per_sync(WRITE_OUT_BYTES);
         // Deletes the files of an old generation in the background, and not on the thread that drops its last view.
         database.set_avoid_unnecessary_blocking_io(true);
+        // RocksDB would write its statistics below the level of this log.
+        database.set_stats_dump_period_sec(0);
+        database.set_stats_persist_period_sec(0);
         database.set_info_logger(InfoLogger::new_callback_logger(LogLevel::Warn, forward_log));
         database
     }

@@ -27,7 +27,6 @@ use crate::options::{StoreObserver, StoreOptions};
 use crate::snapshot::{InstallError, SnapshotDir, SnapshotInfo, install};
 use crate::space::{DiskSpace, SpaceMonitor};
 use crate::state::{CommitError, StateBatch};
-use crate::stats::{Stats, collect};
 use crate::view::{LiveTables, StoreView};
 use crate::writer::{AppendError, WriteCallback, WriterParts, WriterQueue, WriterThread};
 
@@ -395,12 +394,11 @@ impl Store {
         self.inner.space.is_low()
     }
 
-    /// Measures the disk space and memory that the store uses. This reads the size of each of its files, but ignores
-    /// the folders that others keep beside them.
-    pub fn stats(&self) -> io::Result<Stats> {
+    /// Measures the disk space that the store uses, including the snapshots and the ballast file. This reads the size
+    /// of each of its files, but ignores the folders that others keep beside them.
+    pub fn disk_bytes(&self) -> io::Result<u64> {
         let layout = &self.inner.layout;
-        let bytes = disk_bytes(&layout.dir, &[layout.db(), layout.snapshots()])?;
-        collect(&self.inner.database, bytes)
+        disk_bytes(&layout.dir, &[layout.db(), layout.snapshots()])
     }
 }
 

@@ -35,7 +35,8 @@ use clap::parser::ValueSource;
 use args::Args;
 pub use auditor::audit::read_audit_export;
 use connection::context::Context;
-pub use operator::snapshot::erased_texts;
+use operator::serve::{self, ServeLine};
+pub use operator::snapshot::{deleted_drafts, erased_texts};
 use terminal::console::Console;
 pub use terminal::failure::{Exit, Failure};
 pub use terminal::local::{
@@ -51,12 +52,24 @@ pub fn main(local: &dyn Local) -> ExitCode {
 }
 
 fn run(local: &dyn Local, words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit {
+    let words: Vec<OsString> = words.into_iter().collect();
+    if let Some(line) = ServeLine::read(&words) {
+        let context = Context::new(local, console, line.global);
+        return carry_out(context, |context| serve::run(context, &line.serve));
+    }
     let args = match read(words) {
         Ok(args) => args,
         Err(error) => return explain(&error, &mut console),
     };
-    let mut context = Context::new(local, console, args.global);
-    match args.command.run(&mut context) {
+    let context = Context::new(local, console, args.global);
+    carry_out(context, |context| args.command.run(context))
+}
+
+fn carry_out(
+    mut context: Context<'_>,
+    command: impl FnOnce(&mut Context<'_>) -> Result<(), Failure>,
+) -> Exit {
+    match command(&mut context) {
         Ok(()) => Exit::Done,
         Err(failure) => {
             let text = failure.to_string();

@@ -29,9 +29,7 @@ pub(crate) async fn hand_over_when_disk_is_unusable(
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        if !raft.is_leader() {
-            continue;
-        }
+        raft.leads(true).await;
         let reason = match raft.disk_stall() {
             Some(_) => "the disk has stalled",
             None if store.is_low_on_space() => "the disk is nearly full",

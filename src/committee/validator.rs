@@ -81,8 +81,10 @@ struct EpochSession {
     /// When this seat next signs the newest checkpoint of the audit log.
     sign_head_at: Instant,
     post_quantum: Option<PostQuantumSeat>,
-    /// When this seat next reads the quantum-safe keys from the tables.
+    /// The earliest time at which this seat reads the quantum-safe keys from the tables again.
     read_keys_at: Instant,
+    /// True if the seat has nothing to do for these keys until the ledger changes.
+    are_keys_settled: bool,
     /// The node that sent the last message of each seat.
     last_sender: BTreeMap<SeatNo, NodeId>,
     /// The objections to closings.
@@ -301,6 +303,7 @@ impl ValidatorLoop {
         let view = self.context.store.view();
         let to_check = std::mem::take(&mut self.to_check);
         if let Some(session) = &mut self.session {
+            session.are_keys_settled = false;
             let inputs = session.read_closings(
                 &view,
                 &self.context,
@@ -403,6 +406,7 @@ impl ValidatorLoop {
             sign_head_at: Instant::now(),
             post_quantum: None,
             read_keys_at: Instant::now(),
+            are_keys_settled: false,
             verifier: MessageVerifier::new(scope, Arc::clone(&committee))
                 .with_signatures(self.context.signatures.clone()),
             record,

@@ -5,7 +5,6 @@
 
 use std::collections::VecDeque;
 use std::sync::Arc;
-use std::time::Instant;
 
 use aegis_api::AgentChanges;
 use aegis_committee::AcceptedBallot;
@@ -29,11 +28,13 @@ use crate::observe::traces::{BatchSpans, Traces};
 const BRIEF_BYTES_MAX: usize = 4 << 10;
 /// The most agents with which a small command is certain to be applied quickly.
 const BRIEF_AGENTS_MAX: u32 = 10_000;
-/// The metrics of reputations read every agent. The pause before the next computation is this many times as long as
-/// the last one took. Changes in between are shown with the first batch after the pause.
-const REPUTATIONS_PAUSE: u32 = 100;
-/// With at most this many agents there is no pause, so the metrics are also right if no further batch follows.
-const UNPAUSED_AGENTS_MAX: u32 = 1_000;
+/// Validators must learn of changes in these tables, even if there is no event.
+const VALIDATOR_TABLES: [Table; 4] = [
+    Table::Committees,
+    Table::Certificates,
+    Table::PostQuantumKeys,
+    Table::KeyLists,
+];
 
 /// Channels that report the ledger's progress.
 #[derive(Clone, Debug)]
@@ -46,6 +47,8 @@ pub(super) struct LedgerProgress {
     pub(super) erased: watch::Receiver<LogIndex>,
     /// The time at which the next order to erase texts is due. It changes after `erased`.
     pub(super) next_erasure: watch::Receiver<Option<LedgerTime>>,
+    /// Changes when a reputation or an agent has changed.
+    pub(super) reputations: watch::Receiver<()>,
     pub(super) agent_changes: Arc<AgentChanges>,
 }
 
@@ -64,14 +67,13 @@ pub(super) struct LedgerMachine {
     /// these ballots.
     settled: Vec<Digest>,
     accepted: Vec<AcceptedBallot>,
-    /// Whether the batch has a closing, a certificate or a new committee. Some of these have no event.
+    /// Whether the batch has a closing, or changes one of the [`VALIDATOR_TABLES`].
     wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
     has_seat_tasks: bool,
-    /// Whether reputations have changed since metrics last showed them.
+    /// Whether the batch changes a reputation or an agent.
     has_new_reputations: bool,
-    /// The earliest time at which metrics may show new reputations.
-    reputations_due: Instant,
+    reputations: watch::Sender<()>,
     events: watch::Sender<u64>,
     due: watch::Sender<Option<LedgerTime>>,
     erased: watch::Sender<LogIndex>,
@@ -96,6 +98,7 @@ impl LedgerMachine {
         let (due, due_receiver) = watch::channel(None);
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
         let (next_erasure, next_erasure_receiver) = watch::channel(None);
+        let (reputations, reputations_receiver) = watch::channel(());
         let agent_changes = Arc::default();
         let machine = Self {
             genesis,
@@ -110,7 +113,7 @@ impl LedgerMachine {
             wakes_validators: false,
             has_seat_tasks: false,
             has_new_reputations: false,
-            reputations_due: Instant::now(),
+            reputations,
             events,
             due,
             erased,
@@ -126,6 +129,7 @@ impl LedgerMachine {
                 due: due_receiver,
                 erased: erased_receiver,
                 next_erasure: next_erasure_receiver,
+                reputations: reputations_receiver,
                 agent_changes,
             },
         )
@@ -262,8 +266,7 @@ impl Machine for LedgerMachine {
         }
         self.wakes_validators |= ledger.core().closings != closings;
         let mut tables = applied.changes.iter().map(|change| change.table);
-        self.wakes_validators |=
-            tables.any(|it| matches!(it, Table::Committees | Table::Certificates));
+        self.wakes_validators |= tables.any(|it| VALIDATOR_TABLES.contains(&it));
         let mut tables = applied.changes.iter().map(|change| change.table);
         self.has_new_reputations |= tables.any(|it| matches!(it, Table::Conduct | Table::Agents));
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
@@ -340,13 +343,9 @@ impl Machine for LedgerMachine {
             let next = ledger.next_erasure_at();
             self.next_erasure
                 .send_if_modified(|known| std::mem::replace(known, next) != next);
-            let now = Instant::now();
-            let is_due = self.reputations_due <= now || ledger.core().agents <= UNPAUSED_AGENTS_MAX;
-            if self.has_new_reputations && is_due {
-                self.metrics.show_reputations(ledger.reputations());
-                self.has_new_reputations = false;
-                self.reputations_due = now + now.elapsed() * REPUTATIONS_PAUSE;
-            }
+        }
+        if std::mem::take(&mut self.has_new_reputations) {
+            self.reputations.send_replace(());
         }
         if (std::mem::take(&mut self.wakes_validators) || ballots < count)
             && let Some(validators) = &self.validators
@@ -365,6 +364,12 @@ impl Machine for LedgerMachine {
             let more = u64::try_from(count).unwrap_or(u64::MAX);
             self.events
                 .send_modify(|events| *events = events.saturating_add(more));
+        }
+    }
+
+    fn refresh_metrics(&self) {
+        if let Some(ledger) = &self.ledger {
+            self.metrics.show_reputations(ledger.reputations());
         }
     }
 }

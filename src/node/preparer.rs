@@ -1,13 +1,14 @@
 //! Decodes committed entries, and reads and verifies their ballots on all cores.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{Ballot, BallotHint, Command, Entry, Ledger, PreparedBallot};
 use aegis_raft::CommittedEntry;
-use rayon_core::{ThreadPool, ThreadPoolBuildError, ThreadPoolBuilder};
+use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
 use super::received::ReceivedEntries;
+use crate::observe::targets;
 
 /// Ballots that are larger than this may be encrypted.
 pub(super) const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
@@ -24,19 +25,19 @@ pub(super) struct PreparedEntry {
 }
 
 pub(super) struct Preparer {
-    pool: ThreadPool,
+    /// The threads start with the first batch that needs them. `None` means that they could not be started.
+    pool: OnceLock<Option<ThreadPool>>,
     pub(super) received: Arc<ReceivedEntries>,
 }
 
 type HintedBallot<'a> = (&'a Ballot, Option<&'a BallotHint>);
 
 impl Preparer {
-    pub(super) fn start(received: Arc<ReceivedEntries>) -> Result<Self, ThreadPoolBuildError> {
-        let pool = ThreadPoolBuilder::new().thread_name(|_| "ballots".to_owned());
-        Ok(Self {
-            pool: pool.build()?,
+    pub(super) const fn new(received: Arc<ReceivedEntries>) -> Self {
+        Self {
+            pool: OnceLock::new(),
             received,
-        })
+        }
     }
 
     pub(super) fn prepare(
@@ -77,12 +78,13 @@ impl Preparer {
             .iter()
             .map(|(ballot, _)| work_for(ledger, ballot))
             .sum();
-        let pieces = (work / PIECE_WORK_MIN).min(self.pool.current_num_threads());
-        if pieces < 2 {
+        let pieces = work / PIECE_WORK_MIN;
+        let Some(pool) = (pieces > 1).then(|| self.pool()).flatten() else {
             return ledger.prepare_ballots(ballots);
-        }
+        };
+        let pieces = pieces.min(pool.current_num_threads());
         let mut read = vec![Vec::new(); pieces];
-        self.pool.in_place_scope(|scope| {
+        pool.in_place_scope(|scope| {
             for (piece, read) in ballots
                 .chunks(ballots.len().div_ceil(pieces))
                 .zip(&mut read)
@@ -92,6 +94,20 @@ impl Preparer {
         });
         read.into_iter().flatten().collect()
     }
+
+    /// Returns the pool if it has several threads.
+    fn pool(&self) -> Option<&ThreadPool> {
+        let pool = self.pool.get_or_init(start_pool).as_ref();
+        pool.filter(|pool| pool.current_num_threads() > 1)
+    }
+}
+
+fn start_pool() -> Option<ThreadPool> {
+    let pool = ThreadPoolBuilder::new().thread_name(|_| "ballots".to_owned());
+    let pool = pool.build().inspect_err(|error| {
+        tracing::warn!(target: targets::MACHINE, %error, "cannot start threads; ballots are read on one core");
+    });
+    pool.ok()
 }
 
 fn ballots_of(entry: &Entry) -> &[Ballot] {

@@ -50,8 +50,7 @@ impl LedgerReplica {
         let peers = connections.peers.clone();
         let validators = ValidatorLinks::new(config.committee.keys().len());
         let received = Arc::new(ReceivedEntries::default());
-        let preparer = Preparer::start(Arc::clone(&received))
-            .context("cannot start the threads that read ballots")?;
+        let preparer = Preparer::new(Arc::clone(&received));
         let (machine, progress) = LedgerMachine::new(
             Arc::clone(&setup.genesis),
             config.known_level(),

@@ -42,6 +42,10 @@ impl BackgroundTasks {
         tasks.replicate_drafts(replica, edge);
         tasks.spawn(Arc::clone(&setup.api_certificate).follow());
         tasks.spawn(metrics::watch(sampled));
+        tasks.spawn(metrics::follow_reputations(
+            Arc::clone(&replica.raft),
+            replica.progress.reputations.clone(),
+        ));
         tasks
     }
 

@@ -18,7 +18,7 @@ use tokio::sync::watch;
 use tokio::task::{JoinError, spawn_blocking};
 
 use super::contacts::Contacts;
-use super::targets;
+use super::{metrics, targets};
 
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
 /// members.
@@ -60,7 +60,7 @@ impl OwnReading {
         // Rendering all metrics would delay the heartbeats.
         spawn_blocking(move || PeerReading {
             reading: NodeReading {
-                metrics: diagnosed_metrics(&self.metrics.render()),
+                metrics: diagnosed_metrics(&metrics::render(&self.metrics)),
                 alarms: self.alarms.borrow().clone(),
                 time: Some(Timestamp::now()),
                 silent_peers,

@@ -95,6 +95,10 @@ impl Applier {
         Ok(answer.map(|answer| Committed { position, answer }))
     }
 
+    pub(crate) fn refresh_metrics(&self) {
+        self.machine.refresh_metrics();
+    }
+
     /// Returns true if a submitter waits for the batch on this node, and if applying the batch certainly takes much
     /// less time than a heartbeat interval and never blocks. Such a batch is applied at once, because passing it to
     /// another thread would take longer.

@@ -39,7 +39,9 @@ pub(crate) struct LeaderCheck {
     pub(crate) leader_access: LeaderAccess,
     pub(crate) barriers: ReadBarriers,
     pub(crate) clock: Arc<dyn Clock>,
-    /// Publishes the result of each check: `None` while there is a leader.
+    /// Publishes whether the last check has reached a leader.
+    pub(crate) confirmed: watch::Sender<bool>,
+    /// Publishes the loss of the leader; `None` while there is one.
     pub(crate) leaderless: watch::Sender<Option<Leaderless>>,
 }
 
@@ -55,7 +57,10 @@ impl LeaderCheck {
     async fn check_forever(&self) {
         let (mut confirmed_at, mut confirmed_ms) = (Instant::now(), self.clock.now_ms());
         loop {
-            if self.barriers.is_led(CONFIRM_TIMEOUT).await {
+            let is_led = self.barriers.is_led(CONFIRM_TIMEOUT).await;
+            self.confirmed
+                .send_if_modified(|known| std::mem::replace(known, is_led) != is_led);
+            if is_led {
                 (confirmed_at, confirmed_ms) = (Instant::now(), self.clock.now_ms());
                 self.publish(None);
                 sleep(CONFIRM_INTERVAL).await;

@@ -106,6 +106,10 @@ pub trait Machine: Send + 'static {
     /// Called when the changes of all entries up to `upto` are on disk and visible to readers. The machine can now
     /// publish events.
     fn committed(&mut self, upto: Position);
+
+    /// Updates metrics that take too long to be computed after every batch. Called between two batches, by
+    /// [`RaftNode::refresh_metrics`](crate::RaftNode::refresh_metrics).
+    fn refresh_metrics(&self) {}
 }
 
 /// A command that was committed and applied, with its result.

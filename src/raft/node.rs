@@ -39,7 +39,7 @@ use crate::settings::{RaftSettings, SettingsError};
 use crate::snapshot::Snapshots;
 use crate::snapshot_transfer::TransferReceiver;
 use crate::stall::UnfinishedWrites;
-use crate::state::{Core, RefusalCheck, StateMachine};
+use crate::state::{Core, MachineReader, StateMachine};
 use crate::status::{Leaderless, RaftStatus, StatusWatch, fatal};
 use crate::submit::{Proposer, RaftSubmitError, Submitter};
 use crate::types::{RawId, Types, node_id};
@@ -90,7 +90,8 @@ pub struct RaftNode {
     pub(crate) offsets: Arc<ClockOffsets>,
     unfinished: UnfinishedWrites,
     barriers: ReadBarriers,
-    refusal_check: RefusalCheck,
+    machine_reader: MachineReader,
+    leader_confirmed: watch::Receiver<bool>,
     leaderless: watch::Receiver<Option<Leaderless>>,
     handlers: Handlers,
     applied: watch::Receiver<Option<u64>>,
@@ -158,7 +159,7 @@ impl RaftNode {
         )
         .await
         .map_err(StartError::Machine)?;
-        let refusal_check = machine.refusal_check();
+        let machine_reader = machine.reader();
         let deadline = settings.submit_deadline;
         let (submitter, queue) =
             Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
@@ -196,10 +197,12 @@ impl RaftNode {
             settings.read_deadline,
             leaderless.clone(),
         );
+        let (confirmed, leader_confirmed) = watch::channel(false);
         let leader_check = LeaderCheck {
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
             clock: Arc::clone(&clock),
+            confirmed,
             leaderless: publish_leaderless,
         };
         let failover = Failover::new(leader_access.clone(), Arc::clone(&admission), &settings);
@@ -261,7 +264,8 @@ impl RaftNode {
             offsets,
             unfinished,
             barriers,
-            refusal_check,
+            machine_reader,
+            leader_confirmed,
             leaderless,
             handlers,
             applied,
@@ -351,11 +355,16 @@ impl RaftNode {
     pub async fn refusal(&self, payload: Bytes) -> Option<Committed> {
         let stamp_ms = self.handlers.clock.now_ms();
         // Most commands are accepted, so this local check comes first and saves most calls a request to the leader.
-        self.refusal_check
+        self.machine_reader
             .refusal(stamp_ms, payload.clone())
             .await?;
         self.read_barrier().await.ok()?;
-        self.refusal_check.refusal(stamp_ms, payload).await
+        self.machine_reader.refusal(stamp_ms, payload).await
+    }
+
+    /// Calls [`Machine::refresh_metrics`] after the batch that is being applied. The next batch waits meanwhile.
+    pub async fn refresh_metrics(&self) {
+        self.machine_reader.refresh_metrics().await;
     }
 
     /// Waits until this node has applied all entries that were committed on any node when the call began. Returns the
@@ -368,6 +377,12 @@ impl RaftNode {
     /// entries to apply.
     pub async fn is_led(&self, within: Duration) -> bool {
         self.barriers.is_led(within).await
+    }
+
+    /// Returns a channel with the result of [`Self::is_led`], which this node checks about once a second.
+    #[must_use]
+    pub fn leader_confirmed(&self) -> watch::Receiver<bool> {
+        self.leader_confirmed.clone()
     }
 
     /// Returns a channel with the last index that this node has applied.

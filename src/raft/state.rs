@@ -126,9 +126,8 @@ impl StateMachine {
         Ok((this, applied_watch))
     }
 
-    /// Returns a handle that checks commands without applying them.
-    pub(crate) fn refusal_check(&self) -> RefusalCheck {
-        RefusalCheck(Arc::downgrade(&self.applier))
+    pub(crate) fn reader(&self) -> MachineReader {
+        MachineReader(Arc::downgrade(&self.applier))
     }
 
     async fn load(&self) -> io::Result<()> {
@@ -136,8 +135,11 @@ impl StateMachine {
     }
 
     async fn apply_batch(&self, items: Vec<ApplierItem>) -> io::Result<()> {
-        if lock(&self.applier)?.is_brief(&items) {
-            let apply = || lock(&self.applier)?.apply(items);
+        // This thread sends the heartbeats, so it must not wait for a reader of the machine.
+        if let Ok(mut applier) = self.applier.try_lock()
+            && applier.is_brief(&items)
+        {
+            let apply = move || applier.apply(items);
             return panic::catch_unwind(AssertUnwindSafe(apply))
                 .unwrap_or_else(|_| Err(io::Error::other(MachinePanicked)));
         }
@@ -158,22 +160,33 @@ impl StateMachine {
     }
 }
 
-/// Checks whether the machine would refuse a command. The reference to the machine is weak, so it does not keep the
-/// store open.
+/// Reads the machine between two batches. The reference to the machine is weak, so it does not keep the store open.
 #[derive(Clone)]
-pub(crate) struct RefusalCheck(Weak<Mutex<Applier>>);
+pub(crate) struct MachineReader(Weak<Mutex<Applier>>);
 
-impl RefusalCheck {
+impl MachineReader {
     /// Returns the machine's answer if it would refuse the command now. Returns `None` if the machine might accept the
     /// command, or if the check fails. This method waits for the batch that is being applied.
     pub(crate) async fn refusal(&self, stamp_ms: u64, payload: Bytes) -> Option<Committed> {
-        let machine = self.0.clone();
+        let answer = self.read(move |it| it.refusal(stamp_ms, payload)).await?;
+        answer
+            .inspect_err(|error| tracing::warn!(%error, "could not check whether a command would be refused"))
+            .ok()?
+    }
+
+    pub(crate) async fn refresh_metrics(&self) {
+        self.read(Applier::refresh_metrics).await;
+    }
+
+    /// Returns `None` if the machine has stopped or panicked, which ends the node.
+    async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&Applier) -> T + Send + 'static,
+    ) -> Option<T> {
+        let applier = self.0.clone();
         let answer = spawn_blocking(move || {
-            let machine = machine.upgrade()?;
-            let answer = lock(&machine).and_then(|it| it.refusal(stamp_ms, payload));
-            answer
-                .inspect_err(|error| tracing::warn!(%error, "could not check whether a command would be refused"))
-                .ok()?
+            let applier = applier.upgrade()?;
+            lock(&applier).ok().map(|it| read(&it))
         });
         answer.await.ok().flatten()
     }

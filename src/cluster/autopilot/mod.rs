@@ -67,6 +67,7 @@ impl Autopilot {
             ticks.tick().await;
             if !self.raft.is_leader() {
                 steps = StepLog::default();
+                self.raft.leads(true).await;
                 continue;
             }
             self.observe();

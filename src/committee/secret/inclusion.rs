@@ -13,6 +13,7 @@ use aegis_crypto::Digest;
 use aegis_ledger::{Command, ProposalNo, SignatureId, SigningMessage, key, query};
 use aegis_peers::NodeId;
 use futures::future::join_all;
+use tokio::sync::Notify;
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
@@ -72,12 +73,15 @@ struct HeldState {
 
 /// The contributions that the ledger may lack.
 #[derive(Debug, Default)]
-pub(crate) struct HeldContributions(Mutex<HeldState>);
+pub(crate) struct HeldContributions {
+    state: Mutex<HeldState>,
+    added: Notify,
+}
 
 impl HeldContributions {
     // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
     fn lock(&self) -> MutexGuard<'_, HeldState> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Holds a contribution of this seat, or one that another node has sent. Returns false if the command is no
@@ -108,8 +112,17 @@ impl HeldContributions {
                 submitted_to: None,
             };
             held.insert((from, subject), contribution);
+            self.added.notify_one();
         }
         true
+    }
+
+    /// Waits until a contribution is held, or a leader is suspected.
+    async fn needs_check(&self) {
+        let is_idle = |state: &HeldState| state.held.is_empty() && state.suspicion.is_none();
+        while is_idle(&self.lock()) {
+            self.added.notified().await;
+        }
     }
 
     /// Returns the time since which the ledger has lacked contributions that were submitted to this leader.
@@ -181,6 +194,7 @@ pub(super) struct Resubmitter {
 impl Resubmitter {
     pub(super) async fn run(&mut self) -> Result<Infallible, ValidatorError> {
         loop {
+            self.held.needs_check().await;
             sleep(CHECK_INTERVAL).await;
             let report = self.recorder.leader();
             let missing = match report.is_behind {

@@ -36,16 +36,18 @@ impl PostQuantumSeat {
 }
 
 impl ValidatorLoop {
-    /// Reads the announced keys when this is due, and submits what the ledger still lacks from this seat.
+    /// Reads the announced keys after a change of the ledger, and submits what the ledger still lacks from this seat.
     pub(super) fn tend_post_quantum_keys(&mut self) -> Result<(), ValidatorError> {
         let (now, context) = (Instant::now(), &self.context);
         let session = self.session.as_mut();
-        let Some(session) = session.filter(|session| session.read_keys_at <= now) else {
+        let Some(session) = session.filter(|it| !it.are_keys_settled && it.read_keys_at <= now)
+        else {
             return Ok(());
         };
         session.read_keys_at = now + READ_EVERY;
         let view = context.store.view();
         let Some(keys) = query::post_quantum_keys(&view)? else {
+            session.are_keys_settled = true;
             return Ok(());
         };
         let (cluster, record) = (&session.scope.cluster, &session.record);
@@ -65,17 +67,20 @@ impl ValidatorLoop {
             seat.cosigners = cosigners;
             session.sign_head_at = now;
         }
-        if seat.submission.as_ref().is_none_or(JoinHandle::is_finished)
-            && let Some(step) =
-                keys.next_step(&view, cluster, record, (&context.key, &seat.secret))?
-        {
-            let submitted = context.recorder.contribute(Command::PostQuantum(step));
-            seat.submission = Some(context.runtime.spawn(async move {
-                if let Err(error) = submitted.await {
-                    tracing::debug!(%error, "a message about quantum-safe keys is not recorded yet");
-                }
-            }));
+        if seat.submission.as_ref().is_some_and(|it| !it.is_finished()) {
+            return Ok(());
         }
+        let Some(step) = keys.next_step(&view, cluster, record, (&context.key, &seat.secret))?
+        else {
+            session.are_keys_settled = true;
+            return Ok(());
+        };
+        let submitted = context.recorder.contribute(Command::PostQuantum(step));
+        seat.submission = Some(context.runtime.spawn(async move {
+            if let Err(error) = submitted.await {
+                tracing::debug!(%error, "a message about quantum-safe keys is not recorded yet");
+            }
+        }));
         Ok(())
     }
 
@@ -101,7 +106,7 @@ impl ValidatorLoop {
         // The sender may have announced its key since the last look at the tables.
         let seat = session.post_quantum.as_ref();
         if seat.is_none_or(|seat| seat.cosigners.contains(&None)) {
-            session.read_keys_at = Instant::now();
+            (session.read_keys_at, session.are_keys_settled) = (Instant::now(), false);
             self.tend_post_quantum_keys()?;
         }
         let session = self.session.as_mut();

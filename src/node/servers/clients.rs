@@ -15,6 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::address::listenable;
 use crate::node::setup::NodeSetup;
+use crate::observe::metrics;
 
 pub(crate) struct ClientServers {
     /// REST, metrics and health checks.
@@ -31,7 +32,7 @@ impl ClientServers {
         backend: Arc<dyn Backend>,
         runtime: &Handle,
     ) -> Result<Self> {
-        let (config, metrics) = (Arc::clone(&setup.config), setup.metrics.clone());
+        let (config, exporter) = (Arc::clone(&setup.config), setup.metrics.clone());
         let certificate = Arc::clone(&setup.api_certificate);
         let traces = setup.traces.is_some();
         // A listener belongs to the runtime on which it was bound.
@@ -43,7 +44,7 @@ impl ClientServers {
                 plain_http: config.api.plain_http,
             };
             let settings = settings(&config, security, traces);
-            let render = Box::new(move || metrics.render());
+            let render = Box::new(move || metrics::render(&exporter));
             let stop = CancellationToken::new();
             let edge = Edge::new(backend, settings, render, stop.clone())
                 .context("cannot serve clients")?;

@@ -13,7 +13,7 @@ use aegis_raft::{Clock as _, RaftMemberRole, RaftMemberState, RaftNode, SystemCl
 use aegis_storage::Store;
 use metrics::Gauge;
 use tokio::sync::watch;
-use tokio::time::{Interval, MissedTickBehavior, interval};
+use tokio::time::{MissedTickBehavior, interval};
 
 use super::committee::{CommitteeMetrics, CommitteeReading};
 use super::flagged::FlaggedVoters;
@@ -25,8 +25,6 @@ use crate::observe::founding::{self, WorkingCommittee};
 use crate::observe::targets;
 
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(1);
-/// A node counts as leaderless if it cannot reach a leader within this time.
-const LEADER_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Provides the figures that no single part of a node has. Both methods may block.
 pub(crate) trait SampledNode: Send + Sync {
@@ -53,31 +51,30 @@ pub(crate) struct Sources {
 
 /// Samples a node for ever.
 pub(crate) async fn watch(sources: Sources) {
-    tokio::select! {
-        () = watch_leader(&sources.raft) => {}
-        () = watch_state(&sources) => {}
-    }
+    tokio::join!(watch_leader(&sources.raft), watch_state(&sources));
 }
 
-fn sampling() -> Interval {
-    let mut ticks = interval(SAMPLE_INTERVAL);
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    ticks
+/// Returns all metrics in Prometheus' text format. Those of the machine are read only now: they come from many files
+/// of the kernel, and nothing else needs them.
+pub(crate) fn render(metrics: &Exporter) -> String {
+    HostReading::read().show();
+    metrics.render()
 }
 
-/// Checks for each sample whether there is a leader. The local Raft status is not enough: it names the last leader
-/// until another one is elected, even if there is no majority for an election.
+/// Shows whether there is a leader. The local Raft status is not enough: it names the last leader until another one is
+/// elected, even if there is no majority for an election.
 async fn watch_leader(raft: &RaftNode) {
     let has_leader = catalogue::HAS_LEADER.with([]);
-    let mut ticks = sampling();
-    loop {
-        ticks.tick().await;
-        has_leader.set(flag(raft.is_led(LEADER_TIMEOUT).await));
+    let mut confirmed = raft.leader_confirmed();
+    confirmed.mark_changed();
+    while confirmed.changed().await.is_ok() {
+        has_leader.set(flag(*confirmed.borrow_and_update()));
     }
 }
 
 async fn watch_state(sources: &Sources) {
-    let mut ticks = sampling();
+    let mut ticks = interval(SAMPLE_INTERVAL);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut sampler = Sampler::new();
     let mut working = None;
     let mut flagged = FlaggedVoters::default();
@@ -111,6 +108,9 @@ async fn watch_state(sources: &Sources) {
 }
 
 fn sample_drafts(drafting: &Drafting) {
+    if !drafting.is_used() {
+        return;
+    }
     let health = drafting.health();
     catalogue::DRAFTS_BYTES.with([]).set(value(health.bytes));
     let differing = count(health.differing.len());
@@ -121,7 +121,6 @@ fn sample_drafts(drafting: &Drafting) {
 struct SampledValues {
     free_bytes: u64,
     disk_bytes: u64,
-    host: HostReading,
     alarms: Vec<Alarm>,
     committee: Option<CommitteeReading>,
     /// The seats of the members that respond.
@@ -144,8 +143,7 @@ impl SampledValues {
         Ok(Self {
             working: founding::sample(store, genesis, &held, worked, now)?,
             free_bytes: store.space()?.free_bytes,
-            disk_bytes: store.stats()?.disk_bytes + sources.drafting.health().bytes,
-            host: HostReading::read(),
+            disk_bytes: store.disk_bytes()? + sources.drafting.health().bytes,
             alarms: node.alarms(),
             committee: CommitteeReading::read(&store.view(), genesis)?,
             held,
@@ -208,7 +206,6 @@ impl Sampler {
             Some(left) => set_time(&catalogue::DISK_FULL, SystemTime::now() + left),
             None => catalogue::DISK_FULL.with([]).set(0.0),
         }
-        reading.host.show();
         self.storage.set(value(reading.disk_bytes));
         let raised = reading.alarms.iter().map(|alarm| alarm.code.clone());
         self.alarms.extend(raised);

@@ -182,13 +182,11 @@ fn a_record_that_is_too_large_for_snapshots_is_refused() {
 }
 
 #[test]
-fn stats_report_disk_and_memory_usage() {
+fn a_store_reports_its_size_and_the_free_space() {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..1000));
-    let stats = store.stats().unwrap();
-    assert!(stats.disk_bytes > folder.options.ballast_bytes);
-    assert!(stats.memtable_bytes > 0);
+    assert!(store.disk_bytes().unwrap() > folder.options.ballast_bytes);
     let space = store.space().unwrap();
     assert!(space.free_bytes <= space.total_bytes);
 }
