@@ -4,54 +4,38 @@ use clap::{Arg, Command, CommandFactory as _};
 
 use crate::args::Args;
 
-/// The commands in the order of `aegis --help`, grouped by the people who use them.
-pub(crate) const GROUPS: [(&str, &[&str]); 7] = [
+/// The commands in the order of `aegis --help`. The first two groups have all that a plain cluster needs.
+pub(crate) const GROUPS: [(&str, &[&str]); 9] = [
+    (
+        "Run a cluster",
+        &[
+            "init", "serve", "status", "doctor", "cluster", "snapshot", "restore", "config",
+        ],
+    ),
     (
         "Propose and vote",
         &[
+            "keygen",
+            "agent",
+            "token",
             "propose",
             "vote",
-            "ballot",
-            "ui",
             "proposals",
             "results",
-            "advice",
-            "search",
-            "act",
-            "policy",
         ],
+    ),
+    (
+        "Do more with votes",
+        &["ui", "act", "policy", "search", "advice", "ballot"],
+    ),
+    (
+        "Manage members",
+        &["registrar", "join", "space", "federation"],
     ),
     ("Work together", &["draft", "comment", "shared"]),
     (
         "Ask for approval",
-        &["gate", "seal", "signer", "approvals", "notify", "mcp"],
-    ),
-    (
-        "Manage members",
-        &[
-            "agent",
-            "registrar",
-            "join",
-            "keygen",
-            "space",
-            "token",
-            "federation",
-        ],
-    ),
-    (
-        "Run a cluster",
-        &[
-            "init",
-            "serve",
-            "status",
-            "doctor",
-            "autopilot",
-            "cluster",
-            "committee",
-            "snapshot",
-            "restore",
-            "config",
-        ],
+        &["gate", "approvals", "notify", "mcp", "seal", "signer"],
     ),
     (
         "Verify and audit",
@@ -64,6 +48,7 @@ pub(crate) const GROUPS: [(&str, &[&str]); 7] = [
             "analyser",
         ],
     ),
+    ("Do more with a cluster", &["committee", "autopilot"]),
     (
         "Try and develop",
         &["dev", "demo", "count", "import", "bench", "completions"],

@@ -107,6 +107,7 @@ impl Local for MockLocal {
             ended_again: Vec::new(),
             to_end_again: Vec::new(),
             repeated_votes: Vec::new(),
+            overdue: Vec::new(),
             has_signers: false,
             numbers_from: 1_000_001,
             restores: 1,
@@ -149,6 +150,20 @@ fn each_command_is_in_one_group_of_the_help() {
         assert!(line.chars().count() <= 80, "too long: {line}");
     }
     assert!(long.contains("--token-file"), "{long}");
+}
+
+#[test]
+fn the_help_begins_with_the_commands_of_a_plain_cluster() {
+    let (_, help, _) = aegis(&["--help"]);
+    let lines = help.lines().skip_while(|line| *line != "Run a cluster:");
+    let words = lines.filter_map(|line| line.split_whitespace().next());
+    let first = "Run init serve status doctor cluster snapshot restore config \
+                 Propose keygen agent token propose vote proposals results";
+    assert!(help.contains("<COMMAND>\n\nRun a cluster:\n"), "{help}");
+    assert!(
+        words.collect::<Vec<_>>().join(" ").starts_with(first),
+        "{help}"
+    );
 }
 
 /// Renders the short help of each command below `command`.

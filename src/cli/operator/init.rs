@@ -191,16 +191,21 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }));
     let what = "another administrator's key; give it to them, and keep no copy";
     files.extend(administrators.map(|other| (other, what)));
-    for (path, what) in files {
-        console.line(format_args!("  {:<36} {what}", path.display().to_string()))?;
-    }
-    for node in &plan {
-        let dir = folder.node(node.id).display().to_string();
+    let files = files.into_iter();
+    let files = files.map(|(path, what)| (path, what.to_owned()));
+    let nodes = plan.iter().map(|node| {
         let part = if node.witness { ", a witness" } else { "" };
-        console.line(format_args!(
-            "  {dir:<36} node {}{part}; copy it to {}",
-            node.id, node.host
-        ))?;
+        let what = format!("node {}{part}; copy it to {}", node.id, node.host);
+        (folder.node(node.id), what)
+    });
+    let rows = files.chain(nodes);
+    let rows: Vec<_> = rows
+        .map(|(path, what)| (path.display().to_string(), what))
+        .collect();
+    let width = rows.iter().map(|(path, _)| path.chars().count()).max();
+    let width = width.unwrap_or(0);
+    for (path, what) in rows {
+        console.line(format_args!("  {path:<width$}  {what}"))?;
     }
     if let Some(seats) = seats(&plan) {
         let keys = match args.seat_public_keys.is_empty() {
