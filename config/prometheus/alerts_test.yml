@@ -2,6 +2,7 @@
 # and stays silent when it should.
 rule_files:
   - alerts.yml
+  - mirror_alerts.yml
 
 evaluation_interval: 15s
 
@@ -882,7 +883,7 @@ tests:
             exp_annotations:
               summary: "mirror:8020: the mirror has the alarm fork"
               description: "The committee has signed two histories, a restore has lost a decision, or a recount does not confirm a result."
-              runbook: "docs/monitoring.md#aegismirrordistrusts"
+              runbook: "docs/mirrors.md#aegismirrordistrusts"
       - eval_time: 12m
         alertname: AegisMirrorAlarm
         exp_alerts: []
@@ -897,7 +898,7 @@ tests:
             exp_annotations:
               summary: "mirror:8020: the mirror has the alarm behind"
               description: "The mirror's page /mirror says more."
-              runbook: "docs/monitoring.md#aegismirroralarm"
+              runbook: "docs/mirrors.md#aegismirroralarm"
       - eval_time: 20m
         alertname: AegisMirrorAlone
         exp_alerts: []
@@ -911,4 +912,4 @@ tests:
             exp_annotations:
               summary: "mirror:8020: no other mirror answers"
               description: "The mirror cannot notice if the cluster shows another history to others."
-              runbook: "docs/monitoring.md#aegismirroralone"
+              runbook: "docs/mirrors.md#aegismirroralone"

@@ -8,6 +8,7 @@ set -euo pipefail
 PATH=$(realpath "$1"):$PATH
 shift
 pages=("$@")
+project=${pages[0]%/docs/*}
 machines=/run/machines
 
 ip link set lo up
@@ -130,7 +131,7 @@ scraped() {
 monitor() {
     local folder=/run/prometheus
     mkdir "$folder"
-    cp "${pages[0]%/docs/*}"/config/prometheus/{prometheus,alerts}.yml /secure/cluster/ca.pem "$folder"
+    cp "$project"/config/prometheus/{prometheus,alerts}.yml /secure/cluster/ca.pem "$folder"
     prometheus --config.file="$folder/prometheus.yml" --storage.tsdb.path="$folder/data" \
         --web.listen-address=127.0.0.1:9090 2>"$folder/log" &
     until_true 'Prometheus scrapes four nodes' scraped 4
@@ -147,7 +148,8 @@ follow() {
     echo "\$ $line"
     case $line in
     'export '*) eval "$line" ;;
-    'aegis init --dir /secure/cluster --name acme'*)
+    'aegis init --dir /secure/cluster --name acme --host '*) follow_the_plain_case "$line" ;;
+    'aegis init --dir /secure/cluster --name acme --committee '*)
         run "$line"
         cp /secure/cluster/genesis.json .
         for folder in /secure/cluster/node-*; do mv "$folder" "$machines/${folder##*-}"; done
@@ -287,6 +289,48 @@ follow() {
     'aegis cluster promote '* | 'aegis cluster correct-time') agree "$line" ;;
     *) run "$line" ;;
     esac
+}
+
+# Somebody who wants only three nodes, votes over HTTP, Prometheus and backups must not meet the other features.
+follow_the_plain_case() {
+    local others='drafts|shared state|signers?|seals?|federations?|mirrors?|gossip|advice|outcomes|quantum|standing votes?|sybil'
+    local status=0
+    cd "$(mktemp -d)"
+    use_a_plain_cluster "$1" 2>&1 | tee shown
+    grep -iE "(^|[^a-z0-9])($others)($|[^a-z0-9])" shown \
+        "$project"/docs/{operations,http,monitoring}.md "$project"/docs/operations/{setup,backups,changes,problems}.md \
+        "$project"/config/{aegis.example.toml,prometheus/{prometheus,alerts}.yml,systemd/aegis{,-backup}.service} >&2 ||
+        status=$?
+    [ "$status" = 1 ] || fail 'the plain case meets other features'
+    rm -rf "${machines:?}"/* /secure/cluster /backup/*
+    cd /run/operator
+}
+
+# Prints everything that the program shows.
+use_a_plain_cluster() {
+    local words
+    run "$1"
+    move_and_start
+    until_true 'three nodes run' members 3
+    register alice human
+    (
+        # As the page says, a request that fails is sent again.
+        curl() { until_true "curl $* works" command curl "$@" && cat /run/last; }
+        eval "$(sed -n '/^```sh$/,/^```$/ { /^```/!p }' "$project/docs/http.md")"
+    ) | tee decided
+    [ "$(tail -n 1 decided)" = '"approved"' ] || fail "the proposal is not approved: $(cat decided)"
+    run 'aegis propose --open --title Dinner && aegis proposals show prop_2 && aegis proposals && aegis results prop_1'
+    run 'aegis status && aegis -o json status && { aegis doctor || [ $? = 5 ]; }'
+    run 'aegis snapshot save --into /backup && aegis snapshot status /backup/*.snapshot'
+    curl -sf --cacert /secure/cluster/ca.pem https://10.0.0.1:8003/metrics
+    cat "$machines/1/node.toml" "$machines"/*.log
+    find "$machines" /secure /backup
+    all_machines_are_lost
+    run 'aegis restore /backup/*.snapshot --operator /secure/cluster/operator --host 10.0.0.1'
+    aegis --help | sed '/^Do more/,$d'
+    for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote proposals; do
+        run "aegis $words -h"
+    done
 }
 
 exchange_authority() {

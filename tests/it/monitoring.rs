@@ -13,6 +13,11 @@ use serde_json::Value;
 /// The suffixes that Prometheus adds to the name of a histogram.
 const HISTOGRAM_SERIES: [&str; 3] = ["_bucket", "_sum", "_count"];
 
+/// The files with alerts, each with the page that explains them.
+const ALERT_FILES: [(&str, &str); 2] = [
+    ("config/prometheus/alerts.yml", "docs/monitoring.md"),
+    ("config/prometheus/mirror_alerts.yml", "docs/mirrors.md"),
+];
 const ALERT_TESTS: [&str; 2] = ["alerts_test.yml", "alerts_days_test.yml"];
 
 /// Returns a file of the project. The tests run in the project's folder, but may have been compiled
@@ -136,9 +141,14 @@ fn alerts_fire_when_they_should_and_are_silent_when_not() {
 
 #[test]
 fn every_alert_is_tested_both_ways_and_explained() {
-    let rules = read("config/prometheus/alerts.yml");
+    for (rules, page) in ALERT_FILES {
+        check_alerts(&read(rules), page);
+    }
+}
+
+fn check_alerts(rules: &str, page: &str) {
     let files = ALERT_TESTS.map(|name| read(&format!("config/prometheus/{name}")));
-    let (rules, files) = (yaml(&rules), files.each_ref().map(|text| yaml(text)));
+    let (rules, files) = (yaml(rules), files.each_ref().map(|text| yaml(text)));
     let (mut fires, mut silent) = (BTreeSet::new(), BTreeSet::new());
     for case in files
         .iter()
@@ -153,7 +163,7 @@ fn every_alert_is_tested_both_ways_and_explained() {
         };
         set.insert(name);
     }
-    let guide = read("docs/monitoring.md");
+    let guide = read(page);
     let headings: BTreeSet<_> = guide
         .lines()
         .filter_map(|line| line.strip_prefix("### "))
@@ -167,10 +177,7 @@ fn every_alert_is_tested_both_ways_and_explained() {
         names.insert(name);
         assert!(fires.contains(name), "no test in which {name} fires");
         assert!(silent.contains(name), "no test in which {name} is silent");
-        assert!(
-            headings.contains(name),
-            "docs/monitoring.md has no section {name}"
-        );
+        assert!(headings.contains(name), "{page} has no section {name}");
         let severity = rule["labels"]["severity"].as_str();
         assert!(
             matches!(severity, Some("critical" | "warning")),
@@ -184,7 +191,7 @@ fn every_alert_is_tested_both_ways_and_explained() {
                 "{name} has no {annotation}"
             );
         }
-        let anchor = format!("docs/monitoring.md#{}", name.to_lowercase());
+        let anchor = format!("{page}#{}", name.to_lowercase());
         assert_eq!(
             annotations["runbook"].as_str(),
             Some(anchor.as_str()),
@@ -203,10 +210,11 @@ fn every_alert_is_tested_both_ways_and_explained() {
 
 #[test]
 fn rules_and_panels_name_metrics_that_exist() {
-    let rules = read("config/prometheus/alerts.yml");
-    let rules = yaml(&rules);
-    let alerts = items(&rules["groups"])
+    let files = ALERT_FILES.map(|(rules, _)| read(rules));
+    let files = files.each_ref().map(|text| yaml(text));
+    let alerts = files
         .iter()
+        .flat_map(|rules| items(&rules["groups"]))
         .flat_map(|group| items(&group["rules"]))
         .map(|rule| {
             let expr = rule["expr"].as_str().unwrap().to_owned();
@@ -269,8 +277,12 @@ fn is_ours(name: &str) -> bool {
 
 #[test]
 fn the_guide_lists_every_metric_and_no_other() {
+    let of_nodes = NAMES.iter().copied();
+    let (of_drafts, others): (BTreeSet<_>, _) =
+        of_nodes.partition(|name| name.starts_with("aegis_drafts_"));
     for (guide, names) in [
-        ("docs/monitoring.md", NAMES.iter().copied().collect()),
+        ("docs/monitoring.md", others),
+        ("docs/operations/drafts.md", of_drafts),
         ("docs/mirrors.md", aegis_mirror::metric_names().collect()),
     ] {
         let guide = read(guide);
