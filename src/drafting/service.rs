@@ -39,6 +39,8 @@ pub struct Drafting {
     pub(crate) failure: watch::Sender<Option<DraftingError>>,
     /// Allows one fetch at a time, since fetches share their connections with snapshots.
     fetching: Mutex<()>,
+    /// Whether the folder existed at the start. Reading it may take a while.
+    had_folder: bool,
 }
 
 /// The problems with the objects of a node, for alarms and metrics.
@@ -58,6 +60,7 @@ impl Drafting {
     pub fn new(dir: PathBuf, cluster: Arc<dyn DraftCluster>) -> Arc<Self> {
         let (sender, receiver) = mpsc::channel(OUTGOING_MAX);
         Arc::new(Self {
+            had_folder: dir.exists(),
             worker: Arc::new(ObjectWorker::new(dir, Arc::clone(&cluster), sender)),
             cluster,
             outgoing: Mutex::new(receiver),
@@ -65,6 +68,12 @@ impl Drafting {
             failure: watch::Sender::default(),
             fetching: Mutex::default(),
         })
+    }
+
+    /// Returns true if this node has ever stored an object.
+    #[must_use]
+    pub fn is_used(&self) -> bool {
+        self.had_folder || self.worker.status.borrow().files > 0
     }
 
     /// Runs a job that only reads.

@@ -92,6 +92,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
             older_policies,
         }),
         deciders: Some(Deciders::read(&*view.archive, &core)?),
+        has_drafts: backend.drafting().is_used(),
     };
     Ok(Reply::json(&body).at(view.index))
 }
