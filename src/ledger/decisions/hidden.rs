@@ -16,6 +16,7 @@ use std::borrow::Cow;
 use crate::count::Weight;
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::memory::state::Ledger;
+use crate::secret::progress::is_undecided_secret_vote;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::{
     BallotRecord, ClosingRecord, EvidenceRecord, ProposalRecord, Record, RoundRecord, Tally, key,
@@ -24,6 +25,7 @@ use crate::tables::transaction::Transaction;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;
+use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
 
 /// The hidden rounds of a proposal.
@@ -171,10 +173,10 @@ impl<'a> HiddenAnswerFilter<'a> {
         let is_shown = match table {
             Table::Proposals => {
                 let mut record = ProposalRecord::decode(value)?;
-                // To readers, a vote with encrypted ballots closes only once.
-                record
-                    .closed
-                    .take_if(|closed| closed.outcome == Outcome::Sealed);
+                // To readers, a vote with encrypted ballots closes only once, even if a round is repeated.
+                if is_undecided_secret_vote(&record) {
+                    (record.status, record.closed, record.next_at) = (Status::Voting, None, None);
+                }
                 if let Some(closed) = &mut record.closed {
                     closed.winner = None;
                 }

@@ -103,7 +103,7 @@ pub fn oldest_sealed_round(
     Ok(sealed.into_iter().min_by_key(|round| round.since))
 }
 
-fn is_undecided_secret_vote(record: &ProposalRecord) -> bool {
+pub(crate) fn is_undecided_secret_vote(record: &ProposalRecord) -> bool {
     let frozen = record.frozen.as_ref();
     // A round that is repeated is cancelled until the committee has certified that.
     let is_repeated = record.status == Status::Cancelled && record.next_at.is_some();

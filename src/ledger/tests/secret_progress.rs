@@ -16,6 +16,13 @@ fn progress(world: &World, no: ProposalNo) -> Option<(SecretStage, Option<Repeat
     progress.map(|progress| (progress.stage, progress.repeated))
 }
 
+/// Returns the status and the outcome that readers see.
+fn seen(world: &World, no: ProposalNo) -> (Status, Option<Outcome>) {
+    let visible = Visible::new(Box::new(world.tables.clone()), ReadAccess::everything());
+    let record = query::proposal(&visible, no).unwrap().unwrap().record;
+    (record.status, record.closed.map(|closed| closed.outcome))
+}
+
 fn open(without_share: &[&str]) -> SecretStage {
     let without_share = without_share.iter().map(|name| name.parse().unwrap());
     SecretStage::Open {
@@ -69,8 +76,10 @@ fn a_restore_names_the_votes_that_it_repeats() {
     for no in all {
         assert_eq!(progress(&before, no), void);
         assert_eq!(progress(&world, no), void);
+        assert_eq!(seen(&world, no), (Status::Voting, None));
     }
     world.recount_and_certify(all[1]);
+    assert_eq!(seen(&world, all[1]), (Status::Voting, None));
     for _ in all {
         seats.work(&mut world);
     }
