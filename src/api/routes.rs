@@ -310,6 +310,10 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),
         get_all(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
         get_all(answers::cluster::DRAFTS, handler!(backups::drafts)),
+        get_all(
+            answers::cluster::DRAFT_DELETIONS,
+            handler!(backups::draft_deletions),
+        ),
         post(
             answers::cluster::REPORT_BACKUP,
             BodyRule::Nothing,

@@ -121,6 +121,11 @@ impl Client {
         self.download(&cluster::DRAFTS.target()).await
     }
 
+    /// Downloads the list of the drafts and comments that were deleted, as the node that answers knows it.
+    pub async fn draft_deletions(&self) -> Result<AnswerStream, ClientError> {
+        self.download(&cluster::DRAFT_DELETIONS.target()).await
+    }
+
     /// Tells the node that answers that a snapshot is checked and stored.
     pub async fn report_backup(&self) -> Result<NodeAnswer, ClientError> {
         self.post(cluster::REPORT_BACKUP.template(), &json!({}))

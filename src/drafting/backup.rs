@@ -3,6 +3,7 @@
 //! A backup is `MAGIC`, the cluster's id, a record with the key and one with the state of each object, an empty record,
 //! and the SHA-256 of everything before it.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
@@ -14,13 +15,13 @@ use aegis_ledger::ProposalNo;
 use futures::stream::{self, Stream};
 use sha2::{Digest as _, Sha256};
 
-use crate::erasures::ErasedComments;
 use crate::error::DraftingError;
 use crate::files::append_object;
 use crate::key::ObjectKey;
 use crate::objects::Objects;
 use crate::record;
 use crate::service::Drafting;
+use crate::summary::ObjectSummary;
 
 const MAGIC: &[u8; 8] = b"AEGISDB1";
 /// A piece of a backup ends with the first object that makes it larger than this.
@@ -99,43 +100,30 @@ impl BackupProgress {
 pub struct DraftsBackup {
     path: PathBuf,
     cluster_id: Digest,
+    /// The proposals of its threads and submitted drafts.
+    pub(crate) proposals: BTreeSet<ProposalNo>,
 }
 
 impl DraftsBackup {
     /// Checks that a file is a complete backup of this cluster.
     pub fn open(path: &Path, cluster_id: Digest) -> Result<Self, BackupError> {
-        let path = path.to_owned();
-        let backup = Self { path, cluster_id };
-        backup.each(|_, state| {
-            let merged = Crdt::default().merge(&state);
-            merged.map(drop).map_err(|_| BackupError::Damaged)
+        let mut backup = Self {
+            path: path.to_owned(),
+            cluster_id,
+            proposals: BTreeSet::new(),
+        };
+        let mut proposals = BTreeSet::new();
+        backup.each(|key, state| {
+            let mut crdt = Crdt::default();
+            crdt.merge(&state).map_err(|_| BackupError::Damaged)?;
+            proposals.extend(ObjectSummary::new(&key, &crdt, 0).proposal);
+            Ok(())
         })?;
+        backup.proposals = proposals;
         Ok(backup)
     }
 
-    /// Writes the objects into a node's folder, and returns their number. It leaves out erased texts, and the threads of
-    /// proposals after `last_proposal`, which the restored ledger has lost.
-    pub fn restore(
-        &self,
-        dir: PathBuf,
-        erased: &ErasedComments,
-        last_proposal: ProposalNo,
-    ) -> Result<usize, BackupError> {
-        let mut objects = Objects::open(dir).map_err(DraftingError::from)?;
-        objects.set_erased(erased.clone())?;
-        self.each(|key, state| {
-            if !matches!(key, ObjectKey::Thread(proposal) if proposal > last_proposal) {
-                objects.commit(&key, &state)?;
-            }
-            match objects.flush().failed.into_values().next() {
-                Some(error) => Err(DraftingError::Disk(error).into()),
-                None => Ok(()),
-            }
-        })?;
-        Ok(objects.live().count())
-    }
-
-    fn each(
+    pub(crate) fn each(
         &self,
         mut visit: impl FnMut(ObjectKey, Delta) -> Result<(), BackupError>,
     ) -> Result<(), BackupError> {

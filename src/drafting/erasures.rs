@@ -10,7 +10,7 @@ use crate::summary::ObjectSummary;
 
 /// The comments, suggestions, threads and drafts that must be in no file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ErasedComments {
+pub(crate) struct ErasedComments {
     /// The time up to which an agent's texts are erased, for one proposal or for all.
     authors: BTreeMap<(AgentId, Option<ProposalNo>), u64>,
     proposals: BTreeSet<ProposalNo>,
@@ -18,20 +18,27 @@ pub struct ErasedComments {
 
 impl ErasedComments {
     /// Collects the orders of a ledger.
-    pub fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
+    pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut erased = Self::default();
-        ErasureRecord::each(archive, &[], None, |_, order| {
-            erased.add(&order);
-            Ok(())
-        })?;
+        erased.add_all(archive)?;
         Ok(erased)
     }
 
+    pub(crate) fn add_all(&mut self, archive: &dyn Archive) -> Result<(), ArchiveError> {
+        ErasureRecord::each(archive, &[], None, |_, order| {
+            self.add(&order);
+            Ok(())
+        })
+    }
+
     /// Adds an order, if it has taken effect.
-    pub fn add(&mut self, order: &ErasureRecord) {
-        if !order.has_taken_effect() {
-            return;
+    pub(crate) fn add(&mut self, order: &ErasureRecord) {
+        if order.has_taken_effect() {
+            self.add_even_if_waiting(order);
         }
+    }
+
+    pub(crate) fn add_even_if_waiting(&mut self, order: &ErasureRecord) {
         match &order.subject {
             ErasureSubject::Agent(agent, proposal) => {
                 let until_ms = self.authors.entry((agent.clone(), *proposal)).or_default();

@@ -18,6 +18,14 @@ pub enum ObjectKey {
 }
 
 impl ObjectKey {
+    /// Returns the proposal if the object is its thread.
+    pub(crate) const fn thread(&self) -> Option<ProposalNo> {
+        match self {
+            Self::Thread(proposal) => Some(*proposal),
+            _ => None,
+        }
+    }
+
     pub(crate) fn encode(&self) -> Vec<u8> {
         postcard::to_allocvec(self).expect("a key has only strings and numbers")
     }

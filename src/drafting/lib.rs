@@ -13,6 +13,7 @@
 mod backup;
 mod cache;
 mod cluster;
+mod deletions;
 mod digests;
 mod erasures;
 mod error;
@@ -22,6 +23,7 @@ mod link;
 mod objects;
 mod protocol;
 mod record;
+mod restore;
 mod service;
 mod summary;
 mod tasks;
@@ -31,10 +33,11 @@ mod worker;
 
 pub use backup::{BackupError, DraftsBackup};
 pub use cluster::{CallFailure, DraftCluster};
-pub use erasures::ErasedComments;
+pub use deletions::{BadDeletionLine, DeletionList};
 pub use error::DraftingError;
 pub use key::ObjectKey;
 pub use objects::Objects;
+pub use restore::DraftsRestore;
 pub use service::{Drafting, DraftingHealth};
 pub use summary::ObjectSummary;
 

@@ -30,6 +30,7 @@ const REPLICATED_BYTES_MAX: u64 = 2 * BYTES_MAX;
 const FILE_OVERHEAD_BYTES: u64 = 4 << 10;
 /// A file is rewritten when it has grown to twice its compact size and this much more.
 const SLACK_BYTES: u64 = 64 << 10;
+const POSITIONS_PER_MS: u64 = 1_000;
 
 /// A change that this node has made, on its way to the other nodes.
 pub(crate) struct OutgoingDelta {
@@ -116,7 +117,9 @@ impl Objects {
     }
 
     /// Tells the objects about the node, before a batch of jobs.
-    pub(crate) const fn begin(&mut self, now_ms: u64, is_low_on_space: bool) {
+    pub(crate) fn begin(&mut self, now_ms: u64, is_low_on_space: bool) {
+        // Members see positions in cursors. A plain count would tell them how busy the other spaces are.
+        self.sequence = self.sequence.max(now_ms.saturating_mul(POSITIONS_PER_MS));
         self.now_ms = now_ms;
         self.is_low_on_space = is_low_on_space;
     }
@@ -135,6 +138,11 @@ impl Objects {
     #[must_use]
     pub fn summary(&self, key: &ObjectKey) -> Option<&ObjectSummary> {
         self.entries.get(key).map(|entry| &entry.summary)
+    }
+
+    /// Lists the keys of all objects, including the deleted ones.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &ObjectKey> {
+        self.entries.keys()
     }
 
     /// Lists the objects that exist and are not deleted, in the order of their keys.
@@ -162,7 +170,7 @@ impl Objects {
         }
     }
 
-    /// Returns a random number of this process, and the [position](ObjectSummary::sequence) of the last change.
+    /// Returns a random number of this process, and a [position](ObjectSummary::sequence) that only later changes exceed.
     #[must_use]
     pub const fn position(&self) -> (u64, u64) {
         (self.replica, self.sequence)
@@ -300,7 +308,7 @@ impl Objects {
         Ok(())
     }
 
-    fn read_unread(&mut self) -> io::Result<()> {
+    pub(crate) fn read_unread(&mut self) -> io::Result<()> {
         let mut outcome = Ok(());
         for path in mem::take(&mut self.unread) {
             self.evict();

@@ -19,7 +19,8 @@ pub struct ObjectSummary {
     /// The authors of comments and suggestions.
     pub authors: BTreeSet<AgentId>,
     pub changed_at_ms: u64,
-    /// The position of the object's last change among all changes since the node started.
+    /// The position of the object's last change among all changes since the node started. Positions follow the clock, so
+    /// they have gaps.
     pub sequence: u64,
     pub(crate) expires_at_ms: Option<u64>,
     pub(crate) digest: Digest,

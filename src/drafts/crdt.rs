@@ -173,6 +173,33 @@ impl Crdt {
         operation.finish()
     }
 
+    /// Lists the comments, suggestions and copies that somebody has deleted.
+    pub fn deleted_notes(&self) -> impl Iterator<Item = &NoteId> {
+        self.map.values().filter_map(|entry| match entry {
+            MapEntry::DeletedNote(id) => Some(id),
+            _ => None,
+        })
+    }
+
+    /// Deletes comments, suggestions and copies again that a restore has brought back.
+    #[must_use]
+    pub fn delete_notes(&self, writer: &Writer, ids: &BTreeSet<NoteId>) -> Delta {
+        let mut operation = self.operation(writer);
+        for id in ids {
+            let deleted = operation.delete_note(id);
+            deleted.expect("a deletion has no limits");
+        }
+        operation.finish()
+    }
+
+    /// Lets people edit and submit a draft again whose proposal a restore has lost.
+    #[must_use]
+    pub fn remove_submission(&self, writer: &Writer) -> Delta {
+        let mut operation = self.operation(writer);
+        operation.remove(&MapKey::Submission);
+        operation.finish()
+    }
+
     /// Returns what a replica with the given state lacks. It contains no deleted content.
     #[must_use]
     pub fn delta_since(&self, known: &VersionVector) -> Delta {

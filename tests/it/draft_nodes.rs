@@ -156,8 +156,33 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     .await;
 }
 
+/// The snapshot is saved, and the last complete backup stays.
+fn check_backup_whose_drafts_fail(four: &Four, folder: &str) {
+    let counts = || {
+        ["snapshot", "drafts"].map(|extension| {
+            let files = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
+            files
+                .filter(|it| it.extension() == Some(extension.as_ref()))
+                .count()
+        })
+    };
+    let [snapshots, drafts] = counts();
+    // The program gets the drafts first.
+    let fails_once = r#"test -e "$0" && exec cat; touch "$0"; exit 3"#;
+    let save = ["snapshot", "save", "--into", folder, "--keep", "1"];
+    let program = ["--", "sh", "-c", fails_once, &four.path("has-failed")];
+    let output = four.run(&[&save[..], &program].concat());
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert_eq!(output.status.code(), Some(1), "{stderr}");
+    assert!(
+        stderr.contains("but the drafts are not") && !stderr.contains("nothing was saved"),
+        "{stderr}"
+    );
+    assert_eq!(counts(), [snapshots + 1, drafts]);
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_restore_brings_drafts_back_without_the_comments_that_were_erased() {
+async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
     let [a, b] = ["a", "b"].map(|agent| {
@@ -175,15 +200,26 @@ async fn a_restore_brings_drafts_back_without_the_comments_that_were_erased() {
         .await;
     b.post(&roots[0], &comments, json!({"id": "3", "text": CANARY}))
         .await;
+    let unwanted = b
+        .post(&roots[0], "/drafts", json!({"id": "4", "text": CANARY}))
+        .await;
+    let unwanted = unwanted["id"].as_str().unwrap();
     for root in &roots {
-        a.sees(root, "/drafts", "/drafts/0/comments", json!(2))
+        a.sees(root, &draft, "/comments/1/text", json!(CANARY))
+            .await;
+        a.sees(root, &format!("/drafts/{unwanted}"), "/text", json!(CANARY))
             .await;
     }
     let backups = four.path("backups");
     fs::create_dir(&backups).unwrap();
     let old = four.path("backups/old.snapshot");
-    four.ok(&["snapshot", "save", &old, "--drafts", "--", "cat"]);
+    four.ok(&["snapshot", "save", &old, "--", "cat"]);
     assert!(files_with(Path::new(&backups), CANARY).contains("old.drafts"));
+
+    let key = four.path("b.pem");
+    four.ok(&[
+        "draft", "delete", unwanted, "-y", "--agent", "b", "--key", &key,
+    ]);
 
     // The order erases no text of the ledger, and one node is away when it takes effect.
     four.ok(&["act", "erase-texts", "b"]);
@@ -202,9 +238,10 @@ async fn a_restore_brings_drafts_back_without_the_comments_that_were_erased() {
         is_in_no_file(folder).await;
     }
     four.ok(&["snapshot", "save", "--into", &backups, "--drafts"]);
+    check_backup_whose_drafts_fail(&four, &backups);
 
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
-    let (operator, drafts) = (four.path("c/operator"), four.path("backups/old.drafts"));
+    let operator = four.path("c/operator");
     let mut words = vec![
         "restore",
         &old,
@@ -217,7 +254,7 @@ async fn a_restore_brings_drafts_back_without_the_comments_that_were_erased() {
     let refused = four.run(&[&words[..], &["--drafts", &old]].concat());
     let stderr = String::from_utf8(refused.stderr).unwrap();
     assert!(stderr.contains("it is not a backup of drafts"), "{stderr}");
-    let output = four.ok(&[&words[..], &["--drafts", &drafts]].concat());
+    let output = four.ok(&words);
     assert!(output.contains("shared objects restored: 1."), "{output}");
     for folder in &folders {
         assert_eq!(files_with(folder, CANARY), "");

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_answers::schema;
+use aegis_drafting::DraftingError;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use futures::{StreamExt as _, TryStreamExt as _};
+use futures::{Stream, StreamExt as _, TryStreamExt as _};
 use http::{HeaderName, HeaderValue};
 
 use crate::backend::Consistency;
@@ -86,12 +87,32 @@ pub(crate) async fn drafts(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let (drafting, genesis) = (call.backend().drafting(), call.backend().genesis());
     let pieces = Arc::clone(drafting).backup(genesis.cluster_id()).await?;
-    let stream = pieces.map_ok(Bytes::from).map_err(io::Error::other);
-    Ok(Reply::stream(
-        "application/octet-stream",
-        None,
-        stream.boxed(),
-    ))
+    Ok(download(pieces.map_ok(Bytes::from)))
+}
+
+/// Download the list of deleted drafts
+///
+/// Has a line with the ids of each draft or comment that was deleted, and of each draft that was submitted. With this
+/// list, `aegis restore --drafts` leaves out what was deleted or erased after an older backup.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::DRAFT_DELETIONS.template(),
+    operation_id = "read_draft_deletions",
+    tag = "cluster",
+    responses(
+        (status = 200, description = "The list", body = Vec<u8>, content_type = "application/octet-stream"),
+    ),
+    security(("token" = [])),
+)]
+pub(crate) async fn draft_deletions(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    let lines = Arc::clone(call.backend().drafting()).deletions().await?;
+    Ok(download(lines.map_ok(Bytes::from)))
+}
+
+fn download(pieces: impl Stream<Item = Result<Bytes, DraftingError>> + Send + 'static) -> Reply {
+    let stream = pieces.map_err(io::Error::other).boxed();
+    Reply::stream("application/octet-stream", None, stream)
 }
 
 /// Report a backup

@@ -222,6 +222,7 @@ struct PublicDocument;
     cluster::autopilot,
     backups::snapshot,
     backups::drafts,
+    backups::draft_deletions,
     backups::report,
 ))]
 struct BaseDocument;

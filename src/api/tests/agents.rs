@@ -440,6 +440,8 @@ async fn administrator_operations_refuse_other_callers() {
         ("DELETE", "/tokens/tok_1"),
         ("GET", "/audit/export"),
         ("GET", "/cluster/snapshot"),
+        ("GET", "/cluster/drafts"),
+        ("GET", "/cluster/drafts/deletions"),
         ("POST", "/cluster/backups"),
         ("POST", "/cluster/comparisons"),
         ("GET", "/cluster/comparisons/1"),

@@ -1,5 +1,6 @@
 //! `aegis snapshot`: makes backups, checks them, and restores nodes from them.
 
+mod deletions;
 mod filter;
 mod rotation;
 mod save;
@@ -36,8 +37,8 @@ pub(crate) enum SnapshotCommand {
         /// The configuration files of all nodes; their data folders must not exist yet
         #[arg(long, value_name = "NODE.TOML", num_args = 1.., required = true)]
         to: Vec<PathBuf>,
-        /// The file with drafts and comments from `aegis snapshot save --drafts`
-        #[arg(long, value_name = "FILE")]
+        /// The file with drafts, comments and shared state; by default the one beside the snapshot, if there is one
+        #[arg(long, value_name = "FILE", hide_short_help = true)]
         drafts: Option<PathBuf>,
     },
 }
@@ -53,6 +54,7 @@ pub(crate) async fn run(
             show(context, file, &summary)
         }
         SnapshotCommand::Restore { file, to, drafts } => {
+            let drafts = restore::drafts_to_restore(file, drafts.as_deref());
             restore(context, file, to, drafts.as_deref())
         }
     }
@@ -62,8 +64,14 @@ pub(crate) async fn run(
 /// erases them again.
 #[must_use]
 pub fn erased_texts(cluster: Digest) -> String {
-    let cluster: String = cluster.to_string().chars().take(8).collect();
-    format!("erased-{cluster}.ndjson")
+    format!("erased-{:.8}.ndjson", cluster.to_string())
+}
+
+/// The name of the file beside a snapshot that lists which drafts and comments of a cluster were deleted. A restore of an
+/// older backup leaves them out.
+#[must_use]
+pub fn deleted_drafts(cluster: Digest) -> String {
+    format!("deleted-{:.8}.txt", cluster.to_string())
 }
 
 fn show(context: &mut Context<'_>, file: &Path, summary: &SnapshotSummary) -> Result<(), Failure> {
@@ -82,7 +90,7 @@ fn render(file: &Path, summary: &SnapshotSummary) -> String {
         format!("bytes        {}", summary.bytes),
         format!("digest       {}", summary.digest),
     ];
-    let records = summary.records.iter();
+    let records = summary.records.iter().filter(|(_, count)| **count > 0);
     lines.extend(records.map(|(kind, count)| format!("  {kind:<18} {count}")));
     let (voters, others): (Vec<_>, _) = summary.members.iter().partition(|member| member.voter);
     for (what, members) in [("voters", voters), ("others", others)] {
@@ -151,7 +159,7 @@ mod tests {
             index: 7_001,
             bytes: 123_456,
             digest: Digest::of("x"),
-            records: BTreeMap::from([("ballots".to_owned(), 6_960)]),
+            records: BTreeMap::from([("ballots".to_owned(), 6_960), ("appeals".to_owned(), 0)]),
             members: vec![FormerMember {
                 id: 1,
                 name: "node-1".to_owned(),
@@ -170,5 +178,6 @@ mod tests {
             assert!(text.contains(shown), "{text}");
         }
         assert!(text.contains(&Digest::of("x").to_string()));
+        assert!(!text.contains("appeals"), "{text}");
     }
 }

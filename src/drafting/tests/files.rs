@@ -3,8 +3,8 @@
 use std::fs;
 
 use aegis_crypto::Digest;
-use aegis_drafts::{Delta, DraftChange, Shared, SharedChange, SharedKind, Thread};
-use aegis_ledger::{ErasureSubject, ProposalNo};
+use aegis_drafts::{Delta, DraftChange, Shared, SharedChange, SharedKind};
+use aegis_ledger::ProposalNo;
 use futures::TryStreamExt as _;
 
 use super::network::*;
@@ -107,6 +107,23 @@ fn the_files_of_deleted_objects_count_towards_the_limit() {
     assert!(matches!(refused, Err(DraftingError::Full { .. })));
 }
 
+#[test]
+fn a_position_does_not_show_how_many_changes_there_were() {
+    let positions = [&["a"][..], &["a", "b", "c"]].map(|names| {
+        let dir = tempfile::tempdir().unwrap();
+        let mut objects = Objects::open(dir.path().join(FOLDER)).unwrap();
+        objects.begin(1, false);
+        for name in names {
+            let (_, before) = objects.position();
+            objects.commit(&key(name), &Delta::deletion()).unwrap();
+            assert!(objects.summary(&key(name)).unwrap().sequence > before);
+        }
+        objects.begin(2, false);
+        objects.position().1
+    });
+    assert_eq!(positions[0], positions[1]);
+}
+
 #[tokio::test(start_paused = true)]
 async fn cleaning_after_a_restart_keeps_no_object_in_memory_for_a_flush() {
     let (_, [node]) = start();
@@ -166,24 +183,10 @@ async fn objects_that_have_left_the_memory_are_read_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_backup_is_restored_without_erased_texts_and_only_if_it_is_intact() {
+async fn a_backup_is_opened_only_if_it_is_intact() {
     let (_, [node]) = start();
     let (a, cluster) = (key("a"), Digest::of("cluster"));
     node.create(&a, "oak").await;
-    for (author, text) in [("ben", "canary"), ("cem", "stays")] {
-        node.change(&a, author, DraftChange::Comment(comment(text)))
-            .await;
-    }
-    for (proposal, text) in [(1, "asked"), (2, "canary")] {
-        let thread = ObjectKey::Thread(ProposalNo(proposal));
-        let asked = node.write(&thread, |crdt, writer| {
-            let asked = Thread::of(crdt)
-                .unwrap()
-                .comment(writer, &actor("cem"), comment(text));
-            asked.unwrap().0
-        });
-        asked.await.unwrap();
-    }
     let pieces = node.drafting.clone().backup(cluster).await.unwrap();
     let content: Vec<u8> = pieces.try_concat().await.unwrap();
     let file = node.dir().join("backup");
@@ -191,6 +194,7 @@ async fn a_backup_is_restored_without_erased_texts_and_only_if_it_is_intact() {
         fs::write(&file, content).unwrap();
         DraftsBackup::open(&file, cluster)
     };
+    assert!(open(&content, cluster).is_ok());
     for at in 0..content.len() {
         let mut flipped = content.clone();
         flipped[at] ^= 1 << (at % 8);
@@ -199,17 +203,4 @@ async fn a_backup_is_restored_without_erased_texts_and_only_if_it_is_intact() {
     assert!(open(&[&content[..], b"x"].concat(), cluster).is_err());
     let other = open(&content, Digest::ZERO).err();
     assert!(matches!(other, Some(BackupError::OtherCluster { .. })));
-
-    let mut erased = ErasedComments::default();
-    erased.add(&order(ErasureSubject::Agent(actor("ben").agent, None), 0));
-    let backup = open(&content, cluster).unwrap();
-    let (_, [fresh]) = start();
-    assert_eq!(
-        backup.restore(fresh.dir(), &erased, ProposalNo(1)).unwrap(),
-        2
-    );
-    assert!(
-        !fresh.stores("canary").await && fresh.stores("stays").await && fresh.stores("asked").await
-    );
-    assert_eq!(fresh.text(&a).await.unwrap(), "oak");
 }

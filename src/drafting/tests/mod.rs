@@ -3,4 +3,5 @@
 mod files;
 mod network;
 mod replication;
+mod restore;
 mod untrusted;

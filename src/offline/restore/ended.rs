@@ -1,5 +1,5 @@
 //! Finds what was revoked or removed after a snapshot was made: tokens, keys, agents, roles, memberships of groups,
-//! delegations and invitations.
+//! delegations, invitations and proposals.
 //!
 //! A restored cluster does not know these changes, so a revoked token would be valid again, and a lost phone could vote
 //! again. They are found by comparing the snapshot with newer data. A newer state shows all of them. An export of the
@@ -11,22 +11,23 @@ mod invitations;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{BufRead, BufReader};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_crypto::{Digest, Kid};
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
     Act, AgentId, AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord,
-    DelegationRecord, ErasureNo, ErasureRecord, InvitationsRecord, Name, Ordered, Record, Role,
-    Standing, Table, TokenNo, TokenRecord,
+    DelegationRecord, ErasureNo, ErasureRecord, InvitationsRecord, Name, Ordered, ProposalNo,
+    ProposalRecord, Record, Role, Standing, Table, TokenNo, TokenRecord,
 };
 use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
 use anyhow::{Context as _, Result, bail, ensure};
 
+use super::proposals::{cancel, is_cancelled};
 use invitations::compare_invitations;
 
-/// A token, key, agent, role or membership that was revoked or removed after the snapshot.
+/// A token, key, agent, role, membership or proposal that was revoked or removed after the snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct EndedRight {
     /// A description for people, such as "token tok_2".
@@ -63,6 +64,7 @@ pub(super) struct LaterChanges {
     pub(super) taken_back: Vec<RevokedDelegation>,
     /// Changes that can be repeated with a command.
     pub(super) endings: Vec<EndedRight>,
+    pub(super) cancelled: BTreeSet<ProposalNo>,
     /// Changes that an operator has to repeat by hand, described for people.
     pub(super) left: Vec<String>,
 }
@@ -83,6 +85,7 @@ pub(super) struct ComparedState {
     /// The agents to whom votes are delegated, by the keys of the delegations.
     delegates: BTreeMap<Vec<u8>, AgentId>,
     invitations: Vec<InvitationsRecord>,
+    cancelled: BTreeSet<ProposalNo>,
     /// Hashes of the audit entries, in order.
     audit: Vec<Digest>,
     /// Orders to erase texts.
@@ -108,6 +111,12 @@ impl ComparedState {
                 self.delegates.insert(key.to_vec(), delegation.to);
             }
             Table::Invitations => self.invitations.push(InvitationsRecord::decode(value)?),
+            Table::Proposals => {
+                let proposal = ProposalRecord::decode(value)?;
+                if is_cancelled(&proposal) {
+                    self.cancelled.insert(proposal.no);
+                }
+            }
             Table::Audit => self.audit.push(AuditEntry::decode(value)?.hash),
             Table::Erasures => {
                 let order = ErasureRecord::decode(value)?;
@@ -128,13 +137,18 @@ fn number(key: &[u8]) -> Result<u64, ArchiveError> {
     Ok(u64::from_be_bytes(bytes))
 }
 
+/// Returns the data folder, whether the operator has named it or the node's folder around it.
+pub(super) fn store_folder(path: &Path) -> PathBuf {
+    let inner = path.join("store");
+    if inner.is_dir() { inner } else { path.into() }
+}
+
 impl NewerData {
     /// Reads the data folder of a stopped node, a snapshot, or an export of the audit log.
     pub(super) fn read(path: &Path) -> Result<Self> {
         if path.is_dir() {
-            let inner = path.join("store");
-            let dir = if inner.is_dir() { &inner } else { path };
-            return Self::of_folder(dir)
+            let dir = store_folder(path);
+            return Self::of_folder(&dir)
                 .with_context(|| format!("cannot read the data folder {}", dir.display()));
         }
         let open = || File::open(path).with_context(|| format!("cannot read {}", path.display()));
@@ -174,6 +188,7 @@ impl NewerData {
             Table::Tokens,
             Table::Delegations,
             Table::Invitations,
+            Table::Proposals,
             Table::Audit,
         ] {
             let mut taken = Ok(());
@@ -248,10 +263,12 @@ impl NewerData {
     }
 
     /// Returns the changes after the snapshot `before` that revoked or removed something, such as a token or an agent.
+    /// `undecided` are the proposals that can be cancelled in the snapshot.
     pub(super) fn ended_since(
         &self,
         before: &dyn Archive,
         core: &CoreRecord,
+        undecided: &[ProposalNo],
     ) -> Result<LaterChanges> {
         if let Some(last) = core.audit_entries.checked_sub(1)
             && self.audit_hash(last) != Some(core.audit_head)
@@ -263,7 +280,7 @@ impl NewerData {
         let mut found = LaterChanges::default();
         match self {
             Self::State(state) => state.compare(before, core, &mut found)?,
-            Self::Audit(entries) => look_up(before, core, entries, &mut found)?,
+            Self::Audit(entries) => look_up(before, core, undecided, entries, &mut found)?,
         }
         Ok(found)
     }
@@ -379,6 +396,7 @@ impl ComparedState {
             }
             Ok(())
         })?;
+        found.cancelled.clone_from(&self.cancelled);
         for after in &self.invitations {
             let agent = self.agents.get(&after.agent);
             let is_removed = agent.is_some_and(|agent| agent.standing.is_final());
@@ -441,7 +459,7 @@ const fn is_limited(standing: Standing) -> bool {
 }
 
 /// The kinds of commands that end something, as named in audit entries.
-const KINDS: [&str; 8] = [
+const KINDS: [&str; 9] = [
     "revoke_token",
     "remove_agent",
     "end_key",
@@ -450,6 +468,7 @@ const KINDS: [&str; 8] = [
     "dismiss_operator",
     "leave_group",
     "revoke_invitation",
+    "cancel",
 ];
 
 /// The kinds of commands that change delegations.
@@ -461,6 +480,7 @@ const DELEGATING: [&str; 3] = ["delegate", "revoke_delegation", "revoke_all"];
 fn look_up(
     before: &dyn Archive,
     core: &CoreRecord,
+    undecided: &[ProposalNo],
     entries: &[AuditEntry],
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
@@ -487,6 +507,8 @@ fn look_up(
         Ok(())
     })?;
     let mut was_carried_out = |command: &Command| unknown.remove(&command.digest()).is_some();
+    let cancelled = undecided.iter().filter(|no| was_carried_out(&cancel(**no)));
+    found.cancelled.extend(cancelled);
     let mut endings = Vec::new();
     valid_tokens(before, core, |token| endings.push(end_token(token)))?;
     endings.retain(|ending| was_carried_out(&ending.command));
@@ -524,6 +546,7 @@ pub(super) fn order_of(command: &Command) -> Option<Ordered> {
         Command::RemoveAgent { agent } => Some(Ordered::RemoveAgent {
             agent: agent.clone(),
         }),
+        &Command::Step { proposal, step } => Some(Ordered::Step { proposal, step }),
         Command::Act(act) => Some(Ordered::Act(Act::clone(act))),
         _ => None,
     }

@@ -5,10 +5,13 @@
 //! even for a moment. Delegations that were revoked after the snapshot are deleted without a command: only the agent
 //! who gave a delegation can give that command, and has done so already. Numbers that proposals, tokens and ballots may
 //! have got after the snapshot are skipped, so `prop_7` never names two proposals. Texts that were erased after the
-//! snapshot are erased again, and orders to erase texts that still waited are kept.
+//! snapshot are erased again, and orders to erase texts that still waited are kept. Proposals that were cancelled or
+//! erased after the snapshot are cancelled.
 
+mod drafts;
 mod ended;
 mod erased;
+mod proposals;
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -17,10 +20,10 @@ use aegis_cli::{AfterSnapshot, RestoreResult, erased_texts};
 use aegis_config::Config;
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
-use aegis_drafting::{DraftsBackup, ErasedComments, FOLDER};
+use aegis_drafting::{DraftsRestore, FOLDER};
 use aegis_ledger::{
     Archive, Change, Command, DelegationRecord, Entry, ErasureNo, ErasureRecord, Genesis, Ledger,
-    Level, LogIndex, Principal, ProposalNo, Record as _, query,
+    LedgerTime, Level, LogIndex, Principal, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use aegis_storage::{Identity, SnapshotHeader, SnapshotReader};
@@ -30,6 +33,7 @@ use jiff::Timestamp;
 use super::random;
 use crate::node::founders::{FoundingRole, founders};
 use crate::node::setup::read_genesis;
+use drafts::SavedDrafts;
 use ended::{EndedRight, LaterChanges, NewerData, RevokedDelegation, order_of};
 
 /// The most log entries for erasing texts again.
@@ -67,11 +71,8 @@ pub(crate) fn restore(
             .iter()
             .flat_map(|newer| newer.erased().iter().cloned()),
     );
-    let drafts = after.drafts.map(|path| {
-        let backup = DraftsBackup::open(path, header.cluster_id);
-        backup.with_context(|| format!("cannot restore the drafts in {}", path.display()))
-    });
-    let drafts = drafts.transpose()?;
+    let read_drafts = |path| drafts::read(path, file, after.newer, header.cluster_id);
+    let drafts = after.drafts.map(read_drafts).transpose()?;
     let voters = founders(first, FoundingRole::Voter)?;
     let restores = newer.as_ref().map_or(0, NewerData::restores);
     let incarnation_start = aegis_raft::incarnation_start(
@@ -85,13 +86,14 @@ pub(crate) fn restore(
         genesis: &genesis,
         newer,
         erased,
+        drafts: drafts.as_ref(),
         known: first.known_level(),
         administrator: after.administrator,
         index: LogIndex(incarnation_start.applied.index),
         restores: incarnation_start.restores,
     };
     let mut folders = Vec::new();
-    let mut amended: Option<AmendmentResult> = None;
+    let mut amended: Option<AmendmentResult<'_>> = None;
     for config in &configs {
         let identity = Identity {
             cluster_id: header.cluster_id,
@@ -123,16 +125,16 @@ pub(crate) fn restore(
         ended,
         left,
         repeated_votes,
+        overdue,
         has_signers,
         numbers_from,
-        erased_comments,
-        last_proposal,
+        drafts,
         ..
     } = amended.context("no data folder was created")?;
     let mut restored_drafts = None;
     if let Some(drafts) = drafts {
         for dir in &folders {
-            let count = drafts.restore(dir.join(FOLDER), &erased_comments, last_proposal);
+            let count = drafts.write(dir.join(FOLDER));
             let failed = || format!("cannot restore the drafts into {}", dir.display());
             restored_drafts = Some(count.with_context(failed)?);
         }
@@ -144,6 +146,7 @@ pub(crate) fn restore(
         ended_again: ended,
         to_end_again: left,
         repeated_votes,
+        overdue,
         has_signers,
         numbers_from,
         restores: incarnation_start.restores,
@@ -184,6 +187,7 @@ struct Amendment<'a> {
     newer: Option<NewerData>,
     /// Orders to erase texts that may have been given or changed after the snapshot.
     erased: Vec<(ErasureNo, ErasureRecord)>,
+    drafts: Option<&'a SavedDrafts>,
     /// The highest level that the restored nodes support.
     known: Level,
     /// An administrator's key. It signs the commands if the cluster has a committee.
@@ -194,25 +198,21 @@ struct Amendment<'a> {
     restores: u64,
 }
 
-struct AmendmentResult {
+struct AmendmentResult<'a> {
     changes: Vec<Change>,
     ended: Vec<String>,
     left: Vec<String>,
     repeated_votes: Vec<String>,
+    overdue: Vec<String>,
     has_signers: bool,
     numbers_from: u64,
-    erased_comments: ErasedComments,
-    /// The last proposal in the snapshot.
-    last_proposal: ProposalNo,
+    drafts: Option<DraftsRestore<'a>>,
 }
 
-impl Amendment<'_> {
-    fn make(&self, archive: &dyn Archive) -> Result<AmendmentResult> {
+impl<'a> Amendment<'a> {
+    fn make(&self, archive: &dyn Archive) -> Result<AmendmentResult<'a>> {
         let mut ledger = Ledger::load(archive, self.genesis)?;
-        let found = match &self.newer {
-            Some(newer) => newer.ended_since(archive, ledger.core())?,
-            None => LaterChanges::default(),
-        };
+        let found = self.later_changes(archive, &ledger)?;
         let (mut ended, mut left) = (Vec::new(), found.left);
         let mut pending = PendingChanges::default();
         let count = u64::try_from(found.endings.len())?;
@@ -251,26 +251,41 @@ impl Amendment<'_> {
             ended.push(what);
         }
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
-        let mut erased_comments = ErasedComments::read(archive)?;
-        for (_, order) in &self.erased {
-            erased_comments.add(order);
-        }
+        let drafts = self
+            .drafts
+            .map(|it| DraftsRestore::new(&it.backup, &it.deletions, archive, &self.erased));
         let mut core = ledger.core().clone();
-        let last_proposal = ProposalNo(core.proposals);
         let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
         let last = core.skip_numbers(self.restores, greatest);
         pending.extend(vec![core.put(Vec::new())]);
-        let secret_votes = query::secret_votes(archive)?;
+        let amended = Overlay {
+            base: archive,
+            pending: &pending,
+        };
+        let secret_votes = query::secret_votes(&amended)?;
+        let overdue = proposals::overdue(&amended, LedgerTime(now_us / 1_000))?;
         Ok(AmendmentResult {
             changes: pending.into_changes(),
             ended,
             left,
             repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
+            overdue,
             has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
             numbers_from: last + 1,
-            erased_comments,
-            last_proposal,
+            drafts: drafts.transpose()?,
         })
+    }
+
+    /// Returns what has ended after the snapshot, according to the newer data and the orders to erase texts.
+    fn later_changes(&self, archive: &dyn Archive, ledger: &Ledger) -> Result<LaterChanges> {
+        let undecided = proposals::undecided(archive)?;
+        let mut found = match &self.newer {
+            Some(newer) => newer.ended_since(archive, ledger.core(), &undecided)?,
+            None => LaterChanges::default(),
+        };
+        let endings = proposals::endings(&undecided, &found.cancelled, &self.erased);
+        found.endings.extend(endings);
+        Ok(found)
     }
 
     /// Erases texts again that were erased after the snapshot, and keeps the orders that have not taken effect. Returns

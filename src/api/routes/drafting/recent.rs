@@ -58,9 +58,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         }
         poll.after = Some(recent.next);
         poll.wait(call, &mut changes).await;
-        if !poll.is_over {
-            tokio::time::sleep(LOOK_INTERVAL).await;
-        }
+        poll.pause(LOOK_INTERVAL).await;
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use aegis_answers::schema;
 use aegis_drafts::{Crdt, Version};
 use tokio::sync::watch;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep_until, timeout_at};
 use utoipa::IntoParams;
 
 use super::input::parsed;
@@ -71,5 +71,12 @@ impl ObjectPoll {
             () = call.edge.stop.cancelled() => true,
         };
         self.is_over |= Instant::now() >= self.deadline;
+    }
+
+    /// Waits for some time, but not beyond the deadline: a late answer would show that some space has had a change.
+    pub(super) async fn pause(&self, duration: Duration) {
+        if !self.is_over {
+            sleep_until(self.deadline.min(Instant::now() + duration)).await;
+        }
     }
 }

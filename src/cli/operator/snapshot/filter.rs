@@ -90,7 +90,7 @@ impl Filter {
             true => Ok(()),
             false => Err(Failure::say(
                 Exit::Failed,
-                format_args!("{} failed ({status}); nothing was saved", self.name),
+                format_args!("{} failed ({status})", self.name),
             )),
         }
     }
@@ -112,7 +112,7 @@ pub(super) async fn receive(
         if filter.input.write_all(&piece).await.is_err() {
             let name = filter.name.clone();
             filter.finish().await?;
-            let message = format!("{name} has not read the whole snapshot; nothing was saved");
+            let message = format!("{name} has not read the whole backup");
             return Err(Failure::say(Exit::Failed, message));
         }
         received = received.saturating_add(u64::try_from(piece.len()).unwrap_or(u64::MAX));
@@ -137,7 +137,7 @@ pub(super) async fn receive_plain(
 }
 
 fn damaged() -> Failure {
-    let message = "the snapshot arrived incomplete or damaged; nothing was saved";
+    let message = "the backup arrived incomplete or damaged";
     Failure::say(Exit::Failed, message)
 }
 
@@ -153,7 +153,7 @@ pub(super) fn check_output(
         .map_err(Failure::context(format!("cannot read {}", file.display())))?;
     if start.len() < OUTPUT_BYTES_MIN {
         let message = format!(
-            "`{}` wrote {} bytes, which cannot be a snapshot; nothing was saved",
+            "`{}` wrote {} bytes, which cannot be a snapshot",
             program.join(" "),
             start.len()
         );

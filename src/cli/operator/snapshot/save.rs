@@ -12,9 +12,10 @@ use serde::Serialize;
 
 use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
-use super::{erased_texts, filter};
+use super::{deletions, erased_texts, filter};
 use crate::connection::context::Context;
 use crate::connection::download::Download;
+use crate::operator::restore;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
 use crate::terminal::stop::unless_stopped;
@@ -31,8 +32,8 @@ pub(crate) struct SaveArgs {
     #[arg(long, value_name = "N", requires = "into", default_value_t = 14,
           value_parser = clap::value_parser!(u16).range(1..))]
     keep: u16,
-    /// Also save drafts, comments and shared state, in a file beside the snapshot that ends with `.drafts`
-    #[arg(long)]
+    /// Create the file with drafts, comments and shared state, which ends with `.drafts`, even if the node has none
+    #[arg(long, hide_short_help = true)]
     drafts: bool,
     /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
     #[arg(last = true, value_name = "PROGRAM")]
@@ -78,9 +79,9 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let receiving = async {
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
         // The drafts come first, so the snapshot has every proposal that they refer to.
-        let drafts = match args.drafts {
+        let drafts = match args.drafts || source.has_drafts {
             true => {
-                let download = Download::begin(&rotation::drafts_file(&file))?;
+                let download = Download::begin(&restore::drafts_file(&file))?;
                 receive_drafts(context, &source, download, &args.through).await
             }
             false => Ok(None),
@@ -103,8 +104,11 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             return Ok(None);
         };
         drafts.keep(secret::FILE_MODE)?;
-        Ok(Some(rotation::drafts_file(&file)))
+        Ok(Some(restore::drafts_file(&file)))
     });
+    // The list comes after the snapshot, so it names the draft of every proposal in the snapshot.
+    let listed = deletions::save(&source, &file).await;
+    let drafts_file = drafts_file.and_then(|drafts_file| listed.map(|()| drafts_file));
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -170,8 +174,10 @@ async fn receive(
         download.receive(&mut stream, progress).await?;
         SavedContent::Plain(context.local.snapshot_status(download.path())?)
     } else {
-        let digest = filter::receive(&mut stream, program, download.file()?, progress).await?;
-        filter::check_output(context.local, download.path(), program)?;
+        let unsaved = |failure: Failure| failure.noting("nothing was saved");
+        let digest = filter::receive(&mut stream, program, download.file()?, progress);
+        let digest = digest.await.map_err(unsaved)?;
+        filter::check_output(context.local, download.path(), program).map_err(unsaved)?;
         SavedContent::Filtered { digest, index }
     })
 }

@@ -29,6 +29,7 @@ pub(super) struct SnapshotSource {
     pub(super) incarnation: u64,
     /// Whether no leader has confirmed the node's state.
     pub(super) is_stale: bool,
+    pub(super) has_drafts: bool,
     /// The log index that the snapshot must have reached.
     index_min: u64,
 }
@@ -78,6 +79,7 @@ impl SnapshotSource {
             cluster_id: status.cluster_id,
             incarnation: status.incarnation,
             is_stale: false,
+            has_drafts: status.has_drafts,
             index_min: known_index(status.raw.index, &status.raw.endpoint)?,
         })
     }
@@ -124,19 +126,25 @@ impl SnapshotSource {
 
     /// Requests the drafts. Returns `None` if the node has an older version, which stores none.
     pub(super) async fn request_drafts(&self) -> Result<Option<AnswerStream>, ClientError> {
-        match self.node.drafts_backup().await {
-            Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
-            stream => stream.map(Some),
-        }
+        unless_unknown(self.node.drafts_backup().await)
+    }
+
+    pub(super) async fn request_deletions(&self) -> Result<AnswerStream, ClientError> {
+        self.node.draft_deletions().await
     }
 
     /// Tells the node that the backup is checked and on disk, which renews the metric behind the alert about backups.
     pub(super) async fn report_saved(&self) -> Result<(), ClientError> {
-        match self.node.report_backup().await {
-            // An older node has no such route, and counts the download instead.
-            Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(()),
-            answer => answer.map(drop),
-        }
+        // An older node has no such route, and counts the download instead.
+        unless_unknown(self.node.report_backup().await).map(drop)
+    }
+}
+
+/// Returns `None` if the node does not have the route.
+fn unless_unknown<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
+    match answer {
+        Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
+        answer => answer.map(Some),
     }
 }
 

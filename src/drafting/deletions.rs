@@ -1,0 +1,113 @@
+//! The list of deletions, which keeps a restore from bringing back what was deleted after its backup.
+//!
+//! The list has ids and times, and no text. The order of its lines does not matter, so two lists merge line by line.
+//!
+//! ```text
+//! d-7f3k9q2mx4ab deleted
+//! prop_17 deleted c-1xw8n4p6hd0r
+//! d-2mx4ab7f3k9q submitted prop_17 1801364400000
+//! ```
+//!
+//! A submission is listed because an order to erase the proposal also deletes its draft.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use aegis_drafts::{DraftState, NoteId};
+use aegis_ledger::ProposalNo;
+use futures::stream::{self, Stream, StreamExt as _};
+
+use crate::error::DraftingError;
+use crate::key::ObjectKey;
+use crate::objects::Objects;
+use crate::service::Drafting;
+
+#[derive(Debug, Default)]
+pub struct DeletionList {
+    pub(crate) objects: BTreeSet<ObjectKey>,
+    pub(crate) notes: BTreeMap<ObjectKey, BTreeSet<NoteId>>,
+    /// The proposals of each draft, with the times of their submission. A draft has several if a restore has lost one.
+    pub(crate) submissions: BTreeMap<ObjectKey, BTreeMap<ProposalNo, u64>>,
+}
+
+#[derive(Debug, thiserror::Error)]
+#[error("line {0} does not name a deleted draft or comment, or a submitted draft")]
+pub struct BadDeletionLine(usize);
+
+impl DeletionList {
+    /// Adds the lines of a saved list.
+    pub fn add_lines(&mut self, lines: &str) -> Result<(), BadDeletionLine> {
+        let mut numbered = (1..).zip(lines.lines());
+        numbered.try_for_each(|(number, line)| self.add_line(line).ok_or(BadDeletionLine(number)))
+    }
+
+    /// Adds what the files of a stopped node show. The folder need not exist.
+    pub fn add_folder(&mut self, dir: PathBuf) -> Result<(), DraftingError> {
+        let mut objects = Objects::open(dir)?;
+        objects.read_unread()?;
+        for key in listed_keys(&objects) {
+            let added = self.add_lines(&lines_of(&mut objects, &key)?);
+            added.expect("the lines were just written");
+        }
+        Ok(())
+    }
+
+    fn add_line(&mut self, line: &str) -> Option<()> {
+        let words: Vec<_> = line.split_whitespace().collect();
+        let Some((name, rest)) = words.split_first() else {
+            return Some(());
+        };
+        let draft = name.parse().map(ObjectKey::Draft);
+        let key = draft
+            .or_else(|_| name.parse().map(ObjectKey::Thread))
+            .ok()?;
+        match (&key, rest) {
+            (_, ["deleted"]) => {
+                self.objects.insert(key);
+            }
+            (_, ["deleted", note]) => {
+                let note = note.parse().ok()?;
+                self.notes.entry(key).or_default().insert(note);
+            }
+            (ObjectKey::Draft(_), ["submitted", proposal, at_ms]) => {
+                let (proposal, at_ms) = (proposal.parse().ok()?, at_ms.parse().ok()?);
+                let proposals = self.submissions.entry(key).or_default();
+                proposals.insert(proposal, at_ms);
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+}
+
+impl Drafting {
+    /// Streams the lines of this node's [`DeletionList`].
+    pub async fn deletions(
+        self: Arc<Self>,
+    ) -> Result<impl Stream<Item = Result<String, DraftingError>> + Send, DraftingError> {
+        let keys = self.worker.read(|it| Ok(listed_keys(it))).await?;
+        Ok(stream::iter(keys).then(move |key| {
+            let worker = Arc::clone(&self.worker);
+            async move { worker.read(move |it| lines_of(it, &key)).await }
+        }))
+    }
+}
+
+/// Shared objects are left out, since users choose their names, and can use a name again after a deletion.
+fn listed_keys(objects: &Objects) -> Vec<ObjectKey> {
+    let is_listed = |key: &&ObjectKey| !matches!(key, ObjectKey::Shared(..));
+    objects.keys().filter(is_listed).cloned().collect()
+}
+
+fn lines_of(objects: &mut Objects, key: &ObjectKey) -> Result<String, DraftingError> {
+    let crdt = objects.get(key)?;
+    if crdt.is_deleted() {
+        return Ok(format!("{key} deleted\n"));
+    }
+    let notes = crdt.deleted_notes();
+    let notes = notes.map(|note| format!("{key} deleted {note}\n"));
+    let submission = DraftState::of(crdt).ok().and_then(|it| it.submission());
+    let submission = submission.map(|it| format!("{key} submitted {} {}\n", it.proposal, it.at_ms));
+    Ok(notes.chain(submission).collect())
+}
