@@ -76,7 +76,10 @@ impl<'c> EventFollower<'c> {
                 Ok(true) => {}
                 Err(error @ ClientError::Refused(_)) => return Err(error),
                 Ok(false) | Err(_) => {
-                    self.stream = None;
+                    // The node may be cut off. It would accept the subscription again, and have no news.
+                    if let Some(ended) = self.stream.take() {
+                        self.client.pass_over(&ended.endpoint);
+                    }
                     self.rest.clear();
                     self.failures = self.failures.saturating_add(1);
                     tokio::time::sleep(pause_after(self.failures, PAUSE_MIN, PAUSE_MAX)).await;

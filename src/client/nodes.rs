@@ -614,6 +614,10 @@ impl Client {
                         reason: undone.reason,
                     });
                 }
+                Err(undone) if undone.sent && request.method != Method::GET => {
+                    let reason = format!("{}; it may have received the request", undone.reason);
+                    tried.push((endpoint.text.clone(), reason));
+                }
                 Err(undone) => tried.push((endpoint.text.clone(), undone.reason)),
             }
         }
@@ -673,6 +677,12 @@ impl Client {
     pub(crate) fn stay_with(&self, served: &str) {
         let position = self.endpoints().position(|endpoint| endpoint == served);
         self.served.store(position.unwrap_or(0), Ordering::Relaxed);
+    }
+
+    /// Sends the next request to this endpoint last.
+    pub(crate) fn pass_over(&self, failed: &str) {
+        let mut later = self.endpoints().skip_while(|endpoint| *endpoint != failed);
+        self.stay_with(later.nth(1).unwrap_or_default());
     }
 }
 

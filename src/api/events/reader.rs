@@ -1,8 +1,8 @@
-//! Decides which events a subscriber may read.
+//! Decides which events a subscriber may read, and for how long.
 
 use std::sync::Arc;
 
-use aegis_ledger::{ReadAccess, SpaceId};
+use aegis_ledger::{LedgerTime, ReadAccess, SpaceId};
 use zeroize::Zeroizing;
 
 use crate::backend::{Consistency, LedgerView};
@@ -18,6 +18,8 @@ pub(super) struct EventReader {
     edge: Arc<Edge>,
     token: Option<Zeroizing<String>>,
     read_access: ReadAccess,
+    /// The node's state at the previous heartbeat.
+    leaderless_since: Option<LedgerTime>,
 }
 
 impl EventReader {
@@ -36,6 +38,7 @@ impl EventReader {
                 only,
                 ..ReadAccess::default()
             },
+            leaderless_since: None,
         };
         reader.update_read_access(view)?;
         Ok(reader)
@@ -49,6 +52,14 @@ impl EventReader {
         let backend = &self.edge.service.backend;
         let view = backend.view(Consistency::Stale).await?;
         self.update_read_access(&view)
+    }
+
+    /// Returns true if the subscriber has all events of this node, and the node has had no leader since the previous
+    /// heartbeat. Other nodes may have new events then. Call this at each heartbeat.
+    pub(super) fn is_cut_off(&mut self, next: u64) -> bool {
+        let since = self.edge.service.backend.status().leaderless_since;
+        let before = std::mem::replace(&mut self.leaderless_since, since);
+        since.is_some() && since == before && *self.edge.feed.event_count().borrow() <= next
     }
 
     fn update_read_access(&mut self, view: &LedgerView) -> Result<(), Problem> {

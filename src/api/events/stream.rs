@@ -36,7 +36,7 @@ pub(crate) struct EventFilter {
     pub(crate) space: Option<Option<SpaceId>>,
 }
 
-/// Streams events to a client. The stream ends when the token is no longer valid.
+/// Streams events to a client. The stream ends when the token is no longer valid, or when the node is cut off.
 pub(crate) fn stream(
     edge: &Arc<Edge>,
     client: Holder,
@@ -96,7 +96,7 @@ impl SseClient {
                 () = self.edge.stop.cancelled() => return None,
                 _ = self.heartbeats.tick() => {
                     self.reader.check_token().await.ok()?;
-                    return Some(HEARTBEAT);
+                    return (!self.reader.is_cut_off(self.next)).then_some(HEARTBEAT);
                 }
                 more = wait_for_more_than(&mut self.event_count, self.next) => more.ok()?,
             }

@@ -35,6 +35,8 @@ enum End {
     Slow,
     /// The node is stopping.
     Stopping,
+    /// The node has no leader, so it gets no new events.
+    CutOff,
     /// The events cannot be read.
     Failed,
     /// The client's token is no longer valid.
@@ -70,6 +72,10 @@ impl End {
                 1012,
                 "the node is stopping; continue on another one".to_owned(),
             ),
+            Self::CutOff => (
+                1013,
+                "the node has no leader; continue on another one".to_owned(),
+            ),
             Self::Failed => (1011, "this node cannot read its events".to_owned()),
             Self::InvalidToken => (1008, "the token is no longer valid".to_owned()),
             Self::Closed | Self::Lost => return None,
@@ -83,7 +89,7 @@ impl End {
     const fn label(&self) -> &'static str {
         match self {
             Self::Gone(_) => "4410",
-            Self::Slow => "1013",
+            Self::Slow | Self::CutOff => "1013",
             Self::Stopping => "1012",
             Self::Failed => "1011",
             Self::InvalidToken => "1008",
@@ -159,6 +165,9 @@ impl Subscriber {
                     missed += 1;
                     if let Err(problem) = self.reader.check_token().await {
                         return End::of(&problem);
+                    }
+                    if self.reader.is_cut_off(next) {
+                        return End::CutOff;
                     }
                     if let Err(end) = self.send(Message::Ping(Default::default())).await {
                         return end;

@@ -18,6 +18,8 @@ const LAST_EVENT_ID: HeaderName = HeaderName::from_static("last-event-id");
 /// Streams events as server-sent events until the client disconnects. The `id` of each is its position, and its `data`
 /// is a JSON object with a `type`. A client that reconnects with `Last-Event-ID`, as `EventSource` does, misses no
 /// event and gets none twice, even from another node. The WebSocket at `/consensus` sends the same JSON objects.
+///
+/// A node that has no leader ends the stream within a minute, so that the client can continue on another one.
 #[utoipa::path(
     get,
     path = aegis_answers::events::FOLLOW.template(),

@@ -414,6 +414,22 @@ async fn revoking_a_token_ends_its_subscriptions() {
     while reader.next(":").await.is_some() {}
 }
 
+#[tokio::test]
+async fn a_node_without_a_leader_sends_its_events_and_then_ends_the_subscriptions() {
+    let world = ApiWorld::with_settings(|settings| {
+        settings.events.ping_interval = Duration::from_millis(20);
+    })
+    .await;
+    world.propose_with(json!({})).await;
+    let cluster = &world.node.draft_cluster;
+    *cluster.leaderless_since_ms.lock().unwrap() = Some(0);
+    let mut reader = SseReader::new(&world, "?from=0.0", "").await;
+    assert_eq!(kinds(&reader.events(1).await), ["proposal_created"]);
+    while reader.next(":").await.is_some() {}
+    let close = TestSubscriber::new(&world, "").await.close().await;
+    assert_eq!(u16::from(close.code), 1013);
+}
+
 /// Deletes the oldest events.
 fn forget(world: &ApiWorld, count: u64) {
     let gone = (0..count).map(|number| Change {

@@ -396,7 +396,7 @@ impl Backend for TestNode {
             name: "n1".to_owned(),
             incarnation: 0,
             role: aegis_api::NodeRole::Leader,
-            leaderless_since: None,
+            leaderless_since: self.draft_cluster.leaderless_since_ms().map(LedgerTime),
             leader: Some(NodeNumber(1)),
             term: 3,
             last_index: index,

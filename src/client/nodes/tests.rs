@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::*;
 use crate::certificate::certificate;
+use crate::follow::EventFollower;
 
 /// A mock node. It gives one prepared answer to each request, and records the requests.
 struct MockNode {
@@ -95,6 +96,21 @@ const BUSY: &str =
     r#"{"status": 503, "code": "no_leader", "title": "No leader", "detail": "send it again"}"#;
 
 #[test]
+fn events_continue_on_the_next_node_when_one_ends_its_stream() {
+    let stream = |events| reply("200 OK", "", events);
+    let cut_off = MockNode::answering(&[
+        &stream("id: 1.0\ndata: first\n\n"),
+        &stream("id: 2.0\ndata: asked again\n\n"),
+    ]);
+    let other = MockNode::answering(&[&stream("id: 2.0\ndata: second\n\n")]);
+    let client = client(&[&cut_off.endpoint, &other.endpoint], LONG);
+    let mut follower = EventFollower::new(&client, "0.0".parse().unwrap());
+    let events = ask(async { Ok([follower.next().await?, follower.next().await?]) });
+    assert_eq!(events.unwrap().map(|it| it.text), ["first", "second"]);
+    assert!(other.asked()[0].contains("from=1.1"));
+}
+
+#[test]
 fn the_next_node_serves_if_one_is_down_and_is_asked_first_later() {
     let (down, node) = (
         MockNode::down(),
@@ -143,6 +159,16 @@ fn an_error_names_all_unreachable_nodes() {
         text.contains(&one) && text.contains(&two) && text.contains("refused"),
         "{text}"
     );
+}
+
+#[test]
+fn an_unanswered_write_may_have_been_received() {
+    let (silent, down) = (MockNode::answering(&[""]), MockNode::down());
+    for (endpoint, is_in_doubt) in [(&silent.endpoint, true), (&down, false)] {
+        let error = ask(client(&[endpoint], LONG).post_same("/x", &json!({}))).unwrap_err();
+        let says_so = error.to_string().contains("may have received the request");
+        assert_eq!(says_so, is_in_doubt, "{error}");
+    }
 }
 
 #[test]
