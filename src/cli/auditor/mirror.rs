@@ -102,7 +102,7 @@ enum MirrorCommand {
     Forget {
         /// The proposal, like prop_17
         proposal: ProposalNo,
-        /// Remove only the text that a restore has lost from this incarnation. The cluster gives its id to a new proposal
+        /// Remove only the text that a restore has lost from this incarnation
         #[arg(long, value_name = "NUMBER")]
         incarnation: Option<u64>,
         /// The folder of the copy

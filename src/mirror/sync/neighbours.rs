@@ -1,7 +1,9 @@
 //! Fetches tiles and bundles from neighbours, which spares the cluster. A neighbour can only deliver what the source's
 //! certificates and checkpoints name, and it gets only as much time as that should take.
 
+use std::cell::Cell;
 use std::io::{self, Read};
+use std::rc::Rc;
 use std::time::Duration;
 
 use aegis_answers::{BASE, committee};
@@ -38,11 +40,31 @@ const NEWS_DELAY: Duration = Duration::from_secs(7);
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 /// A neighbour that takes longer to refuse a bundle is not asked again in this sync, since it would delay every closing.
 const REFUSAL_TIME_MAX: Duration = Duration::from_secs(2);
+/// On average, a neighbour has this long to answer a request for a bundle, and the times above for each item in it.
+const USUAL_ANSWER_TIME: Duration = Duration::from_millis(500);
+/// A neighbour may exceed these times by this much in all. Then it is not asked again in this sync.
+const DELAY_MAX: Duration = Duration::from_secs(30);
+
+/// The time by which a neighbour's answers have been slower than usual. Timeouts alone would let it delay each of
+/// thousands of bundles by seconds.
+#[derive(Default)]
+struct NeighbourDelay(Cell<Duration>);
+
+impl NeighbourDelay {
+    fn add(&self, waited: Duration, usual: Duration) {
+        self.0.set((self.0.get() + waited).saturating_sub(usual));
+    }
+
+    fn is_too_long(&self) -> bool {
+        self.0.get() > DELAY_MAX
+    }
+}
 
 #[derive(Clone)]
 struct NeighbourClient {
     url: MirrorUrl,
     http: reqwest::Client,
+    delay: Rc<NeighbourDelay>,
 }
 
 impl NeighbourClient {
@@ -142,6 +164,7 @@ impl Follower {
         let clients = answering.map(|it| NeighbourClient {
             url: it.url.clone(),
             http: it.http.clone(),
+            delay: Rc::default(),
         });
         clients.collect()
     }
@@ -165,13 +188,17 @@ impl Follower {
         loop {
             while let Some(neighbour) = offers.neighbours.get(offers.asked).cloned() {
                 offers.asked += 1;
-                let asked_at = Instant::now();
-                match self
-                    .network
-                    .wait(neighbour.get(&paths::from_root(&target)))?
-                {
+                if neighbour.delay.is_too_long() {
+                    offers.drop_neighbour(neighbour.url, false);
+                    continue;
+                }
+                let (path, asked_at) = (paths::from_root(&target), Instant::now());
+                let response = self.network.wait(neighbour.get(&path))?;
+                neighbour.delay.add(asked_at.elapsed(), USUAL_ANSWER_TIME);
+                match response {
                     Some(response) if response.status() == StatusCode::OK => {
-                        return Ok(Some((neighbour.url, self.download(response, statement))));
+                        let download = self.download(response, statement, neighbour.delay);
+                        return Ok(Some((neighbour.url, download)));
                     }
                     Some(_) if asked_at.elapsed() < REFUSAL_TIME_MAX => {}
                     _ => offers.drop_neighbour(neighbour.url, false),
@@ -193,7 +220,12 @@ impl Follower {
         }
     }
 
-    fn download(&self, mut response: Response, statement: &Statement) -> PieceReader {
+    fn download(
+        &self,
+        mut response: Response,
+        statement: &Statement,
+        delay: Rc<NeighbourDelay>,
+    ) -> PieceReader {
         let electors = statement.voting.as_ref().map_or(0, |it| it.electorate_size);
         let items =
             times(BALLOT_TIMEOUT, statement.ballots_count) + times(ELECTOR_TIMEOUT, electors);
@@ -201,8 +233,13 @@ impl Follower {
             Instant::now() + ANSWER_TIMEOUT + items,
             self.network.clone(),
         );
+        let mut usual = items;
         PieceReader::new(move || {
+            let asked_at = Instant::now();
             let piece = network.wait(async { timeout_at(deadline, response.chunk()).await });
+            let waited = asked_at.elapsed();
+            delay.add(waited, usual.min(waited));
+            usual = usual.saturating_sub(waited);
             piece.map_err(io::Error::other)??.map_err(io::Error::other)
         })
     }
@@ -269,6 +306,20 @@ impl Follower {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_neighbour_that_is_always_late_is_given_up_and_one_that_is_rarely_late_is_not() {
+        let answers_until_given_up = |late_every: u32| {
+            let delay = NeighbourDelay::default();
+            (1..=1_000).find(|answer| {
+                let waited_ms = if answer % late_every == 0 { 9_000 } else { 50 };
+                delay.add(Duration::from_millis(waited_ms), USUAL_ANSWER_TIME);
+                delay.is_too_long()
+            })
+        };
+        assert_eq!(answers_until_given_up(1), Some(4));
+        assert_eq!(answers_until_given_up(50), None);
+    }
 
     #[test]
     fn of_twenty_mirrors_with_eight_neighbours_at_most_four_ask_the_cluster_at_once() {
