@@ -11,7 +11,7 @@ mod votes;
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::RemedyCommand;
-use aegis_answers::cluster::Hindrance;
+use aegis_answers::cluster::{Hindrance, Member};
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::{SignedDuration, Timestamp, Unit};
@@ -131,8 +131,13 @@ impl Examination<'_> {
     fn findings(&self) -> Vec<Finding> {
         let mut findings = members::findings(self);
         findings.extend(committee::findings(self));
+        // Each node would report a silent one again, and a node that is cut off would report all others.
+        let has_silent_member = self.status.members.iter().any(Member::is_silent);
+        let is_news = |finding: &Finding| !has_silent_member || finding.code != "drafts_differ";
         for node in self.nodes {
-            let found = machine::findings(node, self.now).into_iter();
+            let found = machine::findings(node, self.now)
+                .into_iter()
+                .filter(is_news);
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }
         findings.extend(votes::halted(self.status));

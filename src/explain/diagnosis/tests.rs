@@ -70,6 +70,19 @@ fn different_versions_are_listed_with_their_nodes() {
 }
 
 #[test]
+fn a_silent_node_is_not_reported_again_for_the_drafts_that_it_lacks() {
+    let codes = |state| {
+        let found = findings(|status, nodes| {
+            status.members[3].state = state;
+            nodes[0].alarms = vec![Alarm::new("drafts_differ", "node 4 lacks changes")];
+        });
+        Vec::from_iter(found.into_iter().map(|finding| finding.code))
+    };
+    assert_eq!(codes(MemberState::Following), ["drafts_differ"]);
+    assert_eq!(codes(MemberState::Silent), ["node_cut_off"]);
+}
+
+#[test]
 fn a_disk_that_is_full_within_a_week_is_found() {
     assert_eq!(
         with_metrics("aegis_disk_full_timestamp_seconds 1800216000"),
