@@ -224,6 +224,11 @@ async fn in_a_space_the_ids_of_its_agents_are_short() {
         token.to_str().unwrap(),
     ]);
     assert!(in_board(&["token", "list"]).contains(".bea"));
+    in_board(&["propose", "--title", "Oak", "--agent", "bea", "--key", &key]);
+    for command in [["proposals", "list"], ["search", "oak"]] {
+        let found = in_board(&[&command[..], &["--author", "bea"]].concat());
+        assert!(found.contains("Oak"), "{found}");
+    }
     let unknown = cluster.cli(&["agent", "show", "bea"]);
     assert_eq!(unknown.status.code(), Some(3), "{}", output_text(&unknown));
     in_board(&["agent", "remove", "bea"]);

@@ -130,6 +130,9 @@ pub(crate) async fn picture(
             break page.agents;
         }
     };
+    if agents.is_empty() {
+        return Ok("No agent has voted often enough to be compared; see --min-answers.".to_owned());
+    }
     let places: BTreeMap<&AgentId, usize> = agents.iter().zip(0..).collect();
     let order = groups.clusters.iter().flatten().chain(&groups.left_out);
     let order: Vec<usize> = order

@@ -19,6 +19,7 @@ use serde_json::json;
 
 use crate::auditor::post_quantum;
 use crate::connection::context::Context;
+use crate::connection::home;
 use crate::connection::steps::StepArgs;
 use crate::terminal::console::bar;
 use crate::terminal::failure::Failure;
@@ -309,10 +310,11 @@ async fn list(
     client: &Client,
     args: &ProposalListArgs,
 ) -> Result<(), Failure> {
+    let author = home::author(client, args.author.as_deref()).await?;
     let query = proposals::ProposalQuery {
         status: args.status.as_deref(),
         r#type: args.kind.as_deref(),
-        author: args.author.as_deref(),
+        author: author.as_deref(),
     };
     let answer = client
         .proposals(&query, args.limit, args.cursor.as_deref())

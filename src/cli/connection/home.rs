@@ -1,7 +1,7 @@
 //! The space in which a client works, and the ids of its agents.
 
 use aegis_client::Client;
-use aegis_ledger::{AgentId, DEFAULT_SPACE, SpaceId};
+use aegis_ledger::{AgentId, DEFAULT_SPACE, Principal, SpaceId};
 use uuid::Uuid;
 
 use crate::terminal::failure::{Exit, Failure};
@@ -57,6 +57,17 @@ pub(crate) async fn agent_if_any(
     match id {
         Some(id) => agent(client, id).await.map(Some),
         None => Ok(None),
+    }
+}
+
+/// Completes the author in a filter like [`agent`]. The administrator is an author too, but has no id.
+pub(crate) async fn author(
+    client: &Client,
+    typed: Option<&str>,
+) -> Result<Option<String>, Failure> {
+    match typed.map(Principal::named) {
+        Some(Ok(Principal::Agent(id))) => Ok(Some(agent(client, &id).await?.to_string())),
+        _ => Ok(typed.map(str::to_owned)),
     }
 }
 

@@ -52,13 +52,14 @@ pub(crate) struct SearchArgs {
 pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<(), Failure> {
     let client = context.client()?;
     let voter = home::agent_if_any(&client, args.voter.as_ref()).await?;
+    let author = home::author(&client, args.author.as_deref()).await?;
     let (words, kinds) = (args.words.join(" "), args.kinds.join(","));
     let query = SearchQuery {
         words: &words,
         kinds: Some(kinds.as_str()).filter(|kinds| !kinds.is_empty()),
         proposals: ProposalQuery {
             status: args.status.as_deref(),
-            author: args.author.as_deref(),
+            author: author.as_deref(),
             r#type: None,
         },
         category: args.category.as_deref(),
