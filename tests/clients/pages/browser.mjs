@@ -59,6 +59,7 @@ export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {})
 
 /** Examines the page that is open. */
 export async function examine(page, name) {
+  await page.waitForLoadState();
   for (const [theme, viewport] of [['light', DESK], ['dark', PHONE]]) {
     await page.emulateMedia({ colorScheme: theme });
     await page.setViewportSize(viewport);

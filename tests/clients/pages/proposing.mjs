@@ -12,10 +12,21 @@ const [ann, omar, yuki] = await Promise.all([
   addMember(space, '山田 雪', { role: 'owner' }),
 ]);
 const { page } = ann;
-const press = (name, on = page) => on.getByRole('button', { name, exact: true }).click();
+// A button is shown before the page's script has run.
+const press = async (name, on = page) => {
+  const button = on.getByRole('button', { name, exact: true });
+  await button.waitFor();
+  await on.waitForLoadState();
+  await button.click();
+};
 const check = () => press('Check before you open it');
 const field = (label) => page.getByLabel(label, { exact: true });
 const checked = () => page.getByText('nobody can change it').waitFor();
+const returnToForm = async () => {
+  await press('Change it');
+  await field('Title').waitFor();
+  await page.waitForLoadState();
+};
 const signed = async (name) => {
   await press(name);
   await page.waitForURL(/prop_\d+$/);
@@ -153,14 +164,14 @@ assert.match(await aegis('proposals', 'show', second), /vote 2 of 3, weekly in E
 await repeating.close();
 
 // The rules refuse a second round. The author corrects that, and publishes a draft.
-await press('Change it');
+await returnToForm();
 await field('For or against').check();
 await field('When does voting open?').selectOption('When I open it');
 await field('How many rounds at most?').fill('2');
 await check();
 await press('Publish it without opening');
 await page.getByText('This was not accepted').waitFor();
-await press('Change it');
+await returnToForm();
 await field('How many rounds at most?').fill('');
 await check();
 const { id } = await signed('Publish it without opening');
