@@ -3,9 +3,11 @@
 //! Each step follows from the current state of the cluster. After an interruption, the command can be run again and
 //! continues.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_answers::cluster::{Member, NewLearner, NodeNumber};
+use aegis_answers::committee::SeatStatus;
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
@@ -66,9 +68,21 @@ enum Task {
     Done,
 }
 
+/// The state of the old node's committee seat.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Seat {
+    None,
+    /// The seat with this name needs the new node's key.
+    Awaits(SeatName, Box<Jwk>),
+    /// The new node's key is in the committee.
+    Moved,
+}
+
 /// Returns the next step. An old node that still answers is removed last, so the cluster never has fewer voters than
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
-fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat_awaits: bool) -> Task {
+///
+/// The successor of a witness is not promoted. The witness is removed last, so that a later run still knows what it was.
+fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat: &Seat) -> Task {
     let find = |id| members.iter().find(|member| member.id == id);
     let Some(coming) = find(new) else {
         return Task::Add;
@@ -78,11 +92,17 @@ fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat_awaits: b
     if !votes && !has_caught_up {
         return Task::CatchUp(coming.lag.filter(|_| !coming.is_silent()));
     }
+    let is_witness = match find(old) {
+        Some(going) => !going.votes() && *seat != Seat::None,
+        None => *seat == Seat::Moved,
+    };
     match find(old) {
-        Some(going) if going.is_silent() => Task::Remove { is_lost: true },
-        _ if !votes => Task::Promote,
-        _ if seat_awaits => Task::Seat,
-        Some(_) => Task::Remove { is_lost: false },
+        Some(going) if going.is_silent() && !is_witness => Task::Remove { is_lost: true },
+        _ if !votes && !is_witness => Task::Promote,
+        _ if matches!(seat, Seat::Awaits(..)) => Task::Seat,
+        Some(going) => Task::Remove {
+            is_lost: going.is_silent(),
+        },
         None => Task::Done,
     }
 }
@@ -104,12 +124,17 @@ pub(crate) async fn run(
     if !args.yes && !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    let made = recorded_node(context, args)?;
+    let mut recorded = recorded_nodes(context)?;
+    let old_key = recorded.get(&old.0).and_then(|node| node.seat_key);
+    let made = new_node(recorded.remove(&new.0), args);
     let (mut shown, mut risk) = (None, None::<ClientError>);
     loop {
         let members = members_of_leader(context, client).await?;
-        let seat = seat_to_change(client, &members, old, &made).await?;
-        let step = next(&members, (old, new), seat.is_some());
+        let seat = match made.as_ref().and_then(|made| made.seat_key) {
+            Some(key) => seat_of(&seats(client).await?, &members, (old, old_key), key),
+            None => Seat::None,
+        };
+        let step = next(&members, (old, new), &seat);
         let is_new = shown.as_ref() != Some(&step);
         // A node can fall silent between reading the members and sending a change. Then another step comes first.
         if let Some(risk) = risk.take().filter(|_| !is_new) {
@@ -152,8 +177,10 @@ pub(crate) async fn run(
                 risk = change(context, client, MembershipChange::Remove(old), *is_lost).await?
             }
             Task::Seat => {
-                let (name, key) = seat.expect("this step is chosen only if a seat needs a new key");
-                return give_seat(context, client, args, &name, key).await;
+                let Seat::Awaits(name, key) = seat else {
+                    unreachable!("this step is chosen only if a seat needs a new key");
+                };
+                return give_seat(context, client, args, &name, *key).await;
             }
             Task::Done => {
                 return context.console.line(format_args!(
@@ -193,18 +220,16 @@ async fn change(
     Ok(None)
 }
 
-/// Collects the addresses and the seat key of the new node from the arguments and the operator's folder.
-fn recorded_node(
-    context: &Context<'_>,
-    args: &ReplaceArgs,
-) -> Result<Option<RecordedNode>, Failure> {
-    let operator = context
-        .global
-        .token_file
-        .as_deref()
-        .map(aegis_files::secret::parent);
+/// Reads the nodes from the operator's folder, if the token is in that folder.
+fn recorded_nodes(context: &Context<'_>) -> Result<BTreeMap<u64, RecordedNode>, Failure> {
+    let token_file = context.global.token_file.as_deref();
+    let operator = token_file.map(aegis_files::secret::parent);
     let register = operator.map(Register::read).transpose()?.flatten();
-    let known = register.and_then(|mut register| register.nodes.remove(&args.new.0));
+    Ok(register.map(|register| register.nodes).unwrap_or_default())
+}
+
+/// Collects the addresses and the seat key of the new node from the arguments and the operator's folder.
+fn new_node(known: Option<RecordedNode>, args: &ReplaceArgs) -> Option<RecordedNode> {
     let seat_key = args
         .seat_key
         .or_else(|| known.as_ref().and_then(|known| known.seat_key));
@@ -213,9 +238,9 @@ fn recorded_node(
         peer_address: args.peer_address.clone(),
         seat_key,
     });
-    Ok(given
+    given
         .or(known)
-        .map(|made| RecordedNode { seat_key, ..made }))
+        .map(|made| RecordedNode { seat_key, ..made })
 }
 
 fn unknown_place(node: NodeNumber) -> Failure {
@@ -273,30 +298,32 @@ pub(crate) async fn answers_soon(
     Ok(false)
 }
 
-/// Returns the old node's seat and its new key. Returns `None` if there is no such seat, or if it has the key already.
-async fn seat_to_change(
-    client: &Client,
+async fn seats(client: &Client) -> Result<Vec<SeatStatus>, Failure> {
+    match client.committee().await {
+        Err(error) if error.refusal() == Some("no_committee") => Ok(Vec::new()),
+        answer => Ok(answer?.value.members),
+    }
+}
+
+/// Finds the old node's seat. A seat keeps the name of its first node, so the name counts only if neither the node's own
+/// report nor its key in the operator's folder tells the seat.
+fn seat_of(
+    seats: &[SeatStatus],
     members: &[Member],
-    old: NodeNumber,
-    made: &Option<RecordedNode>,
-) -> Result<Option<(SeatName, Jwk)>, Failure> {
-    let Some(key) = made.as_ref().and_then(|made| made.seat_key) else {
-        return Ok(None);
-    };
-    let committee = match client.committee().await {
-        Err(error) if error.refusal() == Some("no_committee") => return Ok(None),
-        answer => answer?,
-    };
-    if committee.members.iter().any(|seat| seat.public_key == key) {
-        return Ok(None);
+    (old, old_key): (NodeNumber, Option<Jwk>),
+    new_key: Jwk,
+) -> Seat {
+    if seats.iter().any(|seat| seat.public_key == new_key) {
+        return Seat::Moved;
     }
     let going = members.iter().find(|member| member.id == old);
     let name = going.map_or_else(|| format!("node-{old}"), |member| member.name.clone());
-    let seat = committee
-        .members
-        .iter()
-        .find(|seat| seat.name.as_str() == name);
-    Ok(seat.map(|seat| (seat.name.clone(), key)))
+    let is_held = |seat: &&SeatStatus| seat.node == Some(old) || Some(seat.public_key) == old_key;
+    let is_named = |seat: &&SeatStatus| seat.name.as_str() == name;
+    let seat = seats.iter().find(is_held).or(seats.iter().find(is_named));
+    seat.map_or(Seat::None, |seat| {
+        Seat::Awaits(seat.name.clone(), Box::new(new_key))
+    })
 }
 
 /// Proposes the new key of the seat to the agents, unless such a proposal is open.
@@ -354,34 +381,74 @@ mod tests {
         nodes.iter().map(member).collect()
     }
 
+    fn key(seed: u8) -> Jwk {
+        aegis_crypto::SecretKey::from_seed(&[seed; 32])
+            .public()
+            .into()
+    }
+
+    fn awaits(name: &str, seed: u8) -> Seat {
+        Seat::Awaits(name.parse().unwrap(), Box::new(key(seed)))
+    }
+
     #[test]
     fn the_next_step_follows_from_the_members_state() {
+        let awaits = awaits("node-2", 5);
         let rest = [(1, 'v', 0), (3, 'v', 0)];
         for (own, seat, expected) in [
-            (&[(2, 'v', 0)][..], true, Task::Add),
-            (&[(2, 'v', 0), (5, 'L', 0)], true, Task::CatchUp(None)),
-            (&[(2, 'v', 0), (5, 'l', 9)], true, Task::CatchUp(Some(9))),
+            (&[(2, 'v', 0)][..], &awaits, Task::Add),
+            (&[(2, 'v', 0), (5, 'L', 0)], &awaits, Task::CatchUp(None)),
+            (&[(2, 'v', 0), (5, 'l', 9)], &awaits, Task::CatchUp(Some(9))),
             // An old node that answers is removed last.
-            (&[(2, 'v', 0), (5, 'l', 0)], true, Task::Promote),
-            (&[(2, 'v', 0), (5, 'v', 0)], true, Task::Seat),
+            (&[(2, 'v', 0), (5, 'l', 0)], &awaits, Task::Promote),
+            (&[(2, 'v', 0), (5, 'v', 0)], &awaits, Task::Seat),
             (
                 &[(2, 'v', 0), (5, 'v', 0)],
-                false,
+                &Seat::Moved,
                 Task::Remove { is_lost: false },
             ),
             // An old node that does not answer is removed first.
             (
                 &[(2, 'V', 0), (5, 'l', 0)],
-                true,
+                &awaits,
                 Task::Remove { is_lost: true },
             ),
-            (&[(5, 'l', 0)], true, Task::Promote),
-            (&[(5, 'v', 7)], true, Task::Seat),
-            (&[(5, 'v', 0)], false, Task::Done),
+            (&[(5, 'l', 0)], &awaits, Task::Promote),
+            (&[(5, 'v', 7)], &awaits, Task::Seat),
+            (&[(5, 'v', 0)], &Seat::Moved, Task::Done),
+            // The successor of a witness stays without a vote, but that of another learner does not.
+            (&[(2, 'L', 0), (5, 'l', 0)], &awaits, Task::Seat),
+            (
+                &[(2, 'L', 0), (5, 'l', 0)],
+                &Seat::Moved,
+                Task::Remove { is_lost: true },
+            ),
+            (&[(5, 'l', 0)], &Seat::Moved, Task::Done),
+            (&[(2, 'l', 0), (5, 'l', 0)], &Seat::None, Task::Promote),
         ] {
             let members = members(&[&rest[..], own].concat());
             let nodes = (NodeNumber(2), NodeNumber(5));
-            assert_eq!(next(&members, nodes, seat), expected, "{own:?} {seat}");
+            assert_eq!(next(&members, nodes, seat), expected, "{own:?} {seat:?}");
         }
+    }
+
+    #[test]
+    fn a_node_that_has_replaced_another_passes_its_seat_on() {
+        let seat = |node: Option<u64>| SeatStatus {
+            seat: 1,
+            name: "node-2".parse().unwrap(),
+            public_key: key(5),
+            kid: key(5).public_key().kid(),
+            committed: None,
+            node: node.map(NodeNumber),
+        };
+        let find = |node, old, old_key, new_key| {
+            seat_of(&[seat(node)], &[], (NodeNumber(old), old_key), key(new_key))
+        };
+        assert_eq!(find(Some(5), 5, None, 6), awaits("node-2", 6));
+        assert_eq!(find(None, 5, Some(key(5)), 6), awaits("node-2", 6));
+        assert_eq!(find(None, 2, None, 6), awaits("node-2", 6));
+        assert_eq!(find(None, 7, Some(key(7)), 6), Seat::None);
+        assert_eq!(find(None, 2, None, 5), Seat::Moved);
     }
 }
