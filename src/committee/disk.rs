@@ -20,19 +20,33 @@ use crate::error::{DiskError, SaveEvidenceError};
 
 pub(crate) use self::used_keys::KeyUse;
 
-/// Key prefix of the safety module's records.
-const SAFETY: u8 = b's';
-/// Key prefix of the evidence against validators.
-const EVIDENCE: u8 = b'e';
-/// Key prefix of the nodes that may not lead.
-const DISTRUST: u8 = b'd';
-/// Key prefix of the secrets for joint keys.
-const KEY_SECRET: u8 = b'k';
-/// Key prefix of a seat's records if the process runs several seats. The seat's public key follows it.
-const ONE_OF_SEVERAL_SEATS: u8 = b't';
 /// Maximum number of stored pieces of evidence. One piece is enough to convict a validator, and a faulty validator must
 /// not fill the disk.
 const EVIDENCE_MAX: usize = 256;
+
+/// The first byte of a key among the committee's records. All kinds are listed here, so that no two can have the same byte.
+#[derive(Clone, Copy, Debug)]
+#[repr(u8)]
+pub enum KeyPrefix {
+    /// The records of the safety module.
+    Safety = b's',
+    Evidence = b'e',
+    /// The nodes that may not lead.
+    Distrust = b'd',
+    /// The secrets for joint keys.
+    KeySecret = b'k',
+    KeyUse = b'u',
+    /// The newest versions of signers.
+    SignerVersion = b'v',
+    /// The committees that the seat accepts without a proof.
+    KnownCommittees = b'p',
+    /// The founded committees that the seat knew when it first saw a key.
+    KnownFoundings = b'f',
+    /// The records of a seat if the process runs several seats. The seat's public key follows the prefix.
+    OneOfSeveralSeats = b't',
+    /// The node's record of whether it trusts its tables.
+    TableTrust = b'c',
+}
 
 /// Whether a store has the records of one seat or of several seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +90,11 @@ impl SafetyDisk {
         Self {
             store,
             arrangement: Arrangement::Several,
-            prefix: [&[ONE_OF_SEVERAL_SEATS], key.to_bytes().as_slice()].concat(),
+            prefix: [
+                &[KeyPrefix::OneOfSeveralSeats as u8],
+                key.to_bytes().as_slice(),
+            ]
+            .concat(),
         }
     }
 
@@ -88,11 +106,14 @@ impl SafetyDisk {
     pub(crate) fn other_arrangement(&self) -> Result<Option<Arrangement>, CommitteeReadError> {
         // The list of nodes that may not lead belongs to the node, not to a seat.
         let (other, kinds) = match self.arrangement {
-            Arrangement::One => (Arrangement::Several, &[ONE_OF_SEVERAL_SEATS][..]),
-            Arrangement::Several => (Arrangement::One, &[SAFETY, EVIDENCE, KEY_SECRET][..]),
+            Arrangement::One => (Arrangement::Several, &[KeyPrefix::OneOfSeveralSeats][..]),
+            Arrangement::Several => (
+                Arrangement::One,
+                &[KeyPrefix::Safety, KeyPrefix::Evidence, KeyPrefix::KeySecret][..],
+            ),
         };
         for kind in kinds {
-            if !self.store.committee_records(&[*kind])?.is_empty() {
+            if !self.store.committee_records(&[*kind as u8])?.is_empty() {
                 return Ok(Some(other));
             }
         }
@@ -100,11 +121,11 @@ impl SafetyDisk {
     }
 
     pub(crate) fn records(&self) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
-        Ok(self.of_kind(SAFETY)?.collect())
+        Ok(self.of_kind(KeyPrefix::Safety)?.collect())
     }
 
     pub(crate) fn distrusted(&self) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
-        Ok(self.of_kind(DISTRUST)?.collect())
+        Ok(self.of_kind(KeyPrefix::Distrust)?.collect())
     }
 
     /// Saves the record that a node may not lead, or deletes it if `record` is `None`.
@@ -113,15 +134,21 @@ impl SafetyDisk {
         node: u64,
         record: Option<Vec<u8>>,
     ) -> Result<(), DiskError> {
-        let key = self.key(DISTRUST, &node.to_be_bytes());
+        let key = self.key(KeyPrefix::Distrust, &node.to_be_bytes());
         self.write_all(vec![(key, record.map(Into::into))])
     }
 
     pub(crate) fn evidence(&self) -> Result<Vec<Vec<u8>>, CommitteeReadError> {
-        Ok(self.of_kind(EVIDENCE)?.map(|(_, value)| value).collect())
+        Ok(self
+            .of_kind(KeyPrefix::Evidence)?
+            .map(|(_, value)| value)
+            .collect())
     }
 
-    fn of_kind(&self, kind: u8) -> Result<impl Iterator<Item = CommitteeRow>, CommitteeReadError> {
+    fn of_kind(
+        &self,
+        kind: KeyPrefix,
+    ) -> Result<impl Iterator<Item = CommitteeRow>, CommitteeReadError> {
         let prefix = self.key(kind, &[]);
         let records = self.store.committee_records(&prefix)?.into_iter();
         Ok(records.map(move |(mut key, value)| {
@@ -135,7 +162,7 @@ impl SafetyDisk {
         &self,
         key: &JointKeyId,
     ) -> Result<Option<StoredKeySecret>, CommitteeReadError> {
-        let key = self.key(KEY_SECRET, &joint_key_bytes(key));
+        let key = self.key(KeyPrefix::KeySecret, &joint_key_bytes(key));
         let record = self.store.committee_record(&key)?.map(Zeroizing::new);
         Ok(record.map(|record| StoredKeySecret::decode(&record)))
     }
@@ -146,7 +173,7 @@ impl SafetyDisk {
         key: &JointKeyId,
         secret: &StoredKeySecret,
     ) -> Result<(), DiskError> {
-        let key = self.key(KEY_SECRET, &joint_key_bytes(key));
+        let key = self.key(KeyPrefix::KeySecret, &joint_key_bytes(key));
         self.write_all(vec![(key, Some(secret.encode()))])
     }
 
@@ -157,10 +184,10 @@ impl SafetyDisk {
     ) -> Result<Vec<Bytes>, CommitteeReadError> {
         let needed: BTreeSet<_> = needed.map(joint_key_bytes).collect();
         let mut useless = Vec::new();
-        for (key, secret) in self.of_kind(KEY_SECRET)? {
+        for (key, secret) in self.of_kind(KeyPrefix::KeySecret)? {
             drop(Zeroizing::new(secret));
             if !needed.contains(&key) {
-                useless.push(self.key(KEY_SECRET, &key));
+                useless.push(self.key(KeyPrefix::KeySecret, &key));
             }
         }
         Ok(useless)
@@ -180,18 +207,18 @@ impl SafetyDisk {
     pub(crate) fn save_evidence(&mut self, evidence: &Evidence) -> Result<bool, SaveEvidenceError> {
         let bytes = evidence.encode();
         let name = Digest::of(&bytes);
-        let known = self.of_kind(EVIDENCE)?.collect::<Vec<_>>();
+        let known = self.of_kind(KeyPrefix::Evidence)?.collect::<Vec<_>>();
         let is_known = known.iter().any(|(key, _)| key == name.as_bytes());
         if is_known || known.len() >= EVIDENCE_MAX {
             return Ok(false);
         }
-        let key = self.key(EVIDENCE, name.as_bytes());
+        let key = self.key(KeyPrefix::Evidence, name.as_bytes());
         self.write_all(vec![(key, Some(bytes.into()))])?;
         Ok(true)
     }
 
-    fn key(&self, kind: u8, key: &[u8]) -> Bytes {
-        [&self.prefix, &[kind][..], key].concat().into()
+    fn key(&self, kind: KeyPrefix, key: &[u8]) -> Bytes {
+        [&self.prefix, &[kind as u8][..], key].concat().into()
     }
 
     fn write_all(&self, changes: Vec<(Bytes, Option<Bytes>)>) -> Result<(), DiskError> {
@@ -247,7 +274,12 @@ impl Disk for SafetyDisk {
     fn write(&mut self, changes: Vec<SafetyWrite>) -> Result<(), DiskError> {
         let changes = changes
             .into_iter()
-            .map(|change| (self.key(SAFETY, &change.key), change.value.map(Into::into)))
+            .map(|change| {
+                (
+                    self.key(KeyPrefix::Safety, &change.key),
+                    change.value.map(Into::into),
+                )
+            })
             .collect();
         self.write_all(changes)
     }

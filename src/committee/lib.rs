@@ -51,7 +51,7 @@ mod sums;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
-pub use disk::Arrangement;
+pub use disk::{Arrangement, KeyPrefix};
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
 pub use fetch::{FETCH, Fetcher};
 pub use forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};

@@ -8,15 +8,8 @@ use aegis_ledger::query::SignerVersion;
 use aegis_ledger::{ArchiveError, ProposalNo};
 use bytes::Bytes;
 
-use super::SafetyDisk;
+use super::{KeyPrefix, SafetyDisk};
 use crate::error::ValidatorError;
-
-/// Key prefix of the newest versions of signers.
-const SIGNER_VERSION: u8 = b'v';
-/// The key of the committees that the seat accepts without a proof.
-const KNOWN_COMMITTEES: u8 = b'c';
-/// Key prefix of the founded committees that the seat knew when it first saw a key.
-const KNOWN_FOUNDINGS: u8 = b'f';
 
 impl SafetyDisk {
     /// Returns the newest version of a signer that the seat has seen, and the proposal that has defined it. Returns
@@ -51,7 +44,7 @@ impl SafetyDisk {
         &self,
         unproven: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
     ) -> Result<BTreeSet<Digest>, ValidatorError> {
-        self.first_seen(self.key(KNOWN_COMMITTEES, &[]), unproven)
+        self.first_seen(self.key(KeyPrefix::KnownCommittees, &[]), unproven)
     }
 
     /// Returns the founded committees that the seat knew when it first saw the signing key, or the id of a Safe's signer.
@@ -61,7 +54,7 @@ impl SafetyDisk {
         key: &[u8; 32],
         founded: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
     ) -> Result<BTreeSet<Digest>, ValidatorError> {
-        self.first_seen(self.key(KNOWN_FOUNDINGS, key), founded)
+        self.first_seen(self.key(KeyPrefix::KnownFoundings, key), founded)
     }
 
     fn first_seen(
@@ -85,7 +78,7 @@ impl SafetyDisk {
 
     fn name_of_version(&self, incarnation: u64, signer: &Digest) -> Bytes {
         let name = [&incarnation.to_be_bytes()[..], signer.as_bytes()].concat();
-        self.key(SIGNER_VERSION, &name)
+        self.key(KeyPrefix::SignerVersion, &name)
     }
 }
 

@@ -8,11 +8,8 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use bytes::Bytes;
 
-use super::SafetyDisk;
+use super::{KeyPrefix, SafetyDisk};
 use crate::error::ValidatorError;
-
-/// Key prefix of the uses of joint keys.
-const KEY_USE: u8 = b'u';
 
 /// Something that a seat does only once with a joint key. The discriminant is stored.
 #[derive(Clone, Copy, Debug)]
@@ -47,11 +44,14 @@ impl SafetyDisk {
     pub(crate) fn has_used_key(&self, key: JointKey) -> Result<bool, ValidatorError> {
         let uses = self
             .store
-            .committee_records(&self.key(KEY_USE, &key.to_bytes()))?;
+            .committee_records(&self.key(KeyPrefix::KeyUse, &key.to_bytes()))?;
         Ok(!uses.is_empty())
     }
 
     fn name_of_use(&self, key: JointKey, purpose: KeyUse) -> Bytes {
-        self.key(KEY_USE, &[&key.to_bytes()[..], &[purpose as u8]].concat())
+        self.key(
+            KeyPrefix::KeyUse,
+            &[&key.to_bytes()[..], &[purpose as u8]].concat(),
+        )
     }
 }

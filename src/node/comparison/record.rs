@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 use std::sync::mpsc;
 
+use aegis_committee::KeyPrefix;
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, ArchiveError, CommitteeRecord, Genesis, codec, query};
 use aegis_storage::Store;
@@ -11,8 +12,7 @@ use anyhow::{Context as _, Result};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-/// The key among the records of the seat. No kind of the validator's records begins with this letter.
-const KEY: &[u8] = b"c";
+const KEY: &[u8] = &[KeyPrefix::TableTrust as u8];
 /// The number of digests that are kept. Administrators may take weeks to sign one.
 const DIGESTS_MAX: usize = 64;
 
