@@ -2,8 +2,8 @@
 
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, Category, ErasureGround, ErasureNo, ErasureRecord,
-    ErasureState, ErasureSubject, LedgerTime, Principal, ProposalNo, RetentionRecord, SpaceId,
-    Status, query,
+    ErasureState, ErasureSubject, LedgerTime, Name, Principal, ProposalNo, RetentionRecord,
+    SpaceId, Status, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -136,6 +136,10 @@ pub struct ErasureReceipt {
     #[serde(default)]
     #[schema(required = true)]
     pub waits_for: Vec<UndecidedProposal>,
+    /// The signer that the proposal defines, or null. The proposal's own text is erased only after this signer has ended.
+    #[serde(default)]
+    #[schema(required = true, value_type = Option<String>)]
+    pub waits_for_signer: Option<Name>,
     /// The proposals that the agent wrote and that are not erased, newest first. Each needs an order of its own.
     #[serde(default)]
     #[schema(required = true, value_type = Vec<String>)]
@@ -177,6 +181,7 @@ impl ErasureReceipt {
         Ok(Self {
             nodes: nodes.collect(),
             waits_for: waits_for.collect(),
+            waits_for_signer: remains.signer,
             kept_proposals: remains.proposals.into_iter().map(Text).collect(),
             keeps_overrides: remains.has_overrides,
             truncated: remains.is_truncated,

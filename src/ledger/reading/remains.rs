@@ -2,12 +2,14 @@
 
 use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::reading::query::{self, ProposalFilter, ROWS_SCANNED_MAX};
+use crate::signers::lifecycle::signer_defined_by;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::{AppealRecord, BallotRecord, ProposalRecord, Record, key};
+use crate::tables::transaction::Transaction;
 use crate::texts::erasing::{
     can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals,
 };
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
+use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
 
@@ -22,6 +24,8 @@ const PAGE_ROWS: usize = 1_000;
 pub struct ErasureRemains {
     /// The proposals whose decision must be final before the order can end.
     pub undecided: Vec<(ProposalNo, Status)>,
+    /// The signer that must end before the proposal that defines it can be erased.
+    pub signer: Option<Name>,
     /// The proposals that the agent wrote. Each needs an order of its own.
     pub proposals: Vec<ProposalNo>,
     /// Whether the order has left reasons for overrides, because the cluster's level was too low.
@@ -48,6 +52,9 @@ impl ErasureRecord {
                     remains.add(archive, self, &record)?;
                 }
             }
+        }
+        if let (ErasureSubject::Proposal(no), true) = (&self.subject, self.is_open()) {
+            remains.signer = signer_defined_by(&Transaction::reading(archive), *no)?;
         }
         Ok(remains)
     }

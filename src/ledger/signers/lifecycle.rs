@@ -124,6 +124,27 @@ fn defined_signer(
     })
 }
 
+/// Returns the signer that a proposal has created or changed, unless it has ended. The seats verify the proposal's document
+/// before each signature, so it cannot be erased.
+pub(crate) fn signer_defined_by(
+    tx: &Transaction<'_>,
+    no: ProposalNo,
+) -> Result<Option<Name>, ArchiveError> {
+    let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+    if !record
+        .is_some_and(|it| it.signer_use == Some(SignerUse::Define) && it.executed_at.is_some())
+    {
+        return Ok(None);
+    }
+    let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+    let Some(named) = settings.and_then(|settings| settings.signer) else {
+        return Ok(None);
+    };
+    let signer = tx.read::<SignerRecord>(&key::signer(tx.space_of(no)?.as_ref(), &named.name))?;
+    let signer = signer.filter(|signer| !signer.is_ended && signer.created_by <= no);
+    Ok(signer.map(|signer| signer.name))
+}
+
 impl Ledger {
     /// Returns what carrying out a proposal does for its signer, or fails if the signer does not accept the decision.
     pub(crate) fn signer_effect(
@@ -190,24 +211,6 @@ impl Ledger {
             record.signer_use == Some(SignerUse::Define) && record.next_at.is_some();
         let unfinished = &self.signers.unfinished;
         takes_effect_soon || unfinished.contains_key(&SignatureId::of(record.no))
-    }
-
-    /// Returns true if a proposal has created or changed a signer that has not ended. The seats verify its document
-    /// before each signature.
-    pub(crate) fn defines_signer(
-        tx: &Transaction<'_>,
-        record: &ProposalRecord,
-    ) -> Result<bool, ArchiveError> {
-        if record.signer_use != Some(SignerUse::Define) || record.executed_at.is_none() {
-            return Ok(false);
-        }
-        let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
-        let Some(named) = settings.and_then(|settings| settings.signer) else {
-            return Ok(false);
-        };
-        let row_key = key::signer(tx.space_of(record.no)?.as_ref(), &named.name);
-        let signer = tx.read::<SignerRecord>(&row_key)?;
-        Ok(signer.is_some_and(|signer| !signer.is_ended && signer.created_by <= record.no))
     }
 
     fn signing_of_statement(

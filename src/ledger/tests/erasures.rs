@@ -44,7 +44,7 @@ fn order(world: &mut World, by: Principal, act: Act) -> Result<ErasureNo, Refusa
     }
 }
 
-fn find(world: &World, no: ErasureNo) -> ErasureRecord {
+pub fn find(world: &World, no: ErasureNo) -> ErasureRecord {
     query::erasure(&world.tables, no).unwrap().unwrap()
 }
 
@@ -503,13 +503,13 @@ fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
     );
 }
 
-fn all_orders(world: &World) -> Vec<(ErasureNo, ErasureRecord)> {
+pub fn all_orders(world: &World) -> Vec<(ErasureNo, ErasureRecord)> {
     let page = query::erasures(&world.tables, None, None, 100);
     page.unwrap().items
 }
 
 /// Brings the orders in a snapshot up to date, as a restore does. Returns the number of orders that changed.
-fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]) -> usize {
+pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]) -> usize {
     let repeated = snapshot.ledger.repeat_erasures(&snapshot.tables, later);
     let repeated = repeated.unwrap();
     let count = repeated.len();

@@ -6,7 +6,7 @@ use aegis_ledger::*;
 use serde_json::{Value, json};
 
 use crate::approval_rules::name;
-use crate::erasures::after_days;
+use crate::erasures::{after_days, all_orders, find, restore_orders};
 use crate::given_keys::give_key;
 use crate::requests::{at_level, at_newest_level};
 use crate::signing_seats::*;
@@ -285,13 +285,14 @@ fn the_others_sign_when_one_of_the_people_was_removed() {
 }
 
 #[test]
-fn an_erasure_removes_the_output_and_keeps_the_definition() {
+fn an_erasure_removes_the_output_and_waits_for_the_end_of_a_signer() {
     let mut cluster = Signing::with_signer(two_of_three());
     let signed = cluster.begin("ff");
     cluster.finish(signed);
     let unused = cluster.submit(agent(REQUESTER), &payment()).unwrap();
     cluster.decide(unused, "ff");
-    for proposal in [cluster.signer().created_by, signed.proposal, unused] {
+    let (created_by, mut snapshot) = (cluster.signer().created_by, cluster.world.again());
+    for proposal in [created_by, signed.proposal, unused] {
         let ground = None;
         let erase = acts::EraseProposal { proposal, ground };
         let world = &mut cluster.world;
@@ -303,6 +304,20 @@ fn an_erasure_removes_the_output_and_keeps_the_definition() {
     assert_refused(cluster.execute(unused), "was erased");
     let id = cluster.begin("ff");
     claims_of(&cluster.finish(id), &cluster.key());
+
+    let order = ErasureNo(1);
+    let awaited = |world: &World| find(world, order).remains(&world.tables).unwrap().signer;
+    assert_eq!(awaited(&cluster.world), Some(name("prod")));
+    let end = cluster.submit(Principal::Administrator, &SignerSubject::EndSigner {});
+    cluster.decide(end.unwrap(), "ff");
+    after_days(&mut cluster.world, 1);
+    assert!(!find(&cluster.world, order).is_open());
+    let definition = query::signer_definition(&cluster.world.tables, created_by);
+    assert!(definition.unwrap().is_none());
+
+    // A restore brings the signer back, so the order waits again.
+    restore_orders(&mut snapshot, &all_orders(&cluster.world));
+    assert_eq!(awaited(&snapshot), Some(name("prod")));
 }
 
 #[test]

@@ -13,6 +13,7 @@ use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{
     ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
 };
+use crate::signers::lifecycle::signer_defined_by;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
 use crate::tables::record::{
     Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord,
@@ -137,7 +138,7 @@ impl Ledger {
         Ok(false)
     }
 
-    /// Erases the texts of an order in one row. Returns false if they have to stay because the decision is not final.
+    /// Erases the texts of an order in one row. Returns false if they have to stay for now.
     fn erase_row(
         &mut self,
         tx: &mut Transaction<'_>,
@@ -189,7 +190,8 @@ impl Ledger {
             ErasureStage::Reports => erase_report(tx, proposal_of(row_key), agent)?,
             ErasureStage::Document => {
                 let no = proposal_of(row_key);
-                is_complete = progress.is_repeated || self.is_decided(tx, no)?;
+                is_complete = (progress.is_repeated || self.is_decided(tx, no)?)
+                    && signer_defined_by(tx, no)?.is_none();
                 match is_complete {
                     true => self.erase_document(tx, no)?,
                     false => 0,
@@ -296,7 +298,7 @@ impl Ledger {
         let text = String::from_utf8(stored).map_err(|error| ArchiveError {
             reason: format!("the document of {no}: {error}"),
         })?;
-        if is_document_erased(tx.archive, &record)? || Self::defines_signer(tx, &record)? {
+        if is_document_erased(tx.archive, &record)? {
             return Ok(0);
         }
         self.erase_rulings(tx, &record)?;

@@ -50,6 +50,9 @@ fn state(erasure: &Erasure) -> String {
 /// Says what an erasure waits for, which texts it leaves, and how to erase those.
 fn remains(receipt: &ErasureReceipt) -> Vec<String> {
     let mut lines: Vec<_> = receipt.waits_for.iter().map(waits_for).collect();
+    lines.extend(receipt.waits_for_signer.iter().map(|name| {
+        format!("waits    until the signer {name}, which this proposal defines, has ended: aegis signer end {name}")
+    }));
     let Some(agent) = &receipt.erasure.agent_id else {
         lines.push("stays    the ids of the proposal's options, in results and events too".into());
         return lines;
@@ -155,10 +158,11 @@ mod tests {
 
     #[test]
     fn a_receipt_says_what_to_order_next() {
-        let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[],"kept_proposals":["prop_4"],"keeps_overrides":true,"truncated":true}"#;
+        let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[],"kept_proposals":["prop_4"],"waits_for_signer":"prod","keeps_overrides":true,"truncated":true}"#;
         let text = describe(&serde_json::from_str(answer).unwrap());
         for next in [
             "aegis act erase-proposal prop_4",
+            "aegis signer end prod",
             "aegis act erase-texts dee",
             "aegis agent export dee",
         ] {
