@@ -379,6 +379,7 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
         index: 0,
         now: START_MS,
         events: Vec::new(),
+        log: None,
     };
     let mut world = at_newest_level(world).and_agents(3);
     let list = |agents: &[u32]| -> Act {

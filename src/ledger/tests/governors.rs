@@ -253,6 +253,7 @@ impl Game {
             index: 0,
             now: START_MS,
             events: Vec::new(),
+            log: None,
         };
         let mut game = Self {
             played: PlayedHistory {

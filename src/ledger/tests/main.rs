@@ -74,6 +74,7 @@ mod self_service;
 mod series;
 mod series_zones;
 mod settings;
+mod signer_histories;
 mod signers;
 mod signing_faults;
 mod signing_seats;

@@ -64,7 +64,12 @@ pub fn claims_of(token: &str, key: &PublicKey) -> Value {
 impl Signing {
     /// Creates a cluster with four seats and five agents that allows signers.
     pub fn new() -> Self {
-        let mut world = at_newest_level(World::with_committee(4).and_agents(5));
+        Self::in_world(World::with_committee(4))
+    }
+
+    /// Adds five agents to an empty cluster, and allows signers.
+    pub fn in_world(world: World) -> Self {
+        let mut world = at_newest_level(world.and_agents(5));
         let allow = acts::AllowSigners {}.into();
         world.act(Principal::Administrator, allow).unwrap();
         Self {
@@ -142,8 +147,8 @@ impl Signing {
         self.world.propose_document(author, &document)
     }
 
-    /// Casts the ballots of `sides` while the vote is open. Then certifies the result, and waits for appeals and delays.
-    pub fn decide(&mut self, no: ProposalNo, sides: &str) {
+    /// Casts the ballots of `sides` while the vote is open, and certifies the result.
+    pub fn vote_and_certify(&mut self, no: ProposalNo, sides: &str) {
         let world = &mut self.world;
         for (before, side) in sides.chars().enumerate() {
             if world.status(no) == Status::Voting {
@@ -154,6 +159,12 @@ impl Signing {
             world.end_round(no);
         }
         world.recount_and_certify(no);
+    }
+
+    /// Votes, and then waits for appeals and delays.
+    pub fn decide(&mut self, no: ProposalNo, sides: &str) {
+        self.vote_and_certify(no, sides);
+        let world = &mut self.world;
         let is_approval = world.view(no).record.kind == ProposalType::Approval;
         for _ in 0..3 {
             world.wait_s(if is_approval { 1 } else { 5 * 86_400 });

@@ -74,6 +74,8 @@ pub struct World {
     pub index: u64,
     pub now: u64,
     pub events: Vec<EventKind>,
+    /// The entries that were applied, if a test records them for a replay.
+    pub log: Option<crate::history::Log>,
 }
 
 pub const START_MS: u64 = 1_780_000_000_000;
@@ -94,6 +96,7 @@ impl World {
             index: 0,
             now: START_MS,
             events: Vec::new(),
+            log: None,
         }
     }
 
@@ -111,6 +114,9 @@ impl World {
     }
 
     pub fn apply(&mut self, entry: Entry) -> Answer {
+        if let Some(log) = &mut self.log {
+            log.push((self.now, entry.clone()));
+        }
         self.index += 1;
         let applied = self
             .ledger
@@ -345,6 +351,7 @@ impl World {
             ledger: Ledger::load(&self.tables, &self.genesis).unwrap(),
             tables: self.tables.clone(),
             events: Vec::new(),
+            log: None,
             ..*self
         }
     }
