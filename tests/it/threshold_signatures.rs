@@ -1,13 +1,15 @@
-//! Threshold signatures on real nodes that die, restart and are restored. A JWT library checks them.
+//! Threshold signatures on real nodes that die, restart and are restored. A JWT library checks them, and a relay casts
+//! them as ballots.
 
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
 use crate::cluster::{aegis_ok, bin, client, eventually};
 use crate::four::Four;
 use crate::monitoring::project;
-use crate::seal::{aegis, approve, define, printed};
+use crate::running::Running;
+use crate::seal::{aegis, approve, assert_fails, command, define, printed};
 
 /// Returns the URL of a path on node 1, which runs all the time.
 fn url(four: &Four, path: &str) -> String {
@@ -47,6 +49,70 @@ async fn approved_request(four: &Four) -> String {
     id
 }
 
+fn start_as_relay(four: &Four, line: &str) -> Running {
+    let mut command = command(four, &format!("federation {line} --agent a --key a.pem"));
+    Running(
+        command
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap(),
+    )
+}
+
+/// Waits until the relay has a proposal with this title on which the members can vote.
+async fn asked_by_relay(four: &Four, title: &str) -> String {
+    let find = |list: &Value| {
+        let mut proposals = list["proposals"].as_array()?.iter();
+        let found = proposals.find(|it| it["title"] == title)?;
+        found["proposal_id"].as_str().map(str::to_owned)
+    };
+    let path = "/proposals?status=voting&author=a";
+    find(&read(four, path, |list| find(list).is_some()).await).unwrap()
+}
+
+fn propose_to_body(four: &Four, title: &str) -> String {
+    let propose = format!("propose --quiet --open --title {title} --electorate north,b");
+    printed(aegis(four, &propose))
+}
+
+/// Creates a body whose parent is its own space. Returns a proposal on which its ballot is signed, but not cast.
+async fn body_with_signed_ballot(four: &Four) -> String {
+    let unknown = aegis(
+        four,
+        "signer create north --kind ballot --of a,b,c --relay x",
+    );
+    assert_fails(&unknown, 3, "there is no agent x");
+    define(
+        four,
+        "create",
+        "north",
+        "--kind ballot --of a,b,c --relay a",
+    )
+    .await;
+    let mut join = start_as_relay(four, "join north --registrar-key c/operator/registrar.pem");
+    approve(
+        four,
+        &asked_by_relay(four, "Let north join its parent").await,
+    );
+    assert!(join.0.wait().unwrap().success());
+
+    let (parent, relay) = (propose_to_body(four, "Roof"), start_as_relay(four, "serve"));
+    let local = asked_by_relay(four, "Roof").await;
+    drop(relay);
+    four.approve(&local);
+    let path = format!("/proposals/{local}/signature");
+    read(four, &path, |it| it["status"] == "signed").await;
+    parent
+}
+
+/// Waits until the relay has cast the signed ballot, and has asked the members about the next proposal.
+async fn relayed(four: &Four, parent: &str) {
+    let path = format!("/proposals/{parent}/votes");
+    read(four, &path, |it| it["votes"][0]["voter"] == "north").await;
+    asked_by_relay(four, "Door").await;
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_restore() {
     let mut four = Four::start().await;
@@ -73,6 +139,8 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let path = format!("/proposals/{id}/signature");
     let missing = json!(["node-3", "node-4"]);
     read(&four, &path, |it| it["missing_seats"] == missing).await;
+    let unsigned = four.run(&["seal", "--resume", &id, "--timeout", "1"]);
+    assert_eq!(unsigned.status.code(), Some(122), "{unsigned:?}");
     four.kill(2);
     four.start_node(2);
     four.start_node(4);
@@ -111,9 +179,16 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
         );
     }
 
+    // The restore loses what the relay does after the snapshot. The relay keeps running, and does it again.
+    let parent = body_with_signed_ballot(&four).await;
+    propose_to_body(&four, "Door");
     let snapshot = four.path("snapshot");
     printed(aegis(&four, &format!("snapshot save {snapshot}")));
+    let _relay = start_as_relay(&four, "serve");
+    relayed(&four, &parent).await;
     four.kill_all();
+    let unanswered = four.run(&["seal", "--resume", &id, "--timeout", "1"]);
+    assert_fails(&unanswered, 122, "no node");
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");
     let mut words = vec!["restore", &snapshot, "--operator", &operator];
@@ -122,9 +197,14 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let said = aegis_ok(&words);
     assert!(said.contains("every signer gets a new key"), "{said}");
     four.start_all().await;
+    relayed(&four, &parent).await;
     let id = approved_request(&four).await;
     let new_token = printed(aegis(&four, &format!("seal --resume {id}")));
     assert_eq!(verified(&four, "deploy", &new_token, 0).await["sub"], id);
     let old = verified(&four, "deploy", token, 0).await;
     assert_eq!(old["error"], "ERR_JWKS_NO_MATCHING_KEY");
+
+    // The restored nodes have signed before they have ever compared their tables, and still start again.
+    four.kill_all();
+    four.start_all().await;
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use aegis_answers::agents::AgentRegistration;
 use aegis_answers::proposals::Proposal;
-use aegis_answers::signers;
+use aegis_answers::signers::{self, SignatureStatus};
 use aegis_answers::tokens::TokenRequest;
 use aegis_client::{Client, Signer};
 use aegis_crypto::claims::AgentType;
@@ -21,9 +21,9 @@ use reqwest::Url;
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use super::RelayArgs;
 use super::parent_file::{ParentAccess, ParentFile};
 use super::requests::{Body, registration_in};
+use super::{NEW_KEY_ADVICE, RelayArgs};
 use crate::connection::context::Context;
 use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
@@ -277,21 +277,24 @@ impl Joining<'_> {
     async fn signature(&self, proposal: ProposalNo, timeout: Duration) -> Result<String, Failure> {
         let deadline = Instant::now() + timeout;
         loop {
-            if let Some(proof) = self
+            let state = self.client.proposal(proposal).await?.value.state;
+            let signature = self
                 .client
                 .read(&signers::SIGNATURE.of(proposal))
                 .await?
-                .value
-                .output
-            {
+                .value;
+            if let Some(proof) = signature.output {
                 return Ok(proof);
             }
-            let outcome = self.client.proposal(proposal).await?.value.state.outcome;
-            if let Some(outcome) = outcome.filter(|it| *it != Outcome::Approved) {
+            if let Some(outcome) = state.outcome.filter(|it| *it != Outcome::Approved) {
                 return Err(Failure::say(
                     Exit::Negative,
                     format!("{proposal} is {outcome}"),
                 ));
+            }
+            // The seats give up after an hour.
+            if state.certified && signature.status == SignatureStatus::NotStarted {
+                self.body.ask_to_sign(proposal).await?;
             }
             if Instant::now() >= deadline {
                 let what = format!("{proposal} is not approved and signed yet");
@@ -336,7 +339,9 @@ pub(crate) async fn register(
         Err(error) if error.refusal() == Some("agent_exists") => {
             match parent.agent(id).await?.kid == public_key.public_key().kid() {
                 true => Ok(()),
-                false => Err(Failure::from(error).advise("choose another --id")),
+                false => Err(Failure::from(error).advise(format_args!(
+                    "{NEW_KEY_ADVICE}; if {id} is somebody else, choose another --id"
+                ))),
             }
         }
         registered => Ok(registered.map(drop)?),

@@ -24,6 +24,9 @@ pub(crate) use join::register;
 use parent_file::ParentFile;
 use relay::BodyRelay;
 
+const NEW_KEY_ADVICE: &str = "if the body has got a new key, ask the parent for a link with the body's id \
+                              (`aegis registrar invite --id`), and run `aegis federation join` with it";
+
 #[derive(Debug, Subcommand)]
 pub(crate) enum FederationCommand {
     /// Register a body in its parent, after its members have approved that

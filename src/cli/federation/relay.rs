@@ -9,7 +9,7 @@ use std::time::Duration;
 use aegis_answers::Text;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::signers::{self, SignatureStatus};
-use aegis_answers::votes::Vote;
+use aegis_answers::votes::{OpenVote, Vote};
 use aegis_client::{CheckedBallotForm, Client, Signer, pause_for};
 use aegis_crypto::{Digest, NumberText};
 use aegis_explain::time::local;
@@ -19,6 +19,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use tokio::time::{Instant, sleep};
 
+use super::NEW_KEY_ADVICE;
 use super::requests::Body;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -57,11 +58,16 @@ enum RoundProgress {
     #[default]
     New,
     Skipped,
-    Asked {
-        local: ProposalNo,
-        /// The last ballot that the parent has answered.
-        cast: Option<String>,
-    },
+    Asked(LocalVote),
+}
+
+/// The body's own vote on a round of the parent.
+struct LocalVote {
+    id: ProposalNo,
+    /// The last ballot that the parent has answered.
+    cast: Option<String>,
+    /// The last round of the local vote for which the ledger has refused a signature.
+    unsigned_round: Option<u32>,
 }
 
 /// Delays the next attempt after a failure, and keeps a message from being repeated.
@@ -91,7 +97,7 @@ impl Attempts {
                 };
                 self.failures = self.failures.saturating_add(1);
                 self.next_at = Some(Instant::now() + pause_for(self.failures, POLL, longest, None));
-                format!("{about}: {failure}; trying again")
+                format!("{about}: {failure}; trying again").replace('\n', "; ")
             }
         };
         let last = self.last_message.replace(message.clone());
@@ -155,18 +161,24 @@ impl<'r> BodyRelay<'r> {
         };
         self.listing = Attempts::default();
         let (mut earlier, mut news) = (std::mem::take(&mut self.rounds), Vec::new());
-        for parent in open.iter().rev().map(|open| &open.proposal) {
+        for open in open.iter().rev() {
+            let parent = &open.proposal;
             let id = (*parent.proposal_id, parent.state.round, parent.digest);
             let (mut progress, mut attempts) = earlier.remove(&id).unwrap_or_default();
             if attempts.is_due() {
                 let about = format!("{} of the parent of {}", parent.proposal_id, ends.name);
-                let result = ends.advance(&about, parent, &mut progress).await;
+                let result = ends.advance(&about, open, &mut progress).await;
                 news.extend(attempts.record(&about, result));
             }
             self.rounds.insert(id, (progress, attempts));
         }
         for ((proposal, ..), (progress, _)) in earlier {
-            if let RoundProgress::Asked { local, cast: None } = progress {
+            if let RoundProgress::Asked(LocalVote {
+                id: local,
+                cast: None,
+                ..
+            }) = progress
+            {
                 let name = &ends.name;
                 news.push(format!("{proposal} of the parent of {name}: voting has ended; {local} gave no ballot to this relay"));
             }
@@ -175,46 +187,83 @@ impl<'r> BodyRelay<'r> {
     }
 }
 
+impl LocalVote {
+    /// Starts the seats again, since they give up after an hour. If the result gives no ballot, returns the refusal. Each
+    /// refusal leaves an entry in the audit log, so a round is refused only once.
+    async fn ask_to_sign(
+        &mut self,
+        body: &Body<'_>,
+        round: u32,
+    ) -> Result<Option<Failure>, Failure> {
+        if self.unsigned_round == Some(round) {
+            return Ok(None);
+        }
+        match body.ask_to_sign(self.id).await {
+            Err(failure) if failure.refusal() == Some("policy_violation") => {
+                self.unsigned_round = Some(round);
+                Ok(Some(failure))
+            }
+            asked => asked.map(|()| None),
+        }
+    }
+}
+
 impl RelayEnds<'_> {
     async fn advance(
         &self,
         about: &str,
-        parent: &Proposal,
+        open: &OpenVote,
         progress: &mut RoundProgress,
     ) -> Result<Option<String>, Failure> {
-        let (local, cast) = match progress {
+        let vote = match progress {
             RoundProgress::Skipped => return Ok(None),
             RoundProgress::New => {
                 let message;
-                (*progress, message) = self.ask(parent).await?;
+                (*progress, message) = self.ask(&open.proposal).await?;
                 return Ok(Some(format!("{about}: {message}")));
             }
-            RoundProgress::Asked { local, cast } => (*local, cast),
+            RoundProgress::Asked(vote) => vote,
         };
-        let proposal = self.local.proposal(local).await?.value;
+        let local = vote.id;
+        let proposal = match self.local.proposal(local).await {
+            Err(error) if error.refusal() == Some("unknown_proposal") => {
+                *progress = RoundProgress::New;
+                return Ok(Some(format!("{about}: a restore has lost {local}")));
+            }
+            proposal => proposal?.value,
+        };
         let outcome = proposal.state.outcome.as_ref();
         let Some(outcome) = outcome.filter(|_| proposal.state.certified) else {
             return Ok(None);
         };
-        let (name, parent_id) = (&self.name, parent.proposal_id);
+        let name = &self.name;
         let signature = self.local.read(&signers::SIGNATURE.of(local)).await?.value;
-        let Some(ballot) = signature.output else {
-            if signature.status != SignatureStatus::NotStarted {
-                return Ok(None);
-            }
-            if self.body().await?.has_changed_since(&proposal) {
+        if signature.status == SignatureStatus::NotStarted {
+            let body = self.body().await?;
+            if body.has_changed_since(&proposal) {
                 *progress = RoundProgress::New;
                 return Ok(None);
             }
-            return Ok(Some(format!(
-                "{local} is {outcome}, and has no signature: {name} casts no ballot on {parent_id}"
-            )));
-        };
-        if cast.as_ref() == Some(&ballot) {
-            return Ok(None);
+            let parent_id = open.proposal.proposal_id;
+            let refusal = vote.ask_to_sign(&body, proposal.state.round).await?;
+            return Ok(refusal.map(|refusal| {
+                format!("{local} is {outcome}: {name} casts no ballot on {parent_id} ({refusal})")
+            }));
         }
-        let message = self.cast(&ballot).await?;
-        *cast = Some(ballot);
+        // A restore of the parent can lose a ballot that it has accepted.
+        let is_due = |ballot: &String| open.vote.is_none() || vote.cast.as_ref() != Some(ballot);
+        let Some(ballot) = signature.output.filter(is_due) else {
+            return Ok(None);
+        };
+        let message = match self.cast(&ballot).await {
+            Err(failure) if failure.refusal() == Some("bad_signature") => {
+                // The ballot may have a former key, which the parent has ended since.
+                self.body().await?.ask_to_sign(local).await?;
+                return Err(failure.advise(NEW_KEY_ADVICE));
+            }
+            message => message?,
+        };
+        vote.cast = Some(ballot);
         Ok(Some(format!("{local} is {outcome}: {name} {message}")))
     }
 
@@ -258,7 +307,12 @@ impl RelayEnds<'_> {
         });
         let local = *proposal.proposal_id;
         let message = format!("{verb} the local vote {local}{until}");
-        Ok((RoundProgress::Asked { local, cast: None }, message))
+        let vote = LocalVote {
+            id: local,
+            cast: None,
+            unsigned_round: None,
+        };
+        Ok((RoundProgress::Asked(vote), message))
     }
 
     async fn cast(&self, ballot: &str) -> Result<String, Failure> {

@@ -4,6 +4,7 @@ use aegis_answers::proposals::{Proposal, ProposalQuery};
 use aegis_answers::signers::{self, SignerAnswer};
 use aegis_client::{Client, Signer};
 use aegis_crypto::{Digest, Jwk};
+use aegis_ledger::acts::RequestSignature;
 use aegis_ledger::{
     BallotRequest, BallotSettings, BodyRegistration, BodyVote, Category, CopiedFields, JsonFields,
     LedgerTime, Name, NamedSigner, Principal, ProposalNo, SignatureRequest, SignerDefinition,
@@ -120,6 +121,16 @@ impl<'b> Body<'b> {
             fields.insert("metadata".to_owned(), raw(&metadata)?);
         }
         self.submit(fields).await
+    }
+
+    /// Has the seats sign for a decided proposal, unless they are doing so or have signed with the present key.
+    pub(crate) async fn ask_to_sign(&self, proposal: ProposalNo) -> Result<(), Failure> {
+        let (signer, by) = (self.signer.name.clone(), self.relay.id.clone());
+        let rules = self.client.signing_rules().await?;
+        let relay = rules.signer(Principal::Agent(by), self.relay.key);
+        let act = RequestSignature { proposal, signer };
+        self.client.act(act.into(), Some(&relay)).await?;
+        Ok(())
     }
 
     fn named(&self) -> NamedSigner {
