@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use aegis_answers::signers::{self, SignatureAnswer, SignerAnswer, SignerList};
-use aegis_ledger::{Name, Refusal, SignerProposal};
+use aegis_ledger::{AnswerVisibility, Name, Refusal, SignerProposal};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -23,6 +23,8 @@ pub struct SignerDocument<'a> {
     pub description: &'a str,
     /// How long the signer's people have to answer. Without it, the policy decides.
     pub within_s: Option<u64>,
+    /// Only a signer whose people decide by a vote can hide their answers.
+    pub results: AnswerVisibility,
 }
 
 impl SignerDocument<'_> {
@@ -35,6 +37,10 @@ impl SignerDocument<'_> {
         fields.insert("description".to_owned(), raw(json!(self.description)));
         if let Some(within_s) = self.within_s {
             fields.insert("voting_period_s".to_owned(), raw(json!(within_s)));
+        }
+        if self.results != AnswerVisibility::Always {
+            let settings = json!({"signer": self.proposal.signer, "results": self.results});
+            fields.insert("metadata".to_owned(), raw(json!({"aegis": settings})));
         }
         Ok(serde_json::to_string(&fields).expect("all fields are JSON"))
     }

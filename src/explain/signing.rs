@@ -5,8 +5,8 @@ use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
 use aegis_crypto::evm::{Address, CallData, OwnerChange};
 use aegis_ledger::{
-    BallotRequest, Name, SafeAction, SafeRequest, SignatureRequest, SignerDefinition, SignerKind,
-    SignerSubject, Wallet,
+    AgentId, BallotRequest, Name, SafeAction, SafeRequest, SignatureRequest, SignerDefinition,
+    SignerKind, SignerSubject, Wallet,
 };
 use serde::Deserialize as _;
 use serde_json::Value;
@@ -24,6 +24,8 @@ pub type Facts = Vec<(&'static str, String)>;
 pub struct SubjectWords {
     pub heading: String,
     pub facts: Facts,
+    /// The people of a new definition, for those who can show their names.
+    pub people: Vec<AgentId>,
 }
 
 impl SubjectWords {
@@ -66,6 +68,10 @@ impl SubjectWords {
         Some(Self {
             heading,
             facts: facts.collect(),
+            people: match subject {
+                SignerSubject::DefineSigner(new) => new.people.clone(),
+                _ => Vec::new(),
+            },
         })
     }
 }

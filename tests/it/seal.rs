@@ -22,7 +22,7 @@ pub fn aegis(four: &Four, line: &str) -> Output {
     command(four, line).output().unwrap()
 }
 
-fn command(four: &Four, line: &str) -> Command {
+pub fn command(four: &Four, line: &str) -> Command {
     let mut command = Command::new(bin());
     command
         .args(line.split(' '))
@@ -299,16 +299,22 @@ async fn ssh_keygen_verifies_a_release_on_which_a_group_has_voted(four: &Four) {
         four,
         "signer create releases --kind file --group maintainers --category standard",
     ));
+    assert!(
+        page(four, &id)
+            .await
+            .contains(r#"<dt>People</dt><dd><a href="/members/a">"#)
+    );
     vote(&id);
     in_force(four, "releases", &id).await;
     save_key(four, "releases");
     fs::write(four.path("größe.tar"), "release").unwrap();
     fs::write(four.path("other.tar"), "relea5e").unwrap();
-    let waiting = Gate::begin(&mut command(four, "seal releases größe.tar"));
+    let waiting = Gate::begin(&mut command(four, "seal releases größe.tar --hide-results"));
     let (id, digest) = (
         waiting.id.trim_end_matches(':'),
         Digest::of("release").to_string(),
     );
+    assert!(printed(aegis(four, &format!("-o json proposals show {id}"))).contains("at_end"));
     assert!(has_line(
         &four.ok(&["proposals", "show", id]),
         &format!("SHA-256 {digest}")

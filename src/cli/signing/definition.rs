@@ -228,7 +228,9 @@ impl SettingArgs {
                 body.parent = parent.unwrap_or(body.parent);
                 body.secret = self.secret.unwrap_or(body.secret);
                 if let Some(relay) = &self.relay {
-                    body.relay = home::agent(client, relay).await?;
+                    // The ledger accepts any id, and a body whose relay does not exist could never vote.
+                    let relay = home::agent(client, relay).await?;
+                    body.relay = client.agent(&relay).await?.value.agent_id;
                 }
             }
         }

@@ -68,9 +68,6 @@ impl Follower<'_> {
                     return Err(Failure::say(Exit::InDoubt, what)
                         .advise("`aegis doctor` shows which seats are missing"));
                 }
-                Err(failure) if failure.exit() == Exit::Unreachable => {
-                    return Err(failure.ending(Exit::InDoubt));
-                }
                 Err(failure) => return Err(failure),
             }
             self.pause(is_approval).await;

@@ -136,6 +136,7 @@ async fn verified_id(
             place.unwrap_or_default()
         ),
         facts: definition_facts(&definition),
+        people: definition.people,
     };
     context.console.note(signer_subject(&words).trim_end())?;
     Ok((

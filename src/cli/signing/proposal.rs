@@ -7,8 +7,8 @@ use aegis_explain::approval::signer_subject;
 use aegis_explain::signing::{SubjectWords, deciders};
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{
-    AgentId, Name, NamedSigner, Principal, ProposalNo, SignerDefinition, SignerKind,
-    SignerProposal, SignerSubject, Wallet,
+    AgentId, AnswerVisibility, Name, NamedSigner, Principal, ProposalNo, SignerDefinition,
+    SignerKind, SignerProposal, SignerSubject, Wallet,
 };
 use clap::Args;
 use serde_json::json;
@@ -92,6 +92,7 @@ pub(crate) struct SignerDraft<'a> {
     pub(crate) title: String,
     /// The digest of the requester's secret. Without it, the proposal names a secret that nobody keeps.
     pub(crate) run_sha256: Option<Digest>,
+    pub(crate) results: AnswerVisibility,
 }
 
 impl<'a> SignerDraft<'a> {
@@ -105,6 +106,7 @@ impl<'a> SignerDraft<'a> {
             subject,
             title,
             run_sha256: None,
+            results: AnswerVisibility::Always,
         }
     }
 
@@ -171,6 +173,7 @@ impl<'a> SignerDraft<'a> {
             within_s: args
                 .within
                 .or(definition.category.is_none().then_some(APPROVAL_S)),
+            results: self.results,
         };
         document.text().map_err(Failure::failed)
     }

@@ -13,7 +13,9 @@ use aegis_explain::approval::{listed, word};
 use aegis_explain::time::local;
 use aegis_files::secret;
 use aegis_ledger::acts::RequestSignature;
-use aegis_ledger::{DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject};
+use aegis_ledger::{
+    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject,
+};
 use clap::Args;
 use jiff::Timestamp;
 
@@ -37,7 +39,7 @@ Exit codes:
   1-5  another error; aegis --help explains these codes";
 
 /// The options that apply only to a new request.
-const OF_REQUESTS: [&str; 13] = [
+const OF_REQUESTS: [&str; 15] = [
     "signer",
     "input",
     "login",
@@ -51,6 +53,8 @@ const OF_REQUESTS: [&str; 13] = [
     "within",
     "detach",
     "value",
+    "secret",
+    "hide_results",
 ];
 /// The most transactions of a Safe that may wait before a new one.
 const WAITING_MAX: usize = 32;
@@ -75,6 +79,12 @@ pub(crate) struct SealArgs {
     /// Do not wait for the decision: exit with 123 if it is not final yet
     #[arg(long, requires = "resume", hide_short_help = true)]
     no_wait: bool,
+    /// If the signer's people decide by a vote: hide how they voted, and the count, until voting has ended
+    #[arg(long, hide_short_help = true)]
+    hide_results: bool,
+    /// If the signer's people decide by a vote: encrypt the ballots; see docs/secret-ballots.md
+    #[arg(long, conflicts_with = "hide_results", hide_short_help = true)]
+    secret: bool,
     #[command(flatten)]
     proposal: ProposalArgs,
 }
@@ -92,9 +102,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
     let client = context.client()?;
     context.console.note(NOTICE)?;
     let asked = match (args.resume, &args.signer) {
-        (Some(id), _) => AskedSignature::read(&client, id, args.out.clone()).await?,
+        (Some(id), _) => AskedSignature::read(&client, id, args.out.clone())
+            .await
+            .map_err(in_doubt)?,
         (None, Some(name)) if name.as_str() == DECISIONS_SIGNER => {
-            return statement(context, &client, args, name).await;
+            return statement(context, &client, args, name)
+                .await
+                .map_err(in_doubt);
         }
         (None, Some(name)) => ask(context, &client, args, name).await?,
         (None, None) => return Err(Failure::say(Exit::Usage, "name a signer, or give --resume")),
@@ -111,7 +125,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
         ended = finish(context, &client, args, &asked) => ended,
         () = stop.asked() => Err(Failure::say(Exit::Interrupted, format_args!("interrupted; {} is not withdrawn", asked.id))),
     };
-    ended.map_err(|failure| match (failure.exit(), &asked.request) {
+    ended.map_err(in_doubt).map_err(|failure| match (failure.exit(), &asked.request) {
         (Exit::Interrupted | Exit::InDoubt | Exit::Undecided, _) => failure.noting(&format!("to continue: {resume}")),
         (Exit::NotApproved | Exit::Silence, Some(SignatureRequest::Safe(safe))) => failure.advise(format_args!(
             "later transactions wait for the nonce {nonce}: send the output of `aegis seal --resume {} --empty`, or ask \
@@ -119,8 +133,22 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
             asked.id,
             nonce = safe.nonce
         )),
+        (_, Some(SignatureRequest::Safe(safe))) if failure.refusal() == Some("policy_violation") => {
+            let nonce = safe.nonce;
+            failure.advise(format_args!(
+                "later transactions wait for the nonce {nonce}: ask for another one with --replace {nonce}"
+            ))
+        }
         _ => failure,
     })
+}
+
+/// Gives one exit code to all failures after which the same command can succeed.
+fn in_doubt(failure: Failure) -> Failure {
+    match failure.exit() == Exit::Unreachable || failure.refusal() == Some("not_certified") {
+        true => failure.ending(Exit::InDoubt),
+        false => failure,
+    }
 }
 
 async fn ask(
@@ -137,6 +165,11 @@ async fn ask(
         out,
     } = prepared;
     let mut draft = SignerDraft::new(&signer, SignerSubject::Sign(request.clone()), title);
+    draft.results = match (args.secret, args.hide_results) {
+        (true, _) => AnswerVisibility::Secret,
+        (false, true) => AnswerVisibility::AtEnd,
+        (false, false) => AnswerVisibility::Always,
+    };
     if let Some(path) = &args.request.run_secret {
         let run = draw_run()?;
         secret::create(path, &run).map_err(Failure::failed)?;
@@ -237,9 +270,12 @@ fn timeout(context: &Context<'_>) -> Duration {
 
 impl AskedSignature {
     async fn read(client: &Client, id: ProposalNo, out: Option<PathBuf>) -> Result<Self, Failure> {
-        let document = client.document(id).await?.body;
-        let document =
-            Document::parse(&String::from_utf8_lossy(&document)).map_err(Failure::failed)?;
+        let text = client.document(id).await?.body;
+        if client.proposal(id).await?.digest != Digest::of(&text) {
+            let what = format!("the text of {id} was erased, so it has no signature");
+            return Err(Failure::say(Exit::Failed, what));
+        }
+        let document = Document::parse(&String::from_utf8_lossy(&text)).map_err(Failure::failed)?;
         match SignerSubject::of(&document).map_err(Failure::failed)? {
             Some((named, SignerSubject::Sign(request))) => Ok(Self {
                 id,
@@ -288,15 +324,7 @@ impl AskedSignature {
     ) -> Result<Answer<SignatureAnswer>, Failure> {
         let (proposal, signer) = (self.id, self.signer.clone());
         let built_in = self.request.is_none().then_some(&self.signer);
-        let read = async |wait| {
-            let answer = client.signature(proposal, built_in, wait).await;
-            answer
-                .map_err(Failure::from)
-                .map_err(|failure| match failure.exit() {
-                    Exit::Unreachable => failure.ending(Exit::InDoubt),
-                    _ => failure,
-                })
-        };
+        let read = |wait| client.signature(proposal, built_in, wait);
         let mut answer = read(Duration::ZERO).await?;
         if answer.status == SignatureStatus::NotStarted {
             let by = args.proposal.author.orderer();

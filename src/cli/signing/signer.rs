@@ -102,7 +102,10 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
         "{name}, version {}, defined by {}",
         answer.version, answer.defined_by
     );
-    context
-        .console
-        .line(signer_subject(&SubjectWords { heading, facts }).trim_end())
+    let words = SubjectWords {
+        heading,
+        facts,
+        people: definition.people,
+    };
+    context.console.line(signer_subject(&words).trim_end())
 }

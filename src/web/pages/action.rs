@@ -9,6 +9,9 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use serde_json::{Map, Value};
 
+use crate::api::{Api, ApiError};
+use crate::people::{Names, Person};
+
 /// The long fields of a command. Fields that `aegis gate` does not write are never folded.
 const FOLDED: [&str; 5] = [
     "private_copy",
@@ -28,40 +31,55 @@ pub(super) struct ActionView {
     heading: Option<String>,
     shown: Vec<(String, String)>,
     folded: Vec<(String, String)>,
+    /// The people whom a signer gets.
+    people: Vec<Person>,
 }
 
 /// A template escapes its own values.
 impl HtmlSafe for ActionView {}
 
 impl ActionView {
-    pub(super) fn new(approval: &ApprovalDetails) -> Self {
+    pub(super) async fn read(api: &dyn Api, approval: &ApprovalDetails) -> Result<Self, ApiError> {
         if let Some(subject) = SubjectWords::of_approval(approval) {
-            return Self::of_signer(subject);
+            return Self::of_signer(api, subject).await;
         }
-        match approval.action_fields() {
+        Ok(match approval.action_fields() {
             Ok(fields) => Self::of(fields),
             // A number can be too large to parse. The approvers then see the exact text.
             Err(_) => Self {
                 shown: vec![("Action".to_owned(), approval.action.get().to_owned())],
                 ..Self::default()
             },
-        }
+        })
     }
 
     /// Returns `None` unless the decision is about a signer.
-    pub(super) fn of_decision(proposal: &Proposal) -> Option<Self> {
-        SubjectWords::of_decision(proposal).map(Self::of_signer)
+    pub(super) async fn of_decision(
+        api: &dyn Api,
+        proposal: &Proposal,
+    ) -> Result<Option<Self>, ApiError> {
+        match SubjectWords::of_decision(proposal) {
+            Some(subject) => Self::of_signer(api, subject).await.map(Some),
+            None => Ok(None),
+        }
     }
 
-    fn of_signer(subject: SubjectWords) -> Self {
-        let facts = subject.facts.into_iter();
-        Self {
+    async fn of_signer(api: &dyn Api, subject: SubjectWords) -> Result<Self, ApiError> {
+        let names = Names::read(api, &subject.people).await?;
+        let mut people: Vec<_> = subject.people.iter().map(|id| names.of(id)).collect();
+        people.sort();
+        let facts = subject
+            .facts
+            .into_iter()
+            .filter(|(name, _)| *name != "people");
+        Ok(Self {
             heading: Some(capitalised(&subject.heading)),
             shown: facts
                 .map(|(name, value)| (capitalised(name), value))
                 .collect(),
+            people,
             ..Self::default()
-        }
+        })
     }
 
     fn of(mut fields: Map<String, Value>) -> Self {
@@ -123,6 +141,7 @@ mod tests {
         let expected = ActionView {
             command: Some("./deploy 'a b' c".to_owned()),
             heading: None,
+            people: Vec::new(),
             shown: pairs(&[
                 ("Machine", "build-7"),
                 ("May change", "prod.db"),

@@ -122,7 +122,7 @@ pub(super) async fn page(
         .chain(reporter.as_deref())
         .chain([approval.requester.as_str()]);
     let names = Names::read(api, ids).await?;
-    let action = ActionView::new(&approval);
+    let action = ActionView::read(api, &approval).await?;
     let is_running =
         approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
     let is_usable = matches!(

@@ -2,9 +2,10 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
+use aegis_explain::results::later_round;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
-use aegis_explain::{SECRET_VOTE, closed_round, repeated_round, rules, sentence, tie_rule};
+use aegis_explain::{SECRET_VOTE, closed_round, rules, sentence, tie_rule};
 use aegis_ledger::{Status, Terms};
 use askama::Template;
 use jiff::{SignedDuration, Timestamp};
@@ -110,7 +111,7 @@ pub(super) async fn page(
         until: state.voting_deadline.map(Moment::from),
         remarks: remarks(&proposal),
         description: Description::of(&proposal),
-        signer_action: ActionView::of_decision(&proposal),
+        signer_action: ActionView::of_decision(api, &proposal).await?,
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         justification: proposal.justification.clone(),
         advice: AdviceView::default(),
@@ -245,20 +246,7 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
     let unopened =
         unopened.map(|reason| format!("Voting could not open: {reason}.").replace('`', ""));
     let series = series_text(proposal).map(|series| format!("This is {series}."));
-    let round = match proposal
-        .state
-        .secret_round
-        .as_ref()
-        .and_then(repeated_round)
-    {
-        Some(why) => Some(sentence(&why)),
-        None => (proposal.state.round > 1).then(|| {
-            format!(
-                "This is round {}, so everybody votes again.",
-                proposal.state.round
-            )
-        }),
-    };
+    let round = later_round(proposal).map(|why| sentence(&why));
     let secret = proposal
         .state
         .secret

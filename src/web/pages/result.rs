@@ -89,7 +89,7 @@ pub(super) async fn page(
         headline: Headline::new(&proposal, count.as_ref()),
         count: count_view,
         description: Description::of(&proposal),
-        signer_action: ActionView::of_decision(&proposal),
+        signer_action: ActionView::of_decision(api, &proposal).await?,
         justification: proposal.justification.clone(),
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,
