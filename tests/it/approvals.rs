@@ -488,6 +488,8 @@ async fn a_command_can_be_approved_now_and_run_later() {
     answer(&four, "approve", "b", &id);
     answer(&four, "approve", "c", &id);
     four.kill_all();
+    let (code, said) = resume(&four, "ticket.json", &["--no-wait", "--timeout", "1"]);
+    assert_eq!(code, Some(122), "{said}");
     four.start_all().await;
 
     script(&four, "#!/bin/sh\necho other >>ran\n");

@@ -47,8 +47,13 @@ pub(super) async fn resume(
     let ticket = Ticket::read(file)?;
     let ticketed = ticket.open()?;
     let client = context.client()?;
-    let trust = args.trust.begin(&client).await?;
-    check_origin(args, &client, &ticket, &ticketed).await?;
+    let unanswered = |failure: Failure| match failure.exit() {
+        Exit::Unreachable => in_doubt(failure),
+        _ => failure,
+    };
+    let trust = args.trust.begin(&client).await.map_err(unanswered)?;
+    let origin = check_origin(args, &client, &ticket, &ticketed).await;
+    origin.map_err(unanswered)?;
     let action = ticket.action(&ticketed).map_err(in_doubt)?;
     let id = ticketed.id;
     let pending = PendingApproval {

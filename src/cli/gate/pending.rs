@@ -158,6 +158,7 @@ impl PendingApproval {
         let timeout = Duration::from_secs(context.global.timeout);
         let mut late_since = None;
         let mut shown = None;
+        let mut is_unanswered = false;
         loop {
             let answer = match self.waits {
                 true => client.approval_on_change(self.id, wait).await,
@@ -169,12 +170,19 @@ impl PendingApproval {
                 && late_since.get_or_insert_with(Instant::now).elapsed() >= timeout;
             let approval = match answer.map_err(Failure::from) {
                 Ok(answer) => answer.value,
-                Err(failure) if failure.exit() == Exit::Unreachable && !is_late => {
+                Err(failure) if failure.exit() == Exit::Unreachable && self.waits && !is_late => {
+                    if !std::mem::replace(&mut is_unanswered, true) {
+                        let until = local(self.answer_until);
+                        let note =
+                            format!("the cluster does not answer; trying again until {until}");
+                        context.console.note(note)?;
+                    }
                     tokio::time::sleep(PAUSE).await;
                     continue;
                 }
                 Err(failure) => return Err(in_doubt(failure)),
             };
+            is_unanswered = false;
             if approval
                 .digest
                 .is_some_and(|digest| digest != self.document)

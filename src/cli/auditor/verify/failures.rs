@@ -102,10 +102,10 @@ fn invalid(path: &Path, fault: CheckFault) -> anyhow::Error {
     }
 }
 
-/// If the genesis document names no committee, adds advice to name a later founding.
+/// If a founding could explain why a committee is unknown, adds advice to name it.
 pub(super) fn unknown_committee(error: EpochError) -> anyhow::Error {
     match error {
-        EpochError::NoCommittee => anyhow::anyhow!(
+        EpochError::NoCommittee | EpochError::Unknown { .. } => anyhow::anyhow!(
             "{error}; if administrators appointed one later, name the file that they published with --accept-founding"
         ),
         error => error.into(),
