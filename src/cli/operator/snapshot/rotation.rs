@@ -12,6 +12,7 @@ use aegis_crypto::Digest;
 use aegis_files::secret;
 use serde::{Deserialize, Serialize};
 
+use crate::operator::restore::drafts_file;
 use crate::terminal::failure::Failure;
 
 /// The file name of a snapshot is this prefix, the time, and `SUFFIX`. So the names sort by time.
@@ -46,11 +47,6 @@ impl BackupOrigin {
 
 fn origin_file(snapshot: &Path) -> PathBuf {
     snapshot.with_extension("origin.json")
-}
-
-/// Returns the path of the file with the drafts that were saved together with a snapshot.
-pub(super) fn drafts_file(snapshot: &Path) -> PathBuf {
-    snapshot.with_extension("drafts")
 }
 
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
