@@ -108,6 +108,12 @@ async fn a_committee_whose_keys_are_lost_can_be_replaced() {
     let told = four.restore(&snapshot, &[]);
     assert!(told.contains("aegis committee found --out"), "{told}");
     four.start_all().await;
+    // The first closing that waits is in a private space.
+    four.ok(&["space", "create", "board"]);
+    let private = four.ok(&[
+        "--space", "board", "propose", "--quiet", "--title", "Private",
+    ]);
+    four.ok(&["--space", "board", "proposals", "cancel", private.trim()]);
     // The decision waits until there is a committee that can certify it.
     let waiting = four.ok(&["propose", "--quiet", "--open", "--title", "Waiting"]);
     let waiting = waiting.trim();

@@ -27,14 +27,15 @@ use crate::server::reply::{HandlerResult, Reply};
 /// Read the committee
 ///
 /// Returns the committee of the current epoch, or of the epoch in `epoch`. If this node has a seat, the answer also
-/// shows the progress of its validator.
+/// shows the progress of its validator. With `epoch`, it contains the certificate that decided this committee, also for
+/// readers who may not read the space `default`.
 #[utoipa::path(
     get,
     path = aegis_answers::committee::READ.template(),
     operation_id = "read_committee",
     tag = "committee",
     params(
-        ("epoch" = Option<u64>, Query, description = "The number of an earlier epoch; 0 is the epoch of the genesis document"),
+        ("epoch" = Option<u64>, Query, description = "The number of an epoch; 0 is the epoch of the genesis document"),
         super::parameters::ConsistencyParameter,
     ),
     responses(
@@ -62,7 +63,8 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| {
         text.parse::<u64>().ok()
     })?;
-    let view = call.read(parameters.finish()?).await?;
+    // Changes of the committee are decided in the space `default`, but all spaces need their certificates.
+    let view = call.read_unfiltered(parameters.finish()?).await?;
     let backend = call.backend();
     let (archive, genesis) = (&*view.archive, backend.genesis());
     let newest = query::newest_committee(archive, genesis)?.ok_or_else(Problem::no_committee)?;
@@ -82,12 +84,17 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         tracing::error!(epoch = record.epoch, %error, "the stored seats do not form a valid committee");
         Problem::internal("this node's record of the committee cannot be used")
     })?;
+    let certificate = match epoch {
+        Some(_) => query::committee_certificate(archive, genesis, &record)?,
+        None => None,
+    };
     let standing = backend.seat();
     let seated = match is_newest {
         true => backend.seats_by_node(),
         false => Vec::new(),
     };
     let mut body = overview(record, committee.seats(), standing.as_ref(), &seated);
+    body.certificate = certificate;
     body.joint_keys = joint_keys.filter(|_| is_newest);
     Ok(Reply::json(&body).at(view.index))
 }
@@ -123,6 +130,7 @@ fn overview(
         n: seats.count(),
         tolerates: seats.faults_max(),
         quorum: seats.quorum(),
+        certificate: None,
         joint_keys: None,
         warning: warning(seats),
         members: members.collect(),
@@ -189,7 +197,9 @@ fn joint_key_counts(
     responses((status = 200, description = "The present values", body = FoundingDraft)),
 )]
 pub(crate) async fn draft(call: &Call) -> HandlerResult {
-    let view = call.read(call.query()?.finish()?).await?;
+    call.read(call.query()?.finish()?).await?;
+    // The first closing without a certificate may belong to a space that the caller cannot see.
+    let view = call.backend().view(Consistency::Stale).await?;
     let (archive, genesis) = (&*view.archive, call.backend().genesis());
     let newest = query::newest_committee(archive, genesis)?;
     let core = query::core(archive)?;
