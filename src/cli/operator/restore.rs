@@ -4,7 +4,7 @@
 //! The command creates every node's folder with its data, ready to be copied and started. A seat whose key is lost gets
 //! a new one.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use aegis_files::secret;
@@ -51,8 +51,8 @@ pub(crate) struct RestoreArgs {
     /// delegations that were revoked or removed after the snapshot stay so
     #[arg(long, value_name = "PATH")]
     newer: Option<PathBuf>,
-    /// The file with drafts and comments from `aegis snapshot save --drafts`
-    #[arg(long, value_name = "FILE")]
+    /// The file with drafts, comments and shared state; by default the one beside the snapshot, if there is one
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
     drafts: Option<PathBuf>,
 }
 
@@ -84,9 +84,10 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     keys.extend(new_keys);
     let public: Vec<_> = keys.iter().map(SeatKey::public).collect();
     let administrator = administrator_key(&folder, &genesis)?;
+    let drafts = drafts_to_restore(&args.snapshot, args.drafts.as_deref());
     let after = AfterSnapshot {
         newer: args.newer.as_deref(),
-        drafts: args.drafts.as_deref(),
+        drafts: drafts.as_deref(),
         administrator: administrator.as_ref(),
         restores: folder.register()?.restores,
     };
@@ -113,6 +114,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
             "ended_again": restored.ended_again,
             "to_end_again": restored.to_end_again,
             "repeated_votes": restored.repeated_votes,
+            "overdue": restored.overdue,
             "has_signers": restored.has_signers,
             "numbers_from": restored.numbers_from,
             "restores": restored.restores,
@@ -134,6 +136,17 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
         context.console.line(lost_seats_text(seats, kept, &lost))?;
     }
     show_start(context, &folder, &nodes)
+}
+
+/// Returns the path of the file with the drafts that are saved together with a snapshot.
+pub(super) fn drafts_file(snapshot: &Path) -> PathBuf {
+    snapshot.with_extension("drafts")
+}
+
+/// Returns the file that the user has named, or else the one beside the snapshot, if there is one.
+pub(super) fn drafts_to_restore(snapshot: &Path, named: Option<&Path>) -> Option<PathBuf> {
+    let beside = || Some(drafts_file(snapshot)).filter(|file| file.exists());
+    named.map(Path::to_owned).or_else(beside)
 }
 
 /// Reads an administrator's key, if there is one in the operator's folder.
@@ -174,6 +187,11 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
         &restored.repeated_votes,
     );
     list(
+        "These proposals go on as soon as the nodes start, without the ballots, appeals and rulings that are lost. Their\n\
+         outcome may differ from the one that people have seen, so tell the electors:",
+        &restored.overdue,
+    );
+    list(
         "Revoked or removed again, because this had happened after the snapshot:",
         &restored.ended_again,
     );
@@ -187,8 +205,8 @@ pub(crate) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
     if !is_known {
         text.push_str(
             "\nWARNING: tokens, keys, agents, roles, delegations and invitations that were revoked or removed after the\nsnapshot \
-             work again. Revoke or remove them again, or restore with --newer and data from after the snapshot:\na node's \
-             folder, a newer snapshot or an export of the audit log.",
+             work again, and cancelled proposals are open again. End them again, or restore with --newer and\ndata from after \
+             the snapshot: a node's folder, a newer snapshot or an export of the audit log.",
         );
     }
     text

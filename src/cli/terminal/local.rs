@@ -167,7 +167,7 @@ pub struct FormerMember {
 pub struct AfterSnapshot<'a> {
     /// Newer data, if there is any: a stopped node's folder, a newer snapshot, or an export of the audit log.
     pub newer: Option<&'a Path>,
-    /// A file with drafts, comments and shared state, from `aegis snapshot save --drafts`.
+    /// A file with drafts, comments and shared state, from `aegis snapshot save`.
     pub drafts: Option<&'a Path>,
     /// An administrator's key. It signs the commands that revoke tokens, keys and roles, and remove agents, again if
     /// the cluster has a committee.
@@ -193,6 +193,8 @@ pub struct RestoreResult {
     pub to_end_again: Vec<String>,
     /// The secret votes whose ballots are void, and which begin again.
     pub repeated_votes: Vec<String>,
+    /// The proposals whose time for ballots, appeals or rulings has ended since the snapshot, each with an explanation.
+    pub overdue: Vec<String>,
     /// Whether the cluster has signers, whose keys change.
     pub has_signers: bool,
     /// The first number of new proposals and tokens.
