@@ -71,9 +71,9 @@ fn different_versions_are_listed_with_their_nodes() {
 
 #[test]
 fn a_silent_node_is_not_reported_again_for_the_drafts_that_it_lacks() {
-    let codes = |state| {
+    let codes = |state: MemberState| {
         let found = findings(|status, nodes| {
-            status.members[3].state = state;
+            status.members[3].state = state.into();
             nodes[0].alarms = vec![Alarm::new("drafts_differ", "node 4 lacks changes")];
         });
         Vec::from_iter(found.into_iter().map(|finding| finding.code))
