@@ -1,0 +1,87 @@
+//! Finds the proposals that need attention because the snapshot shows them as undecided, or as not final.
+
+use std::collections::BTreeSet;
+
+use aegis_ledger::{
+    Archive, ArchiveError, Command, ErasureNo, ErasureRecord, ErasureSubject, LedgerTime,
+    ProposalNo, ProposalRecord, ProposalType, Record as _, Status, Step,
+};
+
+use super::ended::EndedRight;
+
+/// Returns true if a proposal is cancelled for good. A round that waits to be repeated has the same status.
+pub(super) fn is_cancelled(record: &ProposalRecord) -> bool {
+    record.status == Status::Cancelled && record.next_at.is_none()
+}
+
+pub(super) const fn cancel(proposal: ProposalNo) -> Command {
+    let step = Step::Cancel;
+    Command::Step { proposal, step }
+}
+
+/// Returns the proposals that can still be cancelled.
+pub(super) fn undecided(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+    let mut found = Vec::new();
+    ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
+        if record.status.is_active() || record.status == Status::Halted {
+            found.push(record.no);
+        }
+        Ok(())
+    })?;
+    Ok(found)
+}
+
+/// Cancels the undecided proposals that were cancelled after the snapshot, or whose text was erased. Otherwise people
+/// would be asked to vote on a question that nobody can read.
+pub(super) fn endings(
+    undecided: &[ProposalNo],
+    cancelled: &BTreeSet<ProposalNo>,
+    orders: &[(ErasureNo, ErasureRecord)],
+) -> Vec<EndedRight> {
+    let erased = orders.iter().filter_map(|(_, order)| match order.subject {
+        ErasureSubject::Proposal(no) if order.has_taken_effect() => Some(no),
+        _ => None,
+    });
+    let erased: BTreeSet<_> = erased.collect();
+    let endings = undecided.iter().filter_map(|no| {
+        let what = match (cancelled.contains(no), erased.contains(no)) {
+            (true, _) => format!("proposal {no}, which was cancelled"),
+            (false, true) => format!("proposal {no}, which is cancelled since its text was erased"),
+            (false, false) => return None,
+        };
+        let command = cancel(*no);
+        Some(EndedRight { what, command })
+    });
+    endings.collect()
+}
+
+/// Describes the proposals for which people can no longer repeat their lost ballots, appeals or rulings at the time `now`.
+pub(super) fn overdue(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<String>, ArchiveError> {
+    let mut found = Vec::new();
+    ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
+        if let Some((period, end)) = running_period(&record).filter(|(_, end)| *end < now) {
+            found.push(format!(
+                "{}: {period} ended at {}",
+                record.no,
+                end.rfc3339()
+            ));
+        }
+        Ok(())
+    })?;
+    Ok(found)
+}
+
+/// Returns the period in which people can act on a proposal, and its end.
+fn running_period(record: &ProposalRecord) -> Option<(&'static str, LedgerTime)> {
+    // No approval can be used after a restore.
+    let frozen = record.frozen.as_ref();
+    let frozen = frozen.filter(|_| record.kind != ProposalType::Approval)?;
+    match record.status {
+        // Secret votes begin again, with a new deadline.
+        Status::Voting if frozen.joint_key.is_none() => Some(("voting", frozen.deadline)),
+        Status::Approved | Status::Executed => Some(("the time for appeals", record.next_at?)),
+        Status::Appealed => Some(("the time to review its appeal", record.next_at?)),
+        Status::Escalated => Some(("the time for a ruling", record.next_at?)),
+        _ => None,
+    }
+}
