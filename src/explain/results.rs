@@ -1,11 +1,13 @@
 //! Explains the result of a vote: the turnout, the quorum, the threshold and ties.
 
 use aegis_answers::Extensible;
+use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_answers::votes::{BodyDecision, MemberVotes};
 use aegis_ledger::{Choice, EvidenceKind, Method, Outcome, Ppb, Status};
 
 use crate::labels::OptionLabels;
+use crate::secret::repeated_round;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
@@ -230,6 +232,30 @@ pub fn hidden(status: &Extensible<Status>) -> &'static str {
         Some(Status::Voting) => "hidden until voting has ended",
         Some(Status::Cancelled) => "hidden for good, because the vote was cancelled",
         _ => "hidden until the result is certified and no other round follows",
+    }
+}
+
+/// Tells voters that their earlier ballots do not count. Returns `None` in the first round, and once voting has ended.
+#[must_use]
+pub fn later_round(proposal: &Proposal) -> Option<String> {
+    let (secret, round) = (proposal.state.secret_round.as_ref(), proposal.state.round);
+    secret.and_then(repeated_round).or_else(|| {
+        (round > 1 && proposal.status == Status::Voting).then(|| {
+            format!(
+                "this is round {round}, so earlier ballots do not count and everybody votes again"
+            )
+        })
+    })
+}
+
+/// Says why the options that lead in a count have won nothing. Returns `None` if the count decides, or may still decide.
+#[must_use]
+pub fn void_count(results: &ProposalResults) -> Option<&'static str> {
+    match results.results.status.known()? {
+        Status::Cancelled => Some("The vote was cancelled, so this count decides nothing."),
+        Status::NoQuorum => Some("Too few voted, so this count decides nothing."),
+        Status::Halted => Some("The vote was halted, so this count decides nothing."),
+        _ => None,
     }
 }
 

@@ -153,15 +153,14 @@ fn no_closing(record: &ProposalRecord, requested: Option<u32>) -> Problem {
              are at GET /proposals/{no}/rounds"
         ));
     }
-    let contested = record.supersedes.map_or_else(String::new, |ordinal| {
+    let repeated = record.supersedes.map_or_else(String::new, |ordinal| {
         format!(
-            "; closing {ordinal} was contested, and this is round {round}. To read the certificate of the \
-             contested closing, ask for round {}",
+            "; round {round} replaces closing {ordinal}. To read the certificate of that closing, ask for round {}",
             round.saturating_sub(1)
         )
     });
     Problem::not_certified(format!(
-        "the status of {no} is {status}{contested}; the committee certifies a proposal once it has closed"
+        "the status of {no} is {status}{repeated}; the committee certifies a proposal once it has closed"
     ))
 }
 

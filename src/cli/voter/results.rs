@@ -9,11 +9,13 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{OptionsResult, ProposalResults, ResultFigures};
 use aegis_answers::votes::VoteEntry;
 use aegis_client::Client;
-use aegis_explain::results::{given_keys, percent, quorum, support, tie, why_left_out, withheld};
+use aegis_explain::results::{
+    given_keys, later_round, percent, quorum, support, tie, void_count, why_left_out, withheld,
+};
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, repeated_round, sentence,
+    ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence,
 };
 use aegis_ledger::Status;
 use clap::Args;
@@ -106,7 +108,6 @@ impl ResultSheetData {
             Some(full) => between_options(full, results, text),
             None => sides(count).to_string(),
         });
-        let repeated = text.state.secret_round.as_ref().and_then(repeated_round);
         let details = [
             self.winner(),
             Some(quorum(results)),
@@ -122,7 +123,7 @@ impl ResultSheetData {
             results
                 .secret
                 .then(|| format!("The vote is {SECRET_VOTE}.")),
-            repeated.map(|why| sentence(&why)),
+            later_round(text).map(|why| sentence(&why)),
             self.waits(now),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
@@ -206,13 +207,19 @@ impl ResultSheetData {
 fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Proposal) -> String {
     let options = OptionLabels::of(text).names(full.rules.options.iter().map(|option| &option.id));
     let sheet = match OptionCount::of(results) {
-        Ok(Some(count @ OptionCount::Election(_))) if text.takes_ballots() => {
+        Ok(Some(count @ (OptionCount::Election(_) | OptionCount::Funded(_))))
+            if text.takes_ballots() =>
+        {
             let sheet = sheet::render(&count, &options);
             format!("If voting ended now, this would be the count:\n{sheet}")
         }
         Ok(Some(count)) => sheet::render(&count, &options),
         // A node may know a method that this client does not.
         _ => plain(&full.count.to_string()),
+    };
+    let sheet = match void_count(results) {
+        Some(void) => format!("{void}\n{sheet}"),
+        None => sheet,
     };
     match results.results.breakdown.abstain {
         0 => sheet,

@@ -7,15 +7,14 @@ use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_client::{Client, ClientError};
 use aegis_explain::approval::signer_subject;
-use aegis_explain::results::hidden;
+use aegis_explain::results::{hidden, later_round};
 use aegis_explain::review::report_due;
 use aegis_explain::series::series_text;
 use aegis_explain::signing::SubjectWords;
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, missing_shares, repeated_round,
-    share_text, tie_rule,
+    ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, missing_shares, share_text, tie_rule,
 };
 use aegis_ledger::{AgentId, Method, ProposalNo, Status};
 use jiff::Timestamp;
@@ -144,7 +143,7 @@ fn render(
     let closed = round.and_then(closed_round);
     let status = closed.clone().unwrap_or_else(|| text.status.to_string());
     put("status", &format!("{status}, round {}", text.state.round));
-    if let Some(why) = round.and_then(repeated_round) {
+    if let Some(why) = later_round(text) {
         put("repeated", &why);
     }
     if let Some(warning) = round.and_then(missing_shares) {

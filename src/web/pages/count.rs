@@ -6,7 +6,7 @@ use aegis_answers::proposals::{self, DocumentOption, Proposal};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{governance, votes};
 use aegis_explain::results::{
-    DecidingShares, given_keys, percent, percent_beside, quorum, why_left_out, withheld,
+    DecidingShares, given_keys, percent, percent_beside, quorum, void_count, why_left_out, withheld,
 };
 use aegis_explain::standing::absent_text;
 use aegis_explain::{
@@ -199,6 +199,8 @@ impl CountView {
             flow: None,
         };
         let mut sentences = Vec::from_iter(withheld(results));
+        let void = void_count(results).filter(|_| count.by_option.is_some());
+        sentences.extend(void.map(str::to_owned));
         match &count.by_option {
             None => {}
             Some(OptionCount::Funded(funding)) => {

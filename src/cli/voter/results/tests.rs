@@ -199,6 +199,37 @@ fn imported_options_are_shown_with_their_names() {
 }
 
 #[test]
+fn a_count_that_decides_nothing_says_so_first() {
+    let full = json!({
+        "count": {"leaders": ["0"], "options": [{"heads": "1", "power": "1000000000"}]},
+        "rules": {"budget": "0", "options": [{"id": "a", "cost": "0"}]},
+    });
+    for (status, first) in [
+        ("cancelled", "The vote was cancelled, so this count"),
+        ("no_quorum", "Too few voted, so this count"),
+        ("approved", "OPTION"),
+    ] {
+        let changes = json!({"full_result": full, "results": {"status": status}});
+        let shown = counted(results(&changes), text(&json!({"status": status}))).render(now());
+        assert!(shown.contains(&format!("Tea\n\n{first}")), "{shown}");
+    }
+}
+
+#[test]
+fn a_later_round_says_that_earlier_ballots_do_not_count() {
+    for (status, round, is_told) in [
+        ("voting", 2, true),
+        ("voting", 1, false),
+        ("approved", 2, false),
+    ] {
+        let text = text(&json!({"status": status, "round": round}));
+        let shown = counted(results(&json!({})), text).render(now());
+        let told = "This is round 2, so earlier ballots do not count and everybody votes again.";
+        assert_eq!(shown.contains(told), is_told, "{shown}");
+    }
+}
+
+#[test]
 fn electors_who_have_left_still_count_for_the_quorum() {
     let counts = json!({"total_votes": 2, "quorum_required": 3});
     let left = results(&json!({"electorate_size": 3, "departed": 1, "results": counts}));
