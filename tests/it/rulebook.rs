@@ -43,6 +43,9 @@ async fn an_election_is_imported_counted_and_certified() {
         "--registrar-key",
         key.to_str().unwrap(),
     ];
+    let private = cluster.cli(&[&args[..], &["--space", "board"]].concat());
+    let output = String::from_utf8_lossy(&private.stderr);
+    assert!(output.contains("only into the space `default`"), "{output}");
     // A refused election leaves nothing behind: neither a proposal nor agents for whom others would wait.
     let endless = [&args[..], &["--period", "999999999"]].concat();
     let refused = cluster.cli(&endless);

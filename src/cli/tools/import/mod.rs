@@ -13,7 +13,7 @@ use aegis_client::Client;
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{ELECTORATE_MAX, Level, Method};
+use aegis_ledger::{DEFAULT_SPACE, ELECTORATE_MAX, Level, Method};
 use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
@@ -93,6 +93,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     }
     let seats = seats(&election, args.seats)?;
     let client = context.client()?;
+    check_space(&client)?;
     check_level(&client, seats).await?;
     let mut booth = Booth::new(&client, &election, seats).await?;
     let mut stop = StopSignals::new()?;
@@ -125,6 +126,24 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     let results = client.results(proposal).await?;
     let told = render_results(&results, &election)?;
     context.console.note(told)
+}
+
+/// Fails if the user has named a space, and so expects that only its members see the election.
+fn check_space(client: &Client) -> Result<(), Failure> {
+    match client
+        .space()
+        .filter(|space| space.as_str() != DEFAULT_SPACE)
+    {
+        None => Ok(()),
+        Some(space) => {
+            let text = format!(
+                "elections can be imported only into the space `default`, not into {space}"
+            );
+            Err(Failure::say(Exit::Usage, text).advise(format_args!(
+                "leave out --space and AEGIS_SPACE, or {COUNT_IT}"
+            )))
+        }
+    }
 }
 
 /// Fails if the cluster's level supports no guests, or not so many seats.
