@@ -114,7 +114,10 @@ fn clock(problem: &ProblemDocument, now: Timestamp) -> Option<String> {
 /// Advice for the case that no node could be reached.
 fn how_to_reach(tried: &[(String, String)]) -> &'static str {
     let says = |words| tried.iter().any(|(_, reason)| reason.contains(words));
-    if says("not valid for name") {
+    if says("may have received") {
+        "the request may still take effect, for example when a node that is cut off returns; `aegis status` shows \
+         which nodes work"
+    } else if says("not valid for name") {
         "the node's certificate is for another name or address: use that one in --endpoint, or make a certificate for \
          this one with `aegis init --renew ID --host HOST`"
     } else if says("certificate") {
@@ -150,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn certificates_for_a_wrong_name_and_a_wrong_authority_differ_in_advice() {
+    fn the_advice_depends_on_why_no_node_was_reached() {
         for (reason, advice) in [
             (
                 "invalid peer certificate: certificate not valid for name \"10.0.1.2\"",
@@ -158,6 +161,7 @@ mod tests {
             ),
             ("invalid peer certificate: UnknownIssuer", "--ca-file"),
             ("Connection refused", "--endpoint"),
+            ("it may have received the request", "may still take effect"),
         ] {
             let tried = vec![("https://10.0.1.2:8003".to_owned(), reason.to_owned())];
             let said = Failure::from(ClientError::Unreachable { tried }).to_string();

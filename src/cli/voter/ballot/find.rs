@@ -254,7 +254,8 @@ fn judge(findings: &[Finding], needed: usize, expected: Option<&str>) -> Result<
     let negative = |problem| Err(Failure::say(Exit::Negative, problem));
     match answers.as_slice() {
         [first, others @ ..] if others.iter().any(|other| other != first) => negative(
-            "not every node has your ballot; if that is still so in a few seconds, vote again through another node",
+            "not every node has your ballot; try again in a few seconds. If `aegis status` shows that the nodes without \
+             it are cut off or behind, wait for them. Otherwise vote again through another node",
         ),
         [None, ..] => negative("no encrypted ballot of this voter counts on this proposal"),
         [Some(ballot), ..] if expected.is_some_and(|code| !has_code(ballot, code)) => {
