@@ -53,6 +53,8 @@ pub(crate) struct UncertifiedClosing {
 /// Reads the ledger for a validator.
 pub(crate) struct LedgerFollower {
     genesis: Arc<Genesis>,
+    /// The incarnation for which the validator signs.
+    incarnation: u64,
     disk: SafetyDisk,
     counts: Counts,
     /// The last closing that was read.
@@ -83,12 +85,14 @@ impl LedgerFollower {
     /// Starts after the closing `after`.
     pub(crate) const fn new(
         genesis: Arc<Genesis>,
+        incarnation: u64,
         counts: Counts,
         disk: SafetyDisk,
         after: Ordinal,
     ) -> Self {
         Self {
             genesis,
+            incarnation,
             disk,
             counts,
             last_read: after,
@@ -128,7 +132,9 @@ impl LedgerFollower {
     ) -> Result<LedgerChanges, ValidatorError> {
         let core = query::core(archive)?;
         let mut changes = LedgerChanges::default();
-        while self.last_read < high && self.last_read.0 < core.closings {
+        // Until the ledger has recorded a restore, the statements of uncertified closings name the previous incarnation.
+        let is_current = core.incarnation == self.incarnation;
+        while is_current && self.last_read < high && self.last_read.0 < core.closings {
             let ordinal = self.last_read.next();
             match query::epoch_of(archive, &self.genesis, ordinal)? {
                 Some(Epoch::Decided(committee)) if committee.epoch == epoch => {}

@@ -391,7 +391,13 @@ impl ValidatorLoop {
             ..
         } = &self.context;
         let counts = Counts::new(Arc::clone(genesis), signatures.clone(), Arc::clone(sums));
-        let follower = LedgerFollower::new(Arc::clone(genesis), counts, disk.clone(), low);
+        let follower = LedgerFollower::new(
+            Arc::clone(genesis),
+            scope.incarnation,
+            counts,
+            disk.clone(),
+            low,
+        );
         tracing::info!(
             epoch = record.epoch,
             seat = me.0,

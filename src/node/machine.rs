@@ -251,6 +251,7 @@ impl Machine for LedgerMachine {
             traces.begin(index.0, &entry.payload, &command.command);
         }
         let (closings, level) = (ledger.core().closings, ledger.core().level);
+        let incarnation = ledger.core().incarnation;
         let asks_to_compare = matches!(command.command, Command::CompareTables);
         let applied = ledger
             .apply_prepared(archive, index, stamp, command, &ballots)
@@ -265,6 +266,7 @@ impl Machine for LedgerMachine {
             traces.end(closings + 1..ledger.core().closings + 1);
         }
         self.wakes_validators |= ledger.core().closings != closings;
+        self.wakes_validators |= ledger.core().incarnation != incarnation;
         let mut tables = applied.changes.iter().map(|change| change.table);
         self.wakes_validators |= tables.any(|it| VALIDATOR_TABLES.contains(&it));
         let mut tables = applied.changes.iter().map(|change| change.table);

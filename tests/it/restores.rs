@@ -55,9 +55,12 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     for id in ["kim", "kept"] {
         for_invitations(&["invite", "--name", id, "--id", id]);
     }
+    let cancelled = four.ok(&["propose", "--quiet", "--open", "--title", "A mistake"]);
+    let cancelled = cancelled.trim();
     let snapshot = four.path("snapshot");
     four.ok(&["snapshot", "save", &snapshot]);
 
+    four.ok(&["proposals", "cancel", cancelled]);
     for_invitations(&["invite", "--name", "Late", "--id", "late"]);
     for id in ["kim", "late"] {
         for_invitations(&["revoke", id]);
@@ -88,6 +91,7 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
         "delegation (all) of c to b".to_owned(),
         "invitation of kim".to_owned(),
         "invitation of late".to_owned(),
+        format!("proposal {cancelled}, which was cancelled"),
     ] {
         assert!(again.contains(&format!("\n  {ended}")), "{ended}: {output}");
     }
@@ -116,6 +120,10 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     let tokens = four.ask(&["-o", "json", "token", "list"]).unwrap();
     assert!(tokens["tokens"][0]["ended_at"].is_string(), "{tokens}");
     four.ok(&["results", &kept]);
+    // The restore has left this closing without a certificate.
+    four.ok(&["proposals", "certificate", cancelled, "--wait"]);
+    let results = four.ok(&["results", cancelled]);
+    assert!(results.contains("  cancelled\n"), "{results}");
     let gone = four.run(&["results", &lost]);
     assert_eq!(
         gone.status.code(),
@@ -161,9 +169,11 @@ async fn an_export_of_the_audit_log_shows_what_was_ended() {
     for token in [&first, &second] {
         cluster.cli_ok(&["token", "issue", "--role", "reader", "--out", token]);
     }
+    cluster.cli_ok(&["propose", "--title", "A mistake"]);
     let (snapshot, export) = (path("snapshot"), path("audit.ndjson"));
     cluster.cli_ok(&["snapshot", "save", &snapshot]);
     cluster.cli_ok(&["agent", "remove", "a2"]);
+    cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
     cluster.cli_ok(&["token", "end", "tok_2"]);
     cluster.cli_ok(&["audit", "export", "--out", &export]);
     let (operator, host) = (path("c/operator"), cluster.ip(1).to_string());
@@ -186,6 +196,7 @@ async fn an_export_of_the_audit_log_shows_what_was_ended() {
     let again = stdout.split("Revoked or removed again").nth(1).unwrap();
     assert!(again.contains("\n  token tok_2\n"), "{stdout}");
     assert!(again.contains("\n  agent a2\n"), "{stdout}");
+    assert!(again.contains("\n  proposal prop_1, "), "{stdout}");
     assert!(!again.contains("tok_1"), "{stdout}");
     cluster.start_node(1);
     cluster.ready().await;
