@@ -38,6 +38,8 @@ const CONFIDENCE_THRESHOLD = 0.67;
 const THRESHOLD_ROUNDS_MAX = 3;
 // The first level of a cluster that knows seats and the other settings of the count.
 const COUNTING_LEVEL = 6;
+// An erased document has this member, and no longer has the digest that was certified.
+const ERASED_TITLE = '"title":"(erased)"';
 
 const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
 const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
@@ -801,9 +803,13 @@ export class Client {
    */
   async #decision(proposal) {
     const certificate = await this.#read(pathOf(proposal, 'certificate'));
-    /** @type {Members} */
-    const file = { certificate, document: await this.#read(pathOf(proposal, 'document')) };
+    const document = await this.#read(pathOf(proposal, 'document'));
     const said = agreed(certificate);
+    /** @type {Members} */
+    const file = { certificate };
+    if (await sha256(document) === said.statement.proposal_digest || !document.includes(ERASED_TITLE)) {
+      file.document = document;
+    }
     const results = 'voting' in said.statement ? await this.get(pathOf(proposal, 'results')) : {};
     if (results.full_result) {
       file.result = canonical(results.full_result);
@@ -855,6 +861,16 @@ export class Client {
   /** Returns the certificates that decided later committees. */
   async #committeeChanges() {
     const found = [];
+    for (let { epoch } = await this.get('/committee'); epoch > 0; epoch -= 1) {
+      const { certificate } = await this.get(`/committee?epoch=${epoch}`);
+      if (certificate) {
+        found.push(certificate);
+      }
+    }
+    if (found.length) {
+      return found;
+    }
+    // Nodes of version 0.3 and older do not send these certificates with the committee.
     for await (const change of this.each('/proposals?type=configuration_change', 'proposals')) {
       if (change.certified) {
         found.push(await this.#read(pathOf(change.proposal_id, 'certificate')));

@@ -12,10 +12,10 @@ use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually};
 use crate::disk::SmallDisk;
 use crate::four::Four;
+use crate::monitoring::project;
 use crate::rights;
 
 const CANARY: &str = "canary-5f0e27c9d1";
-const RESTORED: &str = "Revoked or removed again, because this had happened after the snapshot:\n  the texts of 2 orders";
 
 /// Returns the files below a folder that contain a text.
 pub fn files_with(dir: &Path, text: &str) -> String {
@@ -73,6 +73,9 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
         "{}",
         found(&four)
     );
+    // This one is still undecided in the backup.
+    let undecided = four.ok(&["propose", "--quiet", "--title", &title]);
+    let undecided = undecided.trim();
     let (old, new) = (four.path("backups/old"), four.path("backups/new"));
     fs::create_dir(four.path("backups")).unwrap();
     four.ok(&["snapshot", "save", &old]);
@@ -83,9 +86,12 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
         "{ordered}"
     );
     four.ok(&["act", "erase-proposal", &gone]);
+    four.ok(&["proposals", "cancel", undecided]);
+    four.ok(&["proposals", "certificate", undecided, "--wait"]);
+    four.ok(&["act", "erase-proposal", undecided]);
     clock.set("+8d");
     let receipt = |erasure| four.ask(&["-o", "json", "act", "erasures", erasure]);
-    for erasure in ["erasure_1", "erasure_2"] {
+    for erasure in ["erasure_1", "erasure_2", "erasure_3"] {
         eventually("all nodes report that their files are clean", async || {
             let receipt = receipt(erasure)?;
             let nodes = receipt["nodes"].as_array()?;
@@ -110,6 +116,15 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     let refused = four.run(&["proposals", "bundle", &gone]);
     let stderr = String::from_utf8(refused.stderr).unwrap();
     assert!(stderr.contains("was erased"), "{stderr}");
+    for (interpreter, program) in [("/usr/bin/python3", "erased.py"), ("node", "erased.mjs")] {
+        let waited = Command::new(interpreter)
+            .arg(project("tests/clients").join(program))
+            .args([&four.endpoints().join(","), &genesis, &gone])
+            .env("PYTHONDONTWRITEBYTECODE", "1")
+            .output()
+            .unwrap();
+        assert_eq!(waited.stdout, b"approved, erased\n", "{waited:?}");
+    }
     for bundle in [&bundle, &after] {
         verify(&["--bundle", bundle, "--genesis", &genesis]);
     }
@@ -128,7 +143,13 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     ];
     words.extend(keys.iter().flat_map(|key| ["--seat-key", key.as_str()]));
     let output = four.ok(&words);
-    assert!(output.contains(RESTORED), "{output}");
+    for line in [
+        "the texts of 3 orders".to_owned(),
+        format!("proposal {undecided}, which is cancelled since its text was erased"),
+        format!("{proposal}: the time for appeals ended at "),
+    ] {
+        assert!(output.contains(&format!("\n  {line}")), "{line}: {output}");
+    }
     four.start_all().await;
     assert!(found(&four).contains("nothing was found"));
     eventually("the restored files are clean", async || {
@@ -138,6 +159,8 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     .await;
     let votes = four.ok(&["-o", "json", "results", proposal]);
     assert!(!votes.contains(CANARY), "{votes}");
+    let shown = four.ok(&["proposals", "show", undecided]);
+    assert!(shown.contains("cancelled, round 1"), "{shown}");
 }
 
 fn receipt(four: &Four, erasure: &str) -> Option<Value> {

@@ -50,6 +50,8 @@ CONFIDENCE_THRESHOLD = Fraction("0.67")
 THRESHOLD_ROUNDS_MAX = 3
 # The first level of a cluster that knows seats and the other settings of the count.
 COUNTING_LEVEL = 6
+# An erased document has this member, and no longer has the digest that was certified.
+ERASED_TITLE = '"title":"(erased)"'
 
 UNREVIEWED = "secret votes are an experiment, and their proofs are not yet reviewed"
 UNVERIFIED_COMMITTEE = (
@@ -158,7 +160,7 @@ class Client:
 
     def wait(self, proposal: str, within_s: float) -> Decision:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
-        `final_after`."""
+        `final_after`. The decision has no `document` if the proposal's text was erased."""
         end = time.monotonic() + within_s
         while True:
             try:
@@ -549,8 +551,10 @@ class Client:
 
     def _decision(self, proposal: str) -> Decision:
         certificate = self._read(_path(proposal, "certificate"))
-        file = {"certificate": certificate, "document": self._read(_path(proposal, "document"))}
-        said = agreed(certificate)
+        document, said = self._read(_path(proposal, "document")), agreed(certificate)
+        file = {"certificate": certificate}
+        if sha256(document) == said["statement"]["proposal_digest"] or ERASED_TITLE not in document:
+            file["document"] = document
         if "voting" in said["statement"] and (result := self.get(_path(proposal, "results")).get("full_result")):
             file["result"] = canonical(result)
         changes = self._committee_changes() if said["epoch"] != "0" else []
@@ -582,6 +586,11 @@ class Client:
 
     def _committee_changes(self) -> list[str]:
         """Returns the certificates that decided later committees."""
+        epochs = range(1, self.get("/committee")["epoch"] + 1)
+        committees = [self.get(f"/committee?epoch={epoch}") for epoch in epochs]
+        if found := [committee["certificate"] for committee in committees if "certificate" in committee]:
+            return found
+        # Nodes of version 0.3 and older do not send these certificates with the committee.
         changes = self.each("/proposals?type=configuration_change", "proposals")
         decided = [change["proposal_id"] for change in changes if change["certified"]]
         found = [self._read(_path(proposal, "certificate")) for proposal in decided]
