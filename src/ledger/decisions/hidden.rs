@@ -16,7 +16,6 @@ use std::borrow::Cow;
 use crate::count::Weight;
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::memory::state::Ledger;
-use crate::secret::progress::is_undecided_secret_vote;
 use crate::tables::archive::{Archive, ArchiveError, Table};
 use crate::tables::record::{
     BallotRecord, ClosingRecord, EvidenceRecord, ProposalRecord, Record, RoundRecord, Tally, key,
@@ -174,7 +173,7 @@ impl<'a> HiddenAnswerFilter<'a> {
             Table::Proposals => {
                 let mut record = ProposalRecord::decode(value)?;
                 // To readers, a vote with encrypted ballots closes only once, even if a round is repeated.
-                if is_undecided_secret_vote(&record) {
+                if record.is_undecided_secret_vote() {
                     (record.status, record.closed, record.next_at) = (Status::Voting, None, None);
                 }
                 if let Some(closed) = &mut record.closed {

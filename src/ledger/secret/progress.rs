@@ -13,7 +13,6 @@ use crate::tables::record::{
 };
 use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
 use crate::types::kinds::Outcome;
-use crate::types::lifecycle::Status;
 
 /// A secret vote that has no result yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +59,7 @@ pub fn secret_progress(
     no: ProposalNo,
 ) -> Result<Option<SecretProgress>, ArchiveError> {
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
-    let Some(record) = record.filter(is_undecided_secret_vote) else {
+    let Some(record) = record.filter(ProposalRecord::is_undecided_secret_vote) else {
         return Ok(None);
     };
     let mut keys = joint_keys(archive)?.into_iter();
@@ -101,14 +100,6 @@ pub fn oldest_sealed_round(
         }
     }
     Ok(sealed.into_iter().min_by_key(|round| round.since))
-}
-
-pub(crate) fn is_undecided_secret_vote(record: &ProposalRecord) -> bool {
-    let frozen = record.frozen.as_ref();
-    // A round that is repeated is cancelled until the committee has certified that.
-    let is_repeated = record.status == Status::Cancelled && record.next_at.is_some();
-    frozen.is_some_and(|frozen| frozen.joint_key.is_some())
-        && (record.status == Status::Voting || is_repeated)
 }
 
 fn stage(

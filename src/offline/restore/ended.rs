@@ -6,6 +6,7 @@
 //! audit log has only the digests of commands. So this module builds each command that could have revoked or removed
 //! something in the snapshot, and looks for its digest in the export.
 
+mod cancellations;
 mod invitations;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,6 +26,7 @@ use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
 use anyhow::{Context as _, Result, bail, ensure};
 
 use super::proposals::{cancel, is_cancelled};
+pub(super) use cancellations::cancellations;
 use invitations::compare_invitations;
 
 /// A token, key, agent, role, membership or proposal that was revoked or removed after the snapshot.

@@ -34,7 +34,7 @@ use super::random;
 use crate::node::founders::{FoundingRole, founders};
 use crate::node::setup::read_genesis;
 use drafts::SavedDrafts;
-use ended::{EndedRight, LaterChanges, NewerData, RevokedDelegation, order_of};
+use ended::{EndedRight, LaterChanges, NewerData, RevokedDelegation, cancellations, order_of};
 
 /// The most log entries for erasing texts again.
 const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;
@@ -283,7 +283,7 @@ impl<'a> Amendment<'a> {
             Some(newer) => newer.ended_since(archive, ledger.core(), &undecided)?,
             None => LaterChanges::default(),
         };
-        let endings = proposals::endings(&undecided, &found.cancelled, &self.erased);
+        let endings = cancellations(&undecided, &found.cancelled, &self.erased);
         found.endings.extend(endings);
         Ok(found)
     }

@@ -1,13 +1,9 @@
 //! Finds the proposals that need attention because the snapshot shows them as undecided, or as not final.
 
-use std::collections::BTreeSet;
-
 use aegis_ledger::{
-    Archive, ArchiveError, Command, ErasureNo, ErasureRecord, ErasureSubject, LedgerTime,
-    ProposalNo, ProposalRecord, ProposalType, Record as _, Status, Step,
+    Archive, ArchiveError, Command, LedgerTime, ProposalNo, ProposalRecord, ProposalType,
+    Record as _, Status, Step,
 };
-
-use super::ended::EndedRight;
 
 /// Returns true if a proposal is cancelled for good. A round that waits to be repeated has the same status.
 pub(super) fn is_cancelled(record: &ProposalRecord) -> bool {
@@ -29,30 +25,6 @@ pub(super) fn undecided(archive: &dyn Archive) -> Result<Vec<ProposalNo>, Archiv
         Ok(())
     })?;
     Ok(found)
-}
-
-/// Cancels the undecided proposals that were cancelled after the snapshot, or whose text was erased. Otherwise people
-/// would be asked to vote on a question that nobody can read.
-pub(super) fn endings(
-    undecided: &[ProposalNo],
-    cancelled: &BTreeSet<ProposalNo>,
-    orders: &[(ErasureNo, ErasureRecord)],
-) -> Vec<EndedRight> {
-    let erased = orders.iter().filter_map(|(_, order)| match order.subject {
-        ErasureSubject::Proposal(no) if order.has_taken_effect() => Some(no),
-        _ => None,
-    });
-    let erased: BTreeSet<_> = erased.collect();
-    let endings = undecided.iter().filter_map(|no| {
-        let what = match (cancelled.contains(no), erased.contains(no)) {
-            (true, _) => format!("proposal {no}, which was cancelled"),
-            (false, true) => format!("proposal {no}, which is cancelled since its text was erased"),
-            (false, false) => return None,
-        };
-        let command = cancel(*no);
-        Some(EndedRight { what, command })
-    });
-    endings.collect()
 }
 
 /// Describes the proposals for which people can no longer repeat their lost ballots, appeals or rulings at the time `now`.

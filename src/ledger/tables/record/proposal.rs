@@ -200,6 +200,15 @@ impl GivenKeyBallots {
 }
 
 impl ProposalRecord {
+    /// Returns true for a secret vote that has opened, and has no result yet.
+    pub(crate) fn is_undecided_secret_vote(&self) -> bool {
+        let frozen = self.frozen.as_ref();
+        // A round that is repeated is cancelled until the committee has certified that.
+        let is_repeated = self.status == Status::Cancelled && self.next_at.is_some();
+        frozen.is_some_and(|frozen| frozen.joint_key.is_some())
+            && (self.status == Status::Voting || is_repeated)
+    }
+
     /// The round within its series, from 1. The policy's limits apply to this number.
     #[must_use]
     pub const fn round_of_series(&self) -> u32 {
