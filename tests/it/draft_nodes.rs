@@ -213,6 +213,7 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     let backups = four.path("backups");
     fs::create_dir(&backups).unwrap();
     let old = four.path("backups/old.snapshot");
+    fs::write(four.path("backups/old.drafts"), "of a moved snapshot").unwrap();
     four.ok(&["snapshot", "save", &old, "--", "cat"]);
     assert!(files_with(Path::new(&backups), CANARY).contains("old.drafts"));
 

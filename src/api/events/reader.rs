@@ -18,7 +18,7 @@ pub(super) struct EventReader {
     edge: Arc<Edge>,
     token: Option<Zeroizing<String>>,
     read_access: ReadAccess,
-    /// The node's state at the previous heartbeat.
+    /// The time since which the node had no leader, as read at the previous heartbeat.
     leaderless_since: Option<LedgerTime>,
 }
 

@@ -71,7 +71,7 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
 
 /// Download the drafts
 ///
-/// A backup of all drafts, comments and shared objects that this node has, for `aegis restore --drafts`. It ends with the
+/// A backup of all drafts, comments and shared objects that this node has, for `aegis restore`. It ends with the
 /// SHA-256 of everything before.
 #[utoipa::path(
     get,
@@ -93,7 +93,7 @@ pub(crate) async fn drafts(call: &Call) -> HandlerResult {
 /// Download the list of deleted drafts
 ///
 /// Has a line with the ids of each draft or comment that was deleted, and of each draft that was submitted. With this
-/// list, `aegis restore --drafts` leaves out what was deleted or erased after an older backup.
+/// list, `aegis restore` leaves out what was deleted or erased after an older backup.
 #[utoipa::path(
     get,
     path = aegis_answers::cluster::DRAFT_DELETIONS.template(),

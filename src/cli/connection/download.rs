@@ -31,6 +31,7 @@ pub(crate) async fn save(stream: &mut AnswerStream, file: &Path) -> Result<u64, 
 pub(crate) struct Download {
     file: PathBuf,
     partial: NamedTempFile,
+    replaces: bool,
 }
 
 impl Download {
@@ -43,12 +44,21 @@ impl Download {
         if file.exists() {
             return Err(exists(file));
         }
+        Ok(Self {
+            replaces: false,
+            ..Self::begin_replacing(file)?
+        })
+    }
+
+    /// Begins a download to a file that may exist. The old file stays until the new one is complete.
+    pub(crate) fn begin_replacing(file: &Path) -> Result<Self, Failure> {
         let folder = secret::parent(file);
         let unwritten = || Failure::context(format!("cannot write in {}", folder.display()));
         remove_leftovers(folder).map_err(unwritten())?;
         Ok(Self {
             file: file.to_owned(),
             partial: create(folder).map_err(unwritten())?,
+            replaces: true,
         })
     }
 
@@ -89,15 +99,20 @@ impl Download {
         Ok(received)
     }
 
-    /// Moves the file to its destination, unless another file exists there by now, and makes it durable.
+    /// Moves the file to its destination, and makes it durable. After [`Self::begin`], it fails if another file exists
+    /// there by now.
     pub(crate) fn keep(self, mode: u32) -> Result<(), Failure> {
         let written = self.partial.as_file();
         written
             .set_permissions(Permissions::from_mode(mode))
             .and_then(|()| written.sync_all())
             .map_err(|error| self.unwritten(error))?;
-        let Self { file, partial } = self;
-        partial.persist_noclobber(&file).map_err(|error| {
+        let file = self.file;
+        let moved = match self.replaces {
+            true => self.partial.persist(&file),
+            false => self.partial.persist_noclobber(&file),
+        };
+        moved.map_err(|error| {
             if error.error.kind() == io::ErrorKind::AlreadyExists {
                 exists(&file)
             } else {
@@ -180,5 +195,21 @@ mod tests {
         assert!(in_folder("file").exists() && in_folder("other").exists());
         assert!(Download::begin(&in_folder("file")).is_err());
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 3);
+    }
+
+    #[test]
+    fn only_a_complete_replacing_download_overwrites_a_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("file");
+        let overtaken = Download::begin(&file).unwrap();
+        fs::write(&file, "old").unwrap();
+        assert!(overtaken.keep(0o600).is_err());
+        drop(Download::begin_replacing(&file).unwrap());
+        assert_eq!(fs::read(&file).unwrap(), b"old");
+
+        let download = Download::begin_replacing(&file).unwrap();
+        fs::write(download.path(), "new").unwrap();
+        download.keep(0o600).unwrap();
+        assert_eq!(fs::read(&file).unwrap(), b"new");
     }
 }

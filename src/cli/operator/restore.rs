@@ -138,9 +138,15 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     show_start(context, &folder, &nodes)
 }
 
-/// Returns the path of the file with the drafts that are saved together with a snapshot.
+/// Returns the path of the file with the drafts that are saved together with a snapshot. Only the ending `.snapshot` is
+/// replaced, so `backup.1` and `backup.2` do not share a file.
 pub(super) fn drafts_file(snapshot: &Path) -> PathBuf {
-    snapshot.with_extension("drafts")
+    if snapshot.extension().is_some_and(|it| it == "snapshot") {
+        return snapshot.with_extension("drafts");
+    }
+    let mut name = snapshot.as_os_str().to_owned();
+    name.push(".drafts");
+    name.into()
 }
 
 /// Returns the file that the user has named, or else the one beside the snapshot, if there is one.
@@ -429,5 +435,16 @@ mod tests {
         let (nodes, told) = restore(&[2, 4]);
         assert_eq!(nodes, [1, 3]);
         assert!(told.contains("aegis committee found --out"), "{told}");
+    }
+
+    #[test]
+    fn snapshots_with_other_endings_do_not_share_their_drafts() {
+        for (snapshot, drafts) in [
+            ("a/backup.snapshot", "a/backup.drafts"),
+            ("backup.2027-01-31", "backup.2027-01-31.drafts"),
+            ("backup.drafts", "backup.drafts.drafts"),
+        ] {
+            assert_eq!(drafts_file(Path::new(snapshot)), Path::new(drafts));
+        }
     }
 }

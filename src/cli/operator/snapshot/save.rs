@@ -81,7 +81,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         // The drafts come first, so the snapshot has every proposal that they refer to.
         let drafts = match args.drafts || source.has_drafts {
             true => {
-                let download = Download::begin(&restore::drafts_file(&file))?;
+                // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
+                let download = Download::begin_replacing(&restore::drafts_file(&file))?;
                 receive_drafts(context, &source, download, &args.through).await
             }
             false => Ok(None),
@@ -108,7 +109,6 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     });
     // The list comes after the snapshot, so it names the draft of every proposal in the snapshot.
     let listed = deletions::save(&source, &file).await;
-    let drafts_file = drafts_file.and_then(|drafts_file| listed.map(|()| drafts_file));
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -134,19 +134,21 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
                 "warning: the backup is saved, but the node's metrics do not show it: {error}"
             ));
         }
-        if args.into.is_some() && drafts_file.is_ok() {
+        if args.into.is_some() && drafts_file.is_ok() && listed.is_ok() {
             notes.extend(rotate(&file, &origin, args.keep)?);
         }
     }
     let noted = notes
         .into_iter()
         .try_for_each(|note| context.console.note(note));
-    let drafts_file = drafts_file.map_err(|failure| {
+    let incomplete = |failure, missing| {
         never_done(failure).noting(&format!(
-            "the snapshot is saved as {}, but the drafts are not; no older backup was removed",
+            "the snapshot is saved as {}, but {missing} not; no older backup was removed",
             file.display()
         ))
-    })?;
+    };
+    let drafts_file = drafts_file.map_err(|it| incomplete(it, "the drafts are"))?;
+    listed.map_err(|it| incomplete(it, "the list of deleted drafts is"))?;
     noted?;
     let saved = SavedSnapshot {
         content,
