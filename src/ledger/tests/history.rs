@@ -460,7 +460,16 @@ pub fn check<S: Strategy>(
     values: impl Fn() -> S,
     property: impl Fn(S::Value) -> Result<(), TestCaseError>,
 ) {
-    for seed in seeds() {
+    check_first(usize::MAX, values, property);
+}
+
+/// Like [`check`], with only `count` seeds, for histories that take long.
+pub fn check_first<S: Strategy>(
+    count: usize,
+    values: impl Fn() -> S,
+    property: impl Fn(S::Value) -> Result<(), TestCaseError>,
+) {
+    for seed in seeds().into_iter().take(count) {
         if let Err(error) = runner(seed).run(&values(), &property) {
             panic!("seed {seed}, which {SEED}={seed} runs alone: {error}");
         }

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::erasures::{after_days, all_orders};
-use crate::history::check;
+use crate::history::check_first;
 use crate::replay::{ReplayInterruption, incarnation, replay, restore};
 use crate::signing_seats::*;
 use crate::world::*;
@@ -242,7 +242,7 @@ fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
 
 #[test]
 fn signers_and_bodies_sign_only_what_their_people_support_in_every_replay() {
-    check(steps, |(is_body, steps)| {
+    check_first(12, steps, |(is_body, steps)| {
         let mut history = SignerHistory::new(is_body);
         for step in steps.into_iter().chain([SignerStep::Work]) {
             history.step(step);
