@@ -581,7 +581,10 @@ pub enum Reason {
     NoSuchErasure(ErasureNo),
     #[error("{0} was already carried out or withdrawn")]
     ErasureEnded(ErasureNo),
-    #[error("{0} already orders the erasure of these texts")]
+    #[error(
+        "{0} already orders this erasure; an order for an agent does not cover what the agent writes later, so for \
+         such texts give a new order once it has ended, or withdraw it and order again"
+    )]
     AlreadyOrdered(ErasureNo),
     #[error("`retention` is the ground of retention rules; use `request`, `unlawful` or `mistake`")]
     GroundOfRules,

@@ -28,8 +28,8 @@ const SUSPENSION_MAX_S: u64 = 366 * 86_400;
 input! {
     /// Erase the texts of an agent
     ///
-    /// These are the reasons that it gave for its votes and overrides, and its appeals and reports. They are erased after
-    /// seven days. Its votes stay, and so do the proposals that it wrote: each of them needs an order of its own.
+    /// These are the reasons that it has given so far for its votes and overrides, and its appeals and reports. They are
+    /// erased after seven days. Its votes stay, and so do the proposals that it wrote: each of them needs an order of its own.
     EraseTexts {
         /// The agent.
         agent: AgentId,

@@ -70,6 +70,8 @@ assert.match(await page.locator('#voters').innerText(), /^Not voted yet/);
 await page.goto(`${origin}/members/demo-voter`);
 await page.getByRole('button', { name: 'Erase all texts' }).click();
 await page.getByText('Ordered for').waitFor();
+await page.getByText('To erase later texts too').waitFor();
+assert.equal(await page.getByRole('button', { name: 'Erase all texts' }).count(), 0);
 console.log('erasure: ordered');
 await examine(page, 'erasure');
 await page.goto(`${origin}/decisions`);

@@ -96,6 +96,16 @@ fn due(erasure: &Erasure) -> Moment {
     erasure.due_at.into()
 }
 
+fn ordered(erasure: &Erasure) -> Moment {
+    erasure.ordered_at.into()
+}
+
+/// Whether an order to erase all texts has not ended. The ledger then refuses a second one.
+fn has_open_order(erasures: &[Erasure]) -> bool {
+    let is_open = |erasure: &Erasure| erasure.proposal_id.is_none() && erasure.ended_at.is_none();
+    erasures.iter().any(is_open)
+}
+
 pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
     let space = member.agent.space.as_ref();

@@ -225,7 +225,8 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
         ),
         (
             AlreadyOrdered(ErasureNo(3)),
-            "erasure_3 already orders the erasure of these texts",
+            "erasure_3 already orders this erasure; an order for an agent does not cover what the agent writes later, so \
+             for such texts give a new order once it has ended, or withdraw it and order again",
         ),
         (
             GroundOfRules,
