@@ -40,6 +40,10 @@ pub struct CommitteeOverview {
     pub warning: Option<String>,
     /// The seats, sorted by number.
     pub members: Vec<SeatStatus>,
+    /// The exact envelope of the certificate with which the previous committee decided this one. Present only if the
+    /// request names an `epoch`. Epoch 0, and committees that administrators have appointed, have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub certificate: Option<String>,
     /// The number of this node's seat.
     pub seat: Option<u8>,
     /// The view that this node's validator is in, or asks for.

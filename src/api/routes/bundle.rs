@@ -382,8 +382,8 @@ impl Arrays {
         })
     }
 
-    /// Writes the certificate that decided an epoch's committee: that of the closing before the epoch's first one. A
-    /// founded committee has none; verifiers get the founding separately.
+    /// Writes the certificate that decided an epoch's committee. A founded committee has none; verifiers get the founding
+    /// separately.
     fn write_change(
         &self,
         service: &Service,
@@ -394,18 +394,13 @@ impl Arrays {
         if epoch > self.epochs {
             return Ok(None);
         }
-        let lacks = || ArchiveError {
-            reason: format!("epoch {epoch} of the committee has no certificate"),
-        };
-        let committee = query::committee(archive, service.backend.genesis(), epoch)?;
-        let since = committee.ok_or_else(lacks)?.since;
-        let decided = Ordinal(since.0.saturating_sub(1));
-        let statement = query::statement(archive, service.backend.genesis(), decided)?;
-        let next = statement.and_then(|statement| statement.next_committee);
-        if next.is_none_or(|next| next.epoch != epoch) {
-            return Ok(Some(epoch.saturating_add(1)));
+        let genesis = service.backend.genesis();
+        let committee = query::committee(archive, genesis, epoch)?.ok_or_else(|| ArchiveError {
+            reason: format!("epoch {epoch} of the committee is missing"),
+        })?;
+        if let Some(certificate) = query::committee_certificate(archive, genesis, &committee)? {
+            piece.push(&certificate);
         }
-        piece.push(&query::certificate(archive, decided)?.ok_or_else(lacks)?);
         Ok(Some(epoch.saturating_add(1)))
     }
 

@@ -169,29 +169,7 @@ impl Call {
     /// `space`.
     pub(crate) async fn read(&self, consistency: Consistency) -> Result<LedgerView, Problem> {
         let view = self.backend().view(consistency).await?;
-        let mut read_access = match self.head.extensions.get::<PageReader>() {
-            Some(reader) => {
-                if let Some(agent) = &reader.agent {
-                    self.identity.identify(&Principal::Agent(agent.clone()));
-                }
-                reader.read_access.clone()
-            }
-            None => {
-                let token = bearer_token(&self.head.headers);
-                self.service().read_access(&self.identity, token, &view)?
-            }
-        };
-        if read_access.is_operator && self.operators_read_all {
-            read_access = ReadAccess::everything();
-        }
-        if let Some(name) = self.space.get() {
-            read_access.only = Some(self.visible_space(&view, &read_access, name)?);
-        }
-        // Results that several callers share must not include an agent's own hidden ballots.
-        self.read_access.get_or_init(|| ReadAccess {
-            voter: None,
-            ..read_access.clone()
-        });
+        let read_access = self.authorize_read(&view)?;
         // Below level 3, votes cannot be hidden, so a caller who may read all spaces may read everything.
         if read_access.sees_all() && !query::core(&*view.archive)?.level.reads_settings() {
             return Ok(view);
@@ -201,6 +179,45 @@ impl Call {
             archive: Box::new(Visible::new(archive, read_access)),
             index,
         })
+    }
+
+    /// A view that hides nothing, for a caller who may read some space. The handler must answer only with data that all
+    /// spaces share.
+    pub(crate) async fn read_unfiltered(
+        &self,
+        consistency: Consistency,
+    ) -> Result<LedgerView, Problem> {
+        let view = self.backend().view(consistency).await?;
+        self.authorize_read(&view)?;
+        Ok(view)
+    }
+
+    /// Returns what the caller may read, and fails if that is nothing.
+    fn authorize_read(&self, view: &LedgerView) -> Result<ReadAccess, Problem> {
+        let mut read_access = match self.head.extensions.get::<PageReader>() {
+            Some(reader) => {
+                if let Some(agent) = &reader.agent {
+                    self.identity.identify(&Principal::Agent(agent.clone()));
+                }
+                reader.read_access.clone()
+            }
+            None => {
+                let token = bearer_token(&self.head.headers);
+                self.service().read_access(&self.identity, token, view)?
+            }
+        };
+        if read_access.is_operator && self.operators_read_all {
+            read_access = ReadAccess::everything();
+        }
+        if let Some(name) = self.space.get() {
+            read_access.only = Some(self.visible_space(view, &read_access, name)?);
+        }
+        // Results that several callers share must not include an agent's own hidden ballots.
+        self.read_access.get_or_init(|| ReadAccess {
+            voter: None,
+            ..read_access.clone()
+        });
+        Ok(read_access)
     }
 
     /// The id of a space that the caller may read. `None` stands for `default`.

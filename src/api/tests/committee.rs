@@ -1,5 +1,7 @@
 //! The committee over HTTP: its seats, its checkpoint, and evidence against its validators.
 
+use std::sync::Arc;
+
 use aegis_api::Contradiction;
 use aegis_crypto::note::{CheckpointBody, Note};
 use aegis_crypto::{Committee, Digest, SeatNo};
@@ -108,13 +110,15 @@ async fn earlier_committees_can_be_read() {
         .await
         .problem(404, "unknown_epoch");
     assert!(detail.contains("newest is epoch 0"), "{detail}");
-    world.certify(1);
-    let after = world.read("/committee").await;
+    let certificate = world.certify(1);
+    let mut after = world.read("/committee").await;
     assert_eq!(
         (&after["epoch"], &after["since"], &after["n"]),
         (&json!(1), &json!(2), &json!(5))
     );
     assert_eq!(after["members"][4]["name"], "v4");
+    assert_eq!(after.get("certificate"), None);
+    after["certificate"] = json!(certificate);
     assert_eq!(world.read("/committee?epoch=1").await, after);
     assert_eq!(world.read("/committee?epoch=0").await, before);
     for text in ["-1", "x", "1.0", "18446744073709551616", "0&epoch=1"] {
@@ -306,6 +310,43 @@ async fn committee_reads_need_a_token_like_other_reads() {
             [200, 404, 422].contains(&read.status.as_u16()),
             "{path}: {read:?}"
         );
+    }
+}
+
+#[tokio::test]
+async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
+    let open = ApiWorld::with_committee(4, 1).await;
+    let added = json!({"add": {"name": "v4", "public_key": jwk(VALIDATOR + 4)}});
+    let change = json!({
+        "type": "configuration_change", "content": {"committee": added}, "open": true,
+    });
+    let proposal = open.propose_with(change).await;
+    open.approve(&proposal, 1).await;
+    let certificate = open.certify(1);
+    open.raise_level();
+    let space = json!({"space": "board", "public": false});
+    open.admin("/spaces", &space).await.done();
+    let member = json!({"space": "board", "name": "Ann", "type": "human", "public_key": jwk(11)});
+    let member = open.admin("/agents", &member).await.ok(201);
+    let token = open.token(member["agent_id"].as_str().unwrap()).await;
+
+    let node = Arc::clone(&open.node);
+    let closed = ApiWorld::over(node, |settings| settings.reads_need_token = true).await;
+    let read = |path: &str| closed.get(path).token(&token).send();
+    let hidden = read(&format!("/proposals/{proposal}/certificate")).await;
+    hidden.problem(404, "unknown_proposal");
+    for path in ["/committee?epoch=1", "/committee?epoch=1&space=board"] {
+        assert_eq!(read(path).await.ok(200)["certificate"], certificate);
+        let stranger = closed.get(path).send().await;
+        stranger.problem(401, "unauthenticated");
+    }
+    for path in [
+        "/genesis",
+        "/policies",
+        "/parameters",
+        "/audit/proof?entry=0",
+    ] {
+        read(path).await.ok(200);
     }
 }
 

@@ -25,17 +25,28 @@ pub(crate) async fn committee_of(
 }
 
 /// Fetches the certificates that decided on later committees, in the order of their epochs.
-pub(crate) async fn committee_changes(client: &Client) -> Result<Vec<Vec<u8>>, Failure> {
+pub(crate) async fn committee_changes(client: &Client) -> Result<Vec<String>, Failure> {
+    let mut found = Vec::new();
+    for epoch in 1..=client.committee().await?.epoch {
+        found.extend(client.committee_of_epoch(epoch).await?.value.certificate);
+    }
+    match found.is_empty() {
+        true => changes_among_proposals(client).await,
+        false => Ok(found),
+    }
+}
+
+/// Finds the same certificates on nodes of version 0.3 and older, which do not send them with the committee.
+async fn changes_among_proposals(client: &Client) -> Result<Vec<String>, Failure> {
+    // These decisions are in the space `default`, whichever space the user works in.
+    let client = client.in_all_spaces();
     let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
     let changes = client.all_proposals(&query).await?;
     let mut found = Vec::new();
     for change in changes.iter().filter(|change| change.state.certified) {
-        let envelope = client
-            .certificate(change.proposal_id, None)
-            .await?
-            .body
-            .to_vec();
-        let certificate = Certificate::parse(&envelope).map_err(Failure::failed)?;
+        let answer = client.certificate(change.proposal_id, None).await?;
+        let envelope = String::from_utf8(answer.body.to_vec()).map_err(Failure::failed)?;
+        let certificate = Certificate::parse(envelope.as_bytes()).map_err(Failure::failed)?;
         let statement = Statement::parse(certificate.statement()).map_err(Failure::failed)?;
         if statement.next_committee.is_some() {
             found.push((certificate.epoch(), envelope));

@@ -18,6 +18,8 @@ use crate::terminal::shell::quoted;
 
 const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
     the node can read your choice, add --genesis";
+const APPOINTED_COMMITTEE: &str = "the key cannot be checked. If administrators have appointed a new \
+    committee, get their file from somebody you trust, and add it with --accept-founding FILE";
 
 /// The documents with which a voter checks the key of a secret vote.
 #[derive(Debug, Args)]
@@ -121,15 +123,18 @@ impl CommitteeSource {
         if epochs.committee(epoch).is_err() {
             for envelope in committee_changes(client).await? {
                 // Older certificates decided on committees that are known already.
-                let decided = Certificate::parse(&envelope)
+                let decided = Certificate::parse(envelope.as_bytes())
                     .map_err(Failure::failed)?
                     .epoch();
                 if decided == epochs.newest().committee.epoch() {
-                    epochs.advance(&envelope).map_err(Failure::failed)?;
+                    epochs
+                        .advance(envelope.as_bytes())
+                        .map_err(Failure::failed)?;
                 }
             }
         }
-        committee_of(client, Some(&epochs), epoch).await
+        let committee = committee_of(client, Some(&epochs), epoch).await;
+        committee.map_err(|failure| failure.advise(APPOINTED_COMMITTEE))
     }
 }
 

@@ -83,9 +83,9 @@ pub use approval_rules::{
 };
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
-    certificate, certified_digest, certified_from, committee, epoch_of, first_uncertified,
-    founded_since, has_certificate, is_certified, newest_committee, omissions, ruling, statement,
-    uncertified, waiting,
+    certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of,
+    first_uncertified, founded_since, has_certificate, is_certified, newest_committee, omissions,
+    ruling, statement, uncertified, waiting,
 };
 pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;

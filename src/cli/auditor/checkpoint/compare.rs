@@ -158,11 +158,7 @@ async fn read_history(client: &Client, known: &CommitteeChain) -> Result<SignedH
 async fn read_changes(client: &Client) -> Result<Vec<String>, Failure> {
     match client.read(&aegis_mirror::STATUS.target()).await {
         Ok(mirror) => Ok(mirror.value.committee_changes),
-        Err(ClientError::Refused(_)) => {
-            let changes = committee_changes(client).await?.into_iter();
-            let changes = changes.map(String::from_utf8);
-            changes.collect::<Result<_, _>>().map_err(Failure::failed)
-        }
+        Err(ClientError::Refused(_)) => committee_changes(client).await,
         Err(error) => Err(error.into()),
     }
 }

@@ -103,6 +103,27 @@ pub fn certificate(
     })
 }
 
+/// Returns the certificate that decided a committee: that of the closing before the committee's first one. Returns `None`
+/// for the committee of the genesis document, and for one that administrators have founded.
+pub fn committee_certificate(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    committee: &CommitteeRecord,
+) -> Result<Option<String>, ArchiveError> {
+    let decided = Ordinal(committee.since.0.saturating_sub(1));
+    let next = statement(archive, genesis, decided)?.and_then(|statement| statement.next_committee);
+    if next.is_none_or(|next| next.epoch != committee.epoch) {
+        return Ok(None);
+    }
+    let envelope = certificate(archive, decided)?.ok_or_else(|| ArchiveError {
+        reason: format!(
+            "epoch {} of the committee has no certificate",
+            committee.epoch
+        ),
+    })?;
+    Ok(Some(envelope))
+}
+
 /// Returns the omitted ballots because of which a closing was contested. Empty if it was not contested, or if the
 /// ballots are not recorded yet.
 pub fn omissions(
