@@ -204,6 +204,11 @@ impl Cluster {
         id
     }
 
+    /// Forgets a node that has stopped for good.
+    pub fn forget(&mut self, id: u64) {
+        assert!(self.nodes.remove(&id).unwrap().is_none(), "node {id} runs");
+    }
+
     /// Starts a cluster, and waits until it has a leader.
     pub async fn start(nodes: u8) -> Self {
         let mut cluster = Self::init(nodes);

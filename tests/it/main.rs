@@ -52,6 +52,7 @@ mod https;
 mod imports;
 mod leadership;
 mod liars;
+mod life;
 mod load;
 mod logs;
 mod metrics;

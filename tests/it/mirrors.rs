@@ -122,7 +122,7 @@ async fn recounted(mirror: &MirrorProcess, count: u64) -> Value {
     .await
 }
 
-fn files(dir: &Path, name: &str) -> Vec<String> {
+pub fn files(dir: &Path, name: &str) -> Vec<String> {
     let found = Command::new("find")
         .arg(dir)
         .args(["-type", "f", "-name", name])

@@ -7,7 +7,7 @@
 mod answers;
 mod completions;
 mod openapi;
-mod running;
+pub mod running;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

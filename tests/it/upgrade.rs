@@ -15,7 +15,7 @@ use crate::four::Four;
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
 /// Returns the binary of an older version, if there is one.
-fn older_binary() -> Option<PathBuf> {
+pub fn older_binary() -> Option<PathBuf> {
     std::env::var_os("AEGIS_OLDER_BINARY").map(PathBuf::from)
 }
 

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::clocks::WrongClock;
 use crate::cluster::{PATIENCE, bin, client};
 
 pub struct MirrorProcess {
@@ -16,6 +17,7 @@ pub struct MirrorProcess {
     /// The options that every run has.
     words: Vec<String>,
     folder: TempDir,
+    set_clock: Box<dyn Fn(&mut Command) + Send + Sync>,
     child: Option<Child>,
     http: reqwest::Client,
 }
@@ -46,15 +48,22 @@ impl MirrorProcess {
             words: words.map(str::to_owned).into(),
             dir: dir.into(),
             folder,
+            set_clock: Box::new(|_| {}),
             child: None,
             http: client(PATIENCE),
         }
+    }
+
+    pub fn with_clock(mut self, clock: &WrongClock) -> Self {
+        self.set_clock = Box::new(clock.rule());
+        self
     }
 
     fn command(&self, words: &[&str]) -> Command {
         let mut command = Command::new(bin());
         command.args(&self.words).arg("--allow-private").args(words);
         command.stdin(Stdio::null());
+        (self.set_clock)(&mut command);
         command
     }
 

@@ -30,10 +30,10 @@ const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5
 const OPEN_SHARE: &str = "b2b5dacebe3b5817b2d6876fc4a58cb3262ee4ad42254e7255861526c0953c10";
 
 /// The cluster of a release.
-struct ReleasedCluster {
-    cluster: Cluster,
+pub struct ReleasedCluster {
+    pub cluster: Cluster,
     release: Release,
-    clock: WrongClock,
+    pub clock: WrongClock,
     /// The offset by which the cluster's clock is ahead of this machine's.
     ahead: SignedDuration,
 }
@@ -68,6 +68,13 @@ impl ReleasedCluster {
         unpacked
     }
 
+    /// Unpacks the four nodes of the third release, without starting them.
+    pub fn third() -> Self {
+        let released = Self::unpack(Release::of(THIRD), &[], 4);
+        move_to_free_addresses(&released.cluster);
+        released
+    }
+
     /// Starts the four nodes from their data folders.
     async fn start(release: Release) -> Self {
         let mut released = Self::unpack(release, &[], 4);
@@ -83,18 +90,11 @@ impl ReleasedCluster {
     }
 
     async fn start_nodes(&mut self) {
-        for id in self.cluster.ids() {
-            let host = self.cluster.ip(id);
-            self.cluster.start_with(id, |node| {
-                self.clock.rule()(node);
-                node.env("AEGIS__API__LISTEN", format!("{host}:8003"))
-                    .env("AEGIS__API__EVENTS_LISTEN", format!("{host}:8006"));
-            });
-        }
+        self.cluster.start_all_with(self.clock.rule());
         self.cluster.ready().await;
     }
 
-    fn advance(&mut self, time: SignedDuration) {
+    pub fn advance(&mut self, time: SignedDuration) {
         self.ahead += time;
         self.clock.set(&format!("{:+}", self.ahead.as_secs()));
     }
@@ -180,7 +180,7 @@ impl ReleasedCluster {
         .await;
     }
 
-    async fn raise_to_the_newest_level(&self) {
+    pub async fn raise_to_the_newest_level(&self) {
         eventually("all nodes know the newest level", async || {
             let status = self.cluster.status(1).await?;
             status["level"]["rises_in_s"].as_u64()
@@ -207,8 +207,8 @@ impl ReleasedCluster {
     }
 }
 
-/// Gives each node a loopback address of its own in all configurations. At 127.0.0.1, any other connection of this
-/// machine may use their ports.
+/// Gives each node a loopback address of its own and the usual ports in all configurations. At 127.0.0.1, any other
+/// connection of this machine may use their ports.
 fn move_to_free_addresses(cluster: &Cluster) {
     for id in cluster.ids() {
         let file = cluster.node_dir(id).join("node.toml");
@@ -218,7 +218,7 @@ fn move_to_free_addresses(cluster: &Cluster) {
         for part in parts {
             // The ports of the nodes are ten apart.
             let node = part.as_bytes()[3] - b'0' + 1;
-            write!(moved, "{}:{part}", cluster.ip(node.into())).unwrap();
+            write!(moved, "{}:800{}", cluster.ip(node.into()), &part[4..]).unwrap();
         }
         fs::write(file, moved).unwrap();
     }
@@ -317,7 +317,7 @@ fn contains(path: &Path, bytes: &[u8]) -> bool {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
-    let mut released = ReleasedCluster::unpack(Release::of(THIRD), &[], 4);
+    let mut released = ReleasedCluster::third();
     let database = released.cluster.node_dir(1).join("store/db");
     let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());
     let is_wiped = async |share: &str| {
@@ -327,7 +327,6 @@ async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
         .await;
     };
     assert!(is_stored(DELETED_SHARE));
-    move_to_free_addresses(&released.cluster);
     released.start_nodes().await;
     is_wiped(DELETED_SHARE).await;
     assert!(is_stored(OPEN_SHARE));

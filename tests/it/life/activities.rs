@@ -1,0 +1,288 @@
+//! The things that the group does. Each function uses one feature from beginning to end, and checks the result.
+
+use std::cell::Cell;
+use std::fs::{self, File};
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use super::group::Group;
+use super::record::contains;
+use super::shell::{Shell, retry, text};
+use super::words::{PRIVATE, erased_word};
+use super::{federation, step};
+
+/// Runs all activities side by side, again and again, until `end` is ready. Then each of them finishes what it has begun,
+/// so each completes at least once.
+pub async fn run_until(group: &Group, end: impl Future<Output = ()>) {
+    let has_ended = &Cell::new(false);
+    let ((), completed) = tokio::join!(
+        async {
+            end.await;
+            has_ended.set(true);
+        },
+        futures::future::join_all([
+            Box::pin(repeat("drafts", draft, group, has_ended))
+                as futures::future::LocalBoxFuture<_>,
+            Box::pin(repeat("elections", election, group, has_ended)),
+            Box::pin(repeat("secret votes", secret_vote, group, has_ended)),
+            Box::pin(repeat("standing votes", standing_vote, group, has_ended)),
+            Box::pin(repeat("approvals", approval, group, has_ended)),
+            Box::pin(repeat("seals", seal, group, has_ended)),
+            Box::pin(repeat(
+                "federated votes",
+                federation::vote,
+                group,
+                has_ended
+            )),
+            Box::pin(repeat("pieces of advice", advice, group, has_ended)),
+            Box::pin(repeat("erasures", erasure, group, has_ended)),
+        ])
+    );
+    step(format_args!("completed {}", completed.join(", ")));
+}
+
+async fn repeat(
+    name: &str,
+    activity: impl AsyncFn(&Group),
+    group: &Group,
+    has_ended: &Cell<bool>,
+) -> String {
+    let mut count = 0;
+    while count == 0 || !has_ended.get() {
+        activity(group).await;
+        count += 1;
+    }
+    format!("{count} {name}")
+}
+
+/// Two residents edit a draft at once, on any nodes. Its proposal has both edits.
+async fn draft(group: &Group) {
+    let [owner, editor, reader] = [1, 2, 3].map(|number| &group.residents[number]);
+    let title = group.private_title("Benches for the yard");
+    let replication = group.replication.lock().await;
+    let new = format!(
+        "draft new --title '{title}' --text 'Buy two pine benches.' --editor {}",
+        editor.id
+    );
+    let draft = owner.ok(&new).await;
+    let path = format!("/drafts/{draft}");
+    is_on_all_nodes(owner, &path, &json!({"title": title})).await;
+    let edits = ["two --new three", "benches --new seats"]
+        .map(|edit| format!("draft edit {draft} --old {edit}"));
+    tokio::join!(owner.ok(&edits[0]), editor.ok(&edits[1]));
+    let merged = "Buy three pine seats.";
+    is_on_all_nodes(owner, &path, &json!({"text": merged})).await;
+
+    let submitted = owner
+        .json(&format!("draft submit {draft} --open --yes"))
+        .await;
+    let proposal = text(&submitted["proposal_id"]);
+    group.record.add(
+        format!("/proposals/{proposal}"),
+        json!({"title": title, "description": merged}),
+    );
+    comment(
+        group,
+        reader,
+        &proposal,
+        &format!("Who at {PRIVATE} will oil them?"),
+    )
+    .await;
+    drop(replication);
+    group.decide(&proposal, &group.residents, "for").await;
+}
+
+/// A backup and the loss of a disk keep only the comments that have reached other nodes, so this waits for that.
+async fn comment(group: &Group, author: &Shell, proposal: &str, words: &str) {
+    author.ok(&format!("comment {proposal} '{words}'")).await;
+    let (path, fields) = (
+        format!("/proposals/{proposal}/comments"),
+        json!({"text": words}),
+    );
+    is_on_all_nodes(author, &path, &fields).await;
+    if words.contains(PRIVATE) {
+        group.record.add(path, fields);
+    }
+}
+
+async fn is_on_all_nodes(reader: &Shell, path: &str, fields: &Value) {
+    for node in reader.endpoints() {
+        retry(async || match reader.get_from(&node, path).await? {
+            answer if contains(&answer, fields) => Ok(()),
+            answer => Err(format!("{node}{path} lacks {fields}: {answer}")),
+        })
+        .await;
+    }
+}
+
+/// Two seats are filled by the single transferable vote, with hidden results.
+async fn election(group: &Group) {
+    let [ada, bo, cem] =
+        ["Arm, Ada", "Bell, Bo", "Çelik, Cem"].map(|name| format!("'{name} ({PRIVATE})'"));
+    let options = format!(
+        "--method ranked-choice --seats 2 --hide-results --option {ada} --option {bo} --option {cem}"
+    );
+    let proposal = group
+        .propose(
+            &group.residents[2],
+            &group.private_title("The board"),
+            &options,
+        )
+        .await;
+    let (majority, minority) = group.residents.split_at(4);
+    group.vote(&proposal, &minority[0], &bo).await;
+    let decided = group
+        .decide(&proposal, majority, &format!("{cem} {ada}"))
+        .await;
+    assert_eq!(
+        decided["elected"],
+        json!(["option-03", "option-01"]),
+        "{decided}"
+    );
+}
+
+async fn secret_vote(group: &Group) {
+    let proposal = group
+        .propose(
+            &group.residents[3],
+            &group.private_title("A new caretaker"),
+            "--secret",
+        )
+        .await;
+    let (majority, minority) = group.residents.split_at(3);
+    for voter in minority {
+        group.vote(&proposal, voter, "against --secret").await;
+    }
+    let decided = group.decide(&proposal, majority, "for --secret").await;
+    assert_eq!(
+        decided["votes"],
+        json!({"for": 3, "against": 2, "abstain": 0, "total": 5}),
+        "{decided}"
+    );
+}
+
+/// The third ballot makes the vote pass, and it ends a year before its deadline.
+async fn standing_vote(group: &Group) {
+    let title = group.private_title("Quiet hours");
+    let proposal = group
+        .propose(&group.residents[4], &title, "--period 365d --hold 2s")
+        .await;
+    group.vote(&proposal, &group.residents[0], "against").await;
+    group.vote(&proposal, &group.residents[1], "for").await;
+    let decided = group.decide(&proposal, &group.residents[2..3], "for").await;
+    assert_eq!(decided["outcome"], "approved", "{decided}");
+}
+
+/// A command runs once the treasurers have approved it.
+async fn approval(group: &Group) {
+    let (requester, title) = (&group.residents[4], group.private_title("Pay the gardener"));
+    let ticket = format!("ticket-{}.json", group.number());
+    let ask = format!(
+        "gate --rule pay --title '{title}' --detach {ticket} -- /bin/echo paid by {PRIVATE}"
+    );
+    let request = requester.ok(&ask).await;
+    group
+        .record
+        .add(format!("/proposals/{request}"), json!({"title": title}));
+    group.approve(&request).await;
+    let output = requester.ok(&format!("gate --resume {ticket}")).await;
+    assert_eq!(output, format!("paid by {PRIVATE}"));
+    group
+        .record
+        .add(format!("/approvals/{request}"), json!({"status": "used"}));
+}
+
+/// The seats sign a file together, and OpenSSH accepts the signature.
+async fn seal(group: &Group) {
+    let (requester, title) = (&group.residents[0], group.private_title("The minutes"));
+    fs::write(requester.path("minutes.txt"), &title).unwrap();
+    let request = requester
+        .ok(&format!(
+            "seal minutes minutes.txt --title '{title}' --detach"
+        ))
+        .await;
+    group
+        .record
+        .add(format!("/proposals/{request}"), json!({"title": title}));
+    group.approve(&request).await;
+    requester
+        .save(&format!("seal --resume {request} --out -"), "minutes.sig")
+        .await;
+    requester.save("signer key minutes", "signers").await;
+    let verified = Command::new("ssh-keygen")
+        .args("-Y verify -f signers -I minutes -n file -s minutes.sig".split(' '))
+        .current_dir(requester.path("."))
+        .stdin(File::open(requester.path("minutes.txt")).unwrap())
+        .output()
+        .unwrap();
+    assert!(verified.status.success(), "{request}: {verified:?}");
+}
+
+/// Advice on a proposal warns that a similar one was rejected.
+async fn advice(group: &Group) {
+    let (author, voters) = (&group.residents[0], &group.residents[1..3]);
+    let title = group.private_title("Solar panels on the roof");
+    let electorate = format!("--electorate {}", super::group::ids(voters));
+    let rejected = group.propose(author, &title, &electorate).await;
+    group
+        .decide(
+            &rejected,
+            voters,
+            &format!("against --reason '{PRIVATE} has too much shade.'"),
+        )
+        .await;
+    let again = group.propose(author, &title, &electorate).await;
+    let advice = voters[0].ok(&format!("advice {again}")).await;
+    let warning = format!("The similar {rejected} was rejected");
+    assert!(advice.contains(&warning), "{advice}");
+    group.decide(&again, voters, "for").await;
+}
+
+/// A resident's texts, a private proposal and a public one get orders to be erased. Each has a word of its own.
+pub async fn erasure(group: &Group) {
+    let (owner, resident) = (&group.residents[0], &group.residents[4]);
+    let electorate = format!("--electorate {}", resident.id);
+    let order = async |person: &Shell, command: String, word| {
+        let id = text(&person.json(&format!("act {command}")).await["erasure_id"]);
+        group.record.add_erasure(&id, word);
+    };
+    for is_whole_proposal in [false, true] {
+        let word = erased_word(group.number());
+        let subject = if is_whole_proposal {
+            &format!("Expel Mr {word}")
+        } else {
+            "The bins"
+        };
+        let proposal = group
+            .propose(owner, &group.private_title(subject), &electorate)
+            .await;
+        let replication = group.replication.lock().await;
+        comment(group, resident, &proposal, &format!("Ask Mr {word}.")).await;
+        drop(replication);
+        group
+            .vote(
+                &proposal,
+                resident,
+                &format!("for --reason 'Mr {word} is to blame.'"),
+            )
+            .await;
+        group.certified(&proposal).await;
+        match is_whole_proposal {
+            true => order(owner, format!("erase-proposal {proposal}"), word).await,
+            false => {
+                order(
+                    resident,
+                    format!("erase-texts {} --proposal {proposal}", resident.id),
+                    word,
+                )
+                .await
+            }
+        }
+    }
+    let (word, decider) = (erased_word(group.number()), &group.deciders[1..2]);
+    let title = group.public_title(&format!("Ban Mr {word}"));
+    let proposal = group.propose(&decider[0], &title, "--electorate ben").await;
+    group.decide(&proposal, decider, "for").await;
+    order(&group.operator, format!("erase-proposal {proposal}"), word).await;
+}

@@ -1,0 +1,227 @@
+//! The residents of a house, who have a private space, and the deciders of the cluster, who vote in public.
+
+use std::cell::Cell;
+
+use serde_json::{Value, json};
+use tokio::sync::Mutex;
+
+use super::record::{Record, contains};
+use super::shell::{Shell, retry, text};
+use super::words::{PRIVATE, PUBLIC};
+use super::{federation, step};
+
+pub const SPACE: &str = "thistlewick-house";
+const RESIDENTS: [&str; 5] = ["Olga", "Zoë", "Kwame", "Mia", "Jürgen"];
+const DECIDERS: [&str; 5] = ["ada", "ben", "cyd", "dan", "eve"];
+
+pub struct Group {
+    pub operator: Shell,
+    /// The first resident owns the space.
+    pub residents: Vec<Shell>,
+    pub deciders: Vec<Shell>,
+    pub record: Record,
+    /// This is locked while a draft or a comment may be on only one node.
+    pub replication: Mutex<()>,
+    numbers: Cell<u32>,
+}
+
+impl Group {
+    /// Creates the space with its members, its rule for approvals and its signers.
+    pub async fn found(operator: &Shell) -> Self {
+        step("found the group");
+        let mut group = Self {
+            operator: operator.clone(),
+            residents: Vec::new(),
+            deciders: Vec::new(),
+            record: Record::default(),
+            replication: Mutex::default(),
+            numbers: Cell::default(),
+        };
+        for id in DECIDERS {
+            group
+                .deciders
+                .push(operator.of_agent(id, id, "default").await);
+        }
+        operator.ok(&format!("space create {SPACE}")).await;
+        for name in RESIDENTS {
+            let resident = group.register(name).await;
+            group.residents.push(resident);
+        }
+        let (owner, approvers) = (&group.residents[0], ids(&group.residents[1..4]));
+        operator.ok(&format!("space role {} owner", owner.id)).await;
+        owner
+            .ok(&format!(
+                "space group treasurers {}",
+                approvers.replace(',', " ")
+            ))
+            .await;
+        owner.ok("act set-approval-rule pay treasurers 2").await;
+
+        let allow = r#"--type configuration_change --content {"experiments.signers":true}"#;
+        let allowed = group
+            .propose(&group.deciders[0], "Allow signers", allow)
+            .await;
+        group.decide(&allowed, &group.deciders, "for").await;
+        let has_signers = |it: &Value| contains(it, &json!({"name": "experiments.signers"}));
+        operator.wait_for("/parameters", has_signers).await;
+        group
+            .create_signer("minutes", &format!("--kind file --need 2 --of {approvers}"))
+            .await;
+        let body = format!(
+            "--kind ballot --need 2 --of {approvers} --relay {}",
+            owner.id
+        );
+        group.create_signer(federation::BODY, &body).await;
+        federation::join(&group).await;
+        group
+    }
+
+    async fn register(&self, name: &str) -> Shell {
+        let keys = format!("--key keys/{name}.pem --registrar-key c/operator/registrar.pem");
+        let register =
+            format!("--space {SPACE} agent register --type human --name '{name} {PRIVATE}' {keys}");
+        self.operator.ok(&format!("keygen keys/{name}.pem")).await;
+        let id = text(&self.operator.json(&register).await["agent_id"]);
+        self.record
+            .add(format!("/agents/{id}"), json!({"agent_id": id}));
+        self.operator.of_agent(&id, name, SPACE).await
+    }
+
+    async fn create_signer(&self, name: &str, options: &str) {
+        let owner = &self.residents[0];
+        let proposal = owner.ok(&format!("signer create {name} {options}")).await;
+        self.approve(&proposal).await;
+        let has_key = |signer: &Value| signer["public_key"].is_object();
+        owner.wait_for(&format!("/signers/{name}"), has_key).await;
+    }
+
+    /// Returns a number that no other text has.
+    pub fn number(&self) -> u32 {
+        self.numbers.replace(self.numbers.get() + 1) + 1
+    }
+
+    pub fn private_title(&self, subject: &str) -> String {
+        format!("{subject} of {PRIVATE} House, no. {}", self.number())
+    }
+
+    pub fn public_title(&self, subject: &str) -> String {
+        format!("{subject} in {PUBLIC} Park, no. {}", self.number())
+    }
+
+    /// Opens a vote, and returns its id.
+    pub async fn propose(&self, author: &Shell, title: &str, options: &str) -> String {
+        let proposed = author
+            .json(&format!("propose --open --title '{title}' {options}"))
+            .await;
+        let id = text(&proposed["proposal_id"]);
+        self.record.add(
+            format!("/proposals/{id}"),
+            json!({"digest": proposed["digest"]}),
+        );
+        id
+    }
+
+    pub async fn vote(&self, proposal: &str, voter: &Shell, answer: &str) {
+        self.cast(proposal, voter, &format!("vote {proposal} {answer}"))
+            .await;
+    }
+
+    /// Lets two of the three treasurers approve a request.
+    pub async fn approve(&self, request: &str) {
+        for approver in &self.residents[1..3] {
+            self.cast(
+                request,
+                approver,
+                &format!("approvals approve {request} --yes"),
+            )
+            .await;
+        }
+    }
+
+    async fn cast(&self, proposal: &str, voter: &Shell, command: &str) {
+        // If only the answer was lost, the ballot may have ended the vote.
+        retry(
+            async || match voter.run(command).await.inspect_err(|error| step(error)) {
+                Err(error) if !has_voted(voter, proposal).await => Err(error),
+                _ => Ok(()),
+            },
+        )
+        .await;
+        self.record.add(
+            format!("/proposals/{proposal}/votes"),
+            json!({"voter": voter.id}),
+        );
+    }
+
+    /// Lets all these voters give the same answer, and returns the certified proposal.
+    pub async fn decide(&self, proposal: &str, voters: &[Shell], answer: &str) -> Value {
+        for voter in voters {
+            self.vote(proposal, voter, answer).await;
+        }
+        self.certified(proposal).await
+    }
+
+    /// Waits for the certificate of a proposal, and returns the proposal.
+    pub async fn certified(&self, proposal: &str) -> Value {
+        let path = format!("/proposals/{proposal}");
+        let is_certified = |it: &Value| it["certified"] == true && it["outcome"].is_string();
+        let decided = self.operator.wait_for(&path, is_certified).await;
+        let fields =
+            json!({"outcome": decided["outcome"], "votes": decided["votes"], "certified": true});
+        self.record.add(path, fields);
+        decided
+    }
+
+    /// Brings the votes to an end that were interrupted. The residents vote again, and all other requests are withdrawn.
+    pub async fn finish_open_votes(&self) {
+        for proposal in self.operator.proposals("status=voting").await {
+            let id = text(&proposal["proposal_id"]);
+            let is_by = |people: &[Shell]| people.iter().any(|it| proposal["author"] == it.id);
+            let is_ordinary =
+                proposal["type"] == "decision" && proposal["content"]["sign"].is_null();
+            if is_by(&self.residents) && is_ordinary {
+                step(format_args!("vote again on {id}, {}", proposal["title"]));
+                self.vote_again(&id, &proposal).await;
+            } else if is_by(&self.residents) || is_by(&self.deciders) {
+                step(format_args!("cancel {id}, {}", proposal["title"]));
+                self.while_open(&id, &self.operator, &format!("proposals cancel {id}"))
+                    .await;
+            }
+        }
+    }
+
+    async fn vote_again(&self, id: &str, proposal: &Value) {
+        let answer = proposal["options"][0].as_str().unwrap_or("for");
+        let electorate = proposal["electorate"].as_array();
+        for voter in &self.residents {
+            let is_elector = electorate.is_none_or(|ids| ids.contains(&json!(voter.id)));
+            if is_elector && !has_voted(voter, id).await {
+                self.while_open(id, voter, &format!("vote {id} {answer}"))
+                    .await;
+            }
+        }
+        self.certified(id).await;
+    }
+
+    /// Runs a command, unless the vote ends first.
+    async fn while_open(&self, proposal: &str, person: &Shell, command: &str) {
+        let path = format!("/proposals/{proposal}");
+        retry(async || match person.run(command).await {
+            Err(error) if person.get(&path).await["status"] == "voting" => Err(error),
+            _ => Ok(()),
+        })
+        .await;
+    }
+}
+
+async fn has_voted(voter: &Shell, proposal: &str) -> bool {
+    let round = voter.get(&format!("/proposals/{proposal}")).await["round"].take();
+    let votes = voter.get(&format!("/proposals/{proposal}/votes")).await;
+    contains(&votes, &json!({"voter": voter.id, "round": round}))
+}
+
+/// Returns the ids of these people, separated by commas.
+pub fn ids(people: &[Shell]) -> String {
+    let ids: Vec<_> = people.iter().map(|person| person.id.as_str()).collect();
+    ids.join(",")
+}
