@@ -36,7 +36,7 @@ async fn an_upgraded_cluster_keeps_its_promises_through_all_features_and_faults(
     if !rights::is_root() {
         return rights::skip("it needs root to add firewall rules");
     }
-    let seed = setting("AEGIS_LIFE_SEED", 1);
+    let seed = setting("AEGIS_LIFE_SEED", 3);
     let end = Instant::now() + Duration::from_secs(60 * setting("AEGIS_LIFE_MINUTES", 0));
     eprintln!("To repeat these steps: make life SEED={seed}");
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use aegis_api::Contradiction;
 use aegis_crypto::note::{CheckpointBody, Note};
 use aegis_crypto::{Committee, Digest, SeatNo};
-use aegis_ledger::Ordinal;
+use aegis_ledger::{Ordered, Ordinal, acts};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
@@ -324,11 +324,18 @@ async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
     open.approve(&proposal, 1).await;
     let certificate = open.certify(1);
     open.raise_level();
-    let space = json!({"space": "board", "public": false});
+    let create = acts::CreateSpace {
+        space: "board".parse().unwrap(),
+        public: false,
+    };
+    let order = open.order("administrator", &Ordered::Act(create.into()));
+    let signature = command(ADMINISTRATOR, &order);
+    let space = json!({"space": "board", "public": false, "signature": signature});
     open.admin("/spaces", &space).await.done();
-    let member = json!({"space": "board", "name": "Ann", "type": "human", "public_key": jwk(11)});
-    let member = open.admin("/agents", &member).await.ok(201);
-    let token = open.token(member["agent_id"].as_str().unwrap()).await;
+    let spaces = open.get("/spaces").token(ADMIN).send().await.ok(200);
+    let member = format!("{}.ann", spaces["spaces"][0]["id"].as_str().unwrap());
+    open.register_all(vec![open.attested_as(member.parse().unwrap(), 11)]);
+    let token = open.token(&member).await;
 
     let node = Arc::clone(&open.node);
     let closed = ApiWorld::over(node, |settings| settings.reads_need_token = true).await;

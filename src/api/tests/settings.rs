@@ -117,11 +117,11 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
             };
             let answer = request.send().await;
             let mut text = String::from_utf8_lossy(&answer.body).into_owned();
-            // The position in the list of comments begins with a random id of the process.
+            // The position in the list of comments is a random id of the process, and the time.
             if let Some((before, position)) = text.split_once("\"next\":\"")
                 && path == "/comments"
             {
-                text = format!("{before}{}", position.split_once('.').unwrap().1);
+                text = format!("{before}{}", position.split_once('"').unwrap().1);
             }
             shown.push((format!("{path} {}", answer.status), without_digests(&text)));
         }

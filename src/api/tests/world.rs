@@ -188,9 +188,16 @@ impl ApiWorld {
 
     /// The registration of an attested agent.
     pub fn attested(&self, n: u32) -> Registration {
-        let claims = self.registration_claims(n);
+        self.attested_as(id(n), n)
+    }
+
+    pub fn attested_as(&self, id: AgentId, n: u32) -> Registration {
+        let claims = RegistrationClaims {
+            agent_id: id.clone().into(),
+            ..self.registration_claims(n)
+        };
         Registration {
-            id: Some(id(n)),
+            id: Some(id),
             name: format!("Agent {n}"),
             agent_type: AgentType::Human,
             key: secret(n).public().into(),

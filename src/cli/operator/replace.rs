@@ -82,7 +82,13 @@ enum Seat {
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
 ///
 /// The successor of a witness is not promoted. The witness is removed last, so that a later run still knows what it was.
-fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat: &Seat) -> Task {
+/// `old_voted` is true if this run has seen the old node as a voter.
+fn next(
+    members: &[Member],
+    (old, new): (NodeNumber, NodeNumber),
+    seat: &Seat,
+    old_voted: bool,
+) -> Task {
     let find = |id| members.iter().find(|member| member.id == id);
     let Some(coming) = find(new) else {
         return Task::Add;
@@ -94,7 +100,7 @@ fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat: &Seat) -
     }
     let is_witness = match find(old) {
         Some(going) => !going.votes() && *seat != Seat::None,
-        None => *seat == Seat::Moved,
+        None => !old_voted && *seat == Seat::Moved,
     };
     match find(old) {
         Some(going) if going.is_silent() && !is_witness => Task::Remove { is_lost: true },
@@ -128,13 +134,20 @@ pub(crate) async fn run(
     let old_key = recorded.get(&old.0).and_then(|node| node.seat_key);
     let made = new_node(recorded.remove(&new.0), args);
     let (mut shown, mut risk) = (None, None::<ClientError>);
+    let mut old_voted = false;
     loop {
         let members = members_of_leader(context, client).await?;
         let seat = match made.as_ref().and_then(|made| made.seat_key) {
             Some(key) => seat_of(&seats(client).await?, &members, (old, old_key), key),
             None => Seat::None,
         };
-        let step = next(&members, (old, new), &seat);
+        let votes = |id| {
+            members
+                .iter()
+                .any(|member| member.id == id && member.votes())
+        };
+        old_voted |= votes(old);
+        let step = next(&members, (old, new), &seat, old_voted);
         let is_new = shown.as_ref() != Some(&step);
         // A node can fall silent between reading the members and sending a change. Then another step comes first.
         if let Some(risk) = risk.take().filter(|_| !is_new) {
@@ -183,6 +196,14 @@ pub(crate) async fn run(
                 return give_seat(context, client, args, &name, *key).await;
             }
             Task::Done => {
+                if !votes(new) {
+                    note(
+                        context,
+                        format_args!(
+                            "Node {new} is a witness. If node {old} was a voter, run `aegis cluster promote {new}`."
+                        ),
+                    )?;
+                }
                 return context.console.line(format_args!(
                     "Node {new} has replaced node {old}. Stop node {old} and delete its folder."
                 ));
@@ -428,8 +449,19 @@ mod tests {
         ] {
             let members = members(&[&rest[..], own].concat());
             let nodes = (NodeNumber(2), NodeNumber(5));
-            assert_eq!(next(&members, nodes, seat), expected, "{own:?} {seat:?}");
+            assert_eq!(
+                next(&members, nodes, seat, false),
+                expected,
+                "{own:?} {seat:?}"
+            );
         }
+    }
+
+    #[test]
+    fn the_successor_of_a_lost_voter_is_promoted_even_if_its_seat_has_already_moved() {
+        let members = members(&[(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)]);
+        let nodes = (NodeNumber(2), NodeNumber(5));
+        assert_eq!(next(&members, nodes, &Seat::Moved, true), Task::Promote);
     }
 
     #[test]

@@ -582,8 +582,8 @@ pub enum Reason {
     #[error("{0} was already carried out or withdrawn")]
     ErasureEnded(ErasureNo),
     #[error(
-        "{0} already orders this erasure; an order for an agent does not cover what the agent writes later, so for \
-         such texts give a new order once it has ended, or withdraw it and order again"
+        "{0} already orders the erasure of these texts; it does not cover what an agent writes later, so for such texts \
+         give a new order once it has ended, or withdraw it and order again"
     )]
     AlreadyOrdered(ErasureNo),
     #[error("`retention` is the ground of retention rules; use `request`, `unlawful` or `mistake`")]

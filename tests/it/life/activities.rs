@@ -68,16 +68,25 @@ async fn draft(group: &Group) {
     let draft = owner.ok(&new).await;
     let path = format!("/drafts/{draft}");
     is_on_all_nodes(owner, &path, &json!({"title": title})).await;
-    let edits = ["two --new three", "benches --new seats"]
-        .map(|edit| format!("draft edit {draft} --old {edit}"));
-    tokio::join!(owner.ok(&edits[0]), editor.ok(&edits[1]));
+    let edit = async |person: &Shell, old: &str, new: &str| {
+        let is_done = async || text(&person.get(&path).await["text"]).contains(new);
+        let edit = format!("draft edit {draft} --old {old} --new {new}");
+        person.once(&edit, is_done).await;
+    };
+    tokio::join!(
+        edit(owner, "two", "three"),
+        edit(editor, "benches", "seats")
+    );
     let merged = "Buy three pine seats.";
     is_on_all_nodes(owner, &path, &json!({"text": merged})).await;
 
-    let submitted = owner
-        .json(&format!("draft submit {draft} --open --yes"))
+    let is_submitted = |draft: &Value| draft["submission"].is_object();
+    let submit = format!("draft submit {draft} --open --yes");
+    owner
+        .once(&submit, async || is_submitted(&owner.get(&path).await))
         .await;
-    let proposal = text(&submitted["proposal_id"]);
+    let submitted = owner.wait_for(&path, is_submitted).await;
+    let proposal = text(&submitted["submission"]["proposal_id"]);
     group.record.add(
         format!("/proposals/{proposal}"),
         json!({"title": title, "description": merged}),
@@ -186,11 +195,16 @@ async fn approval(group: &Group) {
         .record
         .add(format!("/proposals/{request}"), json!({"title": title}));
     group.approve(&request).await;
-    let output = requester.ok(&format!("gate --resume {ticket}")).await;
-    assert_eq!(output, format!("paid by {PRIVATE}"));
-    group
-        .record
-        .add(format!("/approvals/{request}"), json!({"status": "used"}));
+    let path = format!("/approvals/{request}");
+    let is_used = async || requester.get(&path).await["status"] == "used";
+    // The command runs at most once, so it does not run if the answer to the use of the approval is lost.
+    if let Some(output) = requester
+        .once(&format!("gate --resume {ticket}"), is_used)
+        .await
+    {
+        assert_eq!(output, format!("paid by {PRIVATE}"));
+    }
+    group.record.add(path, json!({"status": "used"}));
 }
 
 /// The seats sign a file together, and OpenSSH accepts the signature.
@@ -244,8 +258,17 @@ pub async fn erasure(group: &Group) {
     let (owner, resident) = (&group.residents[0], &group.residents[4]);
     let electorate = format!("--electorate {}", resident.id);
     let order = async |person: &Shell, command: String, word| {
-        let id = text(&person.json(&format!("act {command}")).await["erasure_id"]);
-        group.record.add_erasure(&id, word);
+        // If the answer is lost, the refusal of the second attempt names the order.
+        let answer = retry(async || match person.run(&format!("act {command}")).await {
+            Err(refusal) if refusal.contains("already orders") => Ok(refusal),
+            answer => answer,
+        })
+        .await;
+        let mut words = answer.split(|it: char| !it.is_alphanumeric() && it != '_');
+        let id = words
+            .find(|word| word.starts_with("erasure_"))
+            .expect(&answer);
+        group.record.add_erasure(id, word);
     };
     for is_whole_proposal in [false, true] {
         let word = erased_word(group.number());

@@ -155,6 +155,7 @@ async fn replace(site: &mut Site, group: &Group, old: u64, new: u64) {
     })
     .await;
     all_seats_have_shares(site).await;
+    let _replication = group.replication.lock().await;
     site.announce_nodes();
     site.start_registrar();
 }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tokio::sync::Mutex;
 
 use super::record::{Record, contains};
-use super::shell::{Shell, retry, text};
+use super::shell::{Shell, text};
 use super::words::{PRIVATE, PUBLIC};
 use super::{federation, step};
 
@@ -139,14 +139,9 @@ impl Group {
     }
 
     async fn cast(&self, proposal: &str, voter: &Shell, command: &str) {
-        // If only the answer was lost, the ballot may have ended the vote.
-        retry(
-            async || match voter.run(command).await.inspect_err(|error| step(error)) {
-                Err(error) if !has_voted(voter, proposal).await => Err(error),
-                _ => Ok(()),
-            },
-        )
-        .await;
+        voter
+            .once(command, async || has_voted(voter, proposal).await)
+            .await;
         self.record.add(
             format!("/proposals/{proposal}/votes"),
             json!({"voter": voter.id}),
@@ -206,11 +201,8 @@ impl Group {
     /// Runs a command, unless the vote ends first.
     async fn while_open(&self, proposal: &str, person: &Shell, command: &str) {
         let path = format!("/proposals/{proposal}");
-        retry(async || match person.run(command).await {
-            Err(error) if person.get(&path).await["status"] == "voting" => Err(error),
-            _ => Ok(()),
-        })
-        .await;
+        let has_ended = async || person.get(&path).await["status"] != "voting";
+        person.once(command, has_ended).await;
     }
 }
 

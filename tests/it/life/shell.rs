@@ -15,7 +15,7 @@ use crate::running::Running;
 
 pub const API: &str = "/api/v1/consensus";
 /// How long something may take. It may have to outlast several faults on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(300);
+const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Repeats an attempt until it succeeds. If it never does, the test fails with the last error.
 pub async fn retry<T>(mut attempt: impl AsyncFnMut() -> Result<T, String>) -> T {
@@ -23,7 +23,7 @@ pub async fn retry<T>(mut attempt: impl AsyncFnMut() -> Result<T, String>) -> T 
     loop {
         match attempt().await {
             Ok(value) => return value,
-            Err(error) => assert!(began.elapsed() < PATIENCE, "after {PATIENCE:?}: {error}"),
+            Err(error) => assert!(began.elapsed() < TIMEOUT, "after {TIMEOUT:?}: {error}"),
         }
         tokio::time::sleep(Duration::from_millis(100) + began.elapsed() / 10).await;
     }
@@ -128,7 +128,7 @@ impl Shell {
     pub async fn run(&self, line: &str) -> Result<String, String> {
         let command = self.command(line);
         let mut command = tokio::process::Command::from(command);
-        let output = tokio::time::timeout(PATIENCE, command.kill_on_drop(true).output()).await;
+        let output = tokio::time::timeout(TIMEOUT, command.kill_on_drop(true).output()).await;
         let output = output.expect(line).unwrap();
         let [stdout, stderr] = [output.stdout, output.stderr]
             .map(|bytes| String::from_utf8_lossy(&bytes).trim().to_owned());
@@ -144,6 +144,19 @@ impl Shell {
     /// Runs a command again until it succeeds, as people do.
     pub async fn ok(&self, line: &str) -> String {
         retry(async || self.run(line).await.inspect_err(|error| step(error))).await
+    }
+
+    /// Like [`Self::ok`], for a command that cannot succeed twice. If it fails but `is_done`, only its answer was lost, and
+    /// there is no output.
+    pub async fn once(&self, line: &str, is_done: impl AsyncFn() -> bool) -> Option<String> {
+        retry(
+            async || match self.run(line).await.inspect_err(|error| step(error)) {
+                Ok(output) => Ok(Some(output)),
+                Err(_) if is_done().await => Ok(None),
+                Err(error) => Err(error),
+            },
+        )
+        .await
     }
 
     pub async fn json(&self, line: &str) -> Value {

@@ -225,8 +225,8 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
         ),
         (
             AlreadyOrdered(ErasureNo(3)),
-            "erasure_3 already orders this erasure; an order for an agent does not cover what the agent writes later, so \
-             for such texts give a new order once it has ended, or withdraw it and order again",
+            "erasure_3 already orders the erasure of these texts; it does not cover what an agent writes later, so for such texts \
+             give a new order once it has ended, or withdraw it and order again",
         ),
         (
             GroundOfRules,
