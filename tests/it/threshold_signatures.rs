@@ -83,6 +83,8 @@ async fn body_with_signed_ballot(four: &Four) -> String {
         "signer create north --kind ballot --of a,b,c --relay x",
     );
     assert_fails(&unknown, 3, "there is no agent x");
+    let small = "signer create north --kind ballot --of a,b,c --relay a --secret";
+    assert_fails(&aegis(four, small), 2, "needs 5 members");
     define(
         four,
         "create",

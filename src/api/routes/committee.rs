@@ -197,9 +197,8 @@ fn joint_key_counts(
     responses((status = 200, description = "The present values", body = FoundingDraft)),
 )]
 pub(crate) async fn draft(call: &Call) -> HandlerResult {
-    call.read(call.query()?.finish()?).await?;
     // The first closing without a certificate may belong to a space that the caller cannot see.
-    let view = call.backend().view(Consistency::Stale).await?;
+    let view = call.read_unfiltered(call.query()?.finish()?).await?;
     let (archive, genesis) = (&*view.archive, call.backend().genesis());
     let newest = query::newest_committee(archive, genesis)?;
     let core = query::core(archive)?;

@@ -66,8 +66,8 @@ struct LocalVote {
     id: ProposalNo,
     /// The last ballot that the parent has answered.
     cast: Option<String>,
-    /// The last round of the local vote for which the ledger has refused a signature.
-    unsigned_round: Option<u32>,
+    /// The round of the local vote and the time at which the ledger last refused a signature.
+    refused: Option<(u32, Instant)>,
 }
 
 /// Delays the next attempt after a failure, and keeps a message from being repeated.
@@ -189,18 +189,20 @@ impl<'r> BodyRelay<'r> {
 
 impl LocalVote {
     /// Starts the seats again, since they give up after an hour. If the result gives no ballot, returns the refusal. Each
-    /// refusal leaves an entry in the audit log, so a round is refused only once.
+    /// refusal leaves an entry in the audit log, so the relay asks again only after a long pause.
     async fn ask_to_sign(
         &mut self,
         body: &Body<'_>,
         round: u32,
     ) -> Result<Option<Failure>, Failure> {
-        if self.unsigned_round == Some(round) {
+        let is_recent =
+            |(refused, at): (u32, Instant)| refused == round && at.elapsed() < REFUSED_PAUSE_MAX;
+        if self.refused.is_some_and(is_recent) {
             return Ok(None);
         }
         match body.ask_to_sign(self.id).await {
             Err(failure) if failure.refusal() == Some("policy_violation") => {
-                self.unsigned_round = Some(round);
+                self.refused = Some((round, Instant::now()));
                 Ok(Some(failure))
             }
             asked => asked.map(|()| None),
@@ -310,7 +312,7 @@ impl RelayEnds<'_> {
         let vote = LocalVote {
             id: local,
             cast: None,
-            unsigned_round: None,
+            refused: None,
         };
         Ok((RoundProgress::Asked(vote), message))
     }

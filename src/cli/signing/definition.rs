@@ -8,7 +8,8 @@ use aegis_crypto::evm::Address;
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{
     AgentId, BallotSettings, Category, FileSettings, JwtSettings, Name, NamedSigner, Role,
-    SafeSettings, SignerDefinition, SignerKind, SignerSubject, SshSettings, Standing, Wallet,
+    SECRET_BALLOTS_MIN, SafeSettings, SignerDefinition, SignerKind, SignerSubject, SshSettings,
+    Standing, Wallet,
 };
 use clap::{Args, ValueEnum};
 
@@ -319,6 +320,7 @@ pub(super) async fn create(
     args.people
         .apply(client, &args.proposal.author, &mut definition)
         .await?;
+    check_secret_body(&definition)?;
     let (name, need) = (&args.name, definition.need);
     let is_all = usize::try_from(need) == Ok(definition.people.len());
     if is_all && definition.category.is_none() {
@@ -352,6 +354,7 @@ pub(super) async fn change(
     args.people
         .apply(client, &args.proposal.author, &mut new)
         .await?;
+    check_secret_body(&new)?;
     if serde_json::json!(new) == serde_json::json!(signer.definition) {
         let what = format!("{} has this definition already", args.name);
         return Err(
@@ -359,6 +362,19 @@ pub(super) async fn change(
         );
     }
     redefine(context, client, &signer, new, &args.proposal).await
+}
+
+/// Fails for a secret body that is too small, since the ledger would refuse all its votes.
+fn check_secret_body(definition: &SignerDefinition) -> Result<(), Failure> {
+    let is_secret = matches!(&definition.kind, SignerKind::Ballot(body) if body.secret);
+    let members = definition.people.len();
+    if is_secret && u64::try_from(members).is_ok_and(|members| members < SECRET_BALLOTS_MIN) {
+        let what = format!(
+            "a secret vote needs {SECRET_BALLOTS_MIN} members, but this body has {members}"
+        );
+        return Err(Failure::say(Exit::Usage, what));
+    }
+    Ok(())
 }
 
 /// Proposes another definition of a signer.
