@@ -52,6 +52,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-storage",
         ],
     ),
+    ("base2histogram", &[]),
     ("aegis-mcp", &[]),
     (
         "aegis-api",
