@@ -7,7 +7,7 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::LazyLock;
-use std::sync::atomic::{AtomicU8, Ordering};
+use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::{Digest, Jwk, SecretKey, Typ, jws};
@@ -78,9 +78,11 @@ pub fn client(timeout: Duration) -> Client {
 
 /// Returns a network of loopback addresses that no other test uses.
 fn fresh_network() -> [u8; 3] {
-    static NEXT: AtomicU8 = AtomicU8::new(1);
-    let number = NEXT.fetch_add(1, Ordering::Relaxed);
-    let process = u8::try_from(std::process::id() % 250).unwrap() + 1;
+    static NEXT: AtomicU16 = AtomicU16::new(1);
+    let [round, number] = NEXT.fetch_add(1, Ordering::Relaxed).to_be_bytes();
+    // A run has more than 256 clusters, and the first ones may still exist. Processes that start together have similar
+    // ids, so each round is far from the one before.
+    let process = u8::try_from((std::process::id() + 83 * u32::from(round)) % 250).unwrap() + 1;
     [127, process, number]
 }
 

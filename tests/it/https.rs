@@ -6,7 +6,9 @@ use std::os::unix::fs::{PermissionsExt as _, chown};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
+use rcgen::{CertificateParams, KeyPair};
 use reqwest::Certificate;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName};
@@ -128,22 +130,17 @@ impl Public<'_> {
         self.0.dir.path().join(name)
     }
 
-    /// Renews the certificate as an ACME client would: valid for 30 days from `from` on, with a key that a group can
-    /// read.
-    fn renew(&self, from: &str) {
-        let ip = format!("subjectAltName=IP:{}", self.0.ip(1));
-        let made = Command::new("faketime")
-            .args([
-                from, "openssl", "req", "-x509", "-newkey", "ed25519", "-nodes",
-            ])
-            .args(["-days", "30", "-subj", "/CN=front", "-addext", &ip])
-            .arg("-keyout")
-            .arg(self.file("new-key.pem"))
-            .arg("-out")
-            .arg(self.file("new.pem"))
-            .output()
-            .unwrap();
-        assert!(made.status.success(), "{made:?}");
+    /// Renews the certificate as an ACME client would: valid for 30 days from `days_ago` on, with a key that a group
+    /// can read.
+    fn renew(&self, days_ago: u32) {
+        const DAY: Duration = Duration::from_secs(86_400);
+        let from = SystemTime::now() - DAY * days_ago;
+        let mut params = CertificateParams::new([self.0.ip(1).to_string()]).unwrap();
+        (params.not_before, params.not_after) = (from.into(), (from + DAY * 30).into());
+        let pair = KeyPair::generate().unwrap();
+        let certificate = params.self_signed(&pair).unwrap();
+        fs::write(self.file("new.pem"), certificate.pem()).unwrap();
+        fs::write(self.file("new-key.pem"), pair.serialize_pem()).unwrap();
         let (key, for_group) = (self.file("new-key.pem"), fs::Permissions::from_mode(0o640));
         fs::set_permissions(&key, for_group).unwrap();
         chown(&key, None, Some(self.0.group(1))).unwrap();
@@ -178,7 +175,7 @@ const PEERS: &str = "aegis_certificate_end_timestamp_seconds";
 async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
     let mut cluster = Cluster::init(1);
     let public = Public(&cluster);
-    public.renew("-1 day");
+    public.renew(1);
     let files = ["front.pem", "front-key.pem"].map(|name| public.file(name));
     cluster.start_all_with(|command| {
         command
@@ -214,14 +211,14 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
         .unwrap();
     }
     let served = public.served();
-    public.renew("-40 days");
+    public.renew(40);
     cluster.signal(1, "-HUP");
     let log = cluster.logged(1, "cannot use the certificates").await;
     assert!(log.contains("front.pem is valid only from"), "{log}");
     assert_eq!(public.served(), served);
     assert_eq!(metrics().await, before);
 
-    public.renew("-2 days");
+    public.renew(2);
     cluster.signal(1, "-HUP");
     cluster.logged(1, "reloaded the certificates").await;
     assert!(public.is_served());
