@@ -28,7 +28,7 @@ x-node: &node
 services:
   # Creates the cluster's files once, and moves those of each node into the node's volume. They are not copied, because
   # a node that lost its volume must not start again from a copy. It has to be replaced under a new number
-  # (docs/operations/changes.md).
+  # (docs/operations/nodes.md).
   init:
     image: aegis
     build: .

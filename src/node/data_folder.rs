@@ -72,7 +72,7 @@ pub(crate) fn disk_encryption(config: &StorageConfig) -> Result<&'static str> {
         DiskEncryptionPolicy::Required => ensure!(
             found.is_encrypted(),
             "{} is not on an encrypted disk, as far as the kernel knows, but `storage.encryption` is \"required\"; \
-             see \"Encryption at rest\" in docs/operations/setup.md",
+             see docs/operations/encryption.md",
             dir.display()
         ),
         _ => {}

@@ -94,7 +94,7 @@ pub(crate) fn alarm(store: &Store) -> Option<Alarm> {
         let problem = "administrators have replaced the committee while it was working";
         Alarm::new("committee_replaced", problem).with_remedy(format!(
             "if they did not intend this, their keys are stolen: see \"Appoint a new committee\" in \
-             docs/operations/changes.md; otherwise end this alarm with {remove} on this node's machine"
+             docs/operations/committee.md; otherwise end this alarm with {remove} on this node's machine"
         ))
     })
 }

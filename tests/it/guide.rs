@@ -7,10 +7,16 @@ use crate::monitoring::project;
 use crate::rights;
 
 /// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
-const PAGES: [&str; 8] = [
+const PAGES: [&str; 14] = [
     "operations.md",
     "operations/setup.md",
-    "operations/changes.md",
+    "operations/health.md",
+    "operations/signed-commands.md",
+    "operations/nodes.md",
+    "operations/committee.md",
+    "operations/node-certificates.md",
+    "operations/leader.md",
+    "operations/upgrade.md",
     "operations/backups.md",
     "operations/problems.md",
     "joining.md",

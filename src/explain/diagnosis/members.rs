@@ -150,7 +150,7 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
         ApiFault::OtherNode => Finding::new(
             "api_address_wrong",
             format!("another node answers at its address {address}"),
-            "tell the cluster the node's address; see \"Change a node's address\" in docs/operations/changes.md",
+            "tell the cluster the node's address; see \"Change a node's address\" in docs/operations/nodes.md",
         ),
     })
 }
