@@ -350,6 +350,7 @@ async fn a_leader_without_a_majority_does_not_count() {
         cluster.kill(id);
     }
     has_leader(&cluster, leader, 0.0).await;
-    let answering = cluster.metric(leader, "aegis_voters_answering").await;
-    assert_eq!(answering, Some(1.0));
+    cluster
+        .metric_is(leader, "aegis_voters_answering", 1.0)
+        .await;
 }
