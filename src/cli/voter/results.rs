@@ -144,19 +144,19 @@ impl ResultSheetData {
     /// The method, whether a certificate proves the result, and what `for` had to reach.
     fn rules(&self) -> String {
         let results = &self.results;
-        let certified = if results.certified {
-            "certified"
-        } else {
-            "not certified"
-        };
         let method = plain(&results.method.to_string());
-        match results.full_result {
-            _ if results.hidden => format!("Decided by {method}."),
-            // A vote between options has no threshold.
-            None if withheld(results).is_none() => {
-                format!("Decided by {method}, {certified}: {}.", support(results))
+        let decided = match self.text.status.known() {
+            Some(Status::Draft | Status::Review | Status::Voting) => {
+                format!("To be decided by {method}")
             }
-            _ => format!("Decided by {method}, {certified}."),
+            _ if results.hidden => format!("Decided by {method}"),
+            _ if results.certified => format!("Decided by {method}, certified"),
+            _ => format!("Decided by {method}, not certified"),
+        };
+        match results.full_result {
+            // A vote between options has no threshold.
+            None if withheld(results).is_none() => format!("{decided}: {}.", support(results)),
+            _ => format!("{decided}."),
         }
     }
 

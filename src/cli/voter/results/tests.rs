@@ -135,6 +135,10 @@ fn an_open_vote_names_the_missing_voters_and_the_deadline() {
         shown.ends_with(&format!("Voting is open {deadline}")),
         "{shown}"
     );
+    assert!(
+        shown.contains("\nTo be decided by simple_majority: 1 of 1"),
+        "{shown}"
+    );
     counted.electors = electors(
         r#"[{"agent_id": "ann", "delegate": "ben"}, {"agent_id": "ben"}]"#,
         &["ben"],
