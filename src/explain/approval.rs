@@ -73,6 +73,7 @@ pub fn shown(approval: &ApprovalDetails) -> String {
     let subject = SubjectWords::of_approval(approval);
     text.push_str(&match (subject, approval.action_fields()) {
         (Some(subject), _) => signer_subject(&subject),
+        (None, Ok(fields)) if fields.is_empty() => format!("{} none, or erased\n", headings[1]),
         (None, Ok(fields)) => action(&fields, &headings),
         // A number can be too large to parse. The approvers then see the exact text.
         (None, Err(_)) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
@@ -389,6 +390,12 @@ mod tests {
         approval.action = RawValue::from_string(r#"{"pay":1e999}"#.to_owned()).unwrap();
         let text = shown(&approval);
         assert!(text.contains("action:\n  | {\"pay\":1e999}\n"), "{text}");
+    }
+
+    #[test]
+    fn an_erased_action_has_no_empty_heading() {
+        let text = shown(&approval(json!({})));
+        assert!(text.contains("action: none, or erased\n"), "{text}");
     }
 
     #[test]
