@@ -80,8 +80,8 @@ pub fn client(timeout: Duration) -> Client {
 fn fresh_network() -> [u8; 3] {
     static NEXT: AtomicU16 = AtomicU16::new(1);
     let [round, number] = NEXT.fetch_add(1, Ordering::Relaxed).to_be_bytes();
-    // A run has more than 256 clusters, and the first ones may still exist. Processes that start together have similar
-    // ids, so each round is far from the one before.
+    // After 256 clusters, the first ones may still exist. Processes that start together have similar ids, so each round
+    // is far from the one before.
     let process = u8::try_from((std::process::id() + 83 * u32::from(round)) % 250).unwrap() + 1;
     [127, process, number]
 }
