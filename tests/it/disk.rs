@@ -184,7 +184,7 @@ async fn a_leader_with_a_full_disk_hands_over() {
     assert!(stderr.contains("less free disk space"), "{stderr}");
     for node in cluster.ids() {
         assert!(cluster.is_alive(node), "node {node} has ended");
-        let (_, status) = cluster.get(node, "/status").await;
+        let (_, status) = cluster.get(node, "/status?consistency=linearizable").await;
         assert_eq!(status["proposals"]["draft"], written, "{status}");
     }
 

@@ -28,6 +28,7 @@ async fn without_a_leader_an_operator_learns_which_nodes_to_bring_back() {
     let proposal = cluster.propose(1, "In an emergency").await.proposal;
     let leader = cluster.leader().await;
     let (other, survivor) = (leader % 3 + 1, (leader + 1) % 3 + 1);
+    cluster.proposal_is(survivor, &proposal, "voting").await;
     cluster.kill(leader);
     cluster.kill(other);
     let killed = Instant::now();
@@ -188,9 +189,8 @@ async fn large_proposals_that_are_refused_do_not_fill_the_logs() {
         })
     };
     let last_index = async || {
-        cluster.status(1).await.unwrap()["last_index"]
-            .as_u64()
-            .unwrap()
+        let (_, status) = cluster.get(1, "/status?consistency=linearizable").await;
+        status["last_index"].as_u64().unwrap()
     };
     let before = last_index().await;
     for node in (1..=3).cycle().take(12) {

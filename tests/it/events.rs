@@ -223,7 +223,7 @@ async fn a_stopping_node_tells_its_subscribers_to_reconnect() {
     stopped.expect("a subscriber delays the stop of the node");
     assert_eq!(u16::from(closed.code), 1012);
 
-    let next = cluster.leader().await;
+    let next = cluster.leader_other_than(leader).await;
     let mut resumed = EventClient::new(&cluster, next, Some(&place(&seen[0]))).await;
     cast(&cluster, next, &ballot, 1..=1).await;
     let told = resumed.events(2).await;
