@@ -74,6 +74,9 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     let leader = cluster.leader().await;
     cluster.register(leader, 3).await;
     let ballot = cluster.propose(leader, "In a queue").await;
+    cluster
+        .metric_is(leader, "aegis_proposals_pending", 0.0)
+        .await;
     let (held, refused) = (ballot.vote(1, "for"), ballot.vote(2, "for"));
     // Nobody confirms the first ballot, so it fills the queue until somebody does.
     let followers: Vec<_> = cluster

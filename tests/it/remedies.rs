@@ -508,6 +508,13 @@ async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {
     ]);
     let ballot = cluster.propose(leader, "Never certified").await;
     cluster.kill(4);
+    for id in 1..=3 {
+        eventually("the others miss the seat of node 4", async || {
+            let status = cluster.status(id).await?;
+            (status["committee"]["silent_seats"] == json!(["node-4"])).then_some(())
+        })
+        .await;
+    }
     let silent = finding(&cluster, "seat_silent").await;
     let advice = shell.paste(&cluster, &silent, RemedyCommand::Autopilot);
     assert!(

@@ -100,7 +100,7 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
             .iter()
             .filter(|span| hex::encode(&span.trace_id) == TRACE);
         let ours: BTreeMap<_, _> = ours.map(|span| (span.name.clone(), span.clone())).collect();
-        ours.contains_key("certify").then_some(ours)
+        (ours.contains_key("certify") && ours.contains_key("POST /votes")).then_some(ours)
     })
     .await;
     let request = &spans["POST /votes"];
