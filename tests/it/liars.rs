@@ -341,8 +341,11 @@ async fn a_leader_that_drops_ballots_is_replaced() {
             .metric_is(id, "aegis_nodes_distrusted", 1.0)
             .await;
     }
-    let alarmed = scene.cluster.cli_ok(&["status"]);
-    assert!(alarmed.contains("aegis committee trust 1"), "{alarmed}");
+    eventually("the status says how to trust node 1 again", async || {
+        let alarmed = scene.cluster.cli_ok(&["status"]);
+        alarmed.contains("aegis committee trust 1").then_some(())
+    })
+    .await;
     // Node 1 cannot lead again before an administrator allows it.
     scene.lies.store(false, Ordering::SeqCst);
     let output = scene.cluster.cli_ok(&["committee", "trust", "1"]);

@@ -152,7 +152,11 @@ impl NotifySetup {
     fn refuse(&self, status: Option<&str>) {
         let file = self.folder.join("received.refuses");
         match status {
-            Some(status) => fs::write(file, status).unwrap(),
+            Some(status) => {
+                let new = file.with_extension("new");
+                fs::write(&new, status).unwrap();
+                fs::rename(new, file).unwrap();
+            }
             None => fs::remove_file(file).unwrap(),
         }
     }
@@ -258,6 +262,8 @@ async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
     let mut told = NotifySetup::new(1, "events = [\"proposal.created\"]\n").await;
     told.cluster.register(1, 1).await;
     told.receiver = None;
+    let next = told.folder.join("notify/webhooks/all/next");
+    let start = fs::read_to_string(&next).unwrap();
     told.cluster.propose(1, "While nobody listens").await;
     told.receive();
     let first = told
@@ -265,6 +271,10 @@ async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
             event["type"] == "proposal.created"
         })
         .await;
+    eventually("the delivery is recorded", || async {
+        (fs::read_to_string(&next).unwrap() != start).then_some(())
+    })
+    .await;
     let place = format!("{}.{}", first["data"]["index"], first["data"]["ordinal"]);
     let again = told.aegis(&["resend", "all", &place]);
     assert!(again.contains("was accepted"), "{again}");

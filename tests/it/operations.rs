@@ -102,11 +102,11 @@ async fn a_snapshot_under_load_restores_into_a_new_incarnation() {
     std::fs::rename(cluster.dir.path().join("old-3"), cluster.node_dir(3)).unwrap();
     cluster.start_node(3);
     cluster.logged(3, "incarnation").await;
-    let old = cluster.status(3).await;
-    assert!(
-        old.is_none_or(|status| status["leader"].is_null()),
-        "a member of the old incarnation has a leader"
-    );
+    eventually("the old member has no leader", || async {
+        let old = cluster.status(3).await?;
+        old["leader"].is_null().then_some(())
+    })
+    .await;
 }
 
 fn finds_every_flipped_bit(path: &str) {
