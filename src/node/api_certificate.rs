@@ -39,12 +39,16 @@ const LATE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// The interval at which the certificate's files are checked for changes.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 
+type ChangeTimes = [Option<SystemTime>; 2];
+
 /// The certificate and key for connections from clients.
 #[derive(Debug)]
 pub(crate) struct ApiCertificate {
     node: u64,
     certificate: PathBuf,
     key: PathBuf,
+    /// When the files were last changed before the node read them for the first time.
+    first_change: ChangeTimes,
     provider: Arc<CryptoProvider>,
     current: RwLock<Arc<CertifiedKey>>,
 }
@@ -62,11 +66,13 @@ impl ApiCertificate {
         let certificate = api.certificate.as_ref().unwrap_or(&peers.certificate);
         let key = api.key.as_ref().unwrap_or(&peers.key);
         let provider = Arc::new(aws_lc_rs::default_provider());
+        let first_change = changed_at(certificate, key);
         let current = read(certificate, key, &provider)?;
         Ok(Arc::new(Self {
             node: config.node.id,
             certificate: certificate.clone(),
             key: key.clone(),
+            first_change,
             provider,
             current: RwLock::new(current),
         }))
@@ -146,10 +152,10 @@ impl ApiCertificate {
     pub(crate) async fn follow(self: Arc<Self>) {
         let mut ticks = interval(CHECK_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut last_change = self.changed_at();
+        let mut last_change = self.first_change;
         loop {
             ticks.tick().await;
-            let now = self.changed_at();
+            let now = changed_at(&self.certificate, &self.key);
             if now == last_change {
                 continue;
             }
@@ -171,11 +177,6 @@ impl ApiCertificate {
             }
         }
     }
-
-    fn changed_at(&self) -> [Option<SystemTime>; 2] {
-        let changed_at = |path| fs::metadata(path).and_then(|found| found.modified()).ok();
-        [&self.certificate, &self.key].map(changed_at)
-    }
 }
 
 impl ResolvesServerCert for ApiCertificate {
@@ -183,6 +184,10 @@ impl ResolvesServerCert for ApiCertificate {
         let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
         Some(Arc::clone(&current))
     }
+}
+
+fn changed_at(certificate: &Path, key: &Path) -> ChangeTimes {
+    [certificate, key].map(|path| fs::metadata(path).and_then(|found| found.modified()).ok())
 }
 
 fn read(certificate: &Path, key: &Path, provider: &CryptoProvider) -> Result<Arc<CertifiedKey>> {
