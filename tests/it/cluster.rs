@@ -79,9 +79,12 @@ pub fn client(timeout: Duration) -> Client {
 /// Returns a network of loopback addresses that no other test uses.
 fn fresh_network() -> [u8; 3] {
     static NEXT: AtomicU16 = AtomicU16::new(1);
-    let [round, number] = NEXT.fetch_add(1, Ordering::Relaxed).to_be_bytes();
-    // After 256 clusters, the first ones may still exist. Processes that start together have similar ids, so each round
-    // is far from the one before.
+    // The networks from this number on belong to mirrors, to the demo and to `Four`.
+    const NETWORKS: u16 = 240;
+    let next = NEXT.fetch_add(1, Ordering::Relaxed);
+    let (round, number) = (next / NETWORKS, u8::try_from(next % NETWORKS).unwrap());
+    // The clusters of the last round may still exist. Processes that start together have similar ids, so each round is
+    // far from the one before.
     let process = u8::try_from((std::process::id() + 83 * u32::from(round)) % 250).unwrap() + 1;
     [127, process, number]
 }
