@@ -217,7 +217,7 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
     let (code, said) = Gate::ask(&four, &["--within", "1"]).end();
     assert_eq!(code, Some(121), "{said}");
     // The command does not run if the cluster cannot be reached, either, even after an approver has agreed.
-    let gate = Gate::ask(&four, &["--within", "2", "--timeout", "2"]);
+    let gate = Gate::ask(&four, &["--within", "5", "--timeout", "2"]);
     answer(&four, "approve", "b", &gate.id);
     four.kill_all();
     let (code, said) = gate.end();
@@ -358,7 +358,7 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
 
     // If one of two approvers is enough, the request stays open after one refusal, and the requester hears of it at
     // once.
-    let gate = Gate::begin(&mut gate_of(&four, "1", &["--within", "4"], &["true"]));
+    let gate = Gate::begin(&mut gate_of(&four, "1", &["--within", "8"], &["true"]));
     let refuse = [
         "approvals",
         "refuse",

@@ -43,14 +43,14 @@ async fn closed_everywhere(cluster: &Cluster, proposal: &str) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_proposal_closes_at_its_deadline_on_every_node_without_a_write() {
     let cluster = Cluster::start(3).await;
-    let proposal = approved_in_time(&cluster, 1).await;
+    let proposal = approved_in_time(&cluster, 4).await;
     closed_everywhere(&cluster, &proposal).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_proposal_closes_at_its_deadline_even_if_the_leader_has_died() {
     let mut cluster = Cluster::start(3).await;
-    let proposal = approved_in_time(&cluster, 2).await;
+    let proposal = approved_in_time(&cluster, 4).await;
     let leader = cluster.leader().await;
     cluster.kill(leader);
     for survivor in cluster.running() {

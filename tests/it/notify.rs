@@ -108,7 +108,7 @@ impl NotifySetup {
 
     fn receive(&mut self) {
         self.receiver = None;
-        let child = Command::new("node")
+        let mut child = Command::new("node")
             .arg(project("tests/clients/receiver.mjs"))
             .arg(self.folder.join("received"))
             .arg(self.folder.join("notify/webhooks/all/secret"))
@@ -116,10 +116,11 @@ impl NotifySetup {
             .args(self.ports.map(|port| port.to_string()))
             .spawn()
             .unwrap();
-        self.receiver = Some(Running(child));
         while TcpStream::connect(("127.0.0.1", self.ports[1])).is_err() {
+            assert_eq!(child.try_wait().unwrap(), None, "the receiver has ended");
             std::thread::yield_now();
         }
+        self.receiver = Some(Running(child));
     }
 
     fn notify(&mut self) {

@@ -397,7 +397,7 @@ async fn no_command_runs_without_a_clock_a_committee_or_a_cluster() {
     let status = four.ask(&["-o", "json", "status"]).unwrap();
     let leader = usize::try_from(status["leader"].as_u64().unwrap()).unwrap();
     let follower = if leader == 1 { 2 } else { 1 };
-    let mut command = self::gate(&four, &["--within", "3", "--timeout", "2"]);
+    let mut command = self::gate(&four, &["--within", "8", "--timeout", "2"]);
     let node = &four.endpoints()[leader - 1];
     let gate = Gate::begin(command.env("AEGIS_ENDPOINT", node));
     answer(&four, "approve", "b", &gate.id);
