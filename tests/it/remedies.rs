@@ -335,6 +335,14 @@ async fn a_committee_without_a_quorum_is_replaced(shell: &mut Shell) {
             (status["committee"]["silent_seats"] == json!(["node-1", "node-4"])).then_some(())
         })
         .await;
+        // The alarm `committee_replaced` depends on the last sample of the metrics.
+        for seat in [0, 3] {
+            let silent = format!("aegis_committee_seat_silent_seconds{{seat=\"{seat}\"}}");
+            eventually("a sample misses the seat", async || {
+                (cluster.metric(id, &silent).await? > 0.0).then_some(())
+            })
+            .await;
+        }
     }
     for line in [
         "aegis status",
