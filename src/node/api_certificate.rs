@@ -47,7 +47,7 @@ pub(crate) struct ApiCertificate {
     node: u64,
     certificate: PathBuf,
     key: PathBuf,
-    /// When the files were last changed before the node read them for the first time.
+    /// The files had these modification times when the node started.
     first_change: ChangeTimes,
     provider: Arc<CryptoProvider>,
     current: RwLock<Arc<CertifiedKey>>,

@@ -79,7 +79,7 @@ pub fn client(timeout: Duration) -> Client {
 /// Returns a network of loopback addresses that no other test uses.
 fn fresh_network() -> [u8; 3] {
     static NEXT: AtomicU16 = AtomicU16::new(1);
-    // The networks from this number on belong to mirrors, to the demo and to `Four`.
+    // Mirrors, the demo and `Four` use higher numbers in the third byte of their addresses.
     const NETWORKS: u16 = 240;
     let next = NEXT.fetch_add(1, Ordering::Relaxed);
     let (round, number) = (next / NETWORKS, u8::try_from(next % NETWORKS).unwrap());
