@@ -6,6 +6,7 @@
 
 mod answers;
 mod completions;
+mod features;
 mod openapi;
 pub mod running;
 
@@ -25,6 +26,8 @@ const FIRST: &str = "7496736";
 const SECOND: &str = "7534562";
 /// The first release with secret votes and with orders to erase texts.
 const THIRD: &str = "9009866";
+/// The first release with elections of several seats, drafts, signers, quantum-safe proofs and mirrors.
+const FOURTH: &str = "f2c475c";
 
 /// The folder with the data of a released version.
 struct Release(PathBuf);
@@ -41,6 +44,10 @@ impl Release {
 
     fn of(commit: &str) -> Self {
         Self(crate::monitoring::project("tests/data/released").join(commit))
+    }
+
+    fn is(&self, commit: &str) -> bool {
+        self.0.ends_with(commit)
     }
 
     fn path(&self, name: &str) -> String {
@@ -114,6 +121,11 @@ fn certificates_and_bundles_of_a_release_are_valid_offline() {
     for release in Release::all() {
         let genesis = release.path("genesis.json");
         for bundle in bundles_in(&release.0) {
+            aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
+            // This bundle was saved with a quantum-safe proof instead of a certificate.
+            if bundle.ends_with("quantum.bundle") {
+                continue;
+            }
             let certificate = bundle.replace(".bundle", ".certificate");
             let folder = tempfile::tempdir().unwrap();
             let changes = save_committee_changes(&bundle, folder.path());
@@ -124,7 +136,6 @@ fn certificates_and_bundles_of_a_release_are_valid_offline() {
                     .flat_map(|file| ["--committee-certificates", file]),
             );
             aegis_ok(&verify);
-            aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
         }
         aegis_ok(&["audit", "verify", "--file", &release.path("audit.ndjson")]);
     }
@@ -165,7 +176,7 @@ fn generated_clients_of_a_release_find_every_name() {
         assert!(gone.is_empty(), "{}: {gone:#?}", release.0.display());
 
         let mut operations = operations(&then);
-        if release.0.ends_with(FIRST) {
+        if release.is(FIRST) {
             operations.retain(|id, _| kept_by_second.contains_key(id));
         }
         assert!(!operations.is_empty());

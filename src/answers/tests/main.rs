@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_answers::{
     ApiPath, ProblemDocument, Raw, agents, analysis, audit, committee, erasures, governance, node,
-    proposals, results, votes,
+    proposals, results, signers, tiers, votes,
 };
 use aegis_ledger::{Document, Genesis};
 use serde::Serialize;
@@ -39,6 +39,10 @@ fn checks() -> Vec<(&'static str, AnswerCheck)> {
         typed(results::DECISIONS),
         typed(results::OF_PROPOSAL),
         typed(results::ROUNDS),
+        typed(signers::JWKS),
+        typed(signers::LIST),
+        typed(signers::READ),
+        typed(tiers::LIST),
         typed(votes::OF_PROPOSAL),
         raw(node::GENESIS, |text| {
             errors(Genesis::parse(text.as_bytes().to_vec()))
@@ -98,6 +102,8 @@ fn losses(at: &str, read: &Value, written: Option<&Value>) -> Vec<String> {
 fn is_answer_of(template: &str, file_stem: &str) -> bool {
     let name = file_stem.trim_end_matches("_limit_1000");
     let template = template.trim_start_matches('/').replace('/', "_");
+    // The only signer in the released data has this name.
+    let template = template.replace("{name}", "deploy");
     let Some((before, after)) = template.split_once("{id}") else {
         return name == template;
     };

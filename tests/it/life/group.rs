@@ -57,13 +57,6 @@ impl Group {
             .await;
         owner.ok("act set-approval-rule pay treasurers 2").await;
 
-        let allow = r#"--type configuration_change --content {"experiments.signers":true}"#;
-        let allowed = group
-            .propose(&group.deciders[0], "Allow signers", allow)
-            .await;
-        group.decide(&allowed, &group.deciders, "for").await;
-        let has_signers = |it: &Value| contains(it, &json!({"name": "experiments.signers"}));
-        operator.wait_for("/parameters", has_signers).await;
         group
             .create_signer("minutes", &format!("--kind file --need 2 --of {approvers}"))
             .await;

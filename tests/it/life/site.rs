@@ -24,7 +24,7 @@ pub struct Site {
 impl Site {
     /// Starts the nodes of the release, with its binary if there is one, and upgrades them as the manual says.
     pub async fn upgraded() -> Self {
-        let released = ReleasedCluster::third();
+        let released = ReleasedCluster::newest();
         let operator = Shell::of_operator(released.cluster.dir.path(), released.clock.rule());
         let path = |name| operator.path(name);
         fs::create_dir(path("logs")).unwrap();

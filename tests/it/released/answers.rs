@@ -11,6 +11,10 @@ pub type AllowedChange = (AllowedDifference, &'static [&'static str]);
 pub enum AllowedDifference {
     /// Any value is allowed if the function returns true for the earlier value.
     From(fn(&Value) -> bool),
+    /// The field may have a value for which the function returns true.
+    To(fn(&Value) -> bool),
+    /// The field may be missing.
+    Gone,
     /// A list may have more items at its end.
     Appended,
     /// A list may have more items at its beginning.
@@ -126,6 +130,42 @@ pub const RESTORE: &[AllowedChange] = &[(
     ],
 )];
 
+/// The fields that a restore changes in the data of the fourth release.
+pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
+    // The majority of the standing vote must last anew, since ballots may be lost.
+    (
+        AllowedDifference::To(Value::is_string),
+        &[
+            "proposals/prop_31/passing_since",
+            "proposals/proposals/5/passing_since",
+        ],
+    ),
+    // A snapshot has no shares, so the open secret vote must be repeated, and the signer loses its key.
+    (
+        AllowedDifference::To(|now| now == "void"),
+        &["proposals/prop_27/secret_round/stage"],
+    ),
+    (
+        AllowedDifference::To(|now| now == "restore"),
+        &["proposals/prop_27/secret_round/repeated"],
+    ),
+    (
+        AllowedDifference::To(|now| now.as_array().is_some_and(Vec::is_empty)),
+        &[
+            "proposals/prop_27/secret_round/without_share",
+            "signers/deploy/jwks/keys",
+        ],
+    ),
+    (
+        AllowedDifference::To(Value::is_null),
+        &["signers/deploy/joint_key", "signers/deploy/public_key"],
+    ),
+    (
+        AllowedDifference::Gone,
+        &["committee/joint_keys/has_signing_key"],
+    ),
+];
+
 /// Returns true if a proposal with this status can get another one without anybody's action.
 fn is_on_its_way(status: &Value) -> bool {
     let moving = [
@@ -142,24 +182,21 @@ fn is_on_its_way(status: &Value) -> bool {
 
 /// Returns a line for each field that is missing or has another value, unless `changes` allows the change.
 pub fn lost(path: &str, then: &Value, now: &Value, changes: &[&[AllowedChange]]) -> Vec<String> {
-    let mut changes_here = changes
-        .iter()
-        .copied()
-        .flatten()
-        .filter(|(_, members)| members.iter().any(|member| covers(member, path)));
-    let how = changes_here.next().map(|(how, _)| how);
+    let how = allowed(path, changes);
     match (then, now, how) {
         (Value::Object(then), Value::Object(now), _) => then
             .iter()
             .flat_map(|(name, then)| {
                 let path = format!("{path}/{name}");
-                match now.get(name) {
-                    Some(now) => lost(&path, then, now, changes),
-                    None => vec![format!("{path} is gone")],
+                match (now.get(name), allowed(&path, changes)) {
+                    (Some(now), _) => lost(&path, then, now, changes),
+                    (None, Some(AllowedDifference::Gone)) => Vec::new(),
+                    (None, _) => vec![format!("{path} is gone")],
                 }
             })
             .collect(),
         (_, _, Some(AllowedDifference::From(holds))) if holds(then) => Vec::new(),
+        (_, _, Some(AllowedDifference::To(holds))) if holds(now) => Vec::new(),
         (Value::Array(then), Value::Array(now), _) => {
             let more = now.len().checked_sub(then.len());
             let skipped = match (more, how) {
@@ -175,6 +212,13 @@ pub fn lost(path: &str, then: &Value, now: &Value, changes: &[&[AllowedChange]])
         _ if then == now => Vec::new(),
         _ => vec![format!("{path} was {then} and is {now}")],
     }
+}
+
+/// Returns the first of the `changes` that applies to a field.
+fn allowed<'a>(path: &str, changes: &[&'a [AllowedChange]]) -> Option<&'a AllowedDifference> {
+    let mut changes = changes.iter().copied().flatten();
+    let change = changes.find(|(_, members)| members.iter().any(|member| covers(member, path)));
+    change.map(|(how, _)| how)
 }
 
 /// Whether the path of a field matches an entry of an [`AllowedChange`].

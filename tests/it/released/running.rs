@@ -15,24 +15,24 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::answers::{self, AllowedChange, RESTORE, TIME};
-use super::{Release, THIRD};
+use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FOURTH, TIME};
+use super::{FOURTH, Release, THIRD};
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually};
 
 /// A time after which all deadlines, schedules and orders in the data of a release have passed.
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
-/// The secret vote of the third release in which only `eve` has not voted yet.
+/// The secret vote of the third and the fourth release in which only `eve` has not voted yet.
 const OPEN_SECRET_VOTE: &str = "prop_27";
 /// The secret of node 1 for the secret vote of the third release that has ended. That release has deleted its record.
 const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5a42bad2bc7542";
-/// The secret of node 1 for [`OPEN_SECRET_VOTE`].
+/// The secret of node 1 for [`OPEN_SECRET_VOTE`] of the third release.
 const OPEN_SHARE: &str = "b2b5dacebe3b5817b2d6876fc4a58cb3262ee4ad42254e7255861526c0953c10";
 
 /// The cluster of a release.
 pub struct ReleasedCluster {
     pub cluster: Cluster,
-    release: Release,
+    pub(super) release: Release,
     pub clock: WrongClock,
     /// The offset by which the cluster's clock is ahead of this machine's.
     ahead: SignedDuration,
@@ -68,17 +68,20 @@ impl ReleasedCluster {
         unpacked
     }
 
-    /// Unpacks the four nodes of the third release, without starting them.
-    pub fn third() -> Self {
-        let released = Self::unpack(Release::of(THIRD), &[], 4);
+    fn stopped(release: Release) -> Self {
+        let released = Self::unpack(release, &[], 4);
         move_to_free_addresses(&released.cluster);
         released
     }
 
+    /// Unpacks the four nodes of the newest release, without starting them.
+    pub fn newest() -> Self {
+        Self::stopped(Release::of(FOURTH))
+    }
+
     /// Starts the four nodes from their data folders.
     async fn start(release: Release) -> Self {
-        let mut released = Self::unpack(release, &[], 4);
-        move_to_free_addresses(&released.cluster);
+        let mut released = Self::stopped(release);
         released.start_nodes().await;
         released
     }
@@ -99,8 +102,8 @@ impl ReleasedCluster {
         self.clock.set(&format!("{:+}", self.ahead.as_secs()));
     }
 
-    /// Runs a command as the administrator, in the cluster's folder and with its clock.
-    fn run(&self, words: &[&str]) -> String {
+    /// Returns a command with the administrator's token, in the cluster's folder and with its clock.
+    pub(super) fn command(&self, words: &[&str]) -> Command {
         let mut command = Command::new(bin());
         command
             .args(words)
@@ -108,15 +111,24 @@ impl ReleasedCluster {
             .env("AEGIS_ENDPOINT", self.cluster.endpoints())
             .env("AEGIS_TOKEN_FILE", self.cluster.token_file());
         self.clock.rule()(&mut command);
-        let output = command.output().unwrap();
-        assert!(output.status.success(), "{words:?}: {output:?}");
-        String::from_utf8(output.stdout).unwrap()
+        command
+    }
+
+    pub(super) fn run(&self, words: &[&str]) -> String {
+        output_of(&mut self.command(words))
+    }
+
+    pub(super) fn run_as(&self, agent: &str, words: &[&str]) -> String {
+        let mut command = self.command(words);
+        command
+            .env("AEGIS_AGENT", agent)
+            .env("AEGIS_KEY_FILE", format!("keys/{agent}.pem"))
+            .env("AEGIS_GENESIS", "genesis.json");
+        output_of(&mut command)
     }
 
     fn vote(&self, agent: &str, proposal: &str, answer: &str) {
-        let key = format!("keys/{agent}.pem");
-        let voter = ["--agent", agent, "--key", &key, "--genesis", "genesis.json"];
-        self.run(&[&["vote", proposal, answer][..], &voter].concat());
+        self.run_as(agent, &["vote", proposal, answer]);
     }
 
     /// Checks that node 1 still gives the answers that it gave in the release, apart from `changes`.
@@ -143,7 +155,7 @@ impl ReleasedCluster {
     }
 
     /// Waits until every proposal whose deadline has passed is closed and certified.
-    async fn caught_up(&self) {
+    pub(super) async fn caught_up(&self) {
         let open = |proposal: &Value| match proposal["voting_deadline"].as_str() {
             Some(deadline) if proposal["status"] == "voting" => {
                 deadline.parse::<Timestamp>().unwrap() < Timestamp::now() + self.ahead
@@ -181,15 +193,17 @@ impl ReleasedCluster {
     }
 
     pub async fn raise_to_the_newest_level(&self) {
-        eventually("all nodes know the newest level", async || {
+        let is_newest = |status: &Value| status["level"]["number"] == Level::LATEST.number();
+        let status = eventually("all nodes know the newest level", async || {
             let status = self.cluster.status(1).await?;
-            status["level"]["rises_in_s"].as_u64()
+            (is_newest(&status) || status["level"]["rises_in_s"].is_u64()).then_some(status)
         })
         .await;
-        self.run(&["cluster", "level", "raise"]);
+        if !is_newest(&status) {
+            self.run(&["cluster", "level", "raise"]);
+        }
         eventually("the cluster is at the newest level", async || {
-            let status = self.cluster.status(1).await?;
-            (status["level"]["number"] == Level::LATEST.number()).then_some(())
+            self.cluster.status(1).await.filter(is_newest)
         })
         .await;
     }
@@ -205,6 +219,30 @@ impl ReleasedCluster {
             "{verified}"
         );
     }
+
+    /// Lets a week pass, after which the order for `dan` is due, and that for `eve` is still suspended.
+    async fn carry_out_erasures(&mut self) {
+        self.restart_after(SignedDuration::from_hours(8 * 24)).await;
+        let cluster = &self.cluster;
+        eventually("the texts of dan are erased", async || {
+            let (_, order) = cluster.get(1, "/erasures/erasure_1").await;
+            (order["status"] == "done").then_some(())
+        })
+        .await;
+        let (_, suspended) = cluster.get(1, "/erasures/erasure_2").await;
+        assert_eq!(suspended["status"], "waiting");
+        let (_, page) = cluster.get(1, "/proposals/prop_1/votes").await;
+        let votes = page["votes"].as_array().unwrap().iter();
+        let erased = votes.filter(|vote| vote["justification"].is_null());
+        let erased: Value = erased.map(|vote| vote["voter"].clone()).collect();
+        assert_eq!(erased, json!(["dan"]));
+    }
+}
+
+fn output_of(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{command:?}: {output:?}");
+    String::from_utf8(output.stdout).unwrap()
 }
 
 /// Gives each node a loopback address of its own and the usual ports in all configurations. At 127.0.0.1, any other
@@ -230,6 +268,12 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
         let mut released = ReleasedCluster::start(release).await;
         released.caught_up().await;
         released.assert_same_answers(&[TIME]).await;
+        if released.release.is(FOURTH) {
+            released.use_features_of_the_fourth_release().await;
+        }
+        if released.release.is(THIRD) || released.release.is(FOURTH) {
+            released.finish_secret_vote();
+        }
         released.restart_after(MUCH_LATER).await;
         released.caught_up().await;
         released.goes_on();
@@ -244,6 +288,7 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
             "c/operator",
             "c/genesis.json",
             "c/ca.pem",
+            "c/keys",
             "c/node-1/seat-key.pem",
         ];
         let mut released = ReleasedCluster::unpack(release, &files, 1);
@@ -257,20 +302,29 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         let one_node = ["--nodes", "1", "--committee", "--witnesses", "0"];
         released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
         fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
-        // The list of orders to erase texts is beside the snapshot, so the restore reads it too.
+        // The list of orders to erase texts and the drafts are beside the snapshot, so the restore reads them too.
         let snapshot = released.release.path("state.snapshot");
         released.run(&["snapshot", "status", &snapshot]);
         released.run(&["snapshot", "restore", &snapshot, "--to", "node-1/node.toml"]);
         released.cluster.start_all_with(released.clock.rule());
         released.cluster.ready().await;
-        released.assert_same_answers(&[TIME, RESTORE]).await;
+        if released.release.is(FOURTH) {
+            let changes = [RESTORE_OF_FOURTH, RESTORE, TIME];
+            released.assert_same_answers(&changes).await;
+            released.continue_draft_and_shared_state();
+        } else {
+            released.assert_same_answers(&[RESTORE, TIME]).await;
+        }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_secret_vote_that_a_release_has_opened_gets_its_result() {
-    let released = ReleasedCluster::start(Release::of(THIRD)).await;
+async fn the_features_of_a_release_work_at_the_newest_level() {
+    let mut released = ReleasedCluster::start(Release::of(FOURTH)).await;
+    released.raise_to_the_newest_level().await;
+    released.use_features_of_the_fourth_release().await;
     released.finish_secret_vote();
+    released.carry_out_erasures().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -283,22 +337,7 @@ async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_l
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn orders_to_erase_texts_that_a_release_has_taken_are_carried_out() {
     let mut released = ReleasedCluster::start(Release::of(THIRD)).await;
-    released
-        .restart_after(SignedDuration::from_hours(8 * 24))
-        .await;
-    let cluster = &released.cluster;
-    eventually("the texts of dan are erased", async || {
-        let (_, order) = cluster.get(1, "/erasures/erasure_1").await;
-        (order["status"] == "done").then_some(())
-    })
-    .await;
-    let (_, suspended) = cluster.get(1, "/erasures/erasure_2").await;
-    assert_eq!(suspended["status"], "waiting");
-    let (_, page) = cluster.get(1, "/proposals/prop_1/votes").await;
-    let votes = page["votes"].as_array().unwrap().iter();
-    let erased = votes.filter(|vote| vote["justification"].is_null());
-    let erased: Value = erased.map(|vote| vote["voter"].clone()).collect();
-    assert_eq!(erased, json!(["dan"]));
+    released.carry_out_erasures().await;
 }
 
 /// Returns true if a file or a folder contains these bytes. A running node may delete files meanwhile.
@@ -317,7 +356,7 @@ fn contains(path: &Path, bytes: &[u8]) -> bool {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
-    let mut released = ReleasedCluster::third();
+    let mut released = ReleasedCluster::stopped(Release::of(THIRD));
     let database = released.cluster.node_dir(1).join("store/db");
     let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());
     let is_wiped = async |share: &str| {

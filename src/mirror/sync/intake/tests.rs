@@ -7,10 +7,13 @@ use serde_json::{Value, json};
 
 use super::*;
 
-const BUNDLES: [&str; 3] = [
+const BUNDLES: [&str; 6] = [
     include_str!("../../../../tests/data/released/7496736/ranked.bundle"),
     include_str!("../../../../tests/data/released/9009866/approved.bundle"),
     include_str!("../../../../tests/data/released/9009866/secret.bundle"),
+    include_str!("../../../../tests/data/released/f2c475c/seats.bundle"),
+    include_str!("../../../../tests/data/released/f2c475c/secret-seats.bundle"),
+    include_str!("../../../../tests/data/released/f2c475c/threshold.bundle"),
 ];
 const UNSIGNED: &str = "unsigned-text";
 const LIMITS: IntakeLimits = IntakeLimits {
