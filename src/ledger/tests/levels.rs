@@ -88,6 +88,14 @@ fn released_histories_of_levels_3_to_5_produce_the_same_bytes() {
     assert_same_bytes(histories);
 }
 
+#[test]
+fn released_histories_of_level_6_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/f2c475c/histories.postcard");
+    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
+    assert!(histories.iter().all(|history| history.level == 6));
+    assert_same_bytes(histories);
+}
+
 /// Before the level rises, everything is the same as if it never rose. Afterwards replicas agree however they replay
 /// the log: at once, in batches, with restarts, or from a snapshot.
 #[test]
