@@ -6,7 +6,8 @@
 //! list.
 
 use std::collections::BTreeMap;
-use std::sync::{PoisonError, RwLock, RwLockReadGuard};
+use std::sync::{Mutex, PoisonError, RwLock, RwLockReadGuard};
+use std::time::{Duration, Instant};
 
 use aegis_crypto::{Committee, Digest, Hasher, SeatNo};
 use aegis_pbft::{Assertion, Scope, Signature};
@@ -88,34 +89,12 @@ impl Complaint {
     }
 }
 
-/// The received complaints: for each node, the newest term in which each seat has complained.
-#[derive(Debug, Default)]
-pub(crate) struct Complaints(BTreeMap<u64, BTreeMap<SeatNo, u64>>);
-
-impl Complaints {
-    /// Counts a complaint. Returns how many seats complain about the node in this term, and whether the complaint of
-    /// this seat is a new one.
-    pub(crate) fn count(&mut self, leader: Leader, seat: SeatNo) -> (usize, bool) {
-        let seats = self.0.entry(leader.node).or_default();
-        let is_new = seats.get(&seat).is_none_or(|term| *term < leader.term);
-        if is_new {
-            seats.insert(seat, leader.term);
-        }
-        let count = seats.values().filter(|term| **term == leader.term).count();
-        (count, is_new)
-    }
-
-    /// Drops the complaints about nodes that have left the cluster.
-    pub(crate) fn keep_only(&mut self, nodes: &[NodeId]) {
-        self.0
-            .retain(|id, _| nodes.iter().any(|node| node.get() == *id));
-    }
-}
-
 /// The nodes that this node does not accept as leader. The list is kept on disk.
 pub struct DistrustedNodes {
     disk: SafetyDisk,
     nodes: RwLock<BTreeMap<NodeId, LeaderFault>>,
+    /// When an administrator last cleared each node.
+    cleared_at: Mutex<BTreeMap<NodeId, Instant>>,
 }
 
 /// Why the list of nodes that may not lead cannot be used.
@@ -143,6 +122,7 @@ impl DistrustedNodes {
         Ok(Self {
             disk,
             nodes: RwLock::new(nodes),
+            cleared_at: Mutex::default(),
         })
     }
 
@@ -185,8 +165,23 @@ impl DistrustedNodes {
         Ok(true)
     }
 
-    /// Removes a node from the list, so it can lead again. Returns true if it was on the list.
+    /// Returns the nodes that an administrator has cleared within this time.
+    pub(crate) fn cleared_within(&self, time: Duration) -> Vec<NodeId> {
+        let mut cleared_at = self
+            .cleared_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        cleared_at.retain(|_, at| at.elapsed() < time);
+        cleared_at.keys().copied().collect()
+    }
+
+    /// Removes a node from the list, so it can lead again, and makes the validator forget the complaints about it. Returns
+    /// true if it was on the list.
     pub fn clear(&self, node: NodeId) -> Result<bool, DistrustError> {
+        self.cleared_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(node, Instant::now());
         self.disk.save_distrust(node.get(), None)?;
         let mut nodes = self.nodes.write().unwrap_or_else(PoisonError::into_inner);
         Ok(nodes.remove(&node).is_some())
@@ -199,27 +194,6 @@ mod tests {
 
     const fn leader(node: u64, term: u64) -> Leader {
         Leader { node, term }
-    }
-
-    #[test]
-    fn only_the_newest_complaint_of_each_seat_counts() {
-        let mut complaints = Complaints::default();
-        assert_eq!(complaints.count(leader(1, 3), SeatNo(0)), (1, true));
-        assert_eq!(complaints.count(leader(1, 3), SeatNo(0)), (1, false));
-        assert_eq!(complaints.count(leader(2, 3), SeatNo(1)), (1, true));
-        let count = complaints.count(leader(1, u64::MAX), SeatNo(3));
-        assert_eq!(
-            count,
-            (1, true),
-            "a complaint about another term was counted"
-        );
-        assert_eq!(complaints.count(leader(1, 3), SeatNo(1)), (2, true));
-        assert_eq!(complaints.count(leader(1, 4), SeatNo(1)), (1, true));
-        assert_eq!(complaints.count(leader(1, 3), SeatNo(1)), (1, false));
-        assert_eq!(complaints.count(leader(1, 4), SeatNo(0)), (2, true));
-        complaints.keep_only(&[NodeId::new(2).unwrap()]);
-        assert_eq!(complaints.count(leader(1, 4), SeatNo(0)), (1, true));
-        assert_eq!(complaints.count(leader(2, 3), SeatNo(0)), (2, true));
     }
 
     #[test]

@@ -40,7 +40,7 @@ pub(crate) struct HeldBallot {
     /// Time of the next check whether the ledger has the ballot.
     check_at: Instant,
     /// The last leader to which this validator submitted the ballot again, and the time of the
-    /// first submission to this leader.
+    /// first submission to this node, in any term.
     submitted: Option<(Leader, Instant)>,
     /// When this validator first submitted the ballot again, in Unix milliseconds.
     resubmitted_at: Option<LedgerTime>,
@@ -173,7 +173,7 @@ impl HeldBallots {
             if let Some(leader) = leader {
                 held.submitted = held
                     .submitted
-                    .filter(|(before, _)| *before == leader)
+                    .filter(|(before, _)| before.node == leader.node)
                     .or(Some((leader, now)));
             }
         }
@@ -198,7 +198,7 @@ impl HeldBallots {
     pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
         let submitted = self.ballots.values().filter_map(|held| held.submitted);
         submitted
-            .filter_map(|(to, submitted_at)| (to == leader).then_some(submitted_at))
+            .filter_map(|(to, submitted_at)| (to.node == leader.node).then_some(submitted_at))
             .min()
     }
 
@@ -370,7 +370,9 @@ mod tests {
             LedgerTime(5),
         );
         assert_eq!(held.missing_since(leader(3)), Some(now));
-        assert_eq!(held.missing_since(leader(4)), None);
+        assert_eq!(held.missing_since(leader(4)), Some(now));
+        let other = Leader { node: 2, term: 5 };
+        assert_eq!(held.missing_since(other), None);
         held.settle(vec![leaf_of(2)], now);
         assert_eq!(held.missing_since(leader(3)), Some(now + CHECK_AFTER));
         held.submit(
@@ -379,7 +381,9 @@ mod tests {
             now + 3 * CHECK_AFTER,
             LedgerTime(5),
         );
-        assert_eq!(held.missing_since(leader(3)), None);
+        assert_eq!(held.missing_since(leader(4)), Some(now + CHECK_AFTER));
+        held.submit(&leaf_of(1), Some(other), now, LedgerTime(5));
+        assert_eq!(held.missing_since(leader(4)), None);
     }
 
     #[test]

@@ -1,10 +1,15 @@
 //! Detects faults of the leader that this node follows.
+//!
+//! The observations belong to a node, not to a term, or a leader could escape by raising its term. Only the time in which
+//! the node leads counts against it.
 
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use aegis_ledger::LedgerTime;
 
 use crate::distrust::{Leader, LeaderFault};
+use crate::tenure::Tenure;
 
 /// The leader has a fault if missing ballots were submitted to it this many times while it was working, and the ledger
 /// still lacks a ballot.
@@ -32,19 +37,30 @@ pub struct LeaderReport {
     pub voters: usize,
 }
 
-/// Observations since the leader's term began.
 #[derive(Debug)]
 pub(crate) struct LeaderMonitor {
     /// How long a leader may take for a task that it should do at once, such as closing a vote.
     patience: Duration,
-    leader: Option<Leader>,
-    /// When the term began, or when this node was last found busy with a long entry.
-    since: Instant,
-    /// The entry that the node was applying at the last check.
+    /// The node that led at the last check.
+    leader: Option<u64>,
+    checked_at: Instant,
+    /// The entry that this node was applying at the last check.
     applying: Option<u64>,
+    rejected_timestamps: u64,
+    /// The observations about each node that has led.
+    nodes: BTreeMap<u64, LeaderConduct>,
+}
+
+/// The observations about one node.
+#[derive(Debug)]
+struct LeaderConduct {
+    tenure: Tenure,
+    /// When the observations began, or when this node was last found behind or busy with a long entry.
+    since: Instant,
     /// How often missing ballots were submitted to the leader while it was working.
     submissions: u32,
-    rejected_timestamps: u64,
+    /// When a ballot was last found missing.
+    missing_at: Instant,
     /// The time at which the earliest overdue vote should have closed, and since when this vote has been the earliest.
     overdue: Option<(u64, Instant)>,
     /// When this node first and last rejected the leader's timestamps.
@@ -56,19 +72,27 @@ impl LeaderMonitor {
         Self {
             patience,
             leader: None,
-            since: now,
+            checked_at: now,
             applying: None,
-            submissions: 0,
             rejected_timestamps: 0,
-            overdue: None,
-            rejecting: None,
+            nodes: BTreeMap::new(),
         }
+    }
+
+    fn present(&mut self) -> Option<&mut LeaderConduct> {
+        self.nodes.get_mut(&self.leader?)
     }
 
     /// Records that missing ballots were submitted to a working leader, which means that it accepted them or that a
     /// majority follows it. A leader without a connection to the other nodes is not faulty.
-    pub(crate) const fn count_submission(&mut self) {
-        self.submissions = self.submissions.saturating_add(1);
+    pub(crate) fn count_submission(&mut self) {
+        if let Some(conduct) = self.present() {
+            conduct.submissions = conduct.submissions.saturating_add(1);
+        }
+    }
+
+    pub(crate) fn forget(&mut self, node: u64) {
+        self.nodes.remove(&node);
     }
 
     /// Returns the leader and its fault if the fault has lasted for longer than `patience`. `missing_since` is the time
@@ -79,52 +103,76 @@ impl LeaderMonitor {
         missing_since: Option<Instant>,
         now: Instant,
     ) -> Option<(Leader, LeaderFault)> {
-        if report.leader != self.leader {
-            *self = Self {
-                leader: report.leader,
-                rejected_timestamps: report.stamps_refused,
-                ..Self::new(self.patience, now)
-            };
+        let patience = self.patience;
+        let period = std::mem::replace(&mut self.checked_at, now)..now;
+        // While this node counts a large vote, its ledger shows the vote as open and lacks all later ballots.
+        let before = std::mem::replace(&mut self.applying, report.applying);
+        let is_busy = report.is_behind || (before.is_some() && before == report.applying);
+        if let Some(conduct) = self.present() {
+            conduct.tenure.add(period, patience);
+            if is_busy {
+                conduct.since = now;
+            }
         }
-        let leader = self.leader?;
+        let rejected = std::mem::replace(&mut self.rejected_timestamps, report.stamps_refused);
+        self.leader = report.leader.map(|leader| leader.node);
+        let leader = report.leader?;
         if report.has_wrong_tables {
             return Some((leader, LeaderFault::WrongTables));
         }
-        self.count_rejected_timestamps(report.stamps_refused, now);
-        self.overdue = report.overdue.map(|due| {
-            let before = self.overdue.filter(|(first, _)| *first == due);
+        let conduct = self.nodes.entry(leader.node);
+        let conduct = conduct.or_insert_with(|| LeaderConduct::new(now));
+        conduct.observe_timestamps(report.stamps_refused > rejected, patience, now);
+        conduct.observe_ballots(missing_since.is_some(), patience, now);
+        conduct.overdue = report.overdue.map(|due| {
+            let before = conduct.overdue.filter(|(first, _)| *first == due);
             before.unwrap_or((due, now))
         });
-        // While this node counts a large vote, its ledger shows the vote as open and lacks all later ballots.
-        let before = std::mem::replace(&mut self.applying, report.applying);
-        if before.is_some() && before == report.applying {
-            self.since = now;
+        Some((leader, conduct.fault(missing_since, patience)?))
+    }
+}
+
+impl LeaderConduct {
+    fn new(now: Instant) -> Self {
+        Self {
+            tenure: Tenure::default(),
+            since: now,
+            submissions: 0,
+            missing_at: now,
+            overdue: None,
+            rejecting: None,
         }
-        let too_long = |since: Instant| now.saturating_duration_since(since) >= self.patience;
-        if !too_long(self.since) {
-            return None;
-        }
-        let fault = if self.rejecting.is_some_and(|(first, _)| too_long(first)) {
-            LeaderFault::StampsAhead
-        } else if self.overdue.is_some_and(|(_, since)| too_long(since)) {
-            LeaderFault::ClosesNothing
-        } else if missing_since.is_some_and(too_long) && self.submissions >= SUBMISSIONS_MIN {
-            LeaderFault::DropsBallots
-        } else {
-            return None;
-        };
-        Some((leader, fault))
     }
 
-    fn count_rejected_timestamps(&mut self, refused: u64, now: Instant) {
-        if refused > self.rejected_timestamps {
-            self.rejected_timestamps = refused;
+    fn observe_timestamps(&mut self, were_rejected: bool, patience: Duration, now: Instant) {
+        if were_rejected {
             let first = self.rejecting.map_or(now, |(first, _)| first);
             self.rejecting = Some((first, now));
-        } else if let Some((_, last)) = self.rejecting
-            && now.saturating_duration_since(last) >= self.patience / 2
-        {
-            self.rejecting = None;
+        }
+        self.rejecting
+            .take_if(|(_, last)| self.tenure.since(*last) >= patience / 2);
+    }
+
+    fn observe_ballots(&mut self, are_missing: bool, patience: Duration, now: Instant) {
+        if are_missing {
+            self.missing_at = now;
+        } else if self.tenure.since(self.missing_at) >= patience {
+            self.submissions = 0;
+        }
+    }
+
+    fn fault(&self, missing_since: Option<Instant>, patience: Duration) -> Option<LeaderFault> {
+        let too_long = |since: Instant| self.tenure.since(since) >= patience;
+        if !too_long(self.since) {
+            None
+        } else if self.rejecting.is_some_and(|(first, _)| too_long(first)) {
+            Some(LeaderFault::StampsAhead)
+        } else if self.overdue.is_some_and(|(_, since)| too_long(since)) {
+            Some(LeaderFault::ClosesNothing)
+        } else if missing_since.is_some_and(too_long) && self.submissions >= SUBMISSIONS_MIN {
+            Some(LeaderFault::DropsBallots)
+        } else {
+            None
         }
     }
 }
@@ -246,23 +294,54 @@ mod tests {
     }
 
     #[test]
-    fn a_new_leader_or_term_resets_the_observations() {
+    fn a_leader_does_not_escape_by_raising_its_term() {
+        let (mut monitor, began) = watching();
+        let found = (1..=30).find_map(|second| {
+            // Every third second an election is under way.
+            let leader = (second % 3 != 0).then_some(Leader {
+                node: 1,
+                term: 3 + second / 3,
+            });
+            monitor.count_submission();
+            let found = monitor.check(
+                &LeaderReport { leader, ..report() },
+                Some(began),
+                after(second, began),
+            );
+            Some((second, found?.1))
+        });
+        assert_eq!(found, Some((14, LeaderFault::DropsBallots)));
+    }
+
+    #[test]
+    fn a_node_answers_only_for_the_time_in_which_it_leads() {
+        let (mut monitor, began) = watching();
+        let mut check = |node, second| {
+            let overdue = LeaderReport {
+                leader: Some(Leader { node, term: second }).filter(|_| node != 0),
+                overdue: Some(1),
+                ..report()
+            };
+            monitor
+                .check(&overdue, None, after(second, began))
+                .is_some()
+        };
+        for (node, second) in [(1, 1), (0, 5), (2, 60), (1, 69), (1, 74)] {
+            assert!(!check(node, second), "after {second} s");
+        }
+        assert!(check(1, 75));
+    }
+
+    #[test]
+    fn a_cleared_node_begins_anew() {
         let (mut monitor, began) = watching();
         let overdue = LeaderReport {
             overdue: Some(1),
             ..report()
         };
-        let next = LeaderReport {
-            leader: Some(Leader { node: 1, term: 4 }),
-            ..overdue
-        };
         assert_eq!(monitor.check(&overdue, None, after(1, began)), None);
         assert!(monitor.check(&overdue, None, after(11, began)).is_some());
-        assert_eq!(monitor.check(&next, None, after(12, began)), None);
-        let nobody = LeaderReport {
-            leader: None,
-            ..overdue
-        };
-        assert_eq!(monitor.check(&nobody, None, after(40, began)), None);
+        monitor.forget(FIRST.node);
+        assert_eq!(monitor.check(&overdue, None, after(12, began)), None);
     }
 }

@@ -23,6 +23,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod complaints;
 mod counts;
 mod disk;
 mod distrust;
@@ -48,6 +49,7 @@ mod secret;
 mod service;
 mod status;
 mod sums;
+mod tenure;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;

@@ -28,9 +28,10 @@ use bytes::Bytes;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
+use crate::complaints::Complaints;
 use crate::counts::Counts;
 use crate::disk::SafetyDisk;
-use crate::distrust::{Complaints, DistrustedNodes};
+use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
 use crate::fetch::{Announcements, Fetcher};
 use crate::follow::{CheckedClosing, LedgerFollower};

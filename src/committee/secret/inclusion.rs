@@ -128,7 +128,8 @@ impl HeldContributions {
     /// Returns the time since which the ledger has lacked contributions that were submitted to this leader.
     pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
         let suspicion = self.lock().suspicion?;
-        (suspicion.leader == leader && suspicion.quiet_checks == 0).then_some(suspicion.since)
+        (suspicion.leader.node == leader.node && suspicion.quiet_checks == 0)
+            .then_some(suspicion.since)
     }
 
     fn due(&self) -> Vec<(Slot, HeldContribution)> {
@@ -166,7 +167,7 @@ impl HeldContributions {
         let suspicion = &mut self.lock().suspicion;
         *suspicion = match dropped_by {
             Some(leader) => {
-                let before = suspicion.filter(|it| it.leader == leader);
+                let before = suspicion.filter(|it| it.leader.node == leader.node);
                 Some(Suspicion {
                     leader,
                     since: before.map_or(now, |it| it.since),
@@ -203,7 +204,7 @@ impl Resubmitter {
             };
             let was_submitted = |leader: &Leader| {
                 let mut missing = missing.iter();
-                missing.any(|(_, held)| held.submitted_to == Some(*leader))
+                missing.any(|(_, held)| held.submitted_to.is_some_and(|to| to.node == leader.node))
             };
             let dropped_by = report.leader.filter(was_submitted);
             self.held.checked(dropped_by, Instant::now());
@@ -311,7 +312,8 @@ mod tests {
         assert_eq!(held.missing_since(LEADER), None);
         held.checked(Some(LEADER), later);
         assert_eq!(held.missing_since(LEADER), Some(began));
-        assert_eq!(held.missing_since(Leader { node: 1, term: 4 }), None);
+        assert_eq!(held.missing_since(Leader { node: 1, term: 4 }), Some(began));
+        assert_eq!(held.missing_since(Leader { node: 2, term: 4 }), None);
 
         for _ in 0..=QUIET_CHECKS_MAX {
             held.checked(None, later);

@@ -66,7 +66,9 @@ impl ValidatorLoop {
                     self.to_check.insert(ordinal);
                 }
             }
-            Some(CommitteeNotice::Complaint(complaint)) => self.receive_complaint(&complaint)?,
+            Some(CommitteeNotice::Complaint(complaint)) => {
+                self.receive_complaint(from, &complaint)?
+            }
             Some(CommitteeNotice::Contribution(command)) => {
                 if !self.context.contributions.hold(Some(from), *command) {
                     observer.dropped(Dropped::Flood, 1);

@@ -12,6 +12,9 @@ use crate::observer::Dropped;
 
 /// How often a validator checks its leader.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// For this long after an administrator has cleared a node, complaints about it do not count. The nodes are told one after
+/// the other, and the last ones may still complain meanwhile.
+const CLEARED_FOR: Duration = Duration::from_secs(5);
 
 impl ValidatorLoop {
     /// Checks the leader regularly, and complains if it has a fault.
@@ -24,6 +27,11 @@ impl ValidatorLoop {
         let distrusted = self.context.distrust.nodes().len();
         self.context.observer.distrusts(distrusted);
         let report = self.context.recorder.leader();
+        self.complaints.follow(report.leader, now);
+        for node in self.context.distrust.cleared_within(CLEARED_FOR) {
+            self.complaints.forget(node);
+            self.leader_monitor.forget(node.get());
+        }
         let missing_since = report.leader.and_then(|leader| {
             let contributions = self.context.contributions.missing_since(leader);
             if contributions.is_some() {
@@ -59,12 +67,13 @@ impl ValidatorLoop {
         );
         let notice = CommitteeNotice::Complaint(Box::new(complaint.clone())).encode();
         self.context.notices.send(None, &notice);
-        self.count_complaint(&complaint)
+        self.count_complaint(None, &complaint)
     }
 
     /// Handles another validator's complaint.
     pub(super) fn receive_complaint(
         &mut self,
+        from: NodeId,
         complaint: &Complaint,
     ) -> Result<(), ValidatorError> {
         let Some(session) = &self.session else {
@@ -78,12 +87,16 @@ impl ValidatorLoop {
             self.context.observer.dropped(Dropped::Invalid, 1);
             return Ok(());
         }
-        self.count_complaint(complaint)
+        self.count_complaint(Some(from), complaint)
     }
 
     /// Counts a complaint. If more than f seats complain, at least one of them is honest, so this node no longer
     /// accepts the leader.
-    fn count_complaint(&mut self, complaint: &Complaint) -> Result<(), ValidatorError> {
+    fn count_complaint(
+        &mut self,
+        from: Option<NodeId>,
+        complaint: &Complaint,
+    ) -> Result<(), ValidatorError> {
         let Complaint {
             leader,
             fault,
@@ -97,18 +110,25 @@ impl ValidatorLoop {
         let Some(node) = NodeId::new(leader.node).filter(|node| nodes.contains(node)) else {
             return Ok(());
         };
-        self.complaints.keep_only(&nodes);
-        let (count, is_new) = self.complaints.count(leader, seat);
-        if is_new {
+        if self
+            .context
+            .distrust
+            .cleared_within(CLEARED_FOR)
+            .contains(&node)
+        {
+            return Ok(());
+        }
+        if self.complaints.add(from, leader, seat, Instant::now()) {
             self.context.observer.complained(seat, fault);
         }
         let faults_max = usize::from(session.committee.seats().faults_max());
-        // Complaints about an earlier leader are ignored. The number of excluded nodes is limited: if too many nodes
+        // Only the present leader is excluded. The number of excluded nodes is limited: if too many nodes
         // may not lead, no majority can elect a leader, and the cluster stops.
         let report = self.context.recorder.leader();
         let excluded_max = faults_max.min(report.voters.saturating_sub(1) / 2);
-        if report.leader == Some(leader)
-            && count > faults_max
+        let accused = report.leader.filter(|present| present.node == leader.node);
+        let count = accused.map_or(0, |present| self.complaints.count(present));
+        if count > faults_max
             && self
                 .context
                 .distrust
