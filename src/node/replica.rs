@@ -14,7 +14,7 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
-use super::comparison::{Comparisons, SnapshotCheck};
+use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
 use super::connections::Connections;
 use super::drafts;
 use super::machine::{LedgerMachine, LedgerProgress};
@@ -78,6 +78,7 @@ impl LedgerReplica {
             machine: Box::new(machine),
             admission: admitting(Arc::clone(&admission)),
             guard: Arc::new(SnapshotCheck(Arc::clone(&comparisons))),
+            retention: Arc::new(SeatRetention(Arc::clone(&comparisons))),
             clock: Arc::clone(&clock),
             observer: setup.observers.raft(),
         });

@@ -12,10 +12,14 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::clock::Clock;
+use crate::settings::millis;
 use crate::types::RawId;
 
 /// An offset is forgotten after this time, unless the peer reports its clock again.
 const OFFSET_LIFETIME: Duration = Duration::from_secs(10);
+
+/// A refusal is forgotten after this time. A leader repeats a refused append at least twice a second.
+const REFUSAL_LIFETIME: Duration = Duration::from_secs(2);
 
 /// The difference between this node's clock and most of its peers' clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,63 +48,108 @@ impl fmt::Display for ClockError {
     }
 }
 
+/// The time that a peer has reported.
+#[derive(Clone, Copy)]
+struct PeerClock {
+    clock_ms: u64,
+    /// The offset from this node's clock at the time of the report, positive if the peer's clock is ahead.
+    offset_ms: i64,
+    at: Instant,
+}
+
+impl PeerClock {
+    /// Returns what the peer's clock shows now. This does not depend on this node's wall clock, so a jump of that clock
+    /// shows at once.
+    fn now_ms(&self) -> u64 {
+        self.clock_ms.saturating_add(millis(self.at.elapsed()))
+    }
+}
+
+/// A timestamp that a peer has refused.
+#[derive(Clone, Copy)]
+struct RefusedStamp {
+    term: u64,
+    stamp_ms: u64,
+    at: Instant,
+}
+
 /// The offsets of the peers' clocks from this node's clock.
 pub(crate) struct ClockOffsets {
     clock: Arc<dyn Clock>,
-    /// The offset of each peer's clock in milliseconds, positive if the peer's clock is ahead, and the time of the
-    /// measurement.
-    offsets: Mutex<BTreeMap<RawId, (i64, Instant)>>,
-    /// The last timestamp that a peer refused, until [`ClockOffsets::refused_ahead`] takes it.
-    refused_ms: Mutex<Option<u64>>,
+    peers: Mutex<BTreeMap<RawId, PeerClock>>,
+    refused: Mutex<BTreeMap<RawId, RefusedStamp>>,
 }
 
 impl ClockOffsets {
     pub(crate) fn new(clock: Arc<dyn Clock>) -> Self {
         Self {
             clock,
-            offsets: Mutex::default(),
-            refused_ms: Mutex::default(),
+            peers: Mutex::default(),
+            refused: Mutex::default(),
         }
     }
 
-    /// Records that a peer refused an entry because of its timestamp.
-    pub(crate) fn record_refusal(&self, stamp_ms: u64) {
-        let mut refused = self
-            .refused_ms
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        *refused = Some(stamp_ms);
+    /// Records that a peer refused an append of this term because of a timestamp.
+    pub(crate) fn record_refusal(&self, from: RawId, term: u64, stamp_ms: u64) {
+        let at = Instant::now();
+        let mut refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
+        refused.insert(from, RefusedStamp { term, stamp_ms, at });
     }
 
-    /// Returns how far the last refused timestamp is ahead of this node's clock. Returns `None` if no timestamp was
-    /// refused since the last call. A large result means that this clock was wrong when it set the timestamp, and was
-    /// corrected since then.
-    pub(crate) fn refused_ahead(&self) -> Option<Duration> {
-        let mut refused = self
-            .refused_ms
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        let ahead_ms = refused.take()?.saturating_sub(self.clock.now_ms());
-        Some(Duration::from_millis(ahead_ms))
+    /// If `peer` refuses a timestamp in this term, returns how far it is ahead of this node's clock. A large result
+    /// means that a clock was wrong when it set the timestamp, and was corrected since then.
+    pub(crate) fn refused_by(&self, peer: RawId, term: u64) -> Option<Duration> {
+        let refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_current = |it: &&RefusedStamp| it.term == term && it.at.elapsed() < REFUSAL_LIFETIME;
+        let stamp_ms = refused.get(&peer).filter(is_current)?.stamp_ms;
+        Some(Duration::from_millis(
+            stamp_ms.saturating_sub(self.clock.now_ms()),
+        ))
     }
 
     /// Records the time of a peer's clock. The travel time of the message is ignored, because it is much shorter than
     /// any useful tolerance.
     pub(crate) fn record_clock(&self, from: RawId, clock_ms: u64) {
-        let offset = i64::try_from(clock_ms)
-            .unwrap_or(i64::MAX)
-            .saturating_sub(i64::try_from(self.clock.now_ms()).unwrap_or(i64::MAX));
-        let mut offsets = self.offsets.lock().unwrap_or_else(PoisonError::into_inner);
-        offsets.insert(from, (offset, Instant::now()));
+        let signed = |ms| i64::try_from(ms).unwrap_or(i64::MAX);
+        let offset_ms = signed(clock_ms).saturating_sub(signed(self.clock.now_ms()));
+        let at = Instant::now();
+        let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        peers.insert(
+            from,
+            PeerClock {
+                clock_ms,
+                offset_ms,
+                at,
+            },
+        );
+    }
+
+    fn clock_of(&self, peer: RawId) -> Option<PeerClock> {
+        let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let clock = peers.get(&peer).copied();
+        clock.filter(|clock| clock.at.elapsed() < OFFSET_LIFETIME)
     }
 
     /// The offset of `peer`; `None` if the peer has not reported its clock recently.
     pub(crate) fn offset_of(&self, peer: RawId) -> Option<i64> {
-        let offsets = self.offsets.lock().unwrap_or_else(PoisonError::into_inner);
-        offsets
-            .get(&peer)
-            .filter(|(_, at)| at.elapsed() < OFFSET_LIFETIME)
-            .map(|(offset, _)| *offset)
+        Some(self.clock_of(peer)?.offset_ms)
+    }
+
+    /// Returns the timestamp for new entries. Returns `None` if some of the `other_voters` would refuse it, and too few
+    /// are known to accept it. Such an entry could not be taken back, and would make ledger time jump in a later term.
+    pub(crate) fn stamp(&self, other_voters: &[RawId], tolerance: Duration) -> Option<u64> {
+        let stamp_ms = self.clock.now_ms();
+        let (mut accepting, mut is_refused) = (1, false);
+        for clock in other_voters
+            .iter()
+            .filter_map(|voter| self.clock_of(*voter))
+        {
+            match stamp_ms <= clock.now_ms().saturating_add(millis(tolerance)) {
+                true => accepting += 1,
+                false => is_refused = true,
+            }
+        }
+        (!is_refused || 2 * accepting > other_voters.len() + 1).then_some(stamp_ms)
     }
 
     /// The median of the offsets of `peers` from this node's clock, in milliseconds. Returns `None` with fewer than two
@@ -192,6 +241,10 @@ mod tests {
         let ahead = "this node's clock is 6.0 s ahead of the other nodes".to_owned();
         let behind = "this node's clock is 1.0 s behind the other nodes".to_owned();
         assert_eq!(texts, [Some((ahead, false)), Some((behind, true)), None]);
+
+        assert_eq!(offsets.stamp(&[2, 3], tolerance), Some(10_000));
+        assert_eq!(offsets.stamp(&[2, 4], tolerance), None);
+        assert_eq!(offsets.stamp(&[4, 5], tolerance), Some(10_000));
 
         tokio::time::advance(OFFSET_LIFETIME).await;
         assert_eq!(offsets.median([2, 3]), None);

@@ -15,6 +15,7 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
+use crate::backlog::Backlog;
 use crate::clock::Clock;
 use crate::leader_access::LeaderAccess;
 use crate::reads::ReadBarriers;
@@ -43,6 +44,8 @@ pub(crate) struct LeaderCheck {
     pub(crate) confirmed: watch::Sender<bool>,
     /// Publishes the loss of the leader; `None` while there is one.
     pub(crate) leaderless: watch::Sender<Option<Leaderless>>,
+    pub(crate) applied: watch::Receiver<Option<u64>>,
+    pub(crate) backlog: watch::Sender<Backlog>,
 }
 
 impl LeaderCheck {
@@ -57,10 +60,14 @@ impl LeaderCheck {
     async fn check_forever(&self) {
         let (mut confirmed_at, mut confirmed_ms) = (Instant::now(), self.clock.now_ms());
         loop {
-            let is_led = self.barriers.is_led(CONFIRM_TIMEOUT).await;
+            let committed = self.barriers.leader_index(CONFIRM_TIMEOUT).await;
+            let is_led = committed.is_some();
             self.confirmed
                 .send_if_modified(|known| std::mem::replace(known, is_led) != is_led);
-            if is_led {
+            if let Some(committed) = committed {
+                let applied = *self.applied.borrow();
+                self.backlog
+                    .send_modify(|backlog| backlog.report(committed, applied, Instant::now()));
                 (confirmed_at, confirmed_ms) = (Instant::now(), self.clock.now_ms());
                 self.publish(None);
                 sleep(CONFIRM_INTERVAL).await;

@@ -25,12 +25,15 @@
 //! | `leaderless` | whether there is a leader, and which voters answer if there is none |
 //! | `failover` | the early election after the leader's process has died |
 //! | `log_store`, `disk`, `record` | the log, and its bytes |
+//! | `retention`, `purge` | when old entries leave the log |
+//! | `set_back`, `backlog` | followers that have lost entries, and for how long this node has lacked some |
 //! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
 //! | `snapshot`, `snapshot_transfer`, `guard` | building, sending, receiving, checking, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
 //! | `commits` | when followers learn that entries are committed |
 //! | `change`, `joint`, `transfer`, `roster`, `members` | members and leadership |
+//! | `chores`, `succession`, `reach` | when and how a leader stops leading |
 //! | `clock_check`, `clock_watch` | whether this node's clock agrees with the others' |
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
@@ -38,7 +41,9 @@
 mod addresses;
 mod admission;
 mod applier;
+mod backlog;
 mod change;
+mod chores;
 mod clock;
 mod clock_check;
 mod clock_watch;
@@ -57,13 +62,16 @@ mod node;
 mod observer;
 mod overlay;
 mod purge;
+mod reach;
 mod reads;
 mod record;
 mod restore;
+mod retention;
 mod retry;
 mod roster;
 mod rpc_error;
 mod server;
+mod set_back;
 mod settings;
 mod snapshot;
 mod snapshot_transfer;
@@ -71,6 +79,7 @@ mod stall;
 mod state;
 mod status;
 mod submit;
+mod succession;
 mod transfer;
 mod types;
 mod wire;
@@ -94,6 +103,7 @@ pub use overlay::{Overlay, PendingChanges};
 pub use purge::LogInUse;
 pub use reads::BarrierError;
 pub use restore::{IncarnationStart, IncarnationStartError, former_members, incarnation_start};
+pub use retention::{LogRetention, NoRetention};
 pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};

@@ -93,6 +93,17 @@ pub(crate) fn lag(metrics: &Metrics, matched: Option<types::LogId>) -> u64 {
     next(metrics.last_log_index).saturating_sub(next(matched.map(|matched| matched.index)))
 }
 
+/// Returns the last entry up to which the log of `id` is known to match the leader's.
+pub(crate) fn matched(metrics: &Metrics, id: RawId) -> Option<types::LogId> {
+    metrics.replication.as_ref()?.get(&id).copied().flatten()
+}
+
+/// The voters besides this node.
+pub(crate) fn other_voters(metrics: &Metrics) -> Vec<RawId> {
+    let voters = metrics.membership_config.membership().voter_ids();
+    voters.filter(|voter| *voter != metrics.id).collect()
+}
+
 /// Describes for an error message how long a node has not answered.
 pub(crate) fn silence_text(silent_for: Option<Duration>) -> String {
     match silent_for {

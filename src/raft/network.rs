@@ -29,6 +29,7 @@ use crate::addresses::MemberAddresses;
 use crate::clock_check::ClockOffsets;
 use crate::commits::{self, UrgentCommits};
 use crate::rpc_error::{RpcError, network_error, rpc_error, unreachable};
+use crate::set_back::Acknowledgements;
 use crate::snapshot::{SnapshotData, Snapshots};
 use crate::snapshot_transfer::Transmission;
 use crate::submit::Submitter;
@@ -46,6 +47,7 @@ pub(crate) struct NodeClients {
     pub(crate) snapshots: Snapshots,
     pub(crate) submitter: Submitter,
     pub(crate) offsets: Arc<ClockOffsets>,
+    pub(crate) acknowledgements: Arc<Acknowledgements>,
     pub(crate) replication_timeout: Duration,
     pub(crate) urgent: UrgentCommits,
 }
@@ -127,7 +129,10 @@ impl RaftClient {
                 let answer = client
                     .call(APPEND, wire::append_to_wire(&request), within)
                     .await?;
-                client.network.read_append_answer(client.target, &answer)
+                let term = request.vote.leader_id.term;
+                client
+                    .network
+                    .read_append_answer(client.target, term, &answer)
             })
             .boxed()
     }
@@ -145,6 +150,7 @@ impl RaftClient {
         let Some(first) = input.next().await else {
             return Ok(stream::empty().boxed());
         };
+        let term = first.vote.leader_id.term;
         let input = stream::iter([first]).chain(input);
         let sent = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&sent);
@@ -161,6 +167,7 @@ impl RaftClient {
         let answers = opened.map_err(|error| rpc_error(&error))?;
         let session = AppendSession {
             client: self,
+            term,
             answers,
             sent,
             answered: 0,
@@ -179,6 +186,7 @@ impl RaftClient {
 /// The leader's side of one stream of appends.
 struct AppendSession<'s> {
     client: &'s RaftClient,
+    term: u64,
     answers: FrameStream,
     sent: Arc<AtomicU64>,
     answered: u64,
@@ -194,11 +202,11 @@ impl AppendSession<'_> {
                 Ok(None) => return None,
                 Ok(Some(Ok(answer))) => {
                     self.answered += 1;
-                    return Some(
-                        self.client
-                            .network
-                            .read_append_answer(self.client.target, &answer),
-                    );
+                    return Some(self.client.network.read_append_answer(
+                        self.client.target,
+                        self.term,
+                        &answer,
+                    ));
                 }
                 Ok(Some(Err(error))) => return Some(Err(network_error(&error))),
                 Err(_) if is_waiting => {
@@ -218,17 +226,19 @@ impl NodeClients {
     fn read_append_answer(
         &self,
         from: RawId,
+        term: u64,
         answer: &[u8],
     ) -> Result<StreamAppendResult<Types>, RpcError> {
         let AppendAnswer::V1 { result, clock_ms } =
             wire::decode(answer).map_err(|error| unreachable(&error))?;
         self.offsets.record_clock(from, clock_ms);
+        self.acknowledgements.record(from, term, result);
         match result {
             AppendResult::Matches(matching) => Ok(Ok(matching.map(Into::into))),
             AppendResult::Conflicts(at) => Ok(Err(StreamAppendError::Conflict(at.into()))),
             AppendResult::Outvoted(vote) => Ok(Err(StreamAppendError::HigherVote(vote.into()))),
             AppendResult::Ahead { stamp_ms } => {
-                self.offsets.record_refusal(stamp_ms);
+                self.offsets.record_refusal(from, term, stamp_ms);
                 Err(unreachable(&TimestampsAhead {
                     node: from,
                     stamp_ms,

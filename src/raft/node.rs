@@ -13,18 +13,19 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{Fatal, RaftError};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::addresses::MemberAddresses;
 use crate::admission::Admission;
+use crate::backlog::Backlog;
+use crate::chores::LeaderChores;
 use crate::clock::Clock;
 use crate::clock_check::{ClockError, ClockOffsets};
 use crate::clock_watch::{ClockWatch, others};
 use crate::commits::UrgentCommits;
 use crate::failover::Failover;
 use crate::guard::SnapshotGuard;
-use crate::joint::finish_joint;
 use crate::leader_access::{LeaderAccess, RaftLeadership};
 use crate::leaderless::LeaderCheck;
 use crate::log_store::LogStore;
@@ -32,9 +33,12 @@ use crate::machine::{Committed, Machine};
 use crate::members::{RaftMember, members, nodes};
 use crate::network::NodeClients;
 use crate::observer::Observer;
+use crate::reach::LeaderReach;
 use crate::reads::{BarrierError, ReadBarriers};
+use crate::retention::{LogPurger, LogRetention};
 use crate::roster::Roster;
 use crate::server::Handlers;
+use crate::set_back::Acknowledgements;
 use crate::settings::{RaftSettings, SettingsError};
 use crate::snapshot::Snapshots;
 use crate::snapshot_transfer::TransferReceiver;
@@ -42,10 +46,8 @@ use crate::stall::UnfinishedWrites;
 use crate::state::{Core, MachineReader, StateMachine};
 use crate::status::{Leaderless, RaftStatus, StatusWatch, fatal};
 use crate::submit::{Proposer, RaftSubmitError, Submitter};
+use crate::succession::Succession;
 use crate::types::{RawId, Types, node_id};
-
-/// How often a leader compares its clock with its peers' clocks, and looks for incomplete membership changes.
-const CHORES_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Why a node did not start.
 #[derive(Debug, thiserror::Error)]
@@ -87,7 +89,10 @@ pub struct RaftNode {
     pub(crate) submitter: Submitter,
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) roster: Arc<Roster>,
-    pub(crate) offsets: Arc<ClockOffsets>,
+    pub(crate) succession: Succession,
+    offsets: Arc<ClockOffsets>,
+    acknowledgements: Arc<Acknowledgements>,
+    backlog: watch::Receiver<Backlog>,
     unfinished: UnfinishedWrites,
     barriers: ReadBarriers,
     machine_reader: MachineReader,
@@ -114,6 +119,8 @@ pub struct RaftParts {
     pub admission: Arc<dyn Admission>,
     /// Decides which snapshots this node installs.
     pub guard: Arc<dyn SnapshotGuard>,
+    /// Decides which entries stay in the log for other nodes.
+    pub retention: Arc<dyn LogRetention>,
     /// The node's clock.
     pub clock: Arc<dyn Clock>,
     /// Receives the node's measurements.
@@ -137,6 +144,7 @@ impl RaftNode {
             machine,
             admission,
             guard,
+            retention,
             clock,
             observer,
         } = parts;
@@ -163,9 +171,11 @@ impl RaftNode {
         let deadline = settings.submit_deadline;
         let (submitter, queue) =
             Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
+        let acknowledgements = Arc::new(Acknowledgements::default());
         let network = NodeClients {
             peers: peers.clone(),
-            snapshots,
+            snapshots: snapshots.clone(),
+            acknowledgements: Arc::clone(&acknowledgements),
             submitter: submitter.clone(),
             offsets: Arc::clone(&offsets),
             replication_timeout: settings.replication_timeout,
@@ -198,14 +208,24 @@ impl RaftNode {
             leaderless.clone(),
         );
         let (confirmed, leader_confirmed) = watch::channel(false);
+        let (publish_backlog, backlog) = watch::channel(Backlog::default());
         let leader_check = LeaderCheck {
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
             clock: Arc::clone(&clock),
             confirmed,
             leaderless: publish_leaderless,
+            applied: applied.clone(),
+            backlog: publish_backlog,
         };
         let failover = Failover::new(leader_access.clone(), Arc::clone(&admission), &settings);
+        let reach = LeaderReach::new(peers.clone(), leaderless.clone());
+        let succession = Succession::new(
+            core.clone(),
+            Arc::clone(&offsets),
+            Arc::clone(&admission),
+            settings.clone(),
+        );
         let handlers = Handlers {
             id: id.get(),
             core: core.clone(),
@@ -216,6 +236,7 @@ impl RaftNode {
             submitter: submitter.clone(),
             admission,
             failover: failover.clone(),
+            reach: reach.clone(),
             receiver: Arc::new(TransferReceiver::new(
                 core.clone(),
                 store,
@@ -227,7 +248,14 @@ impl RaftNode {
 
         let stop = CancellationToken::new();
         let mut tasks = JoinSet::new();
-        tasks.spawn(Proposer::new(queue, leader_access, applied.clone(), clock).run(stop.clone()));
+        let proposer = Proposer::new(
+            queue,
+            leader_access,
+            applied.clone(),
+            Arc::clone(&offsets),
+            settings.clock_tolerance,
+        );
+        tasks.spawn(proposer.run(stop.clone()));
         tasks.spawn(rounds.run(stop.clone()));
         tasks.spawn(leader_check.run(stop.clone()));
         tasks.spawn(failover.run(stop.clone()));
@@ -249,9 +277,18 @@ impl RaftNode {
         let chores = LeaderChores {
             core: core.clone(),
             offsets: Arc::clone(&offsets),
+            succession: succession.clone(),
+            reach,
             settings: settings.clone(),
         };
         tasks.spawn(chores.run(stop.clone()));
+        let purger = LogPurger {
+            core: core.clone(),
+            snapshots,
+            retention,
+            log_kept: settings.log_kept,
+        };
+        tasks.spawn(purger.run(stop.clone()));
         let tasks = tokio::sync::Mutex::new(tasks);
 
         Ok(Self {
@@ -261,7 +298,10 @@ impl RaftNode {
             submitter,
             leadership,
             roster,
+            succession,
             offsets,
+            acknowledgements,
+            backlog,
             unfinished,
             barriers,
             machine_reader,
@@ -283,6 +323,20 @@ impl RaftNode {
     #[must_use]
     pub fn disk_stall(&self) -> Option<Duration> {
         self.unfinished.stall()
+    }
+
+    /// Returns for how long this node has lacked entries that its leader has reported as committed. A linearizable read
+    /// waits for these entries.
+    #[must_use]
+    pub fn behind_for(&self) -> Duration {
+        let applied = *self.applied.borrow();
+        self.backlog.borrow().age(applied, Instant::now())
+    }
+
+    /// Waits until this node, as the leader, finds a follower whose data folder was set back to an older copy. The
+    /// follower catches up by itself. Each finding goes to only one caller.
+    pub async fn next_set_back(&self) -> NodeId {
+        node_id(self.acknowledgements.next_set_back().await)
     }
 
     /// Returns the service that answers this node's peers; see [`methods`](crate::methods).
@@ -553,66 +607,5 @@ impl LeadershipWatcher {
             self.peers.remove(node_id(*id));
         }
         *connected = nodes;
-    }
-}
-
-/// Does the leader's regular chores: it checks the clock, and finishes interrupted changes of the membership.
-struct LeaderChores {
-    core: Core,
-    offsets: Arc<ClockOffsets>,
-    settings: RaftSettings,
-}
-
-impl LeaderChores {
-    async fn run(self, stop: CancellationToken) {
-        let mut ticks = interval(CHORES_INTERVAL);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        loop {
-            tokio::select! {
-                _ = ticks.tick() => {
-                    self.check_clock().await;
-                    finish_joint(&self.core).await;
-                }
-                () = stop.cancelled() => return,
-            }
-        }
-    }
-
-    /// Transfers leadership if this node's clock differs from the clocks of most other nodes. Also transfers leadership
-    /// if this clock was wrong earlier and the other nodes refuse the timestamps of that time, because they accept
-    /// these timestamps under the next leader.
-    async fn check_clock(&self) {
-        let metrics = self.core.metrics().borrow_watched().clone();
-        if metrics.current_leader != Some(metrics.id) {
-            return;
-        }
-        let voters = metrics
-            .membership_config
-            .membership()
-            .voter_ids()
-            .filter(|voter| *voter != metrics.id);
-        let voters: Vec<RawId> = voters.collect();
-        let tolerance = self.settings.clock_tolerance;
-        let median = self.offsets.median(voters.iter().copied()).unwrap_or(0);
-        let off = Duration::from_millis(median.unsigned_abs());
-        let was_off = self.offsets.refused_ahead().unwrap_or_default();
-        if off.max(was_off) <= tolerance {
-            return;
-        }
-        // The new leader should be the voter whose clock is closest to the median.
-        let nearest = voters
-            .into_iter()
-            .filter_map(|voter| Some((self.offsets.offset_of(voter)?.abs_diff(median), voter)))
-            .min();
-        let Some((_, to)) = nearest else { return };
-        tracing::error!(
-            ?off,
-            ?was_off,
-            ?tolerance,
-            to,
-            "this node's clock is wrong, or was until recently: handing leadership over"
-        );
-        // An error means that the core has stopped, so this node no longer leads.
-        drop(self.core.trigger().transfer_leader(to).await);
     }
 }

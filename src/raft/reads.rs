@@ -111,12 +111,13 @@ impl ReadBarriers {
 
     /// Returns true if a leader that has a majority answers within this time.
     pub(crate) async fn is_led(&self, within: Duration) -> bool {
-        let leader = self.leader_access.leadership.borrow().leader;
-        let Some(leader) = leader else { return false };
-        let deadline = Instant::now() + within;
-        confirm(&self.leader_access, leader, deadline)
-            .await
-            .is_some()
+        self.leader_index(within).await.is_some()
+    }
+
+    /// Returns the commit index of a leader that has a majority and answers within this time.
+    pub(crate) async fn leader_index(&self, within: Duration) -> Option<u64> {
+        let leader = self.leader_access.leadership.borrow().leader?;
+        confirm(&self.leader_access, leader, Instant::now() + within).await
     }
 }
 

@@ -22,6 +22,7 @@ use crate::clock::Clock;
 use crate::failover::Failover;
 use crate::leader_access::RaftLeadership;
 use crate::observer::Observer;
+use crate::reach::LeaderReach;
 use crate::reads::read_index;
 use crate::record;
 use crate::snapshot_transfer::TransferReceiver;
@@ -42,6 +43,7 @@ pub(crate) struct Handlers {
     pub(crate) submitter: Submitter,
     pub(crate) admission: Arc<dyn Admission>,
     pub(crate) failover: Failover,
+    pub(crate) reach: LeaderReach,
     pub(crate) receiver: Arc<TransferReceiver>,
     pub(crate) observer: Arc<dyn Observer>,
 }
@@ -71,7 +73,8 @@ impl PeerService for Handlers {
                 wire::PRE_VOTE => this.vote(from, body, true).await,
                 wire::TRANSFER => this.transfer(from, body).await,
                 wire::FORWARD => this.forward(body).await,
-                wire::BARRIER => this.barrier(body).await,
+                wire::BARRIER => this.barrier(from, body).await,
+                wire::REACH => this.reach.answer(&body),
                 wire::APPLIED => this.applied(body).await,
                 wire::CLOCK => this.clock_time(&body),
                 wire::SNAPSHOT => this.receiver.step(from.node_id, body).await,
@@ -344,7 +347,8 @@ impl Handlers {
         }
     }
 
-    async fn barrier(&self, body: Bytes) -> Result<Bytes, PeerRefusal> {
+    async fn barrier(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
+        self.reach.record_call(from.node_id);
         let wire::Barrier::V1 = wire::decode(&body).map_err(|error| error.to_refusal())?;
         Ok(wire::encode(&wire::BarrierAnswer::V1 {
             index: read_index(&self.core).await,

@@ -137,7 +137,10 @@ impl RaftSettings {
             max_append_entries: Some(APPEND_ENTRIES_MAX),
             replication_lag_threshold: self.snapshot_every.saturating_add(self.log_kept),
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every),
-            max_in_snapshot_log_to_keep: self.log_kept,
+            // openraft purges nothing by itself, since only `retention` knows which entries other nodes need.
+            max_in_snapshot_log_to_keep: u64::MAX,
+            // Without this, a follower whose data folder was set back would never catch up. `set_back` reports it.
+            allow_log_reversion: Some(true),
             api_channel_size: Some(CORE_QUEUE_MESSAGES),
             notification_channel_size: Some(CORE_QUEUE_MESSAGES),
             removed_leader_step_down: StepDownPolicy::After(millis(self.heartbeat_interval)),
@@ -168,7 +171,7 @@ const CORE_QUEUE_MESSAGES: u64 = 8_192;
 /// between attempts to connect.
 const RECONNECT_BACKOFF: &str = "20ms 50ms 100ms ...500ms";
 
-fn millis(duration: Duration) -> u64 {
+pub(crate) fn millis(duration: Duration) -> u64 {
     u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
 }
 

@@ -38,7 +38,7 @@ pub(crate) enum SnapshotData {
 pub(crate) type RaftSnapshot = SnapshotOf<Types, SnapshotData>;
 
 /// If the log has this many entries, it is purged even if a follower still needs them.
-const ENTRIES_HELD_MAX: u64 = 1_000_000;
+pub(crate) const ENTRIES_HELD_MAX: u64 = 1_000_000;
 
 /// The snapshots of this node. Cheap to clone.
 #[derive(Clone)]
@@ -94,7 +94,7 @@ impl Snapshots {
 
     /// Returns true if the log must not be purged, because a snapshot is being sent to a follower that will then need
     /// the log.
-    fn is_log_held(&self) -> bool {
+    pub(crate) fn is_log_held(&self) -> bool {
         let bounds = self.store.log_bounds();
         let entries = bounds.first.zip(bounds.last);
         let entries = entries.map_or(0, |(first, last)| last.saturating_sub(first));

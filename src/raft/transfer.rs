@@ -1,9 +1,8 @@
 //! Transfers leadership to another node, and waits until that node leads.
 //!
-//! openraft's own transfer returns at once, checks nothing and cannot be cancelled. After it has begun, the leader
-//! accepts no commands until a new leader is elected. So this module checks the target first: it must be another voter
-//! that has answered recently, has nearly the whole log and has a correct clock. It reports success only when the
-//! target leads. Submissions and reads that arrive during the transfer are held and retried.
+//! The target is [checked](crate::succession) first: it must be another voter that may lead, has answered recently, has
+//! nearly the whole log and has a correct clock. A transfer succeeds only when the target leads. Submissions and reads
+//! that arrive during the transfer are held and retried.
 
 use std::time::Duration;
 
@@ -11,10 +10,9 @@ use aegis_peers::NodeId;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::time::{Instant, timeout_at};
 
-use crate::clock_watch::others;
-use crate::members::{lag, silence, silence_text};
+use crate::members::{matched, silence, silence_text};
 use crate::node::RaftNode;
-use crate::types::{Metrics, RawId, node_id};
+use crate::types::{Metrics, node_id};
 
 /// Why leadership was not transferred.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -24,6 +22,8 @@ pub enum TransferError {
     NotLeader { leader: Option<NodeId> },
     #[error("node {to} is not a voter")]
     NotVoter { to: NodeId },
+    #[error("node {to} may not lead, because validators reported it")]
+    Distrusted { to: NodeId },
     /// The target has not answered the leader recently.
     #[error(
         "node {to} {}, but must have answered in the last {silent_max:?}",
@@ -84,13 +84,12 @@ impl RaftNode {
                 leader: metrics.current_leader.map(node_id),
             });
         }
-        self.check_successor(&metrics, to)?;
+        self.succession.check(&metrics, to)?;
 
         let term = metrics.current_term;
         let mut leadership = self.leadership.clone();
-        self.core
-            .trigger()
-            .transfer_leader(to.get())
+        self.succession
+            .transfer(term, to.get())
             .await
             .map_err(|_| TransferError::Stopping)?;
         let decided = leadership.wait_for(|now| now.term > term && now.leader.is_some());
@@ -129,81 +128,14 @@ impl RaftNode {
             .unwrap_or_else(|_| self.core.metrics().borrow_watched().clone())
     }
 
-    /// Checks that `to` can become the leader.
-    fn check_successor(&self, metrics: &Metrics, to: NodeId) -> Result<(), TransferError> {
-        if !metrics
-            .membership_config
-            .membership()
-            .voter_ids()
-            .any(|voter| voter == to.get())
-        {
-            return Err(TransferError::NotVoter { to });
-        }
-        let silent_max = self.settings.election_timeout_min;
-        let silent_for = silence(metrics, to.get());
-        if silent_for.is_none_or(|silent| silent > silent_max) {
-            return Err(TransferError::Silent {
-                to,
-                silent_for,
-                silent_max,
-            });
-        }
-        let (lag, lag_max) = (
-            lag(metrics, matched(metrics, to.get())),
-            self.settings.transfer_lag_max,
-        );
-        if lag > lag_max {
-            return Err(TransferError::Lagging { to, lag, lag_max });
-        }
-        self.check_clock_of(metrics, to)
-    }
-
-    /// Checks that the clock of `to` agrees with the median of the members' clocks. If its clock is unknown, the check
-    /// succeeds.
-    fn check_clock_of(&self, metrics: &Metrics, to: NodeId) -> Result<(), TransferError> {
-        let (offset, median) = (
-            self.offsets.offset_of(to.get()),
-            self.offsets.median(others(metrics)),
-        );
-        let off_max = self.settings.clock_tolerance;
-        match offset.zip(median) {
-            Some((offset, median)) => {
-                let off = Duration::from_millis(offset.abs_diff(median));
-                if off > off_max {
-                    return Err(TransferError::WrongClock { to, off, off_max });
-                }
-                Ok(())
-            }
-            None => Ok(()),
-        }
-    }
-
-    /// Returns the voters that can become the leader, those with the most log entries first.
-    fn successors(&self, metrics: &Metrics) -> Vec<NodeId> {
-        let voters = metrics
-            .membership_config
-            .membership()
-            .voter_ids()
-            .filter(|voter| *voter != metrics.id);
-        let mut candidates: Vec<RawId> = voters
-            .filter(|voter| self.check_successor(metrics, node_id(*voter)).is_ok())
-            .collect();
-        candidates.sort_by_key(|voter| {
-            std::cmp::Reverse(matched(metrics, *voter).map(|matched| matched.index))
-        });
-        candidates.into_iter().map(node_id).collect()
-    }
-
     /// If this node is the leader, transfers leadership to the voter that has the most log entries.
     pub async fn hand_over(&self, deadline: Duration) -> Result<Option<NodeId>, TransferError> {
         let metrics = self.metrics_after_first_answer(None).await;
         if metrics.current_leader != Some(metrics.id) {
             return Ok(None);
         }
-        let to = *self
-            .successors(&metrics)
-            .first()
-            .ok_or(TransferError::NoSuccessor)?;
+        let successors = self.succession.successors(&metrics);
+        let to = node_id(*successors.first().ok_or(TransferError::NoSuccessor)?);
         match self.transfer_leader(to, deadline).await {
             // Any other node may become the leader here, not only the chosen target.
             Err(TransferError::OtherLeads { leader, .. }) if leader.get() != metrics.id => {
@@ -232,8 +164,4 @@ impl RaftNode {
             unanswered,
         }
     }
-}
-
-fn matched(metrics: &Metrics, id: RawId) -> Option<crate::types::LogId> {
-    metrics.replication.as_ref()?.get(&id).copied().flatten()
 }

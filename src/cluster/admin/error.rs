@@ -57,7 +57,9 @@ impl From<TransferError> for AdminError {
                 after_ms: u64::try_from(after.as_millis()).unwrap_or(u64::MAX),
             },
             TransferError::Stopping => Self::Stopping,
-            error @ TransferError::WrongClock { .. } => Self::Invalid(error.to_string()),
+            error @ (TransferError::WrongClock { .. } | TransferError::Distrusted { .. }) => {
+                Self::Invalid(error.to_string())
+            }
             error @ (TransferError::NoSuccessor | TransferError::OtherLeads { .. }) => {
                 Self::Failed(error.to_string())
             }

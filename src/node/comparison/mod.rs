@@ -10,12 +10,14 @@
 //! | `hashing` | computes digests in the background |
 //! | `survey` | asks the other nodes, and answers them |
 //! | `snapshots` | decides about a snapshot from the leader |
+//! | `retention` | keeps the entries in the log that too few seats have |
 //! | `review` | draws the conclusions from each comparison, and starts the daily one |
 //! | `findings` | the alarms and the complaints that follow |
 
 mod findings;
 mod hashing;
 mod record;
+mod retention;
 mod review;
 mod snapshots;
 mod survey;
@@ -36,6 +38,7 @@ use tokio::sync::watch;
 use self::findings::Findings;
 use self::hashing::HashQueue;
 use self::record::{TrustRecord, TrustedFacts};
+pub(crate) use self::retention::SeatRetention;
 pub(crate) use self::review::Reviewer;
 pub(crate) use self::snapshots::SnapshotCheck;
 pub(crate) use self::survey::TABLES;

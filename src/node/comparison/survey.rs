@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use aegis_answers::cluster::{ComparedNode, ComparisonState, TablesComparison};
 use aegis_crypto::claims::TablesClaims;
-use aegis_crypto::{Committee, Digest, Jwk};
+use aegis_crypto::{Committee, Digest, Jwk, PublicKey};
 use aegis_ledger::query::{self, CommitteeProof, ProvenCommittee};
 use aegis_pbft::{Confirmations, Testimony};
 use aegis_peers::{Lane, NodeId, PeerError, PeerMethod, PeerRefusal, RefusalCode};
@@ -229,6 +229,26 @@ impl Comparisons {
             }
             answer => Ok(serde_json::from_slice(&answer?)?),
         }
+    }
+
+    /// Returns the newest committee, and the key and the applied index of each node that trusts its tables. This node is
+    /// among them.
+    pub(super) async fn applied_by_seats(
+        self: &Arc<Self>,
+        others: &[NodeId],
+    ) -> Result<(Option<Committee>, Vec<(PublicKey, u64)>)> {
+        // Every node is behind this index, and so answers with the one that it has applied.
+        let (index, epoch) = (Some(u64::MAX), u64::MAX);
+        let survey = self.survey(others, index).await?;
+        let own = self.own_report(Question { index, epoch }).await?;
+        let reports = survey.reports.values().chain([&own]);
+        let applied = reports.filter_map(|report| match report.tables {
+            TablesState::Behind { applied } if report.is_trusted => {
+                Some((*report.seat_key?.public_key(), applied))
+            }
+            _ => None,
+        });
+        Ok((survey.committee(), applied.collect()))
     }
 
     /// Returns the digests of all members at an index.

@@ -2,16 +2,19 @@
 //! forwards it to the leader if not.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures::StreamExt;
+use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::ClientWriteError;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Submission, SubmitOutcome};
-use crate::clock::Clock;
+use crate::clock_check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::machine::{Committed, Position};
+use crate::members::other_voters;
 use crate::record;
 use crate::retry::attempt_timeout;
 use crate::types::{RawId, node_id};
@@ -48,10 +51,15 @@ impl Batch {
         self,
         leader: RawId,
         leader_access: LeaderAccess,
-        clock: Arc<dyn Clock>,
+        offsets: Arc<ClockOffsets>,
+        clock_tolerance: Duration,
     ) -> AttemptedBatch {
         let outcomes = if leader == leader_access.id {
-            self.propose(&leader_access, &*clock).await
+            let voters = other_voters(&leader_access.core.metrics().borrow_watched());
+            match offsets.stamp(&voters, clock_tolerance) {
+                Some(stamp_ms) => self.propose(&leader_access, stamp_ms).await,
+                None => vec![SubmitOutcome::NotWritten; self.payloads().count()],
+            }
         } else {
             self.forward(leader, &leader_access).await
         };
@@ -61,9 +69,7 @@ impl Batch {
         }
     }
 
-    /// Proposes the batch on this node, with the current time as its timestamp.
-    async fn propose(&self, leader_access: &LeaderAccess, clock: &dyn Clock) -> Vec<SubmitOutcome> {
-        let stamp_ms = clock.now_ms();
+    async fn propose(&self, leader_access: &LeaderAccess, stamp_ms: u64) -> Vec<SubmitOutcome> {
         let commands: Vec<_> = self
             .payloads()
             .map(|payload| record::command(stamp_ms, payload))
@@ -133,7 +139,7 @@ impl Batch {
 
 /// How long a replaced leader may take to answer. In this time it returns the results of the commands that it has
 /// replicated. All other commands can safely be submitted again.
-const DEPOSED_GRACE: std::time::Duration = std::time::Duration::from_millis(100);
+const DEPOSED_GRACE: Duration = Duration::from_millis(100);
 
 fn read_outcomes(answer: &Bytes, count: usize) -> Vec<SubmitOutcome> {
     let outcomes = match wire::decode::<ForwardAnswer<'_>>(answer) {

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures::StreamExt;
 use futures::future::BoxFuture;
@@ -14,7 +15,7 @@ use super::batch::{AttemptedBatch, Batch};
 use super::pace::ProposalLimiter;
 use super::{Submission, SubmitOutcome};
 use crate::admission::Decline;
-use crate::clock::Clock;
+use crate::clock_check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::retry::RetryPause;
 use crate::wire::BATCH_BYTES_MAX;
@@ -29,7 +30,8 @@ const BATCHES_MAX: usize = 4;
 pub(crate) struct Proposer {
     queue: mpsc::Receiver<Submission>,
     leader_access: LeaderAccess,
-    clock: Arc<dyn Clock>,
+    offsets: Arc<ClockOffsets>,
+    clock_tolerance: Duration,
     /// Submissions that wait for their first attempt, or for another one.
     waiting: VecDeque<Submission>,
     attempts: FuturesUnordered<BoxFuture<'static, AttemptedBatch>>,
@@ -42,13 +44,15 @@ impl Proposer {
         queue: mpsc::Receiver<Submission>,
         leader_access: LeaderAccess,
         applied: watch::Receiver<Option<u64>>,
-        clock: Arc<dyn Clock>,
+        offsets: Arc<ClockOffsets>,
+        clock_tolerance: Duration,
     ) -> Self {
         Self {
             queue,
             limiter: ProposalLimiter::new(leader_access.clone(), applied),
             leader_access,
-            clock,
+            offsets,
+            clock_tolerance,
             waiting: VecDeque::new(),
             attempts: FuturesUnordered::new(),
             pause: RetryPause::new(),
@@ -111,7 +115,8 @@ impl Proposer {
                 self.attempts.push(Box::pin(batch.attempt(
                     leader,
                     self.leader_access.clone(),
-                    Arc::clone(&self.clock),
+                    Arc::clone(&self.offsets),
+                    self.clock_tolerance,
                 )));
             }
         }

@@ -22,9 +22,10 @@ pub(crate) use self::latest::*;
 /// The messages in the version that this node sends.
 pub(crate) mod latest {
     pub(crate) use super::v1::{
-        AppendAnswer, AppendResult, AskClock, AwaitApplied, Barrier, BarrierAnswer, ClockAnswer,
-        ElectionRequest, Forward, ForwardAnswer, Snapshot, SnapshotAnswer, SnapshotResult,
-        SnapshotStep, Transfer, TransferAnswer, TransferResult, VoteAnswer, WireOutcome,
+        AppendAnswer, AppendResult, AskClock, AskReach, AwaitApplied, Barrier, BarrierAnswer,
+        ClockAnswer, ElectionRequest, Forward, ForwardAnswer, ReachAnswer, Snapshot,
+        SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer, TransferAnswer, TransferResult,
+        VoteAnswer, WireOutcome,
     };
 }
 
@@ -67,6 +68,8 @@ pub(crate) const APPLIED: PeerMethod =
     PeerMethod::call("/raft/applied", Lane::Control, SMALL, SMALL);
 /// A node asks for another node's time. Older versions do not know this method.
 pub(crate) const CLOCK: PeerMethod = PeerMethod::call("/raft/clock", Lane::Control, SMALL, SMALL);
+/// A leader that nobody calls asks a voter whom it reaches. Older versions do not know this method.
+pub(crate) const REACH: PeerMethod = PeerMethod::call("/raft/reach", Lane::Control, SMALL, SMALL);
 /// A leader offers, sends and completes a snapshot.
 pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
     "/raft/snapshot",
@@ -75,8 +78,8 @@ pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
     SMALL,
 );
 
-const METHODS: [PeerMethod; 10] = [
-    APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, SNAPSHOT,
+const METHODS: [PeerMethod; 11] = [
+    APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, SNAPSHOT,
 ];
 
 /// Returns all methods that a node serves to its peers.

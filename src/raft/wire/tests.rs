@@ -136,6 +136,9 @@ fn the_encoding_of_submissions_and_reads_is_stable() {
     pinned!(BarrierAnswer::V1 { index: Some(300) }, "0001ac02");
     pinned!(BarrierAnswer::V1 { index: None }, "0000");
     pinned!(AwaitApplied::V1 { index: 300 }, "00ac02");
+    pinned!(AskReach::V1, "00");
+    let answering = Some(vec![2, 3]);
+    pinned!(ReachAnswer::V1 { answering }, "0001020203");
     pinned!(AskClock::V1, "00");
     pinned!(ClockAnswer::V1 { clock_ms: 300 }, "00ac02");
 }

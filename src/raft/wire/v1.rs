@@ -187,6 +187,20 @@ pub(crate) enum AwaitApplied {
     V1 { index: u64 },
 }
 
+/// Asks a follower which voters it can call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum AskReach {
+    V1,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum ReachAnswer {
+    V1 {
+        /// The voters that answer the follower, including itself. `None` if it has not lost its leader.
+        answering: Option<Vec<u64>>,
+    },
+}
+
 /// One step of a snapshot transfer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Snapshot<'a> {

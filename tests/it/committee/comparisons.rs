@@ -34,7 +34,7 @@ impl Cluster {
         cluster
     }
 
-    async fn lead(&self, id: u64) {
+    pub async fn lead(&self, id: u64) {
         eventually(&format!("node {id} leads"), async || {
             let request = self.request(reqwest::Method::POST, id, "/cluster/transfer-leader");
             request.json(&json!({"to": id})).send().await.ok()?;
@@ -89,7 +89,7 @@ impl Cluster {
         line.unwrap().contains("confirmed=true")
     }
 
-    async fn alarm(&self, id: u64, code: &str) -> Option<Value> {
+    pub async fn alarm(&self, id: u64, code: &str) -> Option<Value> {
         let status = self.status(id).await?;
         let mut alarms = status["alarms"].as_array()?.iter();
         alarms.find(|alarm| alarm["code"] == code).cloned()
@@ -121,7 +121,7 @@ impl Cluster {
     }
 
     /// Gives the seat of a node a new key, by a certified decision.
-    async fn rotate_key(&mut self, id: u64) {
+    pub async fn rotate_key(&mut self, id: u64) {
         let key = self.dir.path().join(format!("seat-{id}.pem"));
         let (seat, out) = (format!("node-{id}"), key.to_str().unwrap());
         let asked = self.cli_ok(&["-o", "json", "committee", "rotate-key", &seat, "--out", out]);
@@ -382,4 +382,26 @@ async fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
     // A later node learns the committee from the administrators' statements.
     let id = cluster.join().await;
     assert!(cluster.installs(id).await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn seats_that_were_away_in_turns_return_through_the_log() {
+    let mut cluster = Cluster::with_short_logs(|_| {}).await;
+    let fill = async |cluster: &Cluster| {
+        for _ in 0..25 {
+            cluster.propose(1, "Filler").await;
+        }
+    };
+    cluster.kill(3);
+    cluster.kill(WITNESS);
+    fill(&cluster).await;
+    cluster.kill(2);
+    cluster.start_with(3, short_log);
+    cluster.node_ready(3).await;
+    fill(&cluster).await;
+    cluster.start_with(2, short_log);
+    cluster.start_with(WITNESS, short_log);
+    cluster.certifies(3).await;
+    assert!(!read(&cluster.log(3)).contains("replaced the tables"));
+    cluster.outrun().await;
 }

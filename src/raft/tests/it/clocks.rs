@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use aegis_raft::{Clock, SystemClock, TransferError};
+use tokio::time::timeout;
 
 use crate::cluster::{LONG, RaftCluster, eventually, id, test_settings};
 
@@ -152,4 +153,71 @@ async fn a_follower_with_a_wrong_clock_cannot_take_over() {
         matches!(refused, Err(TransferError::WrongClock { .. })),
         "{refused:?}"
     );
+}
+
+const HOUR: Duration = Duration::from_secs(3_600);
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_writes_nothing_while_the_only_other_voter_would_refuse_it() {
+    let clocks: [Arc<AdjustableClock>; 3] = Default::default();
+    let mut cluster = cluster(&clocks).await;
+    let (leader, away) = (cluster.leader().await, cluster.follower().await);
+    cluster.kill(away).await;
+    let last = cluster.status(leader).last_index;
+    let clock = &clocks[usize::try_from(leader).unwrap() - 1];
+    clock.set_ahead(HOUR);
+    let mut write = Box::pin(cluster.submit(leader, "held"));
+    assert!(
+        timeout(Duration::from_millis(300), &mut write)
+            .await
+            .is_err()
+    );
+    assert_eq!(cluster.status(leader).last_index, last);
+    clock.set_ahead(Duration::ZERO);
+    write.await.unwrap();
+}
+
+/// All clocks are ahead while the leader writes an entry, and are right again when the followers get it.
+async fn refused_entry(followers_running: usize) {
+    let clocks: [Arc<AdjustableClock>; 3] = Default::default();
+    let mut cluster = cluster(&clocks).await;
+    let leader = cluster.leader().await;
+    let followers: Vec<u64> = (1..=3).filter(|number| *number != leader).collect();
+    for clock in &clocks {
+        clock.set_ahead(HOUR);
+    }
+    cluster.submit(leader, "ahead").await.unwrap();
+    cluster.agreed(&[1, 2, 3]).await;
+    for away in &followers[followers_running..] {
+        cluster.kill(*away).await;
+    }
+    let last = cluster.status(leader).last_index;
+    cluster.faults.isolate(leader, 1..=3);
+    let is_written = eventually("the entry is in the leader's log", async || {
+        (cluster.status(leader).last_index > last).then_some(())
+    });
+    tokio::select! {
+        outcome = cluster.submit(leader, "refused") => panic!("{outcome:?}"),
+        () = is_written => {}
+    }
+    for clock in &clocks {
+        clock.set_ahead(Duration::ZERO);
+    }
+    cluster.faults.heal();
+    cluster.submit(followers[0], "on time").await.unwrap();
+    let journal = cluster.agreed(&cluster.numbers()).await;
+    assert!(journal.contains(&"on time".to_owned()), "{journal:?}");
+    if followers_running == 2 {
+        assert_eq!(journal, ["ahead", "on time"]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_only_follower_refuses_its_entry_starts_a_new_term() {
+    refused_entry(1).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_entry_all_followers_refuse_gives_way() {
+    refused_entry(2).await;
 }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -249,6 +250,7 @@ impl RaftCluster {
                 distrusted: self.distrusted,
             }),
             guard: Arc::new(aegis_raft::NoGuard),
+            retention: Arc::new(aegis_raft::NoRetention),
             clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             observer: Arc::new(NoObserver),
         };
@@ -312,6 +314,20 @@ impl RaftCluster {
     pub async fn wipe(&mut self, number: u64) {
         drop(self.open(number).await);
         std::fs::remove_dir_all(self.path(number)).unwrap();
+    }
+
+    /// Copies the disk of a stopped node.
+    pub async fn copy_disk(&mut self, number: u64) -> TempDir {
+        drop(self.open(number).await);
+        let copy = tempfile::tempdir().unwrap();
+        copy_folder(&self.path(number), &copy.path().join("disk"));
+        copy
+    }
+
+    /// Replaces the disk of a stopped node by a copy.
+    pub async fn set_back(&mut self, number: u64, copy: &TempDir) {
+        self.wipe(number).await;
+        copy_folder(&copy.path().join("disk"), &self.path(number));
     }
 
     pub fn running(&self, number: u64) -> &RunningNode {
@@ -391,6 +407,11 @@ impl RaftCluster {
         }
         first
     }
+}
+
+fn copy_folder(from: &Path, to: &Path) {
+    let copied = Command::new("cp").arg("-a").args([from, to]).status();
+    assert!(copied.unwrap().success());
 }
 
 /// The failure of a node's disk must not end the process, because all tests run in it. The node detects the failure

@@ -12,5 +12,6 @@ mod journal;
 mod load;
 mod membership;
 mod pace;
+mod running;
 mod snapshots;
 mod stops;
