@@ -11,6 +11,7 @@ use tokio::runtime::Handle;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
+use super::alarms::SetBackNodes;
 use super::cleaning::FileCleaner;
 use super::comparison::Reviewer;
 use super::replica::LedgerReplica;
@@ -37,6 +38,7 @@ impl BackgroundTasks {
     ) -> Self {
         let mut tasks = Self::default();
         tasks.manage_cluster(replica, cluster, witnesses);
+        tasks.spawn(SetBackNodes::new(setup, replica, Arc::clone(&cluster.reports)).record());
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
         tasks.replicate_drafts(replica, edge);

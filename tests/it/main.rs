@@ -91,6 +91,7 @@ mod secret;
 mod secret_checks;
 mod secret_voters;
 mod server;
+mod set_back;
 mod signers;
 mod standing;
 mod survival;

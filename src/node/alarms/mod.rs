@@ -1,6 +1,7 @@
 //! The problems of a node that need an operator's attention.
 
 mod raised;
+mod set_back;
 mod undecrypted;
 
 use std::sync::{Arc, Mutex, PoisonError};
@@ -14,6 +15,7 @@ use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 
 use self::raised::RaisedAlarms;
+pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
 use super::comparison::Comparisons;
@@ -37,6 +39,7 @@ pub(super) struct NodeAlarms {
     comparisons: Arc<Comparisons>,
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
+    set_back: SetBackNodes,
     raised: Mutex<RaisedAlarms>,
 }
 
@@ -54,6 +57,7 @@ impl NodeAlarms {
             admission: Arc::clone(&replica.admission),
             comparisons: Arc::clone(&replica.comparisons),
             drafting: Arc::clone(&replica.drafting),
+            set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
             reports,
             raised: Mutex::default(),
         }
@@ -66,6 +70,7 @@ impl NodeAlarms {
             alarms.push(Alarm::new("no_leader", detail));
         }
         alarms.extend(self.shared_seats());
+        alarms.extend(self.set_back.alarms());
         let clock = self.raft.clock_error();
         if let Some(error) = clock.filter(|error| !error.is_tolerated) {
             let remedy =

@@ -1,0 +1,133 @@
+//! The alarm for a follower whose data folder was set back to an older copy.
+//!
+//! Only the leader can notice this, and the follower catches up within moments. So the alarm is a file in the leader's
+//! data folder, which outlasts its leadership and its process. The file has the epoch of the committee at that time.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_answers::RemedyCommand;
+use aegis_answers::node::Alarm;
+use aegis_files::secret;
+use aegis_ledger::{Genesis, SeatRecord, query};
+use aegis_peers::NodeId;
+use aegis_raft::RaftNode;
+use aegis_storage::Store;
+use anyhow::Result;
+use tokio::task::spawn_blocking;
+use tokio::time::sleep;
+
+use crate::cluster::reports::PeerReports;
+use crate::node::replica::LedgerReplica;
+use crate::node::setup::NodeSetup;
+use crate::observe::targets;
+
+/// The pause before a node tries again to save the alarm.
+const RETRY: Duration = Duration::from_secs(10);
+
+pub(crate) struct SetBackNodes {
+    raft: Arc<RaftNode>,
+    store: Store,
+    genesis: Arc<Genesis>,
+    reports: Arc<PeerReports>,
+}
+
+impl SetBackNodes {
+    pub(crate) fn new(
+        setup: &NodeSetup,
+        replica: &LedgerReplica,
+        reports: Arc<PeerReports>,
+    ) -> Self {
+        Self {
+            raft: Arc::clone(&replica.raft),
+            store: replica.store.clone(),
+            genesis: Arc::clone(&setup.genesis),
+            reports,
+        }
+    }
+
+    /// Saves an alarm for each follower that Raft finds.
+    pub(crate) async fn record(self) {
+        loop {
+            let node = self.raft.next_set_back().await;
+            while let Err(error) = self.save(node).await {
+                let error = format!("{error:#}");
+                tracing::error!(target: targets::NODE, %node, error, "cannot save an alarm; will retry");
+                sleep(RETRY).await;
+            }
+        }
+    }
+
+    async fn save(&self, node: NodeId) -> Result<()> {
+        let committee = query::newest_committee(&self.store.view(), &self.genesis)?;
+        let epoch = committee.map_or_else(String::new, |committee| committee.epoch.to_string());
+        let file = self.file(node);
+        Ok(spawn_blocking(move || secret::replace_public(&file, &epoch)).await??)
+    }
+
+    fn file(&self, node: NodeId) -> PathBuf {
+        self.store.dir().join(format!("mark-set-back-{node}"))
+    }
+
+    pub(super) fn alarms(&self) -> Vec<Alarm> {
+        let members = self.raft.members().into_iter().map(|member| member.id);
+        let marked = members.filter(|node| self.file(*node).exists());
+        let alarms = marked.filter_map(|node| {
+            let advice = self.advice(node).unwrap_or_else(|error| {
+                Some(format!("check this node's disk ({error:#}), then"))
+            })?;
+            Some(self.alarm(node, &advice))
+        });
+        alarms.collect()
+    }
+
+    /// Says what to do before the alarm is ended. Once the node's seat has a new key, ends the alarm and returns `None`.
+    fn advice(&self, node: NodeId) -> Result<Option<String>> {
+        const NEW_KEY: &str = "a new key, since it may contradict what it has signed (see \"Replace the key of a \
+                               seat\" in docs/operations/committee.md)";
+        let epoch = std::fs::read_to_string(self.file(node))?;
+        if epoch.is_empty() {
+            return Ok(Some("find out who has done this, then".to_owned()));
+        }
+        let Some(seat) = self.seat_of(node)? else {
+            return Ok(Some(format!(
+                "if the node has a seat, give it {NEW_KEY}; otherwise"
+            )));
+        };
+        let then = query::committee(&self.store.view(), &self.genesis, epoch.parse()?)?;
+        let has_old_key = |old: &SeatRecord| old.public_key == seat.public_key;
+        if then.is_none_or(|then| then.seats.iter().any(has_old_key)) {
+            let name = seat.name;
+            return Ok(Some(format!(
+                "give the seat {name} {NEW_KEY}; to accept the risk instead,"
+            )));
+        }
+        std::fs::remove_file(self.file(node))?;
+        Ok(None)
+    }
+
+    fn seat_of(&self, node: NodeId) -> Result<Option<SeatRecord>> {
+        let mut holders = self.reports.seats_by_node().into_iter();
+        let seat = holders.find(|(holder, _)| holder.0 == node.get());
+        let committee = query::newest_committee(&self.store.view(), &self.genesis)?;
+        let seat = committee.zip(seat);
+        Ok(seat
+            .and_then(|(committee, (_, seat))| committee.seats.get(usize::from(seat.0)).cloned()))
+    }
+
+    fn alarm(&self, node: NodeId, advice: &str) -> Alarm {
+        let file = self.file(node);
+        let path = std::path::absolute(&file).unwrap_or(file);
+        let remove = RemedyCommand::RemoveFile {
+            path: &path.to_string_lossy(),
+        };
+        let problem = format!(
+            "node {node} has lost entries that it had acknowledged to this node, so its data folder was set back to \
+             an older copy"
+        );
+        Alarm::new("node_set_back", problem).with_remedy(format!(
+            "{advice} end this alarm with {remove} on this node's machine"
+        ))
+    }
+}
