@@ -155,6 +155,8 @@ catalogue! {
         "Index of the last entry that this node knows to be committed."
     Gauge APPLIED_INDEX = "aegis_applied_index", Count;
         "Index of the last entry that this node has applied."
+    Gauge BEHIND = "aegis_behind_seconds", Seconds;
+        "For how long this node has lacked entries that its leader has reported as committed."
     Gauge PEER_LAG = "aegis_peer_lag_entries", Count;
         "Log entries that another node lacks. Only the leader has this value, after the other node has answered it."
     Gauge VOTERS = "aegis_voters", Count;

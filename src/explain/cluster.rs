@@ -25,9 +25,29 @@ impl ClusterHealth {
     }
 }
 
+/// The members that answer, but on which the cluster cannot count.
+#[derive(Debug, Default)]
+pub(crate) struct Unreliable {
+    /// The names of the voting nodes that cannot serve requests.
+    pub(crate) unready_voters: Vec<String>,
+    /// The number of further voting nodes that may not lead. They serve now, but can block the next election.
+    pub(crate) distrusted_voters: usize,
+    /// The number of seats that are not silent, but whose nodes are out of date.
+    pub(crate) seats: usize,
+}
+
 /// Summarises the answer of one node. `problems` is the number of things that are known to need attention.
 #[must_use]
 pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth {
+    health_without(status, &Unreliable::default(), problems)
+}
+
+/// Like [`cluster_health`], but does not count on some members.
+pub(crate) fn health_without(
+    status: &ClusterStatus,
+    unreliable: &Unreliable,
+    problems: usize,
+) -> ClusterHealth {
     let voters = status.members.iter().filter(|member| member.votes());
     let silent = voters.clone().filter(|member| member.is_silent());
     let silent: Vec<&Member> = silent.collect();
@@ -51,12 +71,23 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
                      be read{WITH_STALE}. If the silent ones are only cut off, they may go on deciding."
                 ),
             ),
+            Some(spare) if spare < unreliable.distrusted_voters => bad(
+                "Nothing can be decided now.",
+                "Nothing is lost. The election needs a node that may not lead.".to_owned(),
+            ),
             Some(_) => bad(
                 "The cluster is choosing a leader.",
                 "Nothing is lost. This usually takes a few seconds.".to_owned(),
             ),
         };
     };
+    let Some(spare) = spare.checked_sub(unreliable.unready_voters.len()) else {
+        let unready = unreliable.unready_voters.join(", ");
+        let headline = "Too few voting nodes can serve requests.";
+        return bad(headline, format!("{count}. Not ready: {unready}."));
+    };
+    let spare = spare.saturating_sub(unreliable.distrusted_voters);
+    let seats = spare_seats(status).map(|spare| spare.saturating_sub_unsigned(unreliable.seats));
     let detail = match silent.is_empty() {
         true => format!("{count}."),
         false => format!(
@@ -64,7 +95,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
              and can be read{WITH_STALE}."
         ),
     };
-    let survives = match (spare, spare_seats(status)) {
+    let survives = match (spare, seats) {
         (_, Some(..0)) => {
             let headline = "The cluster accepts votes, but certifies no decision, because too many seats are silent.";
             return bad(headline, detail);

@@ -5,6 +5,7 @@ mod committee;
 mod machine;
 mod members;
 mod metrics;
+mod readiness;
 mod settings;
 mod votes;
 
@@ -17,7 +18,7 @@ use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::{SignedDuration, Timestamp, Unit};
 use serde::Serialize;
 
-use crate::cluster::{ClusterHealth, cluster_health};
+use crate::cluster::{ClusterHealth, health_without};
 pub use committee::lost_quorum_remedy;
 pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
@@ -123,7 +124,7 @@ impl Examination<'_> {
         });
         let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
         Diagnosis {
-            health: cluster_health(self.status, findings.len()),
+            health: health_without(self.status, &readiness::unreliable(self), findings.len()),
             findings,
         }
     }
@@ -146,6 +147,10 @@ impl Examination<'_> {
         findings.extend(self.level());
         findings.extend(settings::findings(self));
         findings
+    }
+
+    fn reading(&self, member: &Member) -> Option<&NodeReading> {
+        self.nodes.iter().find(|node| node.id == member.id.0)
     }
 
     /// Returns the command that creates a node on a new machine.

@@ -200,7 +200,7 @@ fn render(status: &ClusterStatus) -> String {
             );
             writeln!(
                 text,
-                "SILENT     {}: no running node has the key of this seat; {remedy}",
+                "SILENT     {}: no running node signs for this seat; {remedy}",
                 names.join(", ")
             )
             .expect("writing to a string cannot fail");

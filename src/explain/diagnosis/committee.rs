@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_ledger::SeatName;
 
+use super::machine::has_alarm;
 use super::{Examination, Finding, metrics};
 use crate::cluster::spare_seats;
 
@@ -62,12 +64,27 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
             .members
             .iter()
             .find(|member| member.name == seat.as_str());
+        let refusing = refusing_nodes(examined, holder);
+        if !refusing.is_empty() {
+            let problem = format!("the committee's seat {seat} does not sign");
+            let remedy = format!("follow the advice on the tables of {}", refusing.join(", "));
+            return Finding::new("seat_silent", problem, remedy);
+        }
         let problem = format!("no node that answers has the key of the committee's seat {seat}");
         Finding::new("seat_silent", problem, &remedy)
             .since(holder.and_then(|holder| holder.silent_since))
             .provisional(may_be_held(examined, seat))
     });
     findings.collect()
+}
+
+/// Returns the nodes that may have the key of a silent seat, but do not sign with it. `holder` has the seat's name.
+fn refusing_nodes<'a>(examined: &Examination<'a>, holder: Option<&Member>) -> Vec<&'a str> {
+    let refusing = examined.nodes.iter().filter(|node| {
+        holder.is_none_or(|holder| holder.id.0 == node.id)
+            && (has_alarm(node, "tables_unconfirmed") || has_alarm(node, "history_forked"))
+    });
+    refusing.map(|node| node.name.as_str()).collect()
 }
 
 /// Returns true if a node that answers may have just taken this seat. Such a node seems to have no seat, or the

@@ -6,28 +6,31 @@ use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::SignedDuration;
 
 use super::machine::has_alarm;
-use super::metrics::setting;
+use super::readiness::{behind_s, excessive_lag, is_distrusted};
 use super::{ApiFault, Examination, Finding};
 
-/// The default of `raft.promote_lag_max`, for nodes that do not report it.
-const LAG_MAX: f64 = 1_000.0;
 const REPAIR_NETWORK: &str = "repair the network between the nodes; `aegis_peer_failures_total` and the logs show why connections fail";
 
 pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
+    let unreachable = unreachable_leader(examined);
     let members = examined.status.members.iter().flat_map(|member| {
-        let reading = examined.nodes.iter().find(|node| node.id == member.id.0);
+        let reading = examined.reading(member);
         let found = match member.is_silent() {
             true => [silent(examined, member, reading), None, None],
             false => [
                 api_fault(examined, member),
-                reading.and_then(|node| cut_off(examined, node)),
-                behind(member, reading),
+                reading
+                    .filter(|_| unreachable.is_none())
+                    .and_then(|node| cut_off(examined, node)),
+                behind(member, reading).or_else(|| not_ready(examined, reading?)),
             ],
         };
         let found = found.into_iter().flatten();
         found.map(|finding| finding.on(&member.name))
     });
-    no_leader(examined).into_iter().chain(members).collect()
+    let members: Vec<_> = members.collect();
+    let leader = no_leader(examined).or(unreachable);
+    leader.into_iter().chain(members).collect()
 }
 
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
@@ -36,7 +39,39 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
         "bring back more than half of the voting nodes; if their disks are lost for good, see {}",
         RemedyCommand::RestoreHelp
     );
+    let voters = examined.status.members.iter();
+    let distrusted: Vec<_> = voters
+        .filter(|member| member.votes() && !member.is_silent() && is_distrusted(examined, member))
+        .map(|member| RemedyCommand::Trust { id: member.id.0 }.to_string())
+        .collect();
+    let remedy = match distrusted.is_empty() {
+        true => remedy,
+        false => format!(
+            "a node that may not lead may be the only one that can win: check it, then run {}; otherwise {remedy}",
+            distrusted.join(" and ")
+        ),
+    };
     Some(Finding::new("no_leader", "it has no leader", remedy).since(Some(since)))
+}
+
+/// Finds a leader that no other voter can call. If only one node fails to call it, the fault may be on either side.
+fn unreachable_leader(examined: &Examination<'_>) -> Option<Finding> {
+    let leader = examined.status.member(examined.status.leader?)?;
+    let others = examined.status.members.iter();
+    let others = others.filter(|member| member.id != leader.id && !member.is_silent());
+    let (failing, calling): (Vec<_>, Vec<_>) = others
+        .filter_map(|member| Some((member, examined.reading(member)?)))
+        .partition(|(_, node)| has_alarm(node, "no_leader"));
+    let is_unreachable = failing.len() > 1 && !calling.iter().any(|(member, _)| member.votes());
+    is_unreachable.then(|| {
+        Finding::new(
+            "leader_unreachable",
+            "it leads, but no other voting node can call it, so they accept no writes and answer only stale reads",
+            format!("repair the way to its address {}, or stop it", leader.peer_address),
+        )
+        .on(&leader.name)
+        .provisional(true)
+    })
 }
 
 fn silent(
@@ -178,17 +213,24 @@ fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
 }
 
 fn behind(member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
-    let lag = member.lag?;
-    let lag_max = reading.and_then(|node| setting(node, "raft.promote_lag_max"));
-    let is_behind = f64::from(u32::try_from(lag).unwrap_or(u32::MAX)) > lag_max.unwrap_or(LAG_MAX);
-    is_behind.then(|| {
-        Finding::new(
-            "node_behind",
-            format!("it is {lag} log entries behind the leader"),
-            format!(
-                "if its lag in {} does not get smaller, check its disk, its clock and its network",
-                RemedyCommand::Status
-            ),
-        )
-    })
+    let lag = excessive_lag(member, reading)?;
+    Some(Finding::new(
+        "node_behind",
+        format!("it is {lag} log entries behind the leader"),
+        format!(
+            "if its lag in {} does not get smaller, check its disk, its clock and its network",
+            RemedyCommand::Status
+        ),
+    ))
+}
+
+fn not_ready(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
+    let since = examined.ago(behind_s(node)?);
+    let finding = Finding::new(
+        "node_not_ready",
+        "it has not applied entries that are committed, so it answers only stale reads",
+        "if it does not catch up, check its disk, its clock and its log; if the leader runs an older version, let \
+         another node lead",
+    );
+    Some(finding.since(since).provisional(true))
 }

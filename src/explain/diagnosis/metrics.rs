@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use aegis_answers::node::NodeReading;
 
 pub(super) const BACKUP_SAVED: &str = "aegis_backup_last_success_timestamp_seconds";
+pub(super) const BEHIND: &str = "aegis_behind_seconds";
 pub(super) const CERTIFICATE_ENDS: &str = "aegis_certificate_end_timestamp_seconds";
 pub(super) const CLOCK_OFFSET: &str = "aegis_clock_offset_seconds";
 pub(super) const COMMITTEE_ALARM: &str = "aegis_committee_alarm";
@@ -20,8 +21,9 @@ pub(super) const ROUND_TRIP: &str = "aegis_peer_round_trip_seconds";
 pub(super) const SETTING: &str = "aegis_setting";
 pub(super) const STARTED: &str = "aegis_start_timestamp_seconds";
 
-const ALL: [&str; 15] = [
+const ALL: [&str; 16] = [
     BACKUP_SAVED,
+    BEHIND,
     CERTIFICATE_ENDS,
     CLOCK_OFFSET,
     COMMITTEE_ALARM,

@@ -24,6 +24,13 @@ fn findings_with(
     committee: Option<&CommitteeOverview>,
     change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading]),
 ) -> Vec<Finding> {
+    diagnosis(committee, change).findings
+}
+
+fn diagnosis(
+    committee: Option<&CommitteeOverview>,
+    change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading]),
+) -> Diagnosis {
     let members = (1..=4).map(|id| {
         json!({"id": id, "name": format!("node-{id}"), "role": if id < 4 { "voter" } else { "learner" },
             "state": "following", "peer_address": "h:2", "api_address": "h:1", "lag": 0})
@@ -54,7 +61,7 @@ fn findings_with(
         unused_id: None,
         now: NOW,
     };
-    examination.diagnose().findings
+    examination.diagnose()
 }
 
 fn with_metrics(metrics: &str) -> Vec<String> {
@@ -203,4 +210,90 @@ fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
             "{state:?} {holder:?}"
         );
     }
+}
+
+#[test]
+fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
+    let faults: [fn(&mut ClusterStatus, &mut NodeReading); 4] = [
+        |_, node| {
+            node.metrics
+                .extend(diagnosed_metrics("aegis_behind_seconds 4"))
+        },
+        |_, node| node.alarms = vec![Alarm::new("history_forked", "forked")],
+        |_, node| node.alarms = vec![Alarm::new("no_leader", "No leader")],
+        |status, _| status.members[2].lag = Some(5_000),
+    ];
+    for fault in faults {
+        let headline = |second: MemberState| {
+            let found = diagnosis(None, |status, nodes| {
+                status.members[1].state = second.into();
+                fault(status, &mut nodes[2]);
+            });
+            let mut nodes = found.findings.iter().map(|it| it.node.as_deref());
+            assert!(nodes.any(|node| node == Some("node-3")), "{found:?}");
+            found.health.headline
+        };
+        assert!(headline(MemberState::Following).ends_with("stops if another voting node fails."));
+        assert_eq!(
+            headline(MemberState::Silent),
+            "Too few voting nodes can serve requests."
+        );
+    }
+}
+
+#[test]
+fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
+    let distrust = |nodes: &mut [NodeReading]| {
+        let remedy = RemedyCommand::Trust { id: 2 }.to_string();
+        nodes[2].alarms = vec![Alarm::new("distrusted_node", "node 2").with_remedy(remedy)];
+    };
+    let headline = diagnosis(None, |_, nodes| distrust(nodes)).health.headline;
+    assert!(
+        headline.ends_with("stops if another voting node fails."),
+        "{headline}"
+    );
+
+    let found = diagnosis(None, |status, nodes| {
+        distrust(nodes);
+        (status.leader, status.leaderless_since) = (None, Some(Time(LedgerTime(1))));
+        status.members[0].state = MemberState::Silent.into();
+    });
+    assert_eq!(found.health.headline, "Nothing can be decided now.");
+    let first_command = found.findings[0].remedy.split('`').nth(1);
+    assert_eq!(first_command, Some("aegis committee trust 2"));
+}
+
+#[test]
+fn a_leader_that_nobody_can_call_is_blamed_instead_of_its_followers() {
+    let found = diagnosis(None, |_, nodes| {
+        for node in &mut nodes[1..] {
+            node.alarms = vec![Alarm::new("no_leader", "No leader")];
+        }
+    });
+    let blamed = found
+        .findings
+        .iter()
+        .map(|it| (&*it.code, it.node.as_deref()));
+    assert_eq!(
+        Vec::from_iter(blamed),
+        [("leader_unreachable", Some("node-1"))]
+    );
+    assert_eq!(
+        found.health.headline,
+        "Too few voting nodes can serve requests."
+    );
+}
+
+#[test]
+fn a_seat_with_unconfirmed_tables_has_not_lost_its_key() {
+    let found = findings(|status, nodes| {
+        let summary = json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": ["node-4"]});
+        status.committee = serde_json::from_value(summary).unwrap();
+        nodes[3].alarms = vec![Alarm::new("tables_unconfirmed", "unconfirmed")];
+    });
+    assert_eq!(
+        found[0].problem,
+        "the committee's seat node-4 does not sign"
+    );
+    assert!(found[0].remedy.ends_with("node-4"), "{found:?}");
 }

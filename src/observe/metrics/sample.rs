@@ -157,6 +157,7 @@ struct Sampler {
     last: Gauge,
     committed: Gauge,
     applied: Gauge,
+    behind: Gauge,
     snapshot: Gauge,
     purged: Gauge,
     pending: Gauge,
@@ -182,6 +183,7 @@ impl Sampler {
             last: catalogue::LAST_INDEX.with([]),
             committed: catalogue::COMMITTED_INDEX.with([]),
             applied: catalogue::APPLIED_INDEX.with([]),
+            behind: catalogue::BEHIND.with([]),
             snapshot: catalogue::SNAPSHOT_INDEX.with([]),
             purged: catalogue::PURGED_INDEX.with([]),
             pending: catalogue::PROPOSALS_PENDING.with([]),
@@ -235,6 +237,7 @@ impl Sampler {
         self.committed
             .set(value(status.committed_index.unwrap_or(0)));
         self.applied.set(value(status.applied_index.unwrap_or(0)));
+        self.behind.set(raft.behind_for().as_secs_f64());
         self.snapshot.set(value(status.snapshot_index.unwrap_or(0)));
         self.purged.set(value(status.purged_index.unwrap_or(0)));
         self.pending.set(count(status.proposals_pending));

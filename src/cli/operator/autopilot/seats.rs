@@ -48,7 +48,7 @@ pub(super) async fn advice(
                 rotate("--out seat-key.pem")
             ),
         };
-        format!("No node that answers has the key of the committee's seat {seat}. If its node is lost, {how}")
+        format!("No node that answers signs for the committee's seat {seat}. If its node is lost, {how}")
     });
     Ok(paragraphs.collect())
 }
