@@ -108,10 +108,13 @@ impl LeaderChores {
         let nearest = successors
             .filter_map(|voter| Some((self.offsets.offset_of(voter)?.abs_diff(median), voter)))
             .min();
+        // If a new term has not helped, the voter that refuses may reach voters that this node does not.
+        let may_be_replaced = self.succession.can_others_elect(&metrics)
+            || (was_off > tolerance && self.succession.has_just_resigned());
         if let Some((_, to)) = nearest {
             log("handing leadership over");
             self.succession.transfer(term, to).await
-        } else if refused.is_some() && self.succession.can_others_elect(&metrics) {
+        } else if refused.is_some() && may_be_replaced {
             log("leaving the next election to the other voters");
             self.succession.give_way(term).await
         } else if was_off > tolerance {

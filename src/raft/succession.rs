@@ -25,6 +25,10 @@ use crate::types::{Metrics, RaftVote, RawId, Types, log_id, node_id};
 /// A leader resigns by voting for this id, which never starts an election. A vote for itself would not end openraft's
 /// leadership.
 const NOBODY: RawId = RawId::MAX;
+/// A resignation counts as recent for this many of the longest election timeouts.
+const RECENT_TIMEOUTS: u32 = 20;
+/// A node that gives way starts no election for this many of the longest election timeouts.
+const ABSTAINED_TIMEOUTS: u32 = 8;
 
 #[derive(Clone)]
 pub(crate) struct Succession {
@@ -34,6 +38,7 @@ pub(crate) struct Succession {
     settings: RaftSettings,
     /// The last term in which this node has begun a transfer, and the time of the first one in that term.
     begun: Arc<Mutex<Option<(u64, Instant)>>>,
+    resigned_at: Arc<Mutex<Option<Instant>>>,
 }
 
 impl Succession {
@@ -49,6 +54,7 @@ impl Succession {
             admission,
             settings,
             begun: Arc::default(),
+            resigned_at: Arc::default(),
         }
     }
 
@@ -134,6 +140,10 @@ impl Succession {
     /// Stops leading, and enters the term after `term`. Nothing happens if this node has left `term` already. The node
     /// can be elected again.
     pub(crate) async fn resign(&self, term: u64) -> Result<(), Fatal<Types>> {
+        *self
+            .resigned_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
         let next = term.saturating_add(1);
         let mut request = VoteRequest::new(RaftVote::new(next, NOBODY), Some(log_id(next, 0)));
         // Without this flag, the leader's own lease would refuse the vote.
@@ -144,12 +154,23 @@ impl Succession {
         Ok(())
     }
 
+    pub(crate) fn has_just_resigned(&self) -> bool {
+        let resigned_at = *self
+            .resigned_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        resigned_at
+            .is_some_and(|at| at.elapsed() < self.settings.election_timeout_max * RECENT_TIMEOUTS)
+    }
+
     /// Resigns, and starts no election until the others have had the time for several. Otherwise this node would win
     /// again, since it has the longest log.
     pub(crate) async fn give_way(&self, term: u64) -> Result<(), Fatal<Types>> {
         self.core.runtime_config().elect(false);
         self.resign(term).await?;
-        let wait = self.core.wait(Some(self.settings.election_timeout_max * 8));
+        let wait = self.core.wait(Some(
+            self.settings.election_timeout_max * ABSTAINED_TIMEOUTS,
+        ));
         let is_replaced = |now: &Metrics| now.current_term > term && now.current_leader.is_some();
         if let Err(error) = wait.metrics(is_replaced, "another leader").await {
             tracing::debug!(%error, "the other voters have elected no leader");
