@@ -70,7 +70,12 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
             let remedy = format!("follow the advice on the tables of {}", refusing.join(", "));
             return Finding::new("seat_silent", problem, remedy);
         }
-        let problem = format!("no node that answers has the key of the committee's seat {seat}");
+        let problem = match holder.filter(|it| it.is_silent() && examined.reading(it).is_some()) {
+            Some(_) => {
+                format!("the node of the committee's seat {seat} does not answer the other nodes")
+            }
+            None => format!("no node that answers signs for the committee's seat {seat}"),
+        };
         Finding::new("seat_silent", problem, &remedy)
             .since(holder.and_then(|holder| holder.silent_since))
             .provisional(may_be_held(examined, seat))

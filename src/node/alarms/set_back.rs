@@ -3,6 +3,7 @@
 //! Only the leader can notice this, and the follower catches up within moments. So the alarm is a file in the leader's
 //! data folder, which outlasts its leadership and its process. The file has the epoch of the committee at that time.
 
+use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -72,8 +73,7 @@ impl SetBackNodes {
 
     pub(super) fn alarms(&self) -> Vec<Alarm> {
         let members = self.raft.members().into_iter().map(|member| member.id);
-        let marked = members.filter(|node| self.file(*node).exists());
-        let alarms = marked.filter_map(|node| {
+        let alarms = members.filter_map(|node| {
             let advice = self.advice(node).unwrap_or_else(|error| {
                 Some(format!("check this node's disk ({error:#}), then"))
             })?;
@@ -82,11 +82,14 @@ impl SetBackNodes {
         alarms.collect()
     }
 
-    /// Says what to do before the alarm is ended. Once the node's seat has a new key, ends the alarm and returns `None`.
+    /// Says what to do before the alarm is ended. Returns `None` if there is no alarm, and ends it once the node's
+    /// seat has a new key.
     fn advice(&self, node: NodeId) -> Result<Option<String>> {
         const NEW_KEY: &str = "a new key, since it may contradict what it has signed (see \"Replace the key of a \
                                seat\" in docs/operations/committee.md)";
-        let epoch = std::fs::read_to_string(self.file(node))?;
+        let Some(epoch) = if_there(std::fs::read_to_string(self.file(node)))? else {
+            return Ok(None);
+        };
         if epoch.is_empty() {
             return Ok(Some("find out who has done this, then".to_owned()));
         }
@@ -103,7 +106,7 @@ impl SetBackNodes {
                 "give the seat {name} {NEW_KEY}; to accept the risk instead,"
             )));
         }
-        std::fs::remove_file(self.file(node))?;
+        if_there(std::fs::remove_file(self.file(node)))?;
         Ok(None)
     }
 
@@ -129,5 +132,12 @@ impl SetBackNodes {
         Alarm::new("node_set_back", problem).with_remedy(format!(
             "{advice} end this alarm with {remove} on this node's machine"
         ))
+    }
+}
+
+fn if_there<T>(outcome: io::Result<T>) -> io::Result<Option<T>> {
+    match outcome {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        outcome => outcome.map(Some),
     }
 }
