@@ -41,23 +41,20 @@ async fn a_leader_starts_a_new_term_if_its_successor_cannot_win() {
     };
     let mut cluster = RaftCluster::founded(2, settings).await;
     let (leader, follower) = (cluster.leader().await, cluster.follower().await);
-    // The follower lacks the leader's last entry, and returns only after the request to take over was lost.
+    let term = cluster.status(leader).term;
+    // The follower dies so shortly before the transfer that it still seems to be a good successor.
     cluster.kill(follower).await;
     let raft = cluster.raft(leader).clone();
-    let last = raft.status().last_index;
-    let is_written = eventually("the entry is in the leader's log", async || {
-        (raft.status().last_index > last).then_some(())
-    });
-    tokio::select! {
-        outcome = cluster.submit(leader, "before") => panic!("{outcome:?}"),
-        () = is_written => {}
-    }
     let transfer = raft.transfer_leader(id(follower), Duration::from_secs(1));
     let failed = transfer.await;
     assert!(
         matches!(failed, Err(TransferError::TimedOut { .. })),
         "{failed:?}"
     );
+    eventually("a new term", async || {
+        (raft.status().term > term).then_some(())
+    })
+    .await;
     cluster.start(follower).await;
     cluster.submit(leader, "after").await.unwrap();
 }
