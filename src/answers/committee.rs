@@ -130,6 +130,12 @@ pub struct CommitteeStatus {
     pub certified: u64,
     /// The number of closings that still wait for a certificate.
     pub uncertified: u64,
+    /// The number of the last closing that has a certificate. Null if there is none, and for older nodes.
+    #[serde(default)]
+    pub newest_certified: Option<u64>,
+    /// True if this node knows that its tables do not have the history that the committee has signed.
+    #[serde(default)]
+    pub contradicted: bool,
     /// The names of the seats whose key no reachable node holds.
     #[serde(default)]
     #[schema(value_type = Vec<String>, required = true)]

@@ -42,8 +42,18 @@ pub enum RemedyCommand<'a> {
         new: Option<u64>,
     },
     RestoreHelp,
+    /// Creates the data folders of these nodes from the file that [`Self::SaveOwnState`] has saved from node `from`.
+    RestoreOwnState {
+        from: u64,
+        nodes: &'a [u64],
+    },
     /// Repeats a halted vote.
     Resume,
+    /// Saves the state of one node, which need not be that of the leader.
+    SaveOwnState {
+        id: u64,
+        endpoint: &'a str,
+    },
     SaveSnapshot,
     Status,
     Trust {
@@ -97,6 +107,21 @@ impl RemedyCommand<'_> {
                 format!("aegis cluster replace {old} --with {new}")
             }
             Self::RestoreHelp => "aegis restore --help".to_owned(),
+            Self::RestoreOwnState { from, nodes } => {
+                let configs = nodes
+                    .iter()
+                    .map(|id| format!("{}/node-{id}/node.toml", Self::DIR));
+                format!(
+                    "aegis snapshot restore node-{from}.snapshot --to {}",
+                    configs.collect::<Vec<_>>().join(" ")
+                )
+            }
+            Self::SaveOwnState { id, endpoint } => {
+                format!(
+                    "aegis snapshot save node-{id}.snapshot --stale --endpoint {}",
+                    quoted(endpoint)
+                )
+            }
             Self::Resume => "aegis act resume PROPOSAL".to_owned(),
             Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),
             Self::Status => "aegis status".to_owned(),

@@ -52,6 +52,9 @@ pub trait Backend: Send + Sync + 'static {
     /// A consistent view of the tables.
     fn view(&self, consistency: Consistency) -> BoxFuture<'_, Result<LedgerView, ReadError>>;
 
+    /// The time on this node's clock.
+    fn now(&self) -> LedgerTime;
+
     /// The last log index that this node has applied.
     fn applied_index(&self) -> LogIndex;
 
@@ -189,6 +192,9 @@ pub enum SubmitError {
         /// The delay before the next attempt.
         retry_after: Duration,
     },
+    /// The node has another history than the leader or the committee; nothing was written.
+    #[error("{FORKED}")]
+    Forked,
     /// The entry may or may not have been written.
     #[error("it is not known whether the write happened")]
     Unknown,
@@ -206,6 +212,9 @@ pub enum SubmitError {
     #[error("{0}, but validators keep the ballot")]
     Held(Box<SubmitError>),
 }
+
+const FORKED: &str = "the cluster's history has forked, so this node accepts no writes and answers only stale reads; \
+                      its operator must run `aegis doctor`";
 
 /// Why a view could not be read.
 #[derive(Debug, thiserror::Error)]
@@ -232,6 +241,9 @@ pub enum ReadError {
         /// The delay before the next attempt.
         retry_after: Duration,
     },
+    /// The node has another history than the leader or the committee.
+    #[error("{FORKED}")]
+    Forked,
     /// There is a leader, but this node has not applied all entries that the read must reflect.
     #[error("the node must apply {entries} committed entries first")]
     Behind {
@@ -279,6 +291,8 @@ pub struct NodeStatus {
     pub disk_encryption: &'static str,
     /// The alarms that are raised.
     pub alarms: Vec<Alarm>,
+    /// Whether the tables have another history than the committee has signed.
+    pub is_contradicted: bool,
     pub version: String,
     /// The cluster's level, and what the next level waits for.
     pub level: LevelStanding,

@@ -278,6 +278,13 @@ impl Problem {
         Self::new(StatusCode::SERVICE_UNAVAILABLE, code, detail).retry_after(after)
     }
 
+    /// The answer to a ballot that came in time by this node's clock, and too late by the leader's.
+    pub(crate) fn closed_early() -> Self {
+        let detail = "the leader has ended this vote before its time; validators keep the ballot and can have the \
+                      vote repeated, so send it again";
+        Self::unavailable("closed_early", detail, Duration::from_secs(1))
+    }
+
     pub(crate) fn stopping() -> Self {
         let detail = "this node is stopping; send the request to another one";
         Self::unavailable("stopping", detail, Duration::from_secs(1))
@@ -415,7 +422,8 @@ impl From<SubmitError> for Problem {
                 format!("no leader accepted the write, and nothing was written. {detail}"),
                 retry_after,
             ),
-            SubmitError::Unknown => Self::new(
+            SubmitError::Forked => Self::unavailable("no_leader", error.to_string(), FORK_RETRY),
+SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
                 "outcome_unknown",
                 "the write may or may not have happened; to find out, send the same signed bytes, or use the \
@@ -442,6 +450,9 @@ impl From<SubmitError> for Problem {
 /// to a node with more space.
 const LOW_SPACE_RETRY: Duration = Duration::from_secs(1);
 
+/// Only an operator can end a fork, but another node may serve the request.
+const FORK_RETRY: Duration = Duration::from_secs(1);
+
 impl From<ReadError> for Problem {
     fn from(error: ReadError) -> Self {
         match error {
@@ -464,6 +475,7 @@ impl From<ReadError> for Problem {
                 extension: Some(ProblemExtension::LeaderlessSeconds(lasted.as_secs())),
                 ..Self::unavailable("no_leader", detail, retry_after)
             },
+            ReadError::Forked => Self::unavailable("no_leader", error.to_string(), FORK_RETRY),
             ReadError::Behind {
                 entries,
                 retry_after,

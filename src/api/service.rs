@@ -5,7 +5,7 @@
 
 mod ballot_groups;
 mod ballot_trees;
-mod ballots;
+pub(crate) mod ballots;
 pub(crate) mod batch;
 mod caller;
 mod changes;

@@ -110,6 +110,8 @@ impl LeaderTasks {
                 head: core.audit_head,
             })
             .await;
+            // The ledger refuses the entry if a dishonest leader has raised the level before it.
+            tokio::time::sleep(TICK_RETRY).await;
         }
     }
 

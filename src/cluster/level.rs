@@ -152,6 +152,11 @@ impl Levels {
     }
 
     async fn propose(&self, to: Level) -> Result<(), String> {
+        // From level 7 on, the ledger records only a restore that was made at that level.
+        let core = query::core(&self.store.view()).map_err(|error| error.to_string())?;
+        if core.incarnation != self.store.identity().incarnation {
+            return Err("the ledger has not recorded the restore yet".to_owned());
+        }
         let entry = Entry {
             principal: Principal::System,
             request: None,

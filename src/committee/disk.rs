@@ -1,6 +1,7 @@
 //! Stores the records of the safety module, the evidence against validators and the secrets for joint keys in the node's
 //! database, where their disk syncs are shared with the Raft log.
 
+mod backdated;
 mod signers;
 mod used_keys;
 
@@ -46,6 +47,12 @@ pub enum KeyPrefix {
     OneOfSeveralSeats = b't',
     /// The node's record of whether it trusts its tables.
     TableTrust = b'c',
+    /// The node's record of the history that it must not give up.
+    History = b'h',
+    /// The entries that the seat has found to be backdated.
+    Backdated = b'b',
+    /// The node's record of the erased texts that it has removed from its files.
+    Cleaning = b'w',
 }
 
 /// Whether a store has the records of one seat or of several seats.

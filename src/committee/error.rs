@@ -20,6 +20,8 @@ pub enum ValidatorError {
     Sign(#[from] GuardSignError<DiskError>),
     #[error("the validator cannot save the list of nodes that may not lead")]
     DistrustedNodes(#[source] DiskError),
+    #[error("the validator cannot save which entries were backdated")]
+    Backdated(#[source] DiskError),
     #[error("the validator cannot save evidence")]
     Evidence(#[source] DiskError),
     #[error("the validator cannot save a secret for a joint key")]

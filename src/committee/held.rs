@@ -42,8 +42,8 @@ pub(crate) struct HeldBallot {
     /// The last leader to which this validator submitted the ballot again, and the time of the
     /// first submission to this node, in any term.
     submitted: Option<(Leader, Instant)>,
-    /// When this validator first submitted the ballot again, in Unix milliseconds.
-    resubmitted_at: Option<LedgerTime>,
+    /// When this validator first found that the ledger lacks the ballot, in Unix milliseconds.
+    missed_at: Option<LedgerTime>,
 }
 
 #[derive(Debug, Default)]
@@ -134,7 +134,7 @@ impl HeldBallots {
             arrived_at: now,
             check_at,
             submitted: None,
-            resubmitted_at: None,
+            missed_at: None,
         };
         self.ballots.insert(leaf, held);
         true
@@ -168,8 +168,8 @@ impl HeldBallots {
         now: Instant,
         clock: LedgerTime,
     ) {
+        self.miss(leaf, clock);
         if let Some(held) = self.ballots.get_mut(leaf) {
-            held.resubmitted_at = held.resubmitted_at.or(Some(clock));
             if let Some(leader) = leader {
                 held.submitted = held
                     .submitted
@@ -179,13 +179,20 @@ impl HeldBallots {
         }
     }
 
-    /// The ballots that this validator had submitted again by `time`.
-    pub(crate) fn resubmitted_by(&self, time: LedgerTime) -> impl Iterator<Item = &Arc<Ballot>> {
-        let was_resubmitted =
-            move |held: &&HeldBallot| held.resubmitted_at.is_some_and(|at| at <= time);
+    /// Records that the ledger lacks a ballot, and returns since when it does.
+    pub(crate) fn miss(&mut self, leaf: &Digest, clock: LedgerTime) -> LedgerTime {
+        let held = self.ballots.get_mut(leaf);
+        held.map_or(clock, |held| *held.missed_at.get_or_insert(clock))
+    }
+
+    /// The ballots that this validator had missed by `time`. It has submitted them again, unless the ledger lacked their
+    /// vote too.
+    pub(crate) fn missed_by(&self, time: LedgerTime) -> impl Iterator<Item = &Arc<Ballot>> {
+        let was_missed = move |held: &&HeldBallot| held.missed_at.is_some_and(|at| at <= time);
+
         self.ballots
             .values()
-            .filter(was_resubmitted)
+            .filter(was_missed)
             .map(|held| &held.ballot)
     }
 
@@ -337,12 +344,12 @@ mod tests {
         assert_eq!(held.forget(&leaf_of(0)), Some(node(1)));
         assert_eq!(held.forget(&leaf_of(0)), None);
         assert_eq!(held.due(later + CHECK_AFTER, 9).len(), 2);
-        assert_eq!(held.resubmitted_by(LedgerTime(9)).count(), 0);
+        assert_eq!(held.missed_by(LedgerTime(9)).count(), 0);
         held.submit(&leaf_of(1), None, later, LedgerTime(7));
         held.submit(&leaf_of(1), None, later, LedgerTime(9));
-        assert_eq!(held.resubmitted_by(LedgerTime(6)).count(), 0);
+        assert_eq!(held.missed_by(LedgerTime(6)).count(), 0);
         assert_eq!(
-            held.resubmitted_by(LedgerTime(7)).count(),
+            held.missed_by(LedgerTime(7)).count(),
             1,
             "the time of the first submission was overwritten"
         );

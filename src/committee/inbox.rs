@@ -37,6 +37,16 @@ const BYTES_PER_SECOND_MAX: u64 = 32 << 20;
 /// A ballot that the local ledger has just stored.
 pub type AcceptedBallot = (VoteId, Arc<SignedBallot>);
 
+/// What the ledger has done with the ballots of some entries.
+#[derive(Debug, Default)]
+pub struct BallotOutcomes {
+    /// Leaf hashes of the ballots that it has stored, or has refused for good.
+    pub settled: Vec<Digest>,
+    /// Leaf hashes of the ballots that it has refused because of their voters' present rights.
+    pub refused: Vec<Digest>,
+    pub accepted: Vec<AcceptedBallot>,
+}
+
 /// The messages of one node, in order.
 #[derive(Debug, Default)]
 struct NodeQueue {
@@ -91,6 +101,7 @@ struct InboxState {
     notices: BTreeMap<NodeId, NodeQueue>,
     /// Leaf hashes of the ballots that the ledger has stored or has rejected for good.
     settled: Vec<Digest>,
+    refused: Vec<Digest>,
     /// Set when ballots were submitted again. True if the leader could have added them, so it is to blame if the ledger
     /// still lacks them.
     submitted: Option<bool>,
@@ -114,6 +125,8 @@ pub(crate) struct InboxBatch {
     pub(crate) notices: Vec<(NodeId, Bytes)>,
     /// Leaf hashes of the ballots that the ledger has stored or has rejected for good.
     pub(crate) settled: Vec<Digest>,
+    /// Leaf hashes of the ballots that the ledger has refused because of their voters' present rights.
+    pub(crate) refused: Vec<Digest>,
     /// Set when ballots were submitted again. True if the leader could have added them, so it is to blame if the ledger
     /// still lacks them.
     pub(crate) submitted: Option<bool>,
@@ -164,8 +177,19 @@ impl Inbox {
         self.filled.notify_one();
     }
 
+    /// Tells the validator what the ledger has done with ballots, once that is on disk.
+    pub fn pass_on(&self, outcomes: &BallotOutcomes) {
+        self.settled(&outcomes.settled);
+        let mut state = self.lock();
+        if state.refused.len() + outcomes.refused.len() <= SETTLED_MAX {
+            state.refused.extend_from_slice(&outcomes.refused);
+        }
+        drop(state);
+        self.accepted(&outcomes.accepted);
+    }
+
     /// Passes on ballots that the ledger has stored. If there is no room, the validator reads them from the disk later.
-    pub fn accepted(&self, ballots: &[AcceptedBallot]) {
+    fn accepted(&self, ballots: &[AcceptedBallot]) {
         let bytes: usize = ballots.iter().map(|(_, signed)| signed.jws().len()).sum();
         let mut state = self.lock();
         if state.accepted_bytes + bytes <= ACCEPTED_BYTES_MAX {
@@ -187,7 +211,7 @@ impl Inbox {
 
     /// Tells the validator that the ledger has these ballots on disk, or has rejected them for
     /// good. They are given by their leaf hashes.
-    pub fn settled(&self, leaves: &[Digest]) {
+    fn settled(&self, leaves: &[Digest]) {
         let mut state = self.lock();
         // Without room, the hashes are dropped. The validator then finds the ballots in the ledger when it next
         // checks the ballots that it holds.
@@ -279,6 +303,7 @@ impl InboxState {
             messages: Vec::new(),
             notices: Vec::new(),
             settled: std::mem::take(&mut self.settled),
+            refused: std::mem::take(&mut self.refused),
             submitted: std::mem::take(&mut self.submitted),
             ledger_changed: std::mem::take(&mut self.ledger_changed),
             accepted: std::mem::take(&mut self.accepted),

@@ -15,7 +15,7 @@
 //! Nodes also tell all validators about the ballots that they receive. If the ledger still lacks a ballot a moment later,
 //! validators submit it again. If a closing at its deadline omits a ballot that came in time, they object to the
 //! closing. If more than f validators object, the closing is contested (f is the number of dishonest seats that the
-//! committee tolerates).
+//! committee tolerates). They object in the same way to a vote that was cut short by their own clocks.
 //!
 //! A validator accepts only what its own node has applied and what it has recounted from the ballots. It rejects any
 //! other result that the primary proposes, and logs the field that differs. It does not run while its node cannot trust
@@ -23,6 +23,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod backdating;
 mod complaints;
 mod counts;
 mod disk;
@@ -53,12 +54,13 @@ mod tenure;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
+pub use backdating::CommitReport;
 pub use disk::{Arrangement, KeyPrefix};
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
 pub use fetch::{FETCH, Fetcher};
 pub use forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};
 pub use gate::SigningGate;
-pub use inbox::{AcceptedBallot, Inbox};
+pub use inbox::{AcceptedBallot, BallotOutcomes, Inbox};
 pub use kept::KeptEntries;
 pub use leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;

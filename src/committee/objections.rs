@@ -1,4 +1,4 @@
-//! Objections to closings that omit ballots, and their consequences.
+//! Objections to closings that omit ballots or cut a vote short, and their consequences.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
@@ -19,6 +19,9 @@ pub(crate) const OBJECTION_REPEATED_EVERY: Duration = Duration::from_millis(500)
 /// one.
 const CONTESTS_MAX: usize = 8;
 
+/// Takes the place of the ballot if a vote was cut short by the objecting seat's clock. Known from level 7 on.
+pub(crate) const CUT_SHORT: &str = "";
+
 /// A seat's objection to the ledger's statement about a closing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Objection {
@@ -26,15 +29,14 @@ pub(crate) struct Objection {
     pub(crate) ordinal: Ordinal,
     /// The digest of the statement that the seat objects to.
     pub(crate) statement: Digest,
-    /// The omitted ballot, with the seat's signature.
     pub(crate) reason: ObjectionReason,
 }
 
-/// The omitted ballot that is the reason for a seat's objection, with the seat's signature.
+/// The reason for a seat's objection, with the seat's signature.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ObjectionReason {
     pub(crate) seat: SeatNo,
-    /// The exact JWS of the ballot.
+    /// The exact JWS of the omitted ballot, or [`CUT_SHORT`].
     pub(crate) ballot: String,
     pub(crate) signature: Signature,
 }
@@ -110,7 +112,8 @@ pub(crate) struct OwnObjection {
     pub(crate) request: Request,
     /// The objection as it is sent.
     pub(crate) objection: Objection,
-    /// The time at which the objection is withdrawn if too few other seats share it; `None` once enough seats do.
+    /// The time at which the objection is withdrawn if too few other seats share it. It is `None` once enough seats do,
+    /// and while the closing is ahead of this seat's clock.
     pub(crate) until: Option<Instant>,
     /// The time at which the objection is sent again.
     pub(crate) resend: Instant,
@@ -132,10 +135,11 @@ impl ClosingObjections {
     }
 
     /// Returns the omitted ballots that are the reason for a contested closing, found by the digest of the objections.
-    /// The list is empty if this seat does not know the objections.
+    /// The list is empty if this seat does not know the objections, or if one of them has no ballot.
     pub(crate) fn omitted(&self, objections: Digest) -> Vec<OmittedBallot> {
         let mut contests = self.contests.iter();
         let contest = contests.find(|reasons| digest_of(reasons) == objections);
+        let contest = contest.filter(|reasons| reasons.iter().all(|one| one.ballot != CUT_SHORT));
         let reasons = contest.into_iter().flatten();
         reasons
             .map(|one| OmittedBallot {

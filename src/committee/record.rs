@@ -1,9 +1,10 @@
 //! Submits certificates, missing ballots and messages for secret votes to the replicated ledger.
 
-use aegis_ledger::{Ballot, Command, OmittedBallot, Ordinal};
+use aegis_ledger::{Ballot, Command, LedgerTime, OmittedBallot, Ordinal};
 use futures::future::BoxFuture;
 use thiserror::Error;
 
+use crate::backdating::CommitReport;
 use crate::leader_monitor::LeaderReport;
 
 /// Why a command was not recorded.
@@ -34,6 +35,15 @@ pub trait Recorder: Send + Sync {
 
     /// What this node knows about its leader.
     fn leader(&self) -> LeaderReport;
+
+    /// The time on this node's clock.
+    fn now(&self) -> LedgerTime;
+
+    /// The commit index that a leader has last confirmed.
+    fn commit_report(&self) -> Option<CommitReport>;
+
+    /// Tells the node that a quorum of seats has signed another history than it has. This method must not block.
+    fn contradicted(&self);
 
     /// Returns true if a majority of the nodes currently follows the leader.
     fn is_led(&self) -> BoxFuture<'static, bool>;

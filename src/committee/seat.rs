@@ -40,6 +40,8 @@ pub struct SeatConfig {
     pub settings: PbftSettings,
     /// How long a leader may take for a task that it should do at once, before the validator complains.
     pub patience: Duration,
+    /// How far the clocks of honest nodes may differ, in milliseconds.
+    pub clock_tolerance_ms: u64,
     /// The nodes that may not lead.
     pub distrust: Arc<DistrustedNodes>,
     pub store: Store,
@@ -129,6 +131,7 @@ impl CommitteeSeat {
             store: config.store.clone(),
             gate: Arc::clone(&config.gate),
             sums: Arc::clone(&sums),
+            clock_tolerance_ms: config.clock_tolerance_ms,
         };
         let secrets = SeatSecrets {
             key: config.key.clone(),
@@ -143,11 +146,12 @@ impl CommitteeSeat {
             Outbox::new(method, config.network.clone(), runtime.clone(), observer)
         };
         let notices = outbox(NOTICES);
-        let validator = ValidatorLoop::new(NodeContext {
+        let context = NodeContext {
             genesis: config.genesis,
             key: config.key,
             settings: config.settings,
             patience: config.patience,
+            clock_tolerance_ms: config.clock_tolerance_ms,
             distrust: config.distrust,
             store: config.store,
             gate: config.gate,
@@ -163,12 +167,12 @@ impl CommitteeSeat {
             disk: disk.clone(),
             runtime: runtime.clone(),
             published,
-        });
+        };
         thread::Builder::new()
             .name("validator".to_owned())
             .spawn(move || {
                 // Sending fails only if nobody waits for the end of the validator any more.
-                let _ = end.send(validator.run());
+                let _ = end.send(ValidatorLoop::new(context).and_then(ValidatorLoop::run));
             })
             .map_err(ValidatorStartError::Thread)?;
         runtime.spawn(async move {

@@ -15,7 +15,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Instant;
 
-use aegis_ledger::{Command, Genesis, JointKeyId, SeatTask, SigningMessage, query};
+use aegis_ledger::{Command, Genesis, JointKeyId, LedgerTime, SeatTask, SigningMessage, query};
 use aegis_peers::ErrorChain;
 use aegis_storage::Store;
 use futures::future::{self, Either, join_all, try_join};
@@ -53,6 +53,7 @@ pub(crate) struct SeatLedger {
     pub(crate) store: Store,
     pub(crate) gate: Arc<SigningGate>,
     pub(crate) sums: Arc<SealedSums>,
+    pub(crate) clock_tolerance_ms: u64,
 }
 
 impl SeatLedger {
@@ -60,6 +61,7 @@ impl SeatLedger {
         &self,
         secrets: &SeatSecrets,
         state: &mut SigningState,
+        now: LedgerTime,
     ) -> Result<Vec<SigningMessage>, ValidatorError> {
         let gate = self.gate.hold();
         let Some(epoch_min) = *gate else {
@@ -70,6 +72,7 @@ impl SeatLedger {
             genesis: &self.genesis,
             secrets,
             epoch_min,
+            latest: now.plus_ms(self.clock_tolerance_ms),
         };
         state.messages(&view, Instant::now())
     }
@@ -155,7 +158,8 @@ impl SecretVoting {
     async fn sign(&mut self) -> Result<(), ValidatorError> {
         let (ledger, secrets) = (self.ledger.clone(), Arc::clone(&self.secrets));
         let mut state = std::mem::take(&mut self.signing);
-        let read = move || (ledger.signing_messages(&secrets, &mut state), state);
+        let now = self.recorder.now();
+        let read = move || (ledger.signing_messages(&secrets, &mut state, now), state);
         let (messages, state) = spawn_blocking(read).await?;
         self.signing = state;
         let submissions = messages?.into_iter().map(|message| {

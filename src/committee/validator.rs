@@ -4,7 +4,10 @@
 //! The thread owns the whole state. Messages that arrive while the thread waits for the disk are handled together, so
 //! under load many votes share one write.
 
+mod clock;
+mod closings;
 mod contest;
+mod history;
 mod inclusion;
 mod leader;
 mod post_quantum;
@@ -19,7 +22,7 @@ use aegis_crypto::{Committee, Digest, SeatNo, SecretKey, Signatures};
 use aegis_ledger::query::BallotVerifier;
 use aegis_ledger::{ArchiveError, CommitteeRecord, Epoch, Genesis, Ordinal, query};
 use aegis_pbft::{
-    EpochStart, Evidence, Frame, Input, Invalid, Message, MessageVerifier, MonotonicTime,
+    EpochStart, Evidence, Frame, Head, Input, Invalid, Message, MessageVerifier, MonotonicTime,
     PbftSettings, ProtocolStep, ReplicaEffect, Scope, Sequence, Setup, To, Validator,
 };
 use aegis_peers::{ErrorChain, NodeId};
@@ -28,13 +31,14 @@ use bytes::Bytes;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
+use crate::backdating::Backdating;
 use crate::complaints::Complaints;
 use crate::counts::Counts;
 use crate::disk::SafetyDisk;
 use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
 use crate::fetch::{Announcements, Fetcher};
-use crate::follow::{CheckedClosing, LedgerFollower};
+use crate::follow::LedgerFollower;
 use crate::gate::SigningGate;
 use crate::held::HeldBallots;
 use crate::inbox::{AcceptedBallot, Inbox, InboxBatch};
@@ -47,7 +51,7 @@ use crate::record::{RecordError, Recorder};
 use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
-use crate::validator::contest::omitted;
+
 use crate::validator::post_quantum::PostQuantumSeat;
 
 /// Delay of each seat before it submits a certificate, for each seat between the primary of the certificate's view and
@@ -62,6 +66,8 @@ struct UnrecordedCertificate {
     certificate: Arc<Certificate>,
     /// When the certificate must be submitted; `None` while it is being submitted.
     due: Option<Instant>,
+    /// Whether the seat has compared the certificate with its own history.
+    is_compared: bool,
 }
 
 /// The state of the PBFT protocol in one epoch.
@@ -90,6 +96,10 @@ struct EpochSession {
     last_sender: BTreeMap<SeatNo, NodeId>,
     /// The objections to closings.
     cases: BTreeMap<Ordinal, ClosingObjections>,
+    /// The closings that the seat does not sign yet, because they are ahead of its clock.
+    early: BTreeSet<Ordinal>,
+    /// The head of the newest stable checkpoint, until the seat has compared it with its tables.
+    uncompared_head: Option<Head>,
 }
 
 /// The parts of the node that the thread uses.
@@ -98,6 +108,7 @@ pub(crate) struct NodeContext {
     pub(crate) key: SecretKey,
     pub(crate) settings: PbftSettings,
     pub(crate) patience: Duration,
+    pub(crate) clock_tolerance_ms: u64,
     pub(crate) distrust: Arc<DistrustedNodes>,
     pub(crate) store: Store,
     pub(crate) gate: Arc<SigningGate>,
@@ -122,6 +133,9 @@ pub(crate) struct ValidatorLoop {
     session: Option<EpochSession>,
     /// The first epoch in which the seat may sign; `None` while its node cannot trust its tables.
     epoch_min: Option<u64>,
+    /// True once a quorum has signed another history than the node has.
+    is_contradicted: bool,
+    backdating: Backdating,
     held: HeldBallots,
     announced: Announcements,
     ballots: BallotVerifier,
@@ -138,10 +152,12 @@ pub(crate) struct ValidatorLoop {
 }
 
 impl ValidatorLoop {
-    pub(crate) fn new(context: NodeContext) -> Self {
+    pub(crate) fn new(context: NodeContext) -> Result<Self, ValidatorError> {
         let now = Instant::now();
         let ballots = BallotVerifier::new(context.signatures.clone());
-        Self {
+        Ok(Self {
+            is_contradicted: false,
+            backdating: Backdating::new(context.clock_tolerance_ms, context.disk.backdated()?),
             leader_monitor: LeaderMonitor::new(context.patience, now),
             complaints: Complaints::default(),
             check_leader_at: now,
@@ -155,7 +171,7 @@ impl ValidatorLoop {
             ballots,
             submitting: false,
             to_check: BTreeSet::new(),
-        }
+        })
     }
 
     fn now(&self) -> MonotonicTime {
@@ -200,7 +216,7 @@ impl ValidatorLoop {
     }
 
     fn may_sign_in(&self, epoch: u64) -> bool {
-        self.epoch_min.is_some_and(|min| min <= epoch)
+        !self.is_contradicted && self.epoch_min.is_some_and(|min| min <= epoch)
     }
 
     fn wake_at(&self) -> Option<Instant> {
@@ -230,6 +246,9 @@ impl ValidatorLoop {
     fn process_batch(&mut self, batch: InboxBatch) -> Result<(), ValidatorError> {
         let mut inputs = vec![Input::Wake];
         self.held.settle(batch.settled, Instant::now());
+        for leaf in &batch.refused {
+            self.held.forget(leaf);
+        }
         for (from, notice) in batch.notices {
             self.receive_notice(from, &notice)?;
         }
@@ -242,6 +261,9 @@ impl ValidatorLoop {
         self.count(&batch.accepted)?;
         self.fetch_missing_ballots();
         self.resubmit_missing_ballots()?;
+        if self.check_leader_at <= Instant::now() {
+            inputs.extend(self.watch_clock()?);
+        }
         self.watch_leader()?;
         inputs.extend(self.maintain_objections());
         if let Some(session) = &mut self.session {
@@ -278,6 +300,7 @@ impl ValidatorLoop {
             if std::mem::take(&mut reads) || !self.to_check.is_empty() {
                 inputs.extend(self.read_ledger()?);
             }
+            self.compare_history()?;
             let now = self.now();
             let Some(session) = &mut self.session else {
                 return Ok(());
@@ -291,6 +314,7 @@ impl ValidatorLoop {
                 inputs.extend(self.carry_out(effect)?);
             }
         }
+        self.compare_history()?;
         self.submit_certificates();
         self.tend_post_quantum_keys()?;
         self.sign_head()?;
@@ -303,15 +327,11 @@ impl ValidatorLoop {
     fn read_ledger(&mut self) -> Result<Vec<Input>, ValidatorError> {
         let view = self.context.store.view();
         let to_check = std::mem::take(&mut self.to_check);
+        let inputs = self.read_closings(&view, to_check)?;
+
         if let Some(session) = &mut self.session {
             session.are_keys_settled = false;
-            let inputs = session.read_closings(
-                &view,
-                &self.context,
-                &self.held,
-                &mut self.ballots,
-                to_check,
-            )?;
+
             // A newly appointed committee takes over the closings that the previous committee has not certified.
             let newest = query::newest_committee(&view, &self.context.genesis)?;
             let ended = newest.is_some_and(|newest| {
@@ -323,21 +343,14 @@ impl ValidatorLoop {
         }
         let (session, effects) = self.start_epoch(&view)?.unzip();
         self.session = session;
+        self.compare_history()?;
         let mut inputs = Vec::new();
         for effect in effects.into_iter().flatten() {
             inputs.extend(self.carry_out(effect)?);
         }
-        if let Some(session) = &mut self.session {
-            let nothing = BTreeSet::new();
-            let news = session.read_closings(
-                &view,
-                &self.context,
-                &self.held,
-                &mut self.ballots,
-                nothing,
-            )?;
-            inputs.extend(news);
-        }
+        // The present leader need not be the one that has sent these closings, so it is not blamed for an early one.
+        inputs.extend(self.read_closings(&view, BTreeSet::new())?);
+
         Ok(inputs)
     }
 
@@ -385,6 +398,7 @@ impl ValidatorLoop {
         let low = Ordinal(validator.status().low.0);
         let stable = validator.guard().safety().stable();
         let checkpoint = stable.map(|stable| note(&scope, &record, stable));
+        let uncompared_head = stable.map(|stable| *stable.head());
         let NodeContext {
             signatures,
             sums,
@@ -426,6 +440,8 @@ impl ValidatorLoop {
             checkpoint,
             last_sender: BTreeMap::new(),
             cases: BTreeMap::new(),
+            early: BTreeSet::new(),
+            uncompared_head,
         };
         Ok(Some((session, effects)))
     }
@@ -459,10 +475,11 @@ impl ValidatorLoop {
                 );
                 session.checkpoint = Some(note(&session.scope, &session.record, &stable));
                 session.sign_head_at = Instant::now();
+                session.uncompared_head = Some(*stable.head());
             }
             ReplicaEffect::Evidence(evidence) => self.save_evidence(&evidence)?,
             ReplicaEffect::Diverged { mine, theirs } => {
-                observer.diverged();
+                self.fall_silent();
                 tracing::error!(
                     ordinal = mine.sequence.0,
                     mine = %mine.tree_root,
@@ -622,59 +639,6 @@ impl EpochSession {
         }
     }
 
-    /// Reads the changes in the ledger, and checks the objections to the new closings.
-    fn read_closings(
-        &mut self,
-        view: &StoreView,
-        context: &NodeContext,
-        held: &HeldBallots,
-        ballots: &mut BallotVerifier,
-        mut to_check: BTreeSet<Ordinal>,
-    ) -> Result<Vec<Input>, ValidatorError> {
-        let (genesis, observer) = (&context.genesis, &*context.observer);
-        let high = Ordinal(self.validator.status().high.0);
-        let changes = self.follower.read_changes(view, self.epoch, high)?;
-        let mut inputs = Vec::new();
-        for closing in changes.closings {
-            match closing {
-                CheckedClosing::Confirmed(mut request) => {
-                    let ordinal = Ordinal(request.sequence.0);
-                    if let Some(ballot) = omitted(held, view, genesis, ordinal, ballots)? {
-                        self.object(request.clone(), ballot, Instant::now())?;
-                        observer.objected(self.me);
-                        request.has_objection = true;
-                    }
-                    to_check.insert(ordinal);
-                    inputs.push(Input::Request(request));
-                }
-                CheckedClosing::Unconfirmed { ordinal, why } => {
-                    observer.miscounted();
-                    let reason = ErrorChain(&why);
-                    tracing::error!(
-                        ordinal = ordinal.0,
-                        %reason,
-                        "the validator cannot confirm a closing of its own ledger"
-                    );
-                }
-            }
-        }
-        for ordinal in to_check {
-            if let Some(input) = self.check_objections(view, genesis, ordinal, ballots)? {
-                observer.contested();
-                inputs.push(input);
-            }
-        }
-        for recorded in changes.recorded {
-            self.unrecorded.remove(&Ordinal(recorded.sequence.0));
-            observer.recorded(recorded.read_at.elapsed());
-            inputs.push(Input::Recorded {
-                sequence: recorded.sequence,
-                digest: recorded.digest,
-            });
-        }
-        Ok(inputs)
-    }
-
     /// Handles a decision of the committee, whose certificate must now get into the ledger. The primary of the
     /// certificate's view submits it. The other seats follow one after another if the ledger still lacks it.
     fn decided(&mut self, certificate: Arc<Certificate>, observer: &dyn ValidatorObserver) {
@@ -693,6 +657,7 @@ impl EpochSession {
             UnrecordedCertificate {
                 certificate,
                 due: Some(due),
+                is_compared: false,
             },
         );
     }

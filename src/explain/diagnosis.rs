@@ -2,6 +2,7 @@
 
 mod clock;
 mod committee;
+mod fork;
 mod machine;
 mod members;
 mod metrics;
@@ -20,6 +21,7 @@ use serde::Serialize;
 
 use crate::cluster::{ClusterHealth, health_without};
 pub use committee::lost_quorum_remedy;
+pub use fork::{OwnStatus, diagnose_fork};
 pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
 

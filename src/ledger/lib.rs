@@ -89,6 +89,7 @@ pub use entry::founding::{Founding, FoundingFile};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
 pub use entry::post_quantum::{KeyAnnouncement, KeyListRecord, PostQuantumKeys, PostQuantumStep};
 pub use entry::prepared::ReceivedBallot;
+pub use entry::proof::EntryProof;
 pub use federation::question::{BodyBallot, BodyVote, CopiedFields, JsonFields};
 pub use federation::report::BodyReport;
 pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
@@ -127,6 +128,7 @@ pub use recount::{
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
+pub use refusals::ballot_cause::RefusalCause;
 pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};

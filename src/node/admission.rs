@@ -5,15 +5,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use aegis_committee::{DistrustedNodes, LeaderFault};
-use aegis_ledger::Entry;
-use aegis_peers::ErrorChain;
+use aegis_ledger::{Command, Entry, EntryProof, Level, query};
+use aegis_peers::{ErrorChain, NodeId};
 use aegis_raft::{Admission, Decline};
 use aegis_storage::Store;
 
 use crate::observe::targets;
 
-/// Refuses writes if the disk is nearly full or an entry cannot be decoded. Also refuses leaders about which validators
-/// have complained.
+/// Refuses writes if the disk is nearly full, if a node could not read them, or if their sender may not give them. Also
+/// refuses leaders about which validators have complained.
 pub struct AdmissionControl {
     store: Store,
     free_floor_bytes: u64,
@@ -43,7 +43,7 @@ impl AdmissionControl {
     }
 
     /// Accepts a node as leader again. Returns false if it was accepted already.
-    pub(crate) async fn trust(&self, node: aegis_peers::NodeId) -> Result<bool, String> {
+    pub(crate) async fn trust(&self, node: NodeId) -> Result<bool, String> {
         let Some(distrust) = self.distrust.clone() else {
             return Ok(false);
         };
@@ -54,7 +54,7 @@ impl AdmissionControl {
     }
 
     /// Returns the nodes that this one does not accept as leaders, with the validators' complaint.
-    pub(crate) fn distrusted(&self) -> BTreeMap<aegis_peers::NodeId, LeaderFault> {
+    pub(crate) fn distrusted(&self) -> BTreeMap<NodeId, LeaderFault> {
         let distrust = self.distrust.as_ref();
         distrust
             .map(|distrust| distrust.nodes())
@@ -64,6 +64,17 @@ impl AdmissionControl {
     /// Returns how many of the leader's log entries were refused because their timestamps were too far ahead.
     pub(crate) fn timestamps_refused(&self) -> u64 {
         self.timestamps_refused.load(Ordering::Relaxed)
+    }
+
+    fn may_forward(&self, from: NodeId, command: &Command) -> bool {
+        match command {
+            // A leader submits these itself. A level that it does not know would stop it.
+            Command::Restored { .. } | Command::RaiseLevel { .. } => false,
+            Command::ReportCleaning { node, .. } if *node != from.get() => false,
+            _ if command.level() == Level::One => true,
+            // Nodes with an older version would stop at a command above the cluster's level.
+            _ => query::core(&self.store.view()).is_ok_and(|core| command.level() <= core.level),
+        }
     }
 
     pub(crate) fn check_space(&self) -> Result<(), Decline> {
@@ -78,21 +89,32 @@ impl AdmissionControl {
 }
 
 impl Admission for AdmissionControl {
-    fn admit(&self, payload: &[u8]) -> Result<(), Decline> {
+    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
         self.check_space()?;
-        match Entry::decode(payload) {
-            Ok(_) => Ok(()),
-            Err(error) => {
-                tracing::error!(
-                    target: targets::ADMISSION, %error,
-                    "cannot decode a command that another node forwarded; it may run a newer version"
-                );
-                Err(Decline::Unreadable)
-            }
+        let entry = Entry::decode(payload).map_err(|error| {
+            tracing::error!(
+                target: targets::ADMISSION, %error,
+                "cannot decode a command that another node forwarded; it may run a newer version"
+            );
+            Decline::Unreadable
+        })?;
+        if self.may_forward(from, &entry.command) {
+            return Ok(());
         }
+        tracing::warn!(
+            target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
+            "refused a command that this node may not forward"
+        );
+        Err(Decline::Unreadable)
     }
 
-    fn may_lead(&self, node: aegis_peers::NodeId) -> bool {
+    fn is_false(&self, payload: &[u8]) -> bool {
+        let own = self.store.identity().incarnation;
+        let is_other_restore = |entry: Entry| matches!(entry.command.proof(), EntryProof::DataFolder { incarnation } if incarnation != own);
+        Entry::is_of_system(payload) && Entry::decode(payload).is_ok_and(is_other_restore)
+    }
+
+    fn may_lead(&self, node: NodeId) -> bool {
         let distrust = self.distrust.as_ref();
         distrust.is_none_or(|distrust| !distrust.contains(node))
     }

@@ -11,17 +11,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_api::metrics as catalogue;
+use aegis_committee::KeyPrefix;
 use aegis_drafting::Drafting;
 use aegis_ledger::{
-    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal,
-    Record as _, query,
+    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal, Record as _,
 };
 use aegis_raft::{Clock, RaftNode};
 use aegis_storage::Store;
 use anyhow::{Context, Result};
+use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use super::own_records;
 use crate::observe::metrics::values::flag;
 use crate::observe::targets;
 
@@ -33,6 +35,12 @@ const RETRY: Duration = Duration::from_secs(10);
 const SHARES_INTERVAL: Duration = Duration::from_secs(5);
 /// A cleaning waits for the orders that are due within this fraction of its interval: an hour, with the default of a day.
 const LOOKAHEAD_DIVISOR: u32 = 24;
+
+/// The last log entry whose erased texts this node has removed from its files, and when it did so.
+#[derive(Serialize, Deserialize)]
+enum CleaningRecord {
+    V1 { index: LogIndex, at: LedgerTime },
+}
 
 pub(crate) struct FileCleaner {
     pub(crate) raft: Arc<RaftNode>,
@@ -102,11 +110,14 @@ impl FileCleaner {
         self.next_erasure.wait_for(is_later).await.map(drop)
     }
 
+    /// The ledger has a report too, but the leader can write that one.
     fn last_report(&self) -> Result<Option<CleanedNodeRecord>> {
-        let reports = query::cleaned_nodes(&self.store.view())?;
-        let mut reports = reports.into_iter();
-        let own = reports.find(|(node, _)| *node == self.raft.id().get());
-        Ok(own.map(|(_, report)| report))
+        let record = own_records::read(
+            &self.store,
+            KeyPrefix::Cleaning,
+            "record of the last cleaning",
+        )?;
+        Ok(record.map(|CleaningRecord::V1 { index, at }| CleanedNodeRecord { index, at }))
     }
 
     async fn clean(&self) -> Result<CleanedNodeRecord> {
@@ -136,6 +147,14 @@ impl FileCleaner {
             "erased texts were removed from this node's files"
         );
         let at = LedgerTime(self.clock.now_ms());
+        let (store, record) = (
+            self.store.clone(),
+            own_records::encode(&CleaningRecord::V1 { index, at }),
+        );
+        tokio::task::spawn_blocking(move || {
+            own_records::save(&store, [(KeyPrefix::Cleaning, record)])
+        })
+        .await??;
         Ok(CleanedNodeRecord { index, at })
     }
 }

@@ -7,16 +7,16 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use aegis_api::AgentChanges;
-use aegis_committee::AcceptedBallot;
-use aegis_crypto::Digest;
+use aegis_committee::BallotOutcomes;
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
     Answer, Archive, Command, Entry, Event, EventKind, Genesis, Ledger, LedgerTime, Level,
-    LogIndex, PreparedBallot, Receipt, Refusal, Table, query,
+    LogIndex, PreparedBallot, Receipt, Refusal, RefusalCause, Table, query,
 };
 use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
 use tokio::sync::watch;
 
+use super::comparison::Comparisons;
 use super::preparer::{PLAIN_BALLOT_BYTES_MAX, PreparedEntry, Preparer};
 use super::validator_links::ValidatorLinks;
 use crate::observe::event_log::log_event;
@@ -58,15 +58,15 @@ pub(super) struct LedgerMachine {
     /// The highest level that this node supports.
     known: Level,
     validators: Option<ValidatorLinks>,
+    comparisons: Arc<Comparisons>,
     ledger: Option<Ledger>,
     pending: Vec<Event>,
     preparer: Preparer,
     /// The entries that are applied next, with their positions.
     prepared: VecDeque<(Position, Result<PreparedEntry, CodecError>)>,
-    /// Leaf hashes of the ballots that the batch has accepted or refused for good. Validators no longer need to keep
-    /// these ballots.
-    settled: Vec<Digest>,
-    accepted: Vec<AcceptedBallot>,
+    /// What the batch has done with its ballots.
+    outcomes: BallotOutcomes,
+
     /// Whether the batch has a closing, or changes one of the [`VALIDATOR_TABLES`].
     wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
@@ -90,6 +90,7 @@ impl LedgerMachine {
         genesis: Arc<Genesis>,
         known: Level,
         validators: Option<ValidatorLinks>,
+        comparisons: Arc<Comparisons>,
         preparer: Preparer,
         metrics: LedgerMetrics,
         traces: Option<Arc<Traces>>,
@@ -104,12 +105,12 @@ impl LedgerMachine {
             genesis,
             known,
             validators,
+            comparisons,
             ledger: None,
             pending: Vec::new(),
             preparer,
             prepared: VecDeque::new(),
-            settled: Vec::new(),
-            accepted: Vec::new(),
+            outcomes: BallotOutcomes::default(),
             wakes_validators: false,
             has_seat_tasks: false,
             has_new_reputations: false,
@@ -161,23 +162,28 @@ impl LedgerMachine {
         Err(MachineError::new(UnknownLevel { found, known }))
     }
 
-    /// Notes for the validators what has become of the ballots of an entry.
+    /// Notes for the validators what has become of the ballots of an entry. Tables that may be forged settle nothing.
     fn settle(&mut self, ballots: Vec<PreparedBallot>, answer: &Answer) {
         let (Some(_), Ok(Receipt::Cast(receipts))) = (&self.validators, &answer.outcome) else {
             return;
         };
+        if !self.comparisons.trusts_tables() {
+            return;
+        }
+        let BallotOutcomes {
+            settled,
+            refused,
+            accepted,
+        } = &mut self.outcomes;
         for (signed, receipt) in ballots.into_iter().zip(receipts) {
             let Some(signed) = signed else { continue };
-            if receipt
-                .as_ref()
-                .err()
-                .is_none_or(|refusal| refusal.is_caused_by_ballot())
-            {
-                self.settled.push(signed.leaf());
+            match receipt.as_ref().map_err(Refusal::cause) {
+                Ok(_) | Err(RefusalCause::Ballot) => settled.push(signed.leaf()),
+                Err(RefusalCause::Voter) => refused.push(signed.leaf()),
+                Err(RefusalCause::Delivery) => {}
             }
             let new = receipt.as_ref().ok().filter(|receipt| !receipt.repeated);
-            self.accepted
-                .extend(new.map(|receipt| (receipt.vote, signed)));
+            accepted.extend(new.map(|receipt| (receipt.vote, signed)));
         }
     }
 
@@ -199,8 +205,7 @@ impl Machine for LedgerMachine {
         let core = query::core(archive).map_err(MachineError::new)?;
         self.check_level(core.level)?;
         self.pending.clear();
-        self.settled.clear();
-        self.accepted.clear();
+        self.outcomes = BallotOutcomes::default();
         self.metrics.loaded(&core);
         self.metrics.show_reputations(ledger.reputations());
         self.due.send_replace(ledger.next_due());
@@ -253,6 +258,8 @@ impl Machine for LedgerMachine {
         let (closings, level) = (ledger.core().closings, ledger.core().level);
         let incarnation = ledger.core().incarnation;
         let asks_to_compare = matches!(command.command, Command::CompareTables);
+        // The answer to an entry with an idempotency key can be that of another entry.
+        let has_own_answer = command.request.is_none();
         let applied = ledger
             .apply_prepared(archive, index, stamp, command, &ballots)
             .map_err(MachineError::new)?;
@@ -261,6 +268,16 @@ impl Machine for LedgerMachine {
                 target: targets::MACHINE, %refusal,
                 "the committee's certificate contradicts this node's ledger"
             );
+            if let Ok(Entry {
+                command: Command::RecordCertificate { envelope, .. },
+                request: None,
+                ..
+            }) = Entry::decode(&entry.payload)
+            {
+                self.comparisons
+                    .examine_mismatch(archive, &envelope)
+                    .map_err(MachineError::new)?;
+            }
         }
         if let Some(traces) = &mut self.traces {
             traces.end(closings + 1..ledger.core().closings + 1);
@@ -284,7 +301,9 @@ impl Machine for LedgerMachine {
             compares: ledger.core().level.compares_tables()
                 && (asks_to_compare || !level.compares_tables()),
         };
-        self.settle(ballots, &applied.answer);
+        if has_own_answer {
+            self.settle(ballots, &applied.answer);
+        }
         Ok(done)
     }
 
@@ -320,9 +339,7 @@ impl Machine for LedgerMachine {
     fn committed(&mut self, _: Position) {
         // This comes first, so that a validator hardly ever sees a closing before the round's last ballots.
         if let Some(validators) = &self.validators {
-            validators.pass_on(&self.settled, &self.accepted);
-            self.settled.clear();
-            self.accepted.clear();
+            validators.pass_on(&std::mem::take(&mut self.outcomes));
         }
         self.ask_for_hints();
         if let Some(traces) = &mut self.traces {

@@ -12,6 +12,7 @@ mod drafts;
 pub(crate) mod founders;
 mod leaderless;
 mod machine;
+mod own_records;
 mod preparer;
 pub(crate) mod process;
 mod received;

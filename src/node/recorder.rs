@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
-use aegis_committee::{Leader, LeaderReport, RecordError, Recorder};
-use aegis_ledger::{Answer, Ballot, Command, Entry, LedgerTime, OmittedBallot, Ordinal, Principal};
+use aegis_committee::{CommitReport, Leader, LeaderReport, RecordError, Recorder};
+use aegis_ledger::{
+    Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal,
+};
 use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -119,6 +121,21 @@ impl Recorder for LeaderRecorder {
                 .filter(|member| member.role == RaftMemberRole::Voter)
                 .count(),
         }
+    }
+
+    fn now(&self) -> LedgerTime {
+        LedgerTime(self.clock.now_ms())
+    }
+
+    fn commit_report(&self) -> Option<CommitReport> {
+        self.raft.confirmed_commit().map(|commit| CommitReport {
+            index: LogIndex(commit.index),
+            at: LedgerTime(commit.at_ms),
+        })
+    }
+
+    fn contradicted(&self) {
+        self.comparisons.contradict();
     }
 
     fn is_led(&self) -> BoxFuture<'static, bool> {

@@ -51,14 +51,6 @@ impl LedgerReplica {
         let validators = ValidatorLinks::new(config.committee.keys().len());
         let received = Arc::new(ReceivedEntries::default());
         let preparer = Preparer::new(Arc::clone(&received));
-        let (machine, progress) = LedgerMachine::new(
-            Arc::clone(&setup.genesis),
-            config.known_level(),
-            validators.clone(),
-            preparer,
-            setup.observers.ledger(),
-            setup.traces.clone(),
-        );
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
         let admission = Arc::new(admission_control(setup, &store)?);
         let seat_key = config.committee.key.as_deref().map(secret::read_key);
@@ -70,6 +62,15 @@ impl LedgerReplica {
             validators.clone(),
         )
         .context("cannot read whether this node trusts its tables")?;
+        let (machine, progress) = LedgerMachine::new(
+            Arc::clone(&setup.genesis),
+            config.known_level(),
+            validators.clone(),
+            Arc::clone(&comparisons),
+            preparer,
+            setup.observers.ledger(),
+            setup.traces.clone(),
+        );
         let raft = RaftNode::start(RaftParts {
             settings: raft_settings(&config.raft),
             store: store.clone(),

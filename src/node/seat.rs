@@ -130,6 +130,7 @@ impl SeatParts<'_> {
                 quiet_ms: config.quiet_ms,
             },
             patience: Duration::from_millis(config.complaint_ms),
+            clock_tolerance_ms: self.setup.config.raft.clock_tolerance_ms,
             distrust: Arc::clone(self.distrust),
             store: self.replica.store.clone(),
             gate: self.replica.comparisons.gate(),

@@ -95,6 +95,7 @@ impl BackgroundTasks {
         };
         self.spawn(reviewer.clone().schedule());
         self.spawn(reviewer.run());
+        self.spawn(Arc::clone(&replica.comparisons).watch_contradictions());
     }
 
     fn clean_files(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use aegis_committee::{AcceptedBallot, Inbox, SignatureMemory};
-use aegis_crypto::{Digest, Signatures};
+use aegis_committee::{BallotOutcomes, Inbox, SignatureMemory};
+use aegis_crypto::Signatures;
 
 /// The state that a node's validators share with its ledger.
 #[derive(Clone)]
@@ -28,10 +28,11 @@ impl ValidatorLinks {
         self.inboxes.iter().cloned()
     }
 
-    pub(super) fn pass_on(&self, settled: &[Digest], accepted: &[AcceptedBallot]) {
-        for inbox in self.inboxes.iter().filter(|_| !settled.is_empty()) {
-            inbox.settled(settled);
-            inbox.accepted(accepted);
+    pub(super) fn pass_on(&self, outcomes: &BallotOutcomes) {
+        if !outcomes.settled.is_empty() || !outcomes.refused.is_empty() {
+            self.inboxes
+                .iter()
+                .for_each(|inbox| inbox.pass_on(outcomes));
         }
     }
 

@@ -5,9 +5,12 @@ use aegis_peers::NodeId;
 /// Decides which commands this node proposes for other nodes, and which nodes it accepts as leaders. Commands that are
 /// submitted on this node itself are checked before they reach this crate.
 pub trait Admission: Send + Sync + 'static {
-    /// Returns an error if the command must not be proposed. Every node must be able to read a proposed command,
+    /// Returns an error if the command that `from` has forwarded must not be proposed. Every node must be able to read it,
     /// because a committed command that a node cannot read stops that node.
-    fn admit(&self, payload: &[u8]) -> Result<(), Decline>;
+    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline>;
+
+    /// Returns true if this node knows that a command of its leader is false. It is called for every new entry.
+    fn is_false(&self, payload: &[u8]) -> bool;
 
     /// Returns true if this node accepts `node` as leader. If not, the node's appends and its requests for votes are
     /// refused.

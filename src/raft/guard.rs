@@ -8,6 +8,7 @@
 use std::io;
 
 use aegis_crypto::Digest;
+use aegis_ledger::query::Anchor;
 use aegis_peers::NodeId;
 use aegis_storage::{SnapshotInfo, StoreView};
 use bytes::Bytes;
@@ -23,6 +24,9 @@ pub trait SnapshotGuard: Send + Sync + 'static {
     /// Receives the tables as they are after a command that [compares](crate::AppliedCommand::compares) them. This
     /// method must not block.
     fn compare(&self, view: StoreView);
+
+    /// Returns the end of the history that a snapshot must continue, or `None` if the node has none. Blocks.
+    fn anchor(&self) -> io::Result<Option<Anchor>>;
 
     /// Decides about a snapshot that has arrived completely. Returns `None` to refuse it.
     fn check(
@@ -40,6 +44,8 @@ pub struct ReceivedSnapshot {
     pub info: SnapshotInfo,
     /// The digest of the tables in the snapshot.
     pub tables: Digest,
+    /// The [anchor](SnapshotGuard::anchor) that the snapshot was found to have.
+    pub anchor: Option<Anchor>,
 }
 
 /// The steps of a guard around the installation of a snapshot. They may block. No entry is applied between them. If one
@@ -62,6 +68,10 @@ impl SnapshotGuard for NoGuard {
     }
 
     fn compare(&self, _: StoreView) {}
+
+    fn anchor(&self) -> io::Result<Option<Anchor>> {
+        Ok(None)
+    }
 
     fn check(&self, _: ReceivedSnapshot) -> BoxFuture<'static, Option<Box<dyn Installation>>> {
         future::ready(Some(Box::new(Self) as Box<dyn Installation>)).boxed()

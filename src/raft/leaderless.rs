@@ -35,6 +35,14 @@ const LOST_AFTER: Duration = Duration::from_secs(3);
 /// The timeout for a voter's answer.
 const VOTER_TIMEOUT: Duration = Duration::from_secs(1);
 
+/// A leader's word that nothing after an index was committed yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ConfirmedCommit {
+    pub index: u64,
+    /// The time on this node's clock before it asked, in Unix milliseconds.
+    pub at_ms: u64,
+}
+
 /// The background task that checks whether there is a leader.
 pub(crate) struct LeaderCheck {
     pub(crate) leader_access: LeaderAccess,
@@ -42,6 +50,7 @@ pub(crate) struct LeaderCheck {
     pub(crate) clock: Arc<dyn Clock>,
     /// Publishes whether the last check has reached a leader.
     pub(crate) confirmed: watch::Sender<bool>,
+    pub(crate) commit: watch::Sender<Option<ConfirmedCommit>>,
     /// Publishes the loss of the leader; `None` while there is one.
     pub(crate) leaderless: watch::Sender<Option<Leaderless>>,
     pub(crate) applied: watch::Receiver<Option<u64>>,
@@ -60,6 +69,7 @@ impl LeaderCheck {
     async fn check_forever(&self) {
         let (mut confirmed_at, mut confirmed_ms) = (Instant::now(), self.clock.now_ms());
         loop {
+            let at_ms = self.clock.now_ms();
             let committed = self.barriers.leader_index(CONFIRM_TIMEOUT).await;
             let is_led = committed.is_some();
             self.confirmed
@@ -68,6 +78,10 @@ impl LeaderCheck {
                 let applied = *self.applied.borrow();
                 self.backlog
                     .send_modify(|backlog| backlog.report(committed, applied, Instant::now()));
+                self.commit.send_replace(Some(ConfirmedCommit {
+                    index: committed,
+                    at_ms,
+                }));
                 (confirmed_at, confirmed_ms) = (Instant::now(), self.clock.now_ms());
                 self.publish(None);
                 sleep(CONFIRM_INTERVAL).await;

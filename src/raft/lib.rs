@@ -15,6 +15,7 @@
 //!   applied before ([`machine`]).
 //! - After [`RaftNode::read_barrier`], this node shows everything that was committed anywhere when
 //!   the call began. Leases are never used.
+//! - A node never gives up an entry that it has committed, whatever a leader sends.
 //!
 //! # Modules
 //!
@@ -31,6 +32,7 @@
 //! | `state`, `overlay`, `machine` | the thread that applies |
 //! | `snapshot`, `snapshot_transfer`, `guard` | building, sending, receiving, checking, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
+//! | `screening`, `fork` | which leaders, histories and entries a follower refuses |
 //! | `commits` | when followers learn that entries are committed |
 //! | `change`, `joint`, `transfer`, `roster`, `members` | members and leadership |
 //! | `chores`, `succession`, `reach` | when and how a leader stops leading |
@@ -50,6 +52,7 @@ mod clock_watch;
 mod commits;
 mod disk;
 mod failover;
+mod fork;
 mod guard;
 mod joint;
 mod leader_access;
@@ -70,6 +73,7 @@ mod retention;
 mod retry;
 mod roster;
 mod rpc_error;
+mod screening;
 mod server;
 mod set_back;
 mod settings;
@@ -93,6 +97,7 @@ pub use change::MembershipError;
 pub use clock::{Clock, SystemClock};
 pub use clock_check::ClockError;
 pub use guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard};
+pub use leaderless::ConfirmedCommit;
 pub use machine::{
     AppliedCommand, Committed, CommittedEntry, Machine, MachineAnswer, MachineError, Position,
 };

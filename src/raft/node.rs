@@ -25,9 +25,10 @@ use crate::clock_check::{ClockError, ClockOffsets};
 use crate::clock_watch::{ClockWatch, others};
 use crate::commits::UrgentCommits;
 use crate::failover::Failover;
+use crate::fork::{ForkWatch, HistoryHashes};
 use crate::guard::SnapshotGuard;
 use crate::leader_access::{LeaderAccess, RaftLeadership};
-use crate::leaderless::LeaderCheck;
+use crate::leaderless::{ConfirmedCommit, LeaderCheck};
 use crate::log_store::LogStore;
 use crate::machine::{Committed, Machine};
 use crate::members::{RaftMember, members, nodes};
@@ -37,6 +38,7 @@ use crate::reach::LeaderReach;
 use crate::reads::{BarrierError, ReadBarriers};
 use crate::retention::{LogPurger, LogRetention};
 use crate::roster::Roster;
+use crate::screening::Screening;
 use crate::server::Handlers;
 use crate::set_back::Acknowledgements;
 use crate::settings::{RaftSettings, SettingsError};
@@ -97,6 +99,7 @@ pub struct RaftNode {
     barriers: ReadBarriers,
     machine_reader: MachineReader,
     leader_confirmed: watch::Receiver<bool>,
+    confirmed_commit: watch::Receiver<Option<ConfirmedCommit>>,
     leaderless: watch::Receiver<Option<Leaderless>>,
     handlers: Handlers,
     applied: watch::Receiver<Option<u64>>,
@@ -209,7 +212,9 @@ impl RaftNode {
         );
         let (confirmed, leader_confirmed) = watch::channel(false);
         let (publish_backlog, backlog) = watch::channel(Backlog::default());
+        let (commit, confirmed_commit) = watch::channel(None);
         let leader_check = LeaderCheck {
+            commit,
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
             clock: Arc::clone(&clock),
@@ -226,24 +231,34 @@ impl RaftNode {
             Arc::clone(&admission),
             settings.clone(),
         );
+        let screening = Screening {
+            id: id.get(),
+            core: core.clone(),
+            peers: peers.clone(),
+            clock: Arc::clone(&clock),
+            clock_tolerance: settings.clock_tolerance,
+            admission: Arc::clone(&admission),
+            observer: Arc::clone(&observer),
+            forks: ForkWatch::default(),
+            hashes: HistoryHashes {
+                core: core.clone(),
+                store: store.clone(),
+                guard: Arc::clone(&guard),
+            },
+        };
         let handlers = Handlers {
             id: id.get(),
             core: core.clone(),
             clock: Arc::clone(&clock),
-            clock_tolerance: settings.clock_tolerance,
+            screening: screening.clone(),
+            vote_patience: settings.election_timeout_min / 3,
             leadership: leadership.clone(),
             applied: applied.clone(),
             submitter: submitter.clone(),
             admission,
             failover: failover.clone(),
             reach: reach.clone(),
-            receiver: Arc::new(TransferReceiver::new(
-                core.clone(),
-                store,
-                peers.clone(),
-                guard,
-            )),
-            observer: Arc::clone(&observer),
+            receiver: Arc::new(TransferReceiver::new(screening, store, guard)),
         };
 
         let stop = CancellationToken::new();
@@ -306,6 +321,7 @@ impl RaftNode {
             barriers,
             machine_reader,
             leader_confirmed,
+            confirmed_commit,
             leaderless,
             handlers,
             applied,
@@ -437,6 +453,22 @@ impl RaftNode {
     #[must_use]
     pub fn leader_confirmed(&self) -> watch::Receiver<bool> {
         self.leader_confirmed.clone()
+    }
+
+    /// Returns the commit index that a leader has last confirmed. This node asks about once a second.
+    #[must_use]
+    pub fn confirmed_commit(&self) -> Option<ConfirmedCommit> {
+        *self.confirmed_commit.borrow()
+    }
+
+    /// Returns the leader that this node refuses, because its history lacks entries that this node has committed.
+    #[must_use]
+    pub fn forked_leader(&self) -> Option<NodeId> {
+        self.handlers
+            .screening
+            .forks
+            .leader()
+            .filter(|_| !self.is_leader())
     }
 
     /// Returns a channel with the last index that this node has applied.

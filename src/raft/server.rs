@@ -11,8 +11,7 @@ use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, future, stream};
 use openraft::errors::Fatal;
 use openraft::raft::{
-    AppendEntriesRequest, StreamAppendError, StreamAppendResult, TransferLeaderError,
-    TransferLeaderRequest, VoteRequest,
+    StreamAppendError, StreamAppendResult, TransferLeaderError, TransferLeaderRequest, VoteRequest,
 };
 use tokio::sync::watch;
 use tokio::time::timeout;
@@ -21,15 +20,14 @@ use crate::admission::{Admission, Decline};
 use crate::clock::Clock;
 use crate::failover::Failover;
 use crate::leader_access::RaftLeadership;
-use crate::observer::Observer;
 use crate::reach::LeaderReach;
 use crate::reads::read_index;
-use crate::record;
+use crate::screening::{Rejection, Screening};
 use crate::snapshot_transfer::TransferReceiver;
 use crate::state::Core;
 use crate::submit::{MAJORITY_TIMEOUT, RaftSubmitError, SubmitOutcome, Submitter};
-use crate::types::{Payload, RaftVote, RawId, Types};
-use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer, check_sender};
+use crate::types::{RaftVote, RawId, Types};
+use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer};
 
 /// Handles requests to the methods in [`wire::METHODS`].
 #[derive(Clone)]
@@ -37,7 +35,9 @@ pub(crate) struct Handlers {
     pub(crate) id: RawId,
     pub(crate) core: Core,
     pub(crate) clock: Arc<dyn Clock>,
-    pub(crate) clock_tolerance: Duration,
+    pub(crate) screening: Screening,
+    /// How long the answer to a candidate may wait for other members.
+    pub(crate) vote_patience: Duration,
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) applied: watch::Receiver<Option<u64>>,
     pub(crate) submitter: Submitter,
@@ -45,7 +45,6 @@ pub(crate) struct Handlers {
     pub(crate) failover: Failover,
     pub(crate) reach: LeaderReach,
     pub(crate) receiver: Arc<TransferReceiver>,
-    pub(crate) observer: Arc<dyn Observer>,
 }
 
 impl PeerService for Handlers {
@@ -57,26 +56,17 @@ impl PeerService for Handlers {
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let this = self.clone();
         async move {
-            let leads = [
-                wire::APPEND,
-                wire::VOTE,
-                wire::PRE_VOTE,
-                wire::TRANSFER,
-                wire::SNAPSHOT,
-            ];
-            if leads.contains(&method) {
-                this.check_leader(from)?;
-            }
             match method {
                 wire::APPEND => this.append(from, body).await,
                 wire::VOTE => this.vote(from, body, false).await,
                 wire::PRE_VOTE => this.vote(from, body, true).await,
                 wire::TRANSFER => this.transfer(from, body).await,
-                wire::FORWARD => this.forward(body).await,
+                wire::FORWARD => this.forward(from, body).await,
                 wire::BARRIER => this.barrier(from, body).await,
                 wire::REACH => this.reach.answer(&body),
                 wire::APPLIED => this.applied(body).await,
                 wire::CLOCK => this.clock_time(&body),
+                wire::INQUIRY => this.screening.answer(&body).await,
                 wire::SNAPSHOT => this.receiver.step(from.node_id, body).await,
                 _ => Err(unknown_method(method)),
             }
@@ -107,83 +97,30 @@ fn stopped(fatal: &Fatal<Types>) -> PeerRefusal {
     PeerRefusal::unavailable(fatal)
 }
 
-/// Why this node ends a stream of appends.
-enum StreamEnd {
-    Answer(AppendResult),
-    Refusal(PeerRefusal),
-}
-
 impl Handlers {
     fn answer(&self, result: AppendResult) -> Bytes {
+        if let AppendResult::Matches(Some(last)) = result {
+            self.screening.forks.matched(last.index);
+        }
         wire::encode(&AppendAnswer::V1 {
             result,
             clock_ms: self.clock.now_ms(),
         })
     }
 
-    /// Refuses the requests of a leader or candidate that may not lead.
-    fn check_leader(&self, from: Peer) -> Result<(), PeerRefusal> {
-        if self.admission.may_lead(from.node_id) {
-            return Ok(());
+    fn reject(&self, rejection: Rejection) -> Result<Bytes, PeerRefusal> {
+        match rejection {
+            Rejection::Ahead { stamp_ms } => Ok(self.answer(AppendResult::Ahead { stamp_ms })),
+            Rejection::Refusal(refusal) => Err(refusal),
         }
-        Err(PeerRefusal::unavailable(format_args!(
-            "node {} may not lead, because validators reported it",
-            from.node_id
-        )))
-    }
-
-    /// Decodes an append, and checks its sender and its timestamps.
-    fn decode_append(
-        &self,
-        from: Peer,
-        frame: &Bytes,
-    ) -> Result<AppendEntriesRequest<Types>, StreamEnd> {
-        let request =
-            wire::append_to_core(frame).map_err(|error| StreamEnd::Refusal(error.to_refusal()))?;
-        check_sender(from.node_id, &request.vote).map_err(StreamEnd::Refusal)?;
-        match self.timestamp_ahead(&request) {
-            Some(stamp_ms) => Err(StreamEnd::Answer(AppendResult::Ahead { stamp_ms })),
-            None => Ok(request),
-        }
-    }
-
-    /// Returns this leader's latest timestamp in the append if it is further ahead of this node's clock than the
-    /// tolerance. In that case, one of the two clocks is wrong, and the entries could close votes too early. Timestamps
-    /// of earlier leaders are accepted: clocks may have been corrected since then, and if this node refused the log,
-    /// all writes would stop until the clocks have reached those timestamps.
-    fn timestamp_ahead(&self, request: &AppendEntriesRequest<Types>) -> Option<u64> {
-        let tolerance_ms = u64::try_from(self.clock_tolerance.as_millis()).unwrap_or(u64::MAX);
-        let now_ms = self.clock.now_ms();
-        let term = request.vote.leader_id.term;
-        let own = request.entries.iter();
-        let stamps = own
-            .filter(|entry| entry.log_id.leader_id.term == term)
-            .filter_map(|entry| match &entry.payload {
-                Payload::Normal(command) => record::split_command(command)
-                    .ok()
-                    .map(|(stamp_ms, _)| stamp_ms),
-                _ => None,
-            });
-        let latest_ms = stamps
-            .max()
-            .filter(|stamp_ms| *stamp_ms > now_ms.saturating_add(tolerance_ms))?;
-        let ahead = Duration::from_millis(latest_ms - now_ms);
-        tracing::warn!(
-            ?ahead,
-            tolerance = ?self.clock_tolerance,
-            "refused the leader's entries: their timestamps are ahead of this node's clock"
-        );
-        self.observer.append_refused(ahead);
-        self.admission.stamp_refused();
-        Some(latest_ms)
     }
 
     async fn append(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let request = match self.decode_append(from, &body) {
+        let request = match self.screening.append(from.node_id, &body, false).await {
             Ok(request) => request,
-            Err(StreamEnd::Answer(result)) => return Ok(self.answer(result)),
-            Err(StreamEnd::Refusal(refusal)) => return Err(refusal),
+            Err(rejection) => return self.reject(rejection),
         };
+
         let previous = request.prev_log_id;
         let last = request
             .entries
@@ -202,24 +139,19 @@ impl Handlers {
     /// rejected append.
     fn replicate(&self, from: Peer, input: FrameStream) -> FrameStream {
         let stop = Arc::new(Mutex::new(None));
-        let this = self.clone();
-        let stopper = Arc::clone(&stop);
-        let requests = input.scan((), move |(), frame| {
-            let request = match frame {
-                Ok(frame) => this
-                    .check_leader(from)
-                    .map_err(StreamEnd::Refusal)
-                    .and_then(|()| this.decode_append(from, &frame)),
+        let state = (input.enumerate(), self.screening.clone(), Arc::clone(&stop));
+        let requests = stream::unfold(state, move |(mut input, screening, stop)| async move {
+            let request = match input.next().await? {
+                (number, Ok(frame)) => screening.append(from.node_id, &frame, number == 0).await,
                 // The leader has closed the stream, so no node receives this refusal.
-                Err(error) => Err(StreamEnd::Refusal(PeerRefusal::new(
-                    RefusalCode::Malformed,
-                    error,
-                ))),
+                (_, Err(error)) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
             };
             let keep =
-                |reason| *stopper.lock().unwrap_or_else(PoisonError::into_inner) = Some(reason);
-            future::ready(request.map_err(keep).ok())
+                |rejection| *stop.lock().unwrap_or_else(PoisonError::into_inner) = Some(rejection);
+            let request = request.map_err(keep).ok()?;
+            Some((request, (input, screening, stop)))
         });
+
         let this = self.clone();
         let answers = self
             .core
@@ -231,11 +163,9 @@ impl Handlers {
         let this = self.clone();
         let last = stream::iter([()]).filter_map(move |()| {
             let reason = stop.lock().unwrap_or_else(PoisonError::into_inner).take();
-            future::ready(reason.map(|reason| match reason {
-                StreamEnd::Answer(result) => Ok(this.answer(result)),
-                StreamEnd::Refusal(refusal) => Err(StreamError::Refused(refusal)),
-            }))
+            future::ready(reason.map(|reason| this.reject(reason).map_err(StreamError::Refused)))
         });
+
         answers.chain(last).boxed()
     }
 
@@ -247,7 +177,9 @@ impl Handlers {
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let mut request = VoteRequest::new(RaftVote::from(vote), last.map(Into::into));
         request.leadership_transfer = transfer;
-        check_sender(from.node_id, &request.vote)?;
+        self.screening
+            .check_leader(from.node_id, &request.vote, self.vote_patience)
+            .await?;
         let answer = if is_pre_vote && transfer {
             self.failover.pre_vote(&request).await.map_err(Into::into)
         } else if is_pre_vote {
@@ -267,7 +199,9 @@ impl Handlers {
         let wire::Transfer::V1 { leader, to, last } =
             wire::decode(&body).map_err(|error| error.to_refusal())?;
         let leader = RaftVote::from(leader);
-        check_sender(from.node_id, &leader)?;
+        self.screening
+            .check_leader(from.node_id, &leader, self.vote_patience)
+            .await?;
         let request = TransferLeaderRequest::new(leader, to, last.map(Into::into));
         let result = match self
             .core
@@ -291,14 +225,14 @@ impl Handlers {
     }
 
     /// If this node leads, proposes the commands that another node forwards.
-    async fn forward(&self, body: Bytes) -> Result<Bytes, PeerRefusal> {
+    async fn forward(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let Forward::V1 { payloads } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         if self.leadership.borrow().leader != Some(self.id) {
             return Err(PeerRefusal::unavailable("this node is not the leader"));
         }
         let verdicts: Vec<_> = payloads
             .iter()
-            .map(|payload| self.admission.admit(payload.0))
+            .map(|payload| self.admission.admit(from.node_id, payload.0))
             .collect();
         let admitted = payloads
             .iter()

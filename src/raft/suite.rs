@@ -89,7 +89,7 @@ impl RaftStateMachine<Types> for Receiving {
             .receive(sent.digest, sent.bytes)
             .unwrap();
         receiver.append(0, &std::fs::read(&sent.path)?).unwrap();
-        let received = receiver.verify().unwrap().keep().unwrap();
+        let received = receiver.verify(|_| ()).unwrap().keep().unwrap();
         let received = SnapshotData::Received(received, Box::new(NoGuard));
         self.machine.install_snapshot(meta, received).await
     }

@@ -13,6 +13,8 @@
 //! The [invariants] are checked after every event. The report of a violation contains the [plan](plan::Plan), which
 //! reproduces the run, and the last events. [`soak`] creates plans, faults and faulty validators from a seed.
 //!
+//! [`twins`] is a second, smaller world, in which the leader gives the seats different histories.
+//!
 //! This crate uses no real network, file or clock.
 
 pub mod actors;
@@ -29,6 +31,7 @@ pub mod plan;
 pub mod random;
 pub mod soak;
 pub mod trace;
+pub mod twins;
 pub mod world;
 
 pub use fault::Fault;

@@ -10,7 +10,7 @@ use aegis_crypto::Digest;
 use super::digest::TablesHasher;
 use super::files::{PARTIAL_SUFFIX, SnapshotDir, SnapshotFile};
 use super::install::tables_bytes;
-use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
+use super::{BadSnapshot, SnapshotInfo, SnapshotReader, SnapshotRecord};
 use crate::files::private_file;
 
 /// Why a snapshot was not received.
@@ -140,8 +140,11 @@ impl SnapshotReceiver {
         Ok(end)
     }
 
-    /// Checks that the received file is intact. A damaged file is removed.
-    pub fn verify(self) -> Result<VerifiedSnapshot, ReceiveError> {
+    /// Checks that the received file is intact, and shows each of its records to `visit`. A damaged file is removed.
+    pub fn verify(
+        self,
+        visit: impl FnMut(SnapshotRecord<'_>),
+    ) -> Result<VerifiedSnapshot, ReceiveError> {
         if self.offset != self.bytes {
             return Err(ReceiveError::Incomplete {
                 size: self.bytes,
@@ -149,7 +152,7 @@ impl SnapshotReceiver {
             });
         }
         self.file.sync_all()?;
-        match self.check() {
+        match self.check(visit) {
             Ok((info, tables)) => Ok(VerifiedSnapshot {
                 receiver: self,
                 info,
@@ -162,11 +165,15 @@ impl SnapshotReceiver {
         }
     }
 
-    fn check(&self) -> Result<(SnapshotInfo, Digest), ReceiveError> {
+    fn check(
+        &self,
+        mut visit: impl FnMut(SnapshotRecord<'_>),
+    ) -> Result<(SnapshotInfo, Digest), ReceiveError> {
         let mut hasher = TablesHasher::default();
         let info = SnapshotReader::new(File::open(&self.path)?)?.read(|chunk| {
             for record in chunk.records() {
                 hasher.record(record.table, record.key, record.value);
+                visit(record);
             }
             Ok::<_, BadSnapshot>(())
         })?;

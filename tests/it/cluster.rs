@@ -688,6 +688,12 @@ impl Cluster {
         })
         .await;
         assert_eq!(digests.len(), 1, "the nodes have different states");
+        for id in self.ids() {
+            assert!(
+                !read(&self.log(id)).contains("the history has forked"),
+                "node {id} has raised a false alarm"
+            );
+        }
     }
 
     /// Returns the applied position of a node, and the digest of its state.

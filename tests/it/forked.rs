@@ -1,7 +1,7 @@
 //! A leader that shows different ledgers to different nodes.
 //!
-//! The nodes are real processes, and honest. At the addresses of some of them, a [`Liar`] listens instead. It forwards
-//! what the other nodes say, but changes an agent's name in the leader's entries. No rule depends on a name, so the
+//! The nodes are real processes, and honest. At their addresses, a [`Liar`] listens instead. It forwards what the other
+//! nodes say, but changes an agent's name in the leader's entries for some nodes. No rule depends on a name, so the
 //! deceived nodes keep up with the others. But the audit log contains a digest of the name, so the audit logs differ
 //! from there on.
 
@@ -23,6 +23,7 @@ use serde_json::Value;
 
 use crate::cluster::{Cluster, PATIENCE, eventually};
 use crate::committee::{AGENTS, certificate, decide, verify};
+use crate::doctor::finding;
 use crate::liars::endpoint;
 
 /// The name of an agent, and the name that the deceived nodes see instead.
@@ -33,6 +34,7 @@ const LIE: &[u8; 7] = b"Agent X";
 /// the peer that calls.
 struct Liar {
     node: NodeId,
+    deceives: bool,
     callers: BTreeMap<NodeId, Peers>,
 }
 
@@ -43,6 +45,10 @@ impl PeerService for Liar {
         method: PeerMethod,
         body: Bytes,
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+        // An honest leader would admit that it has other entries.
+        if method.path() == "/raft/inquiry" {
+            return future::err(PeerRefusal::unavailable("the liar does not answer")).boxed();
+        }
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
         async move {
             let answer = caller.call(node, method, body, PATIENCE).await;
@@ -59,7 +65,14 @@ impl PeerService for Liar {
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
-        let output = input.scan((), |(), message| future::ready(message.ok().map(forge)));
+        let change = if self.deceives {
+            forge
+        } else {
+            std::convert::identity
+        };
+        let output = input.scan((), move |(), message| {
+            future::ready(message.ok().map(change))
+        });
         async move {
             let answers = caller.stream(node, method, output, PATIENCE).await;
             answers.map_err(refusal)
@@ -85,15 +98,15 @@ fn refusal(error: PeerError) -> PeerRefusal {
     }
 }
 
-/// Puts a liar in the place of each of these nodes, before any node runs. The nodes then listen at
-/// addresses that only their liars know.
+/// Puts a liar in the place of each node, before any node runs. The nodes then listen at addresses that only their liars
+/// know.
 async fn deceive(cluster: &Cluster, nodes: &[u64]) {
     let endpoints: BTreeMap<_, _> = cluster
         .ids()
         .into_iter()
         .map(|id| (id, Arc::new(endpoint(cluster, id))))
         .collect();
-    for id in nodes {
+    for id in &cluster.ids() {
         let place = format!("{}:8004", cluster.ip(*id));
         let hidden = format!("{}:8005", cluster.ip(*id));
         let config = cluster.node_dir(*id).join("node.toml");
@@ -112,6 +125,7 @@ async fn deceive(cluster: &Cluster, nodes: &[u64]) {
         });
         let liar = Liar {
             node,
+            deceives: nodes.contains(id),
             callers: callers.collect(),
         };
         let (place, own) = (place.parse().unwrap(), Arc::clone(&endpoints[id]));
@@ -149,13 +163,15 @@ async fn refused_by(cluster: &Cluster, node: u64) -> Vec<u64> {
 
 /// Returns the audit log of a node, from an entry on.
 async fn audit_from(cluster: &Cluster, node: u64, entry: u64) -> Vec<Value> {
-    let (status, body) = cluster.get(node, &format!("/audit?from={entry}")).await;
+    let (status, body) = cluster
+        .get(node, &format!("/audit?from={entry}&consistency=stale"))
+        .await;
     assert_eq!(status, StatusCode::OK, "{body}");
     body["entries"].as_array().unwrap().clone()
 }
 
 async fn assert_not_certified(cluster: &Cluster, node: u64, proposal: &str) {
-    let path = format!("/proposals/{proposal}/certificate");
+    let path = format!("/proposals/{proposal}/certificate?consistency=stale");
     let (status, body) = cluster.get(node, &path).await;
     assert_eq!(
         (status, body["code"].as_str()),
@@ -207,6 +223,8 @@ async fn a_validator_with_another_ledger_reports_it_and_the_others_certify() {
     .await;
     assert_eq!(recorded["outcome"], "certificate_mismatch");
     assert_not_certified(&cluster, 4, &proposal).await;
+    cluster.raises(4, "history_forked").await;
+    cluster.kill(4);
     cluster.assert_nobody_is_convicted().await;
 }
 
@@ -242,7 +260,7 @@ async fn two_ledgers_with_two_validators_each_are_both_not_certified() {
 /// The others decided while the deceived node was away, so it has nothing to refuse. Their
 /// certificates and their checkpoint show it that its ledger is different.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_validator_that_finds_another_ledger_later_reports_it() {
+async fn a_seat_that_finds_another_ledger_later_stays_silent() {
     let mut cluster = Cluster::init_with_committee();
     deceive(&cluster, &[4]).await;
     for id in [1, 2, 3] {
@@ -253,12 +271,26 @@ async fn a_validator_that_finds_another_ledger_later_reports_it() {
     let proposal = decide(&cluster, 1, "A decision").await;
     certificate(&cluster, 1, &proposal).await;
 
-    cluster.start_node(4);
-    cluster.node_ready(4).await;
-    let line = "the committee's certificate contradicts this node's ledger";
-    cluster.logged(4, line).await;
-    let proposal = decide(&cluster, 1, "Another").await;
-    certificate(&cluster, 1, &proposal).await;
-    let alarm = r#"aegis_committee_alarm{code="diverged"}"#;
-    cluster.metric_is(4, alarm, 1.0).await;
+    for _ in 0..2 {
+        cluster.start_node(4);
+        let alarm = cluster.raises(4, "history_forked").await;
+        assert!(
+            alarm.contains("the committee has signed another history"),
+            "{alarm}"
+        );
+        let proposal = decide(&cluster, 1, "Another").await;
+        certificate(&cluster, 1, &proposal).await;
+        assert_eq!(
+            cluster.get(4, "/proposals").await.0,
+            StatusCode::SERVICE_UNAVAILABLE
+        );
+        assert!(cluster.status(4).await.unwrap()["committee"]["view"].is_null());
+        let remedy = finding(&cluster, "history_forked").await["remedy"].to_string();
+        assert!(
+            remedy.contains("keep the history of node-1, node-2, node-3")
+                && remedy.contains("cluster remove 4"),
+            "{remedy}"
+        );
+        cluster.kill(4);
+    }
 }

@@ -45,7 +45,7 @@ struct VoteDroppingAdmission {
 }
 
 impl Admission for VoteDroppingAdmission {
-    fn admit(&self, payload: &[u8]) -> Result<(), Decline> {
+    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
         let entry = Entry::decode(payload).unwrap();
         let of_victim = match entry.command {
             Command::Cast(ballots) => ballots.iter().any(|ballot| {
@@ -58,7 +58,11 @@ impl Admission for VoteDroppingAdmission {
         if of_victim && self.lies.load(Ordering::SeqCst) {
             return Err(Decline::Busy);
         }
-        self.admission.admit(payload)
+        self.admission.admit(from, payload)
+    }
+
+    fn is_false(&self, payload: &[u8]) -> bool {
+        self.admission.is_false(payload)
     }
 
     fn may_lead(&self, node: NodeId) -> bool {

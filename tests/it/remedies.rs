@@ -14,7 +14,9 @@ use crate::autopilot::add_learner;
 use crate::ballot::{BallotTerms, secret};
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually, read};
+use crate::committee::certificate;
 use crate::doctor::{diagnosis, examine_node, finding, with_code};
+use crate::histories::Fork;
 use crate::liars::LyingLeader;
 use crate::monitoring::project;
 
@@ -51,6 +53,7 @@ pasted_by! {
     the_level_is_released_and_raised: ReleaseLevel, RaiseLevel;
     wrong_clocks_are_corrected: Status, CorrectTime;
     a_distrusted_leader_is_trusted_again: Trust;
+    a_forked_history_is_restored_with_its_certificate: SaveOwnState, RestoreOwnState;
     a_halted_vote_is_counted_and_repeated: ListHalted, Resume;
     ten_years_of_neglect_are_repaired: Autopilot, Renew, CommitteeStatus, SaveSnapshot;
 }
@@ -107,7 +110,7 @@ impl Shell {
         let dir = cluster.data().canonicalize().unwrap();
         let expected = command
             .line()
-            .replace("--dir DIR", &format!("--dir {}", dir.display()));
+            .replace(" DIR", &format!(" {}", dir.display()));
         let mut parts = finding["remedy"].as_str().unwrap().split('`');
         let line = parts.find(|part| part.starts_with(&expected));
         let line = line.unwrap_or_else(|| panic!("{expected} is not in {finding}"));
@@ -412,6 +415,53 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
             .to_string()
             .contains("committee_replaced")
     );
+}
+
+async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
+    let mut fork = Fork::make().await;
+    for id in [2, 4] {
+        fork.assert_refuses(id).await;
+    }
+    let Fork {
+        mut cluster,
+        certificate: first,
+    } = fork;
+    let forked = advised(&cluster, "keep the history of node-2, node-4").await;
+    assert!(
+        !forked["remedy"].as_str().unwrap().contains("Warning"),
+        "{forked}"
+    );
+    let digests = [2, 4].map(|id| {
+        let endpoint = &cluster.root(id);
+        let saved = shell.paste(
+            &cluster,
+            &forked,
+            RemedyCommand::SaveOwnState { id, endpoint },
+        );
+        line_with(&saved, "digest").to_owned()
+    });
+    assert_eq!(digests[0], digests[1]);
+    cluster.kill_all();
+    for id in cluster.ids() {
+        let folder = cluster.node_dir(id);
+        fs::rename(folder.join("store"), folder.join("forked")).unwrap();
+    }
+    shell.paste(
+        &cluster,
+        &forked,
+        RemedyCommand::RestoreOwnState {
+            from: 2,
+            nodes: &[1, 2, 3, 4],
+        },
+    );
+    cluster.start_all();
+    cluster.ready().await;
+    is_gone(&cluster, "history_forked").await;
+    assert_eq!(certificate(&cluster, 1, "prop_1").await, first);
+    let vote = cluster.ballot(1, "prop_2").await.vote(1, "for");
+    let (status, body) = cluster.post(1, "/votes", &vote).await;
+    assert!(status.is_success(), "{body}");
+    certificate(&cluster, 3, "prop_2").await;
 }
 
 async fn the_level_is_released_and_raised(shell: &mut Shell) {

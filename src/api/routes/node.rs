@@ -9,12 +9,12 @@ use aegis_answers::cluster::LevelStatus;
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::{ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
 use aegis_crypto::SeatNo;
-use aegis_ledger::{CommitteeRecord, CoreRecord, Ordinal, Status, query};
+use aegis_ledger::{Status, query};
 use bytes::Bytes;
 use http::StatusCode;
 use tokio::time::timeout;
 
-use crate::backend::{Consistency, SeatStanding};
+use crate::backend::Consistency;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 
@@ -41,21 +41,36 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
     let genesis = backend.genesis();
     let committee = query::newest_committee(&*view.archive, genesis)?;
     let certified_from = query::certified_from(&*view.archive, genesis)?;
+    let newest_certified = query::newest_certified(&*view.archive)?;
+    let mut status = backend.status();
     let committee = committee.map(|record| {
-        let held_seats = backend
+        let standing = backend
+            .seat()
+            .filter(|standing| standing.epoch == record.epoch);
+        let held: BTreeSet<_> = backend
             .seats_by_node()
             .into_iter()
             .map(|(_, seat)| seat)
             .collect();
-        let seat = backend.seat();
-        committee_status(&record, seat.as_ref(), &core, certified_from, &held_seats)
+        let seats = (0..).map(SeatNo).zip(&record.seats);
+        let silent = seats.filter(|(seat, _)| !held.contains(seat));
+        CommitteeStatus {
+            silent_seats: silent.map(|(_, seat)| seat.name.clone()).collect(),
+            seats: Some(record.seats.len()),
+            epoch: record.epoch,
+            view: standing.as_ref().map(|standing| standing.view),
+            primary: standing.map(|standing| standing.primary.0),
+            certified: core.certified,
+            newest_certified: newest_certified.map(|ordinal| ordinal.0),
+            contradicted: status.is_contradicted,
+            uncertified: core.uncertified(certified_from),
+        }
     });
     let older_policies = query::policies(&*view.archive)?.upgrade(core.level);
     let older_policies = older_policies
         .into_iter()
         .map(|policy| policy.name)
         .collect();
-    let mut status = backend.status();
     if status.leader.is_some_and(|leader| leader != status.id)
         && let Ok(Ok(members)) = timeout(LEADER_TIMEOUT, backend.members()).await
     {
@@ -95,27 +110,6 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         has_drafts: backend.drafting().is_used(),
     };
     Ok(Reply::json(&body).at(view.index))
-}
-
-fn committee_status(
-    record: &CommitteeRecord,
-    standing: Option<&SeatStanding>,
-    core: &CoreRecord,
-    certified_from: Ordinal,
-    held: &BTreeSet<SeatNo>,
-) -> CommitteeStatus {
-    let standing = standing.filter(|standing| standing.epoch == record.epoch);
-    let seats = (0..).map(SeatNo).zip(&record.seats);
-    let silent = seats.filter(|(seat, _)| !held.contains(seat));
-    CommitteeStatus {
-        silent_seats: silent.map(|(_, seat)| seat.name.clone()).collect(),
-        seats: Some(record.seats.len()),
-        epoch: record.epoch,
-        view: standing.map(|standing| standing.view),
-        primary: standing.map(|standing| standing.primary.0),
-        certified: core.certified,
-        uncertified: core.uncertified(certified_from),
-    }
 }
 
 /// Read the health of all nodes

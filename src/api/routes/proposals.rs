@@ -21,6 +21,7 @@ use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::Query;
 use crate::server::reply::{HandlerResult, Reply};
+use crate::service::ballots::is_open_by_own_clock;
 
 /// Submit a proposal
 ///
@@ -318,7 +319,10 @@ fn last_round(
     may_have_ended: bool,
 ) -> Result<(FrozenTerms, BallotForm), Problem> {
     let (record, frozen) = frozen(archive, no)?;
-    if record.closed.is_some() && !may_have_ended {
+    if record.closed.is_some()
+        && !may_have_ended
+        && !is_open_by_own_clock(&**call.backend(), archive, no)?
+    {
         return Err(Refusal::VotingClosed {
             proposal: no,
             status: record.status,

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use aegis_crypto::key::SignatureHint;
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
-    CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot,
-    Refusal, query,
+    Archive, CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt,
+    ReceivedBallot, Refusal, query,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature};
@@ -55,6 +55,16 @@ fn verify(
     Ok(ballot)
 }
 
+/// Returns true if the cluster has a committee, and a vote has not ended by this node's clock, whatever the leader says.
+pub(crate) fn is_open_by_own_clock(
+    backend: &dyn Backend,
+    archive: &dyn Archive,
+    proposal: ProposalNo,
+) -> Result<bool, Problem> {
+    Ok(query::is_open_by_clock(archive, proposal, backend.now())?
+        && query::newest_committee(archive, backend.genesis())?.is_some())
+}
+
 impl Service {
     pub(crate) async fn cast(
         &self,
@@ -74,8 +84,31 @@ impl Service {
         identity.identify(&Principal::Agent(signer.agent));
         let _share = self.take_write_share(identity)?;
         let (index, receipt) = self.ballot_groups.cast(ballot).await?;
-        let receipt = receipt.map_err(|refusal| Problem::from(refusal).at(index))?;
-        Ok((index, receipt))
+        match receipt {
+            Ok(receipt) => Ok((index, receipt)),
+            Err(refusal) => Err(self.problem_with_ballot(refusal).await.at(index)),
+        }
+    }
+
+    /// A node turns no voter away while the vote is open by its own clock. The validators have got the ballot, and object
+    /// with it.
+    async fn problem_with_ballot(&self, refusal: Refusal) -> Problem {
+        let Refusal::VotingClosed { proposal, .. } = refusal else {
+            return refusal.into();
+        };
+        // The leader's answer can arrive before the closing.
+        for consistency in [Consistency::Stale, Consistency::Linearizable] {
+            let is_open = async {
+                let view = self.backend.view(consistency).await?;
+                is_open_by_own_clock(&*self.backend, &*view.archive, proposal)
+            };
+            match is_open.await {
+                Ok(true) => {}
+                Ok(false) => return refusal.into(),
+                Err(problem) => return problem,
+            }
+        }
+        Problem::closed_early()
     }
 
     /// Casts several ballots. Each is accepted or refused on its own. The index is that of the log entry with the
@@ -95,10 +128,17 @@ impl Service {
         }
         let (good, positions) = batch::split(self.check_signatures(identity, ballots).await?);
         if good.is_empty() {
-            return Ok((None, positions.fill(Vec::new())?));
+            return Ok((None, positions.fill::<_, Problem>(Vec::new())?));
         }
         let (index, receipts) = self.record(identity, good).await?;
-        Ok((Some(index), positions.fill(receipts)?))
+        let mut results = Vec::with_capacity(receipts.len());
+        for receipt in receipts {
+            results.push(match receipt {
+                Ok(receipt) => Ok(receipt),
+                Err(refusal) => Err(self.problem_with_ballot(refusal).await),
+            });
+        }
+        Ok((Some(index), positions.fill(results)?))
     }
 
     async fn record(

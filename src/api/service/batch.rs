@@ -1,6 +1,6 @@
 //! Batches of items. Each item is accepted or refused on its own, and some are refused before they reach the log.
 
-use aegis_ledger::{BATCH_MAX, Refusal};
+use aegis_ledger::BATCH_MAX;
 
 use crate::problem::Problem;
 
@@ -28,9 +28,9 @@ pub(crate) fn split<T>(items: Vec<Result<T, Problem>>) -> (Vec<T>, BatchPosition
 
 impl BatchPositions {
     /// Inserts the results of the remaining items at their positions, and counts all errors.
-    pub(crate) fn fill<T>(
+    pub(crate) fn fill<T, E: Into<Problem>>(
         self,
-        receipts: Vec<Result<T, Refusal>>,
+        receipts: Vec<Result<T, E>>,
     ) -> Result<Vec<Result<T, Problem>>, Problem> {
         let mut receipts = receipts.into_iter();
         self.0
@@ -40,7 +40,7 @@ impl BatchPositions {
                     Ok(()) => receipts
                         .next()
                         .ok_or_else(Problem::wrong_receipt)?
-                        .map_err(Problem::from),
+                        .map_err(Into::into),
                     Err(problem) => Err(problem),
                 };
                 Ok(result.inspect_err(Problem::count))
@@ -51,6 +51,8 @@ impl BatchPositions {
 
 #[cfg(test)]
 mod tests {
+    use aegis_ledger::Refusal;
+
     use super::*;
 
     #[test]
@@ -81,6 +83,12 @@ mod tests {
     #[test]
     fn missing_results_are_an_error() {
         let (_, positions) = split(vec![Ok(1), Ok(2)]);
-        assert_eq!(positions.fill(vec![Ok(10)]).unwrap_err().status(), 500);
+        assert_eq!(
+            positions
+                .fill(vec![Ok::<_, Refusal>(10)])
+                .unwrap_err()
+                .status(),
+            500
+        );
     }
 }

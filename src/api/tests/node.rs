@@ -363,6 +363,10 @@ impl Backend for TestNode {
         })
     }
 
+    fn now(&self) -> LedgerTime {
+        LedgerTime(self.now.load(Ordering::SeqCst))
+    }
+
     fn applied_index(&self) -> LogIndex {
         LogIndex(self.index())
     }
@@ -406,6 +410,7 @@ impl Backend for TestNode {
             free_bytes: 1 << 40,
             disk_encryption: "none",
             alarms: vec![Alarm::new("test", "an alarm")],
+            is_contradicted: false,
             version: "0.0.0".to_owned(),
             level: LevelStanding {
                 number: 1,

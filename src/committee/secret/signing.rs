@@ -12,8 +12,8 @@ use aegis_crypto::secret::{SignatureShare, SigningError, SigningNonces, SigningS
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::query::{self, DecisionVerifier, SigningAction, SigningTask, VerifiedMessage};
 use aegis_ledger::{
-    AddressClaim, Archive, ArchiveError, Genesis, JointKeyId, LogIndex, Message, REJOIN_MS,
-    Refusal, SignatureId, SignerRecord, SigningMessage, SigningStep, SigningTurn,
+    AddressClaim, Archive, ArchiveError, Genesis, JointKeyId, LedgerTime, LogIndex, Message,
+    REJOIN_MS, Refusal, SignatureId, SignerRecord, SigningMessage, SigningStep, SigningTurn,
 };
 use aegis_peers::ErrorChain;
 use thiserror::Error;
@@ -98,6 +98,8 @@ pub(super) struct SeatView<'a> {
     pub(super) secrets: &'a SeatSecrets,
     /// The first epoch in which the seat may sign.
     pub(super) epoch_min: u64,
+    /// The latest time that an honest clock can show now.
+    pub(super) latest: LedgerTime,
 }
 
 impl SigningState {
@@ -146,7 +148,10 @@ impl SigningState {
         for task in query::signing_tasks(archive, view.genesis, &seat_key)? {
             let name = (task.signature, task.started);
             let mut attempt = before.remove(&name).unwrap_or_default();
-            messages.extend(self.next_message(view, &task, &mut attempt, now)?);
+            // A leader could otherwise skip the time for appeals.
+            if query::signable_from(archive, task.signature)? <= view.latest {
+                messages.extend(self.next_message(view, &task, &mut attempt, now)?);
+            }
             self.attempts.insert(name, attempt);
         }
         Ok(messages)

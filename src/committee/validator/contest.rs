@@ -1,4 +1,4 @@
-//! Handles objections to closings that omit ballots.
+//! Handles objections to closings that omit ballots or cut a vote short.
 
 use std::time::Instant;
 
@@ -15,16 +15,16 @@ use crate::error::ValidatorError;
 use crate::held::HeldBallots;
 use crate::notice::CommitteeNotice;
 use crate::objections::{
-    self, ClosingObjections, OBJECTION_REPEATED_EVERY, OBJECTION_WITHDRAWN_AFTER, Objection,
-    ObjectionReason, OwnObjection, attached, objection_digest,
+    self, CUT_SHORT, ClosingObjections, OBJECTION_REPEATED_EVERY, Objection, ObjectionReason,
+    OwnObjection, attached, objection_digest,
 };
 use crate::observer::{Dropped, ValidatorObserver};
 
-/// A validator objects to a closing only if it submitted the omitted ballot at least this long before the closing.
+/// A validator objects to a closing only if it missed the omitted ballot at least this long before the closing.
 /// Otherwise, the ballot may simply have come too late.
-const RESUBMITTED_BEFORE_MS: u64 = 500;
+const MISSED_BEFORE_MS: u64 = 500;
 
-/// Returns a ballot that this validator submitted in time and that a closing omits. Returns `None` if the closing omits
+/// Returns a ballot that this validator has missed in time and that a closing omits. Returns `None` if the closing omits
 /// no such ballot.
 pub(super) fn omitted<'h>(
     held: &'h HeldBallots,
@@ -36,8 +36,8 @@ pub(super) fn omitted<'h>(
     let Some(closing) = query::closing(view, ordinal)? else {
         return Ok(None);
     };
-    let then = LedgerTime(closing.at.0.saturating_sub(RESUBMITTED_BEFORE_MS));
-    for ballot in held.resubmitted_by(then) {
+    let then = LedgerTime(closing.at.0.saturating_sub(MISSED_BEFORE_MS));
+    for ballot in held.missed_by(then) {
         let inclusion = query::inclusion(view, genesis, &ballot.jws, closing.at, ballots)?;
         if inclusion == Inclusion::Omitted(ordinal) {
             return Ok(Some(ballot));
@@ -46,17 +46,47 @@ pub(super) fn omitted<'h>(
     Ok(None)
 }
 
+/// Returns true if another seat's reason can contest a closing. Only that seat knows its clock, but one of f + 1
+/// objecting seats is honest.
+fn is_valid(
+    reason: &ObjectionReason,
+    view: &StoreView,
+    genesis: &Genesis,
+    ordinal: Ordinal,
+    ballots: &mut BallotVerifier,
+) -> Result<bool, ValidatorError> {
+    let core = query::core(view)?;
+    if reason.ballot == CUT_SHORT {
+        let closing = query::timed_closing(view, ordinal)?;
+        return Ok(
+            core.level.contests_short_votes() && closing.is_some_and(|it| it.period.is_some())
+        );
+    }
+    let inclusion = query::inclusion(view, genesis, &reason.ballot, core.time, ballots)?;
+    Ok(inclusion == Inclusion::Omitted(ordinal))
+}
+
 impl EpochSession {
-    /// Signs an objection to a closing.
+    /// Signs an objection to a closing. Without `until`, the seat does not withdraw it.
     pub(super) fn object(
         &mut self,
         request: Request,
-        ballot: &Ballot,
-        now: Instant,
+        ballot: &str,
+        until: Option<Instant>,
     ) -> Result<(), ValidatorError> {
         let ordinal = Ordinal(request.sequence.0);
         let statement = request.value.digest();
-        let ballot = ballot.jws.clone();
+        match ballot {
+            CUT_SHORT => tracing::warn!(
+                ordinal = ordinal.0,
+                "the validator objects to a closing that cuts a vote short"
+            ),
+            _ => tracing::warn!(
+                ordinal = ordinal.0,
+                "the validator objects to a closing that omits a ballot"
+            ),
+        }
+        let ballot = ballot.to_owned();
         let objection_digest = objection_digest(ordinal, &statement, &ballot);
         let guard = self.validator.guard();
         let signature = guard.assert(Assertion::Objection, &objection_digest)?;
@@ -65,10 +95,6 @@ impl EpochSession {
             ballot,
             signature,
         };
-        tracing::warn!(
-            ordinal = ordinal.0,
-            "the validator objects to a closing that omits a ballot"
-        );
         let objection = Objection {
             scope: self.scope,
             ordinal,
@@ -80,8 +106,8 @@ impl EpochSession {
         case.own = Some(OwnObjection {
             request,
             objection,
-            until: Some(now + OBJECTION_WITHDRAWN_AFTER),
-            resend: now,
+            until,
+            resend: Instant::now(),
         });
         Ok(())
     }
@@ -138,13 +164,8 @@ impl EpochSession {
             return Ok(None);
         };
         let own = request.value.digest();
-        let now = query::core(view)?.time;
         for (seat, (statement, reason)) in std::mem::take(&mut case.unchecked) {
-            if statement != own {
-                continue;
-            }
-            let inclusion = query::inclusion(view, genesis, &reason.ballot, now, ballots)?;
-            if inclusion == Inclusion::Omitted(ordinal) {
+            if statement == own && is_valid(&reason, view, genesis, ordinal, ballots)? {
                 case.confirmed.insert(seat, reason);
             }
         }
@@ -175,7 +196,7 @@ impl EpochSession {
         tracing::warn!(
             ordinal = ordinal.0,
             objections = reasons.len(),
-            "a closing omits ballots and is contested"
+            "a closing is contested"
         );
         Ok(Some(Input::Request(Request {
             value,
@@ -208,16 +229,14 @@ impl EpochSession {
         if contested.to_canonical() != value.statement() {
             return Ok(false);
         }
-        let now = query::core(view)?.time;
         for one in &reasons {
-            if !one.is_signed(&self.scope, &self.committee, ordinal, &digest) {
-                return Ok(false);
-            }
-            let inclusion = query::inclusion(view, genesis, &one.ballot, now, ballots)?;
-            if inclusion != Inclusion::Omitted(ordinal) {
+            if !one.is_signed(&self.scope, &self.committee, ordinal, &digest)
+                || !is_valid(one, view, genesis, ordinal, ballots)?
+            {
                 return Ok(false);
             }
         }
+
         self.cases.entry(ordinal).or_default().remember(reasons);
         Ok(true)
     }

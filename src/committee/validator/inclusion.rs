@@ -25,8 +25,9 @@ const RESUBMIT_AFTER: Duration = Duration::from_millis(900);
 const RESUBMIT_DELAY_PER_SEAT: Duration = Duration::from_millis(150);
 /// How often a ballot that the ledger still lacks is checked again.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a ballot is held if the local ledger does not know its proposal or round yet.
-const UNKNOWN_HELD_FOR: Duration = Duration::from_secs(60);
+/// How long a ballot is held if the local ledger does not know its proposal or round yet. This time must pass in the
+/// ledger too. Only then has this node all entries that the ballot's sender had, whatever the leader holds back.
+const UNKNOWN_HELD_FOR_S: u64 = 60;
 /// Maximum number of ballots that the thread checks at a time. This takes a few milliseconds.
 const CHECKED_MAX: usize = 64;
 
@@ -153,8 +154,10 @@ impl ValidatorLoop {
             return Ok(());
         }
         let report = self.context.recorder.leader();
-        let (overdue, early): (Vec<_>, Vec<_>) =
-            due.partition(|(_, held)| self.held.is_overdue(held, report.is_behind, now));
+        let trusts_tables = self.epoch_min.is_some();
+        let (overdue, early): (Vec<_>, Vec<_>) = due.partition(|(_, held)| {
+            trusts_tables && self.held.is_overdue(held, report.is_behind, now)
+        });
         for (leaf, _) in early {
             self.held.postpone(&leaf, now + CHECK_INTERVAL);
         }
@@ -163,7 +166,8 @@ impl ValidatorLoop {
         }
         let view = self.context.store.view();
         // The approximate timestamp that the ledger would give to an entry that is submitted now.
-        let clock = report.now.max(query::core(&view)?.time);
+        let ledger_time = query::core(&view)?.time;
+        let clock = report.now.max(ledger_time);
         let mut missing: Vec<Ballot> = Vec::new();
         for (leaf, held) in overdue {
             let inclusion = query::inclusion(
@@ -184,7 +188,10 @@ impl ValidatorLoop {
                 // The ballot is the reason for an objection and is needed until the closing is
                 // final.
                 Inclusion::Omitted(ordinal) => !query::has_certificate(&view, ordinal)?,
-                Inclusion::Unknown => held.age(now) < UNKNOWN_HELD_FOR,
+                Inclusion::Unknown => {
+                    let missed_at = self.held.miss(&leaf, report.now);
+                    report.now.min(ledger_time) < missed_at.plus_s(UNKNOWN_HELD_FOR_S)
+                }
                 Inclusion::Counted => false,
                 Inclusion::NeverCounts => {
                     self.context.observer.dropped(Dropped::Invalid, 1);

@@ -161,7 +161,7 @@ fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
     has_zones.then_some(RemedyCommand::ZONE)
 }
 
-fn host(member: &Member) -> &str {
+pub(super) fn host(member: &Member) -> &str {
     let address = &member.api_address;
     let host = address
         .rsplit_once(':')

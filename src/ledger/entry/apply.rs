@@ -30,7 +30,7 @@ use crate::entry::prepared::leaves_digest;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::CleanedNodeRecord;
 use crate::memory::state::spaces::EntrySpace;
-use crate::refusals::answer::{Answer, Receipt};
+use crate::refusals::answer::{Answer, CastReceipt, Receipt};
 use crate::refusals::reason::{Reason, Unit};
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, Change};
@@ -90,9 +90,12 @@ impl Ledger {
         archive: &dyn Archive,
         index: LogIndex,
         stamp: LedgerTime,
-        entry: Entry,
+        mut entry: Entry,
         prepared: &[PreparedBallot],
     ) -> Result<AppliedEntry, ArchiveError> {
+        if self.core.level.stores_answers_for_clients_only() && !entry.needs_stored_answer() {
+            entry.request = None;
+        }
         let before = self.core.time;
         self.core.time = before.max(stamp);
         let mut tx = Transaction::new(archive, index, stamp);
@@ -145,6 +148,12 @@ impl Ledger {
         let outcome = match check_bounds(request.as_ref(), &command) {
             Ok(()) => outcome_of(self.dispatch(tx, &principal, command, prepared))?,
             Err(refusal) => Err(refusal),
+        };
+        let payload = match &outcome {
+            Ok(Receipt::Cast(receipts)) if self.core.level.audits_ballot_outcomes() => {
+                outcomes_digest(&payload, receipts)
+            }
+            _ => payload,
         };
         let code = audit_code(&outcome);
         let space = tx.concerned_space.take();
@@ -270,9 +279,11 @@ impl Ledger {
         principal: &Principal,
         incarnation: u64,
     ) -> CommandResult {
-        if *principal != Principal::System {
+        let is_restored = self.core.awaits_incarnation || !self.core.level.marks_restored_tables();
+        if *principal != Principal::System || !is_restored {
             return Err(forbidden(principal, Reason::RecordRestore).into());
         }
+        self.core.awaits_incarnation = false;
         self.core.incarnation = incarnation;
         if self.core.level.ends_approvals_with_a_restore() {
             self.core.proposals_restored = self.core.proposals;
@@ -432,6 +443,18 @@ fn audit_code(outcome: &Result<Receipt, Refusal>) -> &'static str {
         Ok(Receipt::Agents(items)) => batch(items),
         Ok(_) => "ok",
     }
+}
+
+/// Adds the outcome of each ballot to the digest of the ballots. The text of a reason is not in the audit log, so nodes
+/// that got different texts could otherwise count different ballots, and still have equal hashes.
+fn outcomes_digest(ballots: &Digest, receipts: &[Result<CastReceipt, Refusal>]) -> Digest {
+    let codes = receipts
+        .iter()
+        .map(|receipt| receipt.as_ref().map_or_else(Refusal::code, |_| "ok"));
+    let hasher = Hasher::tagged("aegis/ballots/2").digest(ballots);
+    codes
+        .fold(hasher, |hasher, code| hasher.bytes(code.as_bytes()))
+        .finish()
 }
 
 /// Checks the size limits again that the API has already checked. Every replica relies on them: an oversized record or

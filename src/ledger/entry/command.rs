@@ -71,6 +71,16 @@ impl Entry {
         Self::decode_with_hints(bytes).map(|(entry, _)| entry)
     }
 
+    /// Returns true if an encoded entry claims to come from the cluster itself. This is much faster than decoding it.
+    #[must_use]
+    pub fn is_of_system(bytes: &[u8]) -> bool {
+        // Every version begins with its number and the principal.
+        matches!(
+            postcard::take_from_bytes::<(u32, Principal)>(bytes),
+            Ok(((_, Principal::System), _))
+        )
+    }
+
     /// Decodes an entry and its hints.
     ///
     /// # Errors
@@ -252,26 +262,9 @@ impl Command {
         }
     }
 
-    /// Returns the command's description if a cluster with a committee carries it out only when it is signed.
-    #[must_use]
-    pub fn must_be_signed(&self) -> Option<OperationSpec> {
-        match self {
-            Self::RemoveAgent { .. } => Some(agents::REMOVE),
-            Self::ReplaceKey {
-                attestation: None, ..
-            } => Some(agents::REPLACE_KEY),
-            Self::Report { .. } => Some(agents::REPORT),
-            Self::Step { step, .. } => Some(*OperationSpec::of_step(*step)),
-            Self::Act(act) => Some(act.declared()),
-            _ => None,
-        }
-    }
-}
-
-impl Command {
     /// Returns the digest for the audit log. It covers the whole command, except texts that can be erased. The signed
     /// statements in the command contain the digests of these texts. From level 6 on, the audit log has the digest
-    /// of the leaf hashes for ballots instead.
+    /// of the leaf hashes for ballots instead, and from level 7 on that of their outcomes too.
     #[must_use]
     pub fn digest(&self) -> Digest {
         if let Self::RefuseProposal { digest, .. } = self {

@@ -11,3 +11,4 @@ pub(crate) mod orders;
 pub(crate) mod post_quantum;
 pub(crate) mod precheck;
 pub(crate) mod prepared;
+pub(crate) mod proof;

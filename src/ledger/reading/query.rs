@@ -5,6 +5,7 @@
 //! [`ROWS_SCANNED_MAX`] rows are read for a page, but up to [`ROWS_SEARCHED_MAX`] to find its first item. Functions
 //! fail only if the archive cannot be read.
 
+mod anchor;
 mod approval_rules;
 mod approvals;
 mod certified;
@@ -28,6 +29,7 @@ mod signers;
 mod signing;
 mod spaces;
 mod succession;
+mod timing;
 mod tree;
 
 use std::ops::ControlFlow;
@@ -78,14 +80,15 @@ pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use crate::signers::decided::signer;
 pub use crate::signers::subject::signer_definition;
 pub use crate::signers::submission::signers;
+pub use anchor::{Anchor, is_contradicted};
 pub use approval_rules::{
     approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event,
 };
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
     certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of,
-    first_uncertified, founded_since, has_certificate, is_certified, newest_committee, omissions,
-    ruling, statement, uncertified, waiting,
+    first_uncertified, founded_since, has_certificate, is_certified, newest_certified,
+    newest_committee, omissions, ruling, statement, uncertified, waiting,
 };
 pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;
@@ -117,6 +120,9 @@ pub use signing::{
 };
 pub use spaces::{SpaceNames, is_withheld, space, space_of, space_of_agent, spaces, undecided};
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
+pub use timing::{
+    TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing,
+};
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
 
 /// Returns the counters, the ledger time and the level.

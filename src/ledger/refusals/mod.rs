@@ -1,6 +1,7 @@
 //! Answers to log entries: receipts, and refusals with their reasons.
 
 pub(crate) mod answer;
+pub(crate) mod ballot_cause;
 pub(crate) mod counting;
 pub(crate) mod federation;
 pub(crate) mod format;

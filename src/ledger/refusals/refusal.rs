@@ -519,21 +519,6 @@ fn how_to_replace(seq: Option<u64>, iat: i64) -> String {
 }
 
 impl<T> Refused<T> {
-    /// Returns true if the ballot itself is the cause of the refusal, and false if the cause is the time at which the
-    /// ballot arrived or the data that were sent with it.
-    #[must_use]
-    pub fn is_caused_by_ballot(&self) -> bool {
-        match self {
-            Self::UnknownProposal { .. }
-            | Self::NotOpen { .. }
-            | Self::VotingClosed { .. }
-            | Self::ExpiredStatement { .. } => false,
-            // The justification is sent next to the signed statement, so somebody else may have changed it.
-            Self::StatementMismatch { field, .. } => field != "justification_sha256",
-            _ => true,
-        }
-    }
-
     /// The stable `code` of the problem document.
     #[must_use]
     pub const fn code(&self) -> &'static str {

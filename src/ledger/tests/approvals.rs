@@ -156,6 +156,7 @@ fn an_approval_cannot_be_used_after_a_restore() {
     let before = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     let open = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     world.cast(2, before, Choice::For).unwrap();
+    let mut world = crate::restores::restored(&world);
     let head = query::core(&world.tables).unwrap().audit_head;
     let incarnation = 7;
     let restored = Command::Restored { incarnation, head };

@@ -266,7 +266,7 @@ fn a_claimed_restore_ends_no_secret_vote() {
     for voter in 1..=5 {
         let (incarnation, head) = (voter.into(), Digest::ZERO);
         let claimed = Command::Restored { incarnation, head };
-        world.run(Principal::System, claimed).unwrap();
+        world.run(Principal::System, claimed).unwrap_err();
         world.cast_secret(voter, no, &["for"]).unwrap();
     }
     world.recount_and_certify(no);

@@ -41,6 +41,7 @@ mod levels;
 mod lifecycle;
 mod live;
 mod looks;
+mod lying_leaders;
 mod lying_seats;
 mod methods;
 mod naive;

@@ -43,11 +43,13 @@ fn kept_by(world: &mut World, principal: &Principal, command: Command) -> Refusa
         request: Some(request),
         command,
     });
-    let record = RequestRecord::read(&world.tables, &record_key)
-        .unwrap()
-        .unwrap();
-    assert_eq!(record.answer, answer);
-    match record.answer.outcome {
+    let record = RequestRecord::read(&world.tables, &record_key).unwrap();
+    let is_stored = *principal != Principal::Voters || world.ledger.core().level < Level::Seven;
+    assert_eq!(
+        record.map(|record| record.answer),
+        is_stored.then(|| answer.clone())
+    );
+    match answer.outcome {
         Err(refusal) => refusal,
         Ok(Receipt::Agents(mut receipts)) => receipts.remove(0).unwrap_err(),
         Ok(Receipt::Cast(mut receipts)) => receipts.remove(0).unwrap_err(),

@@ -79,6 +79,7 @@
 //!
 //! | | level 5 | level 6 |
 //! | --- | --- | --- |
+//! | first release | | f2c475c |
 //! | a snapshot from the leader | is trusted | is trusted if f + 1 seats confirm it; nodes compare their tables |
 //! | the statements of a founding | are only in the log | are stored, and can include one about the tables |
 //! | the appointment of a committee by administrators | produces no event | produces an event |
@@ -108,6 +109,14 @@
 //! | a delegation that closes a circle | is refused as too long a chain | is refused as a circle |
 //! | electors who were removed or suspended before they voted | are not recorded with the round | are counted in its record |
 //! | an order to erase an agent's texts | leaves the reasons for its overrides | erases them, with their statements and documents |
+//!
+//! | | level 6 | level 7 |
+//! | --- | --- | --- |
+//! | the audit entry for ballots | covers their leaf hashes | also covers the outcome of each ballot |
+//! | an idempotency key on ballots, or on an entry of the cluster itself | returns the stored answer | is ignored |
+//! | the entry that records a restore | always takes effect | takes effect once, and only in restored tables |
+//! | a closing that comes too early by the seats' clocks | is certified when their clocks get there | is contested |
+//! | a vote whose opening the leader has backdated | is certified | is contested if it runs out |
 
 use std::fmt;
 
@@ -151,22 +160,25 @@ pub enum Level {
     Five,
     /// Adds the comparison of the nodes' tables, and stricter rules for proposals, approvals and new keys.
     Six,
+    /// Lets seats contest a vote that was cut short, and takes fewer entries on the leader's word.
+    Seven,
 }
 
 impl Level {
     /// All levels that this version knows.
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::One,
         Self::Two,
         Self::Three,
         Self::Four,
         Self::Five,
         Self::Six,
+        Self::Seven,
     ];
     /// The highest level that this version knows.
-    pub const LATEST: Self = Self::Six;
+    pub const LATEST: Self = Self::Seven;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Six;
+    pub const OFFERED: Self = Self::Seven;
 
     /// The number that users and other nodes see.
     #[must_use]
@@ -178,6 +190,7 @@ impl Level {
             Self::Four => 4,
             Self::Five => 5,
             Self::Six => 6,
+            Self::Seven => 7,
         }
     }
 
@@ -193,7 +206,7 @@ impl Level {
     pub const fn tally_version(self) -> u32 {
         match self {
             Self::One => 1,
-            Self::Two | Self::Three | Self::Four | Self::Five | Self::Six => 2,
+            Self::Two | Self::Three | Self::Four | Self::Five | Self::Six | Self::Seven => 2,
         }
     }
 
@@ -517,6 +530,27 @@ impl Level {
     /// entry covers their leaf hashes.
     pub(crate) fn combines_votes(self) -> bool {
         self >= Self::Six
+    }
+
+    /// Returns true if the audit entry for ballots covers the outcome of each.
+    pub(crate) fn audits_ballot_outcomes(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if only the commands of clients get stored answers.
+    pub(crate) fn stores_answers_for_clients_only(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a restore can be recorded only once, and only in restored tables.
+    pub(crate) fn marks_restored_tables(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if seats object to a vote that was cut short by their own clocks.
+    #[must_use]
+    pub fn contests_short_votes(self) -> bool {
+        self >= Self::Seven
     }
 
     /// Returns true if ethical rules compare values in canonical form.

@@ -18,7 +18,7 @@ use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
-use super::comparison::Comparisons;
+use super::comparison::{Comparisons, Fork};
 use super::drafts;
 use super::leaderless::leader;
 use super::replica::LedgerReplica;
@@ -65,7 +65,7 @@ impl NodeAlarms {
 
     /// Returns the alarms that are raised now.
     pub(super) fn current(&self) -> Vec<Alarm> {
-        let mut alarms = Vec::new();
+        let mut alarms = Vec::from_iter(self.comparisons.fork(&self.raft).map(Fork::alarm));
         if let Err(detail) = leader(&self.raft.status()) {
             alarms.push(Alarm::new("no_leader", detail));
         }

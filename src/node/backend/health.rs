@@ -4,6 +4,7 @@ use aegis_answers::node::HealthPart;
 use aegis_raft::RaftNode;
 
 use crate::cluster::level::Levels;
+use crate::node::comparison::Comparisons;
 use crate::node::leaderless::leader;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
@@ -15,7 +16,11 @@ pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     }]
 }
 
-pub(super) async fn readiness(raft: &RaftNode, levels: &Levels) -> Vec<HealthPart> {
+pub(super) async fn readiness(
+    raft: &RaftNode,
+    levels: &Levels,
+    comparisons: &Comparisons,
+) -> Vec<HealthPart> {
     let status = raft.status();
     let leader = leader(&status);
     let leader = HealthPart {
@@ -42,6 +47,11 @@ pub(super) async fn readiness(raft: &RaftNode, levels: &Levels) -> Vec<HealthPar
         detail: format!("{behind} committed entries were not yet applied when the check began"),
     };
     let mut parts = vec![leader, read, caught_up];
+    parts.extend(comparisons.fork(raft).map(|fork| HealthPart {
+        name: "history".to_owned(),
+        ok: false,
+        detail: fork.alarm().problem().to_owned(),
+    }));
     if levels.is_being_founded() {
         parts.push(HealthPart {
             name: "level".to_owned(),

@@ -25,7 +25,7 @@ use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
 use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
 use aegis_peers::NodeId;
-use aegis_raft::{MemberAddresses, RaftNode};
+use aegis_raft::{Clock as _, MemberAddresses, RaftNode, SystemClock};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::FutureExt as _;
@@ -38,7 +38,7 @@ use self::retry::LEADER_RETRY;
 pub(super) use self::writes::Writes;
 use super::admission::AdmissionControl;
 use super::alarms::NodeAlarms;
-use super::comparison::Comparisons;
+use super::comparison::{Comparisons, Fork};
 use super::leaderless::leader;
 use super::machine::LedgerProgress;
 use super::replica::LedgerReplica;
@@ -161,7 +161,11 @@ impl Backend for NodeBackend {
     }
 
     fn view(&self, consistency: Consistency) -> BoxFuture<'_, Result<LedgerView, ReadError>> {
-        reads::view(&self.raft, &self.store, consistency).boxed()
+        reads::view(&self.raft, &self.store, &self.comparisons, consistency).boxed()
+    }
+
+    fn now(&self) -> LedgerTime {
+        LedgerTime(SystemClock.now_ms())
     }
 
     fn applied_index(&self) -> LogIndex {
@@ -213,6 +217,10 @@ impl Backend for NodeBackend {
             free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
             disk_encryption: self.disk_encryption,
             alarms: self.alarms.current(),
+            is_contradicted: matches!(
+                self.comparisons.fork(&self.raft),
+                Some(Fork::Quorum | Fork::Tables)
+            ),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             level: self.levels.standing(),
         }
@@ -375,7 +383,7 @@ impl Backend for NodeBackend {
     }
 
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
-        health::readiness(&self.raft, &self.levels).boxed()
+        health::readiness(&self.raft, &self.levels, &self.comparisons).boxed()
     }
 }
 

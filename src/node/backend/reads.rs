@@ -7,15 +7,20 @@ use aegis_storage::Store;
 use jiff::Timestamp;
 
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
+use crate::node::comparison::Comparisons;
 use crate::node::leaderless;
 
 /// A linearizable read first waits until this node has applied everything that was committed before it.
 pub(super) async fn view(
     raft: &RaftNode,
     store: &Store,
+    comparisons: &Comparisons,
     consistency: Consistency,
 ) -> Result<LedgerView, ReadError> {
     if consistency == Consistency::Linearizable {
+        if comparisons.fork(raft).is_some() {
+            return Err(ReadError::Forked);
+        }
         let barrier = raft.read_barrier().await;
         barrier.map_err(|error| failure(raft, error))?;
     }

@@ -11,6 +11,7 @@ use jiff::Timestamp;
 
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
 use crate::node::admission::AdmissionControl;
+use crate::node::comparison::Comparisons;
 use crate::node::leaderless;
 use crate::node::received::ReceivedEntries;
 use crate::node::replica::LedgerReplica;
@@ -22,6 +23,7 @@ use crate::observe::traces::Traces;
 pub(crate) struct Writes {
     raft: Arc<RaftNode>,
     admission: Arc<AdmissionControl>,
+    comparisons: Arc<Comparisons>,
     /// Sends ballots to the validators, if there may be a committee.
     forwarder: Option<BallotForwarder>,
     received: Arc<ReceivedEntries>,
@@ -45,6 +47,7 @@ impl Writes {
         Self {
             raft: Arc::clone(&replica.raft),
             admission: Arc::clone(&replica.admission),
+            comparisons: Arc::clone(&replica.comparisons),
             forwarder,
             received: Arc::clone(&replica.received),
             traces: setup.traces.clone(),
@@ -52,7 +55,7 @@ impl Writes {
     }
 
     pub(super) async fn submit(&self, entry: Entry) -> Result<Answer, SubmitError> {
-        self.check_space()?;
+        self.check_can_write()?;
         self.replicate(entry.encode().into()).await
     }
 
@@ -61,7 +64,7 @@ impl Writes {
     }
 
     pub(super) async fn cast(&self, ballots: Vec<ReceivedBallot>) -> Result<Answer, SubmitError> {
-        self.check_space()?;
+        self.check_can_write()?;
         let (entry, signed) = Entry::casting(ballots);
         let encoded = Bytes::from(match signed.iter().map(|signed| signed.hint()).collect() {
             Some(hints) if self.needs_hints() => entry.encode_with_hints(hints),
@@ -84,8 +87,11 @@ impl Writes {
         }
     }
 
-    /// Only the leader checks its free space: a follower has to store everything that the leader accepts.
-    fn check_space(&self) -> Result<(), SubmitError> {
+    fn check_can_write(&self) -> Result<(), SubmitError> {
+        if self.comparisons.fork(&self.raft).is_some() {
+            return Err(SubmitError::Forked);
+        }
+        // Only the leader checks its free space: a follower has to store everything that the leader accepts.
         match self.raft.is_leader() {
             true => self.admission.check_space().map_err(to_submit_error),
             false => Ok(()),

@@ -7,6 +7,7 @@
 //! | module | job |
 //! | --- | --- |
 //! | `record` | what the node remembers on disk |
+//! | `history` | keeps the node from giving up its history, and silences it if a quorum has another |
 //! | `hashing` | computes digests in the background |
 //! | `survey` | asks the other nodes, and answers them |
 //! | `snapshots` | decides about a snapshot from the leader |
@@ -16,6 +17,7 @@
 
 mod findings;
 mod hashing;
+mod history;
 mod record;
 mod retention;
 mod review;
@@ -33,10 +35,11 @@ use aegis_peers::Peers;
 use aegis_storage::Store;
 use anyhow::Result;
 use bytes::Bytes;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 
 use self::findings::Findings;
 use self::hashing::HashQueue;
+pub(crate) use self::history::Fork;
 use self::record::{TrustRecord, TrustedFacts};
 pub(crate) use self::retention::SeatRetention;
 pub(crate) use self::review::Reviewer;
@@ -60,6 +63,8 @@ pub(crate) struct Comparisons {
     /// Locked while a snapshot is installed, and while the node judges its tables.
     tables: Arc<tokio::sync::Mutex<()>>,
     queue: HashQueue,
+    /// Notified when a quorum of seats has signed another history.
+    contradicted: Notify,
     findings: Mutex<Findings>,
 }
 
@@ -83,12 +88,17 @@ impl Comparisons {
             saving: Mutex::default(),
             tables: Arc::default(),
             queue: HashQueue::default(),
+            contradicted: Notify::new(),
             findings: Mutex::default(),
         }))
     }
 
     pub(crate) fn gate(&self) -> Arc<SigningGate> {
         Arc::clone(&self.gate)
+    }
+
+    pub(crate) fn trusts_tables(&self) -> bool {
+        self.record.borrow().is_trusted()
     }
 
     pub(crate) fn alarms(&self) -> Vec<Alarm> {

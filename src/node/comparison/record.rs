@@ -2,17 +2,17 @@
 //! machine. No snapshot contains it, and a new or restored data folder has none, so its tables are trusted.
 
 use std::collections::VecDeque;
-use std::sync::mpsc;
 
 use aegis_committee::KeyPrefix;
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, ArchiveError, CommitteeRecord, Genesis, codec, query};
+use aegis_ledger::query::{self, Anchor};
+use aegis_ledger::{Archive, ArchiveError, CommitteeRecord, Genesis};
 use aegis_storage::Store;
-use anyhow::{Context as _, Result};
-use bytes::Bytes;
+use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
-const KEY: &[u8] = &[KeyPrefix::TableTrust as u8];
+use crate::node::own_records;
+
 /// The number of digests that are kept. Administrators may take weeks to sign one.
 const DIGESTS_MAX: usize = 64;
 
@@ -26,6 +26,23 @@ pub(super) struct TrustRecord {
     /// Digests before this index belong to tables that the node has replaced, or did not trust.
     base: u64,
     digests: VecDeque<TablesDigest>,
+    /// It has a key of its own, so that the release 0.4.0 can still read the rest.
+    #[serde(skip)]
+    pub(super) history: HistoryRecord,
+}
+
+/// What a node must remember so that its history only grows (ADR 52).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct HistoryRecord {
+    /// The end of the audit log in the last tables that the node has trusted. It counts only while there is a doubt.
+    pub(super) anchor: Option<Anchor>,
+    /// Whether a quorum of seats has signed another history. Nothing ends this but the replacement of the node.
+    pub(super) is_contradicted: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+enum VersionedHistory {
+    V1(HistoryRecord),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -86,33 +103,41 @@ pub(super) struct TablesDigest {
 
 impl TrustRecord {
     pub(super) fn read(store: &Store) -> Result<Self> {
-        let Some(bytes) = store.committee_record(KEY)? else {
-            return Ok(Self::default());
-        };
-        let VersionedRecord::V1(record) = codec::decode(&bytes, "record of the tables' digests")?;
-        Ok(record)
+        let record = own_records::read(
+            store,
+            KeyPrefix::TableTrust,
+            "record of the tables' digests",
+        )?;
+        let history = own_records::read(store, KeyPrefix::History, "record of the history")?;
+        Ok(Self {
+            history: history.map_or_else(HistoryRecord::default, |VersionedHistory::V1(it)| it),
+            ..record.map_or_else(Self::default, |VersionedRecord::V1(it)| it)
+        })
     }
 
     /// Blocks until the record is durable.
     pub(super) fn save(&self, store: &Store) -> Result<()> {
-        let (sender, saved) = mpsc::sync_channel(1);
-        let change = (Bytes::from_static(KEY), Some(self.encode().into()));
-        // Sending cannot fail, because the receiver below waits for the result.
-        store.committee_write(
-            vec![change],
-            Box::new(move |result| _ = sender.send(result)),
-        )?;
-        Ok(saved.recv().context("the store has stopped")??)
+        let history = own_records::encode(&VersionedHistory::V1(self.history));
+        own_records::save(
+            store,
+            [
+                (KeyPrefix::TableTrust, self.encode()),
+                (KeyPrefix::History, history),
+            ],
+        )
     }
 
     fn encode(&self) -> Vec<u8> {
-        postcard::to_allocvec(&VersionedRecord::V1(self.clone()))
-            .expect("the record is plain data, which always encodes")
+        own_records::encode(&VersionedRecord::V1(self.clone()))
+    }
+
+    pub(super) const fn is_trusted(&self) -> bool {
+        self.doubt.is_none() && !self.history.is_contradicted
     }
 
     /// Returns the first epoch in which the node's seat may sign, or `None` if it must stay silent.
     pub(super) fn signs_from(&self) -> Option<u64> {
-        self.doubt.is_none().then_some(self.epoch_min)
+        self.is_trusted().then_some(self.epoch_min)
     }
 
     /// Returns the digest at an index, if the present tables descend from the tables at that index.
@@ -136,8 +161,9 @@ impl TrustRecord {
         self.digests.push_back(digest);
     }
 
-    /// Stops trusting the tables. Only a digest from `base` on can confirm them.
-    pub(super) fn distrust(&mut self, doubt: Doubt, base: u64) {
+    /// Stops trusting the tables. Only a digest from `base` on can confirm them, and only if they have the `anchor`.
+    pub(super) fn distrust(&mut self, doubt: Doubt, base: u64, anchor: Option<Anchor>) {
+        self.history.anchor = anchor;
         self.doubt = Some(doubt);
         self.base = base;
     }
@@ -181,7 +207,7 @@ mod tests {
     fn a_digest_of_replaced_tables_cannot_confirm_the_new_ones() {
         let mut record = TrustRecord::default();
         record.add(digest(5));
-        record.distrust(doubt(), 10);
+        record.distrust(doubt(), 10, None);
         // The hashing of an old view ends after the snapshot was installed.
         record.add(digest(9));
         assert_eq!((record.newest(), record.signs_from()), (None, None));
@@ -197,7 +223,7 @@ mod tests {
     #[test]
     fn the_record_has_a_fixed_encoding() {
         let mut record = TrustRecord::default();
-        record.distrust(doubt(), 3);
+        record.distrust(doubt(), 3, None);
         record.rely_on(2);
         record.add(digest(4));
         let bytes = record.encode();

@@ -114,7 +114,16 @@ impl Reviewer {
         let comparisons = &self.comparisons;
         let _exclusive = comparisons.tables.lock().await;
         let record = comparisons.record.borrow().clone();
-        let own = TrustedFacts::of(&comparisons.store.view(), &comparisons.genesis)?;
+        let view = comparisons.store.view();
+        let own = TrustedFacts::of(&view, &comparisons.genesis)?;
+        let anchor = record.history.anchor.filter(|_| record.doubt.is_some());
+        let lacks_anchor = anchor.map(|anchor| anchor.is_in(&view)).transpose()? == Some(false);
+        drop(view);
+        comparisons.findings().lacks_anchor = lacks_anchor;
+        // No confirmation can make up for the missing entries. Only other tables can.
+        if lacks_anchor {
+            return Ok(NextStep::Rest);
+        }
         let newest = record.newest().filter(|_| own.compares);
         if record.doubt.is_none() {
             comparisons.findings().silence = None;
@@ -138,7 +147,7 @@ impl Reviewer {
         let next = match index {
             Some(index) => {
                 let comparison = comparisons.describe(&members, index, &survey).await?;
-                let is_right = record.doubt.is_none()
+                let is_right = record.is_trusted()
                     && confirmations
                         .as_ref()
                         .is_some_and(|(_, it)| it.is_confirmed_with_own_seat());
@@ -166,7 +175,8 @@ impl Reviewer {
                 );
                 let (cause, base) = (DoubtCause::Outvoted, *index);
                 let doubt = Doubt { cause, facts: own };
-                self.update(move |record| record.distrust(doubt, base))
+                let anchor = comparisons.anchor()?;
+                self.update(move |record| record.distrust(doubt, base, anchor))
                     .await?;
                 Ok(next)
             }

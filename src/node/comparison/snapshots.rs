@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use aegis_committee::Leader;
+use aegis_ledger::query::Anchor;
 use aegis_pbft::SnapshotVerdict;
 use aegis_peers::NodeId;
 use aegis_raft::{Clock as _, Installation, ReceivedSnapshot, SnapshotGuard, SystemClock};
@@ -52,6 +54,10 @@ impl SnapshotGuard for SnapshotCheck {
             }
             Err(error) => self.0.findings().hashed(Some(error.to_string())),
         }
+    }
+
+    fn anchor(&self) -> io::Result<Option<Anchor>> {
+        self.0.anchor().map_err(io::Error::other)
     }
 
     fn check(
@@ -103,7 +109,8 @@ impl Comparisons {
                 digest: snapshot.tables,
                 at_ms: SystemClock.now_ms(),
             },
-            is_confirmed: verdict == SnapshotVerdict::Confirmed,
+            is_confirmed: AtomicBool::new(verdict == SnapshotVerdict::Confirmed),
+            anchor: snapshot.anchor,
             founded,
             comparisons: self,
             _exclusive: exclusive,
@@ -179,7 +186,9 @@ impl Progress {
 struct AcceptedSnapshot {
     comparisons: Arc<Comparisons>,
     digest: TablesDigest,
-    is_confirmed: bool,
+    is_confirmed: AtomicBool,
+    /// The anchor that the snapshot was found to have.
+    anchor: Option<Anchor>,
     founded: u64,
     _exclusive: OwnedMutexGuard<()>,
 }
@@ -187,7 +196,12 @@ struct AcceptedSnapshot {
 impl AcceptedSnapshot {
     fn prepare(&self) -> Result<()> {
         let comparisons = &self.comparisons;
-        if self.is_confirmed {
+        let anchor = comparisons.anchor()?;
+        // The node has applied more entries since the check, so the review must look for them in the new tables.
+        if anchor != self.anchor {
+            self.is_confirmed.store(false, Ordering::Relaxed);
+        }
+        if self.is_confirmed.load(Ordering::Relaxed) {
             return comparisons.update(|record| record.rely_on(self.founded));
         }
         let doubt = Doubt {
@@ -197,7 +211,7 @@ impl AcceptedSnapshot {
         // The snapshot's own index would be wrong if the node crashed before it has replaced the tables.
         let applied = comparisons.store.read_applied()?;
         let base = applied.map_or(0, |applied| applied.index + 1);
-        comparisons.update(|record| record.distrust(doubt, base))
+        comparisons.update(|record| record.distrust(doubt, base, anchor))
     }
 }
 
@@ -207,13 +221,14 @@ impl Installation for AcceptedSnapshot {
     }
 
     fn complete(&self) -> io::Result<()> {
+        let (index, confirmed) = (self.digest.index, self.is_confirmed.load(Ordering::Relaxed));
         let saved = self.comparisons.update(|record| {
             record.add(self.digest);
-            if self.is_confirmed {
+            if confirmed {
                 record.trust(self.digest.index);
             }
         });
-        let (index, confirmed) = (self.digest.index, self.is_confirmed);
+
         tracing::info!(target: targets::COMPARISON_SNAPSHOTS, index, confirmed, "replaced the tables");
         saved.map_err(io::Error::other)
     }

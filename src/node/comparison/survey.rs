@@ -150,7 +150,7 @@ impl Comparisons {
             .index
             .is_some_and(|index| self.queue.contains(index));
         let record = self.record.borrow().clone();
-        let is_trusted = record.doubt.is_none();
+        let is_trusted = record.is_trusted();
         let compares = query::core(&view)?.level.compares_tables();
         let proofs = query::committee_proofs(&view, &self.genesis, question.epoch)?;
         let tables = question.index.map(|index| match record.digest_at(index) {

@@ -15,13 +15,15 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
+use crate::fork::ForkWatch;
 use crate::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::members::nodes;
 use crate::restore::former_members;
+use crate::screening::{INQUIRY_TIMEOUT, Screening, forked};
 use crate::snapshot::{SnapshotData, meta_of};
 use crate::state::Core;
 use crate::types::RaftVote;
-use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep, check_sender};
+use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
 
 /// Operators filter by this target, so it does not follow the module's path.
 const LOG_TARGET: &str = "aegis_raft::snapshot::receive";
@@ -60,6 +62,7 @@ impl Transfer {
 /// Receives snapshots, one at a time.
 pub(crate) struct TransferReceiver {
     installer: Installer,
+    screening: Screening,
     store: Store,
     transfer: Mutex<Option<Transfer>>,
     /// The reason why the last offered snapshot does not fit on the disk; `None` if it fits.
@@ -67,14 +70,16 @@ pub(crate) struct TransferReceiver {
 }
 
 impl TransferReceiver {
-    pub(crate) fn new(
-        core: Core,
-        store: Store,
-        peers: Peers,
-        guard: Arc<dyn SnapshotGuard>,
-    ) -> Self {
+    pub(crate) fn new(screening: Screening, store: Store, guard: Arc<dyn SnapshotGuard>) -> Self {
         Self {
-            installer: Installer { core, peers, guard },
+            installer: Installer {
+                core: screening.core.clone(),
+                peers: screening.peers.clone(),
+                forks: screening.forks.clone(),
+                guard,
+            },
+            screening,
+
             store,
             transfer: Mutex::new(None),
             no_space: watch::Sender::default(),
@@ -104,7 +109,9 @@ impl TransferReceiver {
             step,
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
-        check_sender(from, &leader)?;
+        self.screening
+            .check_leader(from, &leader, INQUIRY_TIMEOUT)
+            .await?;
         let mut transfer = self.transfer.lock().await;
         let is_installing = transfer
             .as_ref()
@@ -220,6 +227,7 @@ async fn outcome(transfer: &mut Option<Transfer>) -> Result<SnapshotResult, Peer
 struct Installer {
     core: Core,
     peers: Peers,
+    forks: ForkWatch,
     guard: Arc<dyn SnapshotGuard>,
 }
 
@@ -230,14 +238,42 @@ impl Installer {
         from: NodeId,
         leader: RaftVote,
     ) -> Result<SnapshotResult, PeerRefusal> {
-        let verified = on_disk(move || receiver.verify()).await?;
+        let guard = Arc::clone(&self.guard);
+        let (verified, anchor, has_anchor) = on_disk(move || {
+            let anchor = guard.anchor()?;
+            let mut has_anchor = anchor.is_none();
+            let verified = receiver.verify(|row| {
+                has_anchor |=
+                    anchor.is_some_and(|anchor| anchor.is_row(row.table, row.key, row.value));
+            })?;
+            Ok((verified, anchor, has_anchor))
+        })
+        .await?;
         let meta = meta_of(&verified.info.header).map_err(PeerRefusal::failed)?;
+        // The anchor was read first, so a snapshot that this node has overtaken is never taken for a fork.
+        let committed = self
+            .core
+            .with_raft_state(|state| state.local_committed().map(|id| id.index));
+        let committed = committed.await.map_err(PeerRefusal::unavailable)?;
+        if committed >= Some(verified.info.header.applied.index) {
+            on_disk(move || verified.discard()).await?;
+            return Ok(SnapshotResult::Done {
+                vote: leader.into(),
+            });
+        }
+        if !has_anchor {
+            self.forks.record(leader, committed.unwrap_or(0));
+            on_disk(move || verified.discard()).await?;
+            return Err(forked(from));
+        }
+
         let connections = self.connect(&verified.info.header)?;
         let checked = self.guard.check(ReceivedSnapshot {
             leader: from,
             term: leader.leader_id.term,
             info: verified.info.clone(),
             tables: verified.tables,
+            anchor,
         });
         let installation = checked.await;
         drop(connections);

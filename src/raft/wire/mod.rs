@@ -23,9 +23,9 @@ pub(crate) use self::latest::*;
 pub(crate) mod latest {
     pub(crate) use super::v1::{
         AppendAnswer, AppendResult, AskClock, AskReach, AwaitApplied, Barrier, BarrierAnswer,
-        ClockAnswer, ElectionRequest, Forward, ForwardAnswer, ReachAnswer, Snapshot,
-        SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer, TransferAnswer, TransferResult,
-        VoteAnswer, WireOutcome,
+        ClockAnswer, ElectionRequest, Forward, ForwardAnswer, HistoryEnd, Inquiry, InquiryAnswer,
+        Question, ReachAnswer, Snapshot, SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer,
+        TransferAnswer, TransferResult, VoteAnswer, WireOutcome,
     };
 }
 
@@ -70,6 +70,9 @@ pub(crate) const APPLIED: PeerMethod =
 pub(crate) const CLOCK: PeerMethod = PeerMethod::call("/raft/clock", Lane::Control, SMALL, SMALL);
 /// A leader that nobody calls asks a voter whom it reaches. Older versions do not know this method.
 pub(crate) const REACH: PeerMethod = PeerMethod::call("/raft/reach", Lane::Control, SMALL, SMALL);
+/// A node asks another member before it believes a leader. Older versions do not know this method.
+pub(crate) const INQUIRY: PeerMethod =
+    PeerMethod::call("/raft/inquiry", Lane::Control, SMALL, SMALL);
 /// A leader offers, sends and completes a snapshot.
 pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
     "/raft/snapshot",
@@ -78,8 +81,9 @@ pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
     SMALL,
 );
 
-const METHODS: [PeerMethod; 11] = [
-    APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, SNAPSHOT,
+const METHODS: [PeerMethod; 12] = [
+    APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY,
+    SNAPSHOT,
 ];
 
 /// Returns all methods that a node serves to its peers.

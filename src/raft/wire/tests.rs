@@ -133,6 +133,16 @@ fn the_encoding_of_submissions_and_reads_is_stable() {
         "00040003ac02026f6b010203010102"
     );
     pinned!(Barrier::V1, "00");
+    pinned!(Inquiry::V1(Question::IsVoter(4)), "000004");
+    pinned!(Inquiry::V1(Question::HasEntry(PLACE)), "000103ac02");
+    let end = HistoryEnd {
+        leader: VOTER,
+        index: 5,
+        digest: None,
+        anchor: None,
+    };
+    pinned!(Inquiry::Continues(end), "01030201050000");
+    pinned!(InquiryAnswer::V1 { is_so: true }, "0001");
     pinned!(BarrierAnswer::V1 { index: Some(300) }, "0001ac02");
     pinned!(BarrierAnswer::V1 { index: None }, "0000");
     pinned!(AwaitApplied::V1 { index: 300 }, "00ac02");

@@ -201,6 +201,40 @@ pub(crate) enum ReachAnswer {
     },
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Inquiry {
+    V1(Question),
+    /// Asks a leader whether its history continues this one.
+    Continues(HistoryEnd),
+}
+
+/// The end of a follower's history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct HistoryEnd {
+    /// The leader that is asked.
+    pub(crate) leader: WireVote,
+    /// The index of the last committed entry.
+    pub(crate) index: u64,
+    /// The digest of that entry, unless it is purged.
+    pub(crate) digest: Option<[u8; 32]>,
+    /// The number and the hash of the last audit entry.
+    pub(crate) anchor: Option<(u64, [u8; 32])>,
+}
+
+/// A question about a leader's claim.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Question {
+    /// Asks whether the member knows this node as a voter.
+    IsVoter(u64),
+    /// Asks whether the member's log has this entry, or was purged beyond it.
+    HasEntry(WireLogId),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum InquiryAnswer {
+    V1 { is_so: bool },
+}
+
 /// One step of a snapshot transfer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Snapshot<'a> {

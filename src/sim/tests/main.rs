@@ -8,5 +8,6 @@ mod disks;
 mod snapshots;
 mod soak;
 mod support;
+mod twins;
 mod views;
 mod watermarks;

@@ -46,7 +46,7 @@ fn an_interrupted_transfer_continues_at_its_offset() {
         })
     ));
     receiver.append(100, rest).unwrap();
-    let verified = receiver.verify().unwrap();
+    let verified = receiver.verify(|_| ()).unwrap();
     let info = verified.info.clone();
     let file = verified.keep().unwrap();
     assert_eq!(info.digest, sent.digest);
@@ -66,7 +66,7 @@ fn received_digest(source: &Store, store: &Store) -> Digest {
     let mut receiver = store.snapshots().receive(sent.digest, sent.bytes).unwrap();
     assert_eq!(receiver.offset(), 0, "a discarded file was kept");
     receiver.append(0, &fs::read(sent.path).unwrap()).unwrap();
-    let verified = receiver.verify().unwrap();
+    let verified = receiver.verify(|_| ()).unwrap();
     assert_eq!(store.snapshots().list().unwrap(), [], "it may be forged");
     let digest = verified.tables;
     verified.discard().unwrap();
@@ -143,14 +143,14 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
         Err(ReceiveError::Overrun { .. })
     ));
     assert!(matches!(
-        receiver.verify(),
+        receiver.verify(|_| ()),
         Err(ReceiveError::Incomplete { found: 0, .. })
     ));
 
     let mut receiver = dir.receive(Digest::of("other"), sent.bytes).unwrap();
     receiver.append(0, &bytes).unwrap();
     assert!(matches!(
-        receiver.verify(),
+        receiver.verify(|_| ()),
         Err(ReceiveError::OtherDigest { .. })
     ));
 
@@ -158,7 +158,7 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
     damaged[200] ^= 1;
     let mut receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     receiver.append(0, &damaged).unwrap();
-    assert!(matches!(receiver.verify(), Err(ReceiveError::Bad(_))));
+    assert!(matches!(receiver.verify(|_| ()), Err(ReceiveError::Bad(_))));
     let receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     assert_eq!(receiver.offset(), 0, "the damaged bytes were kept");
     assert_eq!(dir.latest().unwrap(), None);

@@ -62,7 +62,7 @@ impl Cluster {
         self.settled().await;
     }
 
-    async fn settled(&self) {
+    pub async fn settled(&self) {
         eventually("all nodes have applied the whole log", async || {
             let mut indexes = Vec::new();
             for id in self.running() {
@@ -81,7 +81,7 @@ impl Cluster {
     }
 
     /// Waits until a node has installed a snapshot, and returns whether the seats had confirmed the first one.
-    async fn installs(&self, id: u64) -> bool {
+    pub async fn installs(&self, id: u64) -> bool {
         let log = self.logged(id, "replaced the tables").await;
         let line = log
             .lines()
@@ -95,7 +95,7 @@ impl Cluster {
         alarms.find(|alarm| alarm["code"] == code).cloned()
     }
 
-    async fn raises(&self, id: u64, code: &str) -> String {
+    pub async fn raises(&self, id: u64, code: &str) -> String {
         let what = format!("node {id} raises {code}");
         let alarm = eventually(&what, async || self.alarm(id, code).await).await;
         alarm["detail"].as_str().unwrap().to_owned()

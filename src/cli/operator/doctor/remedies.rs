@@ -15,7 +15,7 @@ use crate::terminal::failure::Failure;
 /// What a pasted command needs to know about this cluster.
 pub(crate) struct OperatorShell {
     /// The global options that the shell's variables do not provide.
-    options: String,
+    options: Vec<(&'static str, String)>,
     /// The cluster's folder, if the token is in its operator's folder.
     dir: Option<String>,
     /// The highest number of a node whose files were created in that folder.
@@ -46,7 +46,7 @@ impl OperatorShell {
             let default = (option == "--endpoint").then(|| DEFAULT_ENDPOINT.to_owned());
             let implied = env::var(variable).ok().or(default);
             let value = value.filter(|value| implied.as_ref() != Some(value))?;
-            Some(format!(" {option} {}", quoted(&value)))
+            Some((option, quoted(&value)))
         });
         let operator = global.token_file.as_deref().map(secret::parent);
         let register = operator.map(Register::read).transpose()?.flatten();
@@ -81,17 +81,27 @@ impl OperatorShell {
     }
 
     pub(crate) fn command(&self, line: &str) -> String {
+        let dir = self.dir.as_deref().unwrap_or(RemedyCommand::DIR);
+        if line.starts_with("aegis snapshot restore ") {
+            return line.replace(&format!(" {}/", RemedyCommand::DIR), &format!(" {dir}/"));
+        }
         if let Some(rest) = line.strip_prefix("aegis init ") {
             // The alarms of older nodes name no folder.
             let unknown = format!("--dir {} ", RemedyCommand::DIR);
             let rest = rest.strip_prefix(&unknown).unwrap_or(rest);
-            let dir = self.dir.as_deref().unwrap_or(RemedyCommand::DIR);
             return format!("aegis init --dir {dir} {rest}");
         }
         let local =
             [RemedyCommand::ExamineNode, RemedyCommand::RestoreHelp].map(|command| command.line());
+        let missing = self
+            .options
+            .iter()
+            .filter(|(option, _)| !line.contains(option));
         match line.starts_with("aegis ") && !local.iter().any(|local| local == line) {
-            true => format!("{line}{}", self.options),
+            true => missing.fold(line.to_owned(), |line, (option, value)| {
+                format!("{line} {option} {value}")
+            }),
+
             false => line.to_owned(),
         }
     }

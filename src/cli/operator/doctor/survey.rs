@@ -7,7 +7,7 @@ use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_client::{Answer, Client, ClientError};
-use aegis_explain::{ApiFault, Diagnosis, Examination};
+use aegis_explain::{ApiFault, Diagnosis, Examination, OwnStatus, diagnose_fork};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -29,6 +29,7 @@ pub(super) struct Survey {
 /// What a member has answered this machine.
 struct NodeVisit {
     member: Member,
+    endpoint: String,
     /// Whether the member's address is among the endpoints. Other members may be behind a load balancer.
     is_named: bool,
     report: Result<NodeReport, ApiFault>,
@@ -45,6 +46,7 @@ impl Survey {
                 member: member.clone(),
                 is_named: client.endpoints().any(|named| named == endpoint),
                 report: checked(report, member, &first),
+                endpoint,
             }
         });
         let visits: Vec<_> = visits.collect();
@@ -63,6 +65,17 @@ impl Survey {
     }
 
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
+        let answers = self.visits.iter().filter_map(|visit| {
+            Some(OwnStatus {
+                endpoint: &visit.endpoint,
+                status: &visit.report.as_ref().ok()?.status,
+            })
+        });
+        if let Some(diagnosis) =
+            diagnose_fork(&answers.collect::<Vec<_>>(), shell.unused_id(&self.status))
+        {
+            return diagnosis;
+        }
         let (mut nodes, mut api_faults) = (Vec::new(), BTreeMap::new());
         for visit in &self.visits {
             let id = visit.member.id.0;

@@ -1,10 +1,12 @@
 //! Committees, statements and certificates.
 
+use std::ops::ControlFlow;
+
 use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
 use crate::decisions::after::RulingRecord;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
@@ -159,4 +161,22 @@ pub fn certified_digest(
 pub fn is_certified(archive: &dyn Archive, no: ProposalNo) -> Result<bool, ArchiveError> {
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
     Ok(record.is_some_and(|record| record.is_certified()))
+}
+
+/// Returns the last closing that has a certificate.
+pub fn newest_certified(archive: &dyn Archive) -> Result<Option<Ordinal>, ArchiveError> {
+    let mut newest = None;
+    archive.scan(
+        Table::Certificates,
+        &[],
+        None,
+        ScanOrder::Descending,
+        &mut |row_key, _| {
+            newest = row_key
+                .last_chunk()
+                .map(|number| Ordinal(u64::from_be_bytes(*number)));
+            ControlFlow::Break(())
+        },
+    )?;
+    Ok(newest)
 }

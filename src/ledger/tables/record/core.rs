@@ -63,6 +63,9 @@ pub struct CoreRecord {
     /// Whether the cluster was restored from a snapshot and has applied no entry since.
     #[serde(skip)]
     pub is_restored: bool,
+    /// Whether the cluster was restored from a snapshot, and no entry has recorded that yet.
+    #[serde(skip)]
+    pub awaits_incarnation: bool,
 }
 
 impl CoreRecord {
@@ -84,6 +87,8 @@ enum StoredCore<C> {
     V1(C),
     V2(C, Level, LedgerTime, u32, u64),
     V3(C, Level, LedgerTime, u32, u64, NewerCoreFields),
+    /// Like `V3`, while the tables await their incarnation.
+    V4(C, Level, LedgerTime, u32, u64, NewerCoreFields),
 }
 
 /// The fields that level 2 does not have.
@@ -114,6 +119,7 @@ impl CoreRecord {
             self.is_restored = true;
             self.proposals_restored = last;
         }
+        self.awaits_incarnation = self.level.marks_restored_tables();
         last
     }
 }
@@ -132,6 +138,9 @@ impl Record for CoreRecord {
         let restored = self.proposals_restored;
         let stored = match self.level {
             Level::One => StoredCore::V1(self),
+            level if self.awaits_incarnation => {
+                StoredCore::V4(self, level, corrected_at, spaces, restored, later)
+            }
             level if later == NewerCoreFields::default() => {
                 StoredCore::V2(self, level, corrected_at, spaces, restored)
             }
@@ -141,7 +150,9 @@ impl Record for CoreRecord {
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        Ok(match codec::decode(bytes, Self::NAME)? {
+        let stored = codec::decode(bytes, Self::NAME)?;
+        let awaits_incarnation = matches!(stored, StoredCore::V4(..));
+        Ok(match stored {
             StoredCore::V1(core) => core,
             StoredCore::V2(core, level, corrected_at, spaces, proposals_restored) => Self {
                 level,
@@ -150,16 +161,20 @@ impl Record for CoreRecord {
                 proposals_restored,
                 ..core
             },
-            StoredCore::V3(core, level, corrected_at, spaces, proposals_restored, later) => Self {
-                level,
-                corrected_at,
-                spaces,
-                proposals_restored,
-                restores: later.restores,
-                spaces_renamed: later.spaces_renamed,
-                is_restored: later.is_restored,
-                ..core
-            },
+            StoredCore::V3(core, level, corrected_at, spaces, proposals_restored, later)
+            | StoredCore::V4(core, level, corrected_at, spaces, proposals_restored, later) => {
+                Self {
+                    level,
+                    corrected_at,
+                    spaces,
+                    proposals_restored,
+                    restores: later.restores,
+                    spaces_renamed: later.spaces_renamed,
+                    is_restored: later.is_restored,
+                    awaits_incarnation,
+                    ..core
+                }
+            }
         })
     }
 }
@@ -167,6 +182,21 @@ impl Record for CoreRecord {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_restored_tables_have_the_fourth_form() {
+        let [running, restored] = [false, true].map(|awaits_incarnation| {
+            let core = CoreRecord {
+                level: Level::Seven,
+                awaits_incarnation,
+                ..CoreRecord::default()
+            };
+            assert_eq!(CoreRecord::decode(&core.encode()).unwrap(), core);
+            core.encode()
+        });
+        assert_eq!((running[0], restored[0]), (2, 3));
+        assert_eq!(running[1..], restored[1..]);
+    }
 
     #[test]
     fn a_restore_skips_numbers_that_may_have_been_assigned() {

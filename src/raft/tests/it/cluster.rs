@@ -400,6 +400,9 @@ impl RaftCluster {
             applied.all(|other| other == Some(first)).then_some(())
         })
         .await;
+        for number in numbers {
+            assert_eq!(self.raft(*number).forked_leader(), None, "node {number}");
+        }
         let mut journals = numbers.iter().map(|number| self.journal(*number));
         let first = journals.next().unwrap();
         for other in journals {

@@ -24,6 +24,9 @@ pub struct NoPoison {
 /// The command that [`NoPoison`] cannot read.
 pub const POISON: &[u8] = b"poison";
 
+/// The command that [`NoPoison`] takes from no leader.
+pub const FALSEHOOD: &[u8] = b"falsehood";
+
 impl Admission for NoPoison {
     fn may_lead(&self, node: NodeId) -> bool {
         self.distrusted != Some(node)
@@ -31,7 +34,11 @@ impl Admission for NoPoison {
 
     fn stamp_refused(&self) {}
 
-    fn admit(&self, payload: &[u8]) -> Result<(), Decline> {
+    fn is_false(&self, payload: &[u8]) -> bool {
+        payload == FALSEHOOD
+    }
+
+    fn admit(&self, _: NodeId, payload: &[u8]) -> Result<(), Decline> {
         if payload == POISON {
             return Err(Decline::Unreadable);
         }

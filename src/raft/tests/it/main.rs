@@ -8,6 +8,7 @@ mod cluster;
 mod elections;
 mod failover;
 mod faults;
+mod forks;
 mod journal;
 mod load;
 mod membership;

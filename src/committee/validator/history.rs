@@ -1,0 +1,63 @@
+//! Silences a seat if a quorum has signed another history than its tables have (ADR 52).
+
+use aegis_ledger::{ArchiveError, Statement, query};
+use aegis_storage::StoreView;
+
+use super::{EpochSession, ValidatorLoop};
+
+impl EpochSession {
+    /// Compares the tables with the checkpoint and the certificates that have not been compared yet. One that is ahead
+    /// of the tables shows nothing, and waits.
+    fn is_contradicted(&mut self, view: &StoreView) -> Result<bool, ArchiveError> {
+        if let Some(head) = self.uncompared_head
+            && let Some(root) = query::tree_root(view, head.tree_size)?
+        {
+            self.uncompared_head = None;
+            if root != head.tree_root {
+                return Ok(true);
+            }
+        }
+        let read = self.unrecorded.range_mut(..=self.follower.last_read());
+        for (_, one) in read.filter(|(_, one)| !one.is_compared) {
+            one.is_compared = true;
+            if let Ok(certified) = Statement::parse(one.certificate.statement())
+                && query::is_contradicted(view, self.scope.incarnation, &certified)?
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    fn has_uncompared(&self) -> bool {
+        let read = self.follower.last_read();
+        self.uncompared_head.is_some()
+            || self
+                .unrecorded
+                .range(..=read)
+                .any(|(_, one)| !one.is_compared)
+    }
+}
+
+impl ValidatorLoop {
+    pub(super) fn compare_history(&mut self) -> Result<(), ArchiveError> {
+        if let Some(session) = self
+            .session
+            .as_mut()
+            .filter(|session| session.has_uncompared())
+            && session.is_contradicted(&self.context.store.view())?
+        {
+            self.fall_silent();
+        }
+        Ok(())
+    }
+
+    /// Stops signing at once. The node saves this, and closes the gate.
+    pub(super) fn fall_silent(&mut self) {
+        self.is_contradicted = true;
+        self.session = None;
+        self.context.observer.diverged();
+        self.context.recorder.contradicted();
+        self.publish();
+    }
+}

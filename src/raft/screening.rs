@@ -1,0 +1,383 @@
+//! Checks a leader's requests before openraft sees them, since openraft believes whoever claims to lead (ADR 52).
+//!
+//! Most requests pass at a glance. About a doubtful one, the node asks the other members. It waits only a moment for
+//! them, and their silence is never a reason to refuse, so a majority of the voters still needs nobody else.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use bytes::Bytes;
+use futures::StreamExt as _;
+use futures::stream::FuturesUnordered;
+use openraft::async_runtime::watch::WatchReceiver as _;
+use openraft::raft::AppendEntriesRequest;
+
+use crate::admission::Admission;
+use crate::clock::Clock;
+use crate::fork::{self, ForkWatch, HistoryHashes};
+use crate::observer::Observer;
+use crate::record;
+use crate::state::Core;
+use crate::types::{LogId, Payload, RaftEntry, RaftVote, RawId, StoredMembership, Types, node_id};
+use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender};
+
+/// How long a node waits for other members before it judges a leader. It is shorter than the timeout of replication.
+pub(crate) const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// Why an append does not reach openraft.
+pub(crate) enum Rejection {
+    /// An entry has this timestamp, which is ahead of this node's clock.
+    Ahead {
+        stamp_ms: u64,
+    },
+    Refusal(PeerRefusal),
+}
+
+impl From<PeerRefusal> for Rejection {
+    fn from(refusal: PeerRefusal) -> Self {
+        Self::Refusal(refusal)
+    }
+}
+
+#[derive(Clone)]
+pub(crate) struct Screening {
+    pub(crate) id: RawId,
+    pub(crate) core: Core,
+    pub(crate) peers: Peers,
+    pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) clock_tolerance: Duration,
+    pub(crate) admission: Arc<dyn Admission>,
+    pub(crate) observer: Arc<dyn Observer>,
+    pub(crate) forks: ForkWatch,
+    pub(crate) hashes: HistoryHashes,
+}
+
+/// Another member's reply to a [`Question`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reply {
+    Yes,
+    No,
+    Silence,
+}
+
+impl Screening {
+    /// Refuses a leader or candidate that may not lead. `patience` limits the wait for other members.
+    pub(crate) async fn check_leader(
+        &self,
+        from: NodeId,
+        vote: &RaftVote,
+        patience: Duration,
+    ) -> Result<(), PeerRefusal> {
+        check_sender(from, vote)?;
+        let why = if !self.admission.may_lead(from) {
+            "validators reported it"
+        } else if self.forks.refuses(vote) {
+            return Err(forked(from));
+        } else if self.is_no_voter(vote, patience).await {
+            tracing::warn!(
+                node = from.get(),
+                "refused a member that is no voter, and acts as the leader"
+            );
+            "it is no voter"
+        } else {
+            return Ok(());
+        };
+        Err(PeerRefusal::unavailable(format_args!(
+            "node {from} may not lead, because {why}"
+        )))
+    }
+
+    /// Returns true if a majority of the voters does not know a node as a voter. This node alone may have missed its
+    /// promotion, but no majority can have.
+    async fn is_no_voter(&self, vote: &RaftVote, patience: Duration) -> bool {
+        let node = vote.leader_id.voted_for;
+        let membership = {
+            let metrics = self.core.metrics();
+            let metrics = metrics.borrow_watched();
+            // A leader stays in office until its own removal is committed.
+            if (vote.committed && metrics.vote == *vote) || votes(&metrics.membership_config, node)
+            {
+                return false;
+            }
+            Arc::clone(&metrics.membership_config)
+        };
+        if self.knows(Question::IsVoter(node)).await {
+            return false;
+        }
+        let voters = membership.voter_ids().filter(|voter| *voter != self.id);
+        let mut replies = self.ask(voters, Question::IsVoter(node), patience);
+        let mut denying = BTreeSet::from([self.id]);
+        while !is_majority(&membership, &denying) {
+            match replies.next().await {
+                Some((voter, Reply::No)) => _ = denying.insert(voter),
+                Some(_) => {}
+                None => return false,
+            }
+        }
+        true
+    }
+
+    /// Decodes an append, and checks its sender, its history and its entries.
+    pub(crate) async fn append(
+        &self,
+        from: NodeId,
+        frame: &Bytes,
+        opens_stream: bool,
+    ) -> Result<AppendEntriesRequest<Types>, Rejection> {
+        let request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
+        self.check_leader(from, &request.vote, INQUIRY_TIMEOUT)
+            .await?;
+        if let Some(committed) = self.contradicted_commit(&request).await? {
+            self.forks.record(request.vote, committed.index);
+            return Err(forked(from).into());
+        }
+        if opens_stream {
+            self.compare_hashes(from, request.vote).await?;
+        }
+        self.check_timestamps(&request).await?;
+        self.check_commands(&request).await?;
+        Ok(request)
+    }
+
+    /// Asks a leader whether it continues this node's history. This costs a round trip, so it is done only for the first
+    /// append of a stream. A leader that lies here is noticed by the certificates.
+    async fn compare_hashes(&self, from: NodeId, leader: RaftVote) -> Result<(), PeerRefusal> {
+        let Some(end) = self
+            .hashes
+            .own_end(leader)
+            .await
+            .map_err(PeerRefusal::unavailable)?
+        else {
+            return Ok(());
+        };
+        let request = wire::encode(&Inquiry::Continues(end));
+        if reply(
+            self.peers
+                .call(from, INQUIRY, request, INQUIRY_TIMEOUT)
+                .await,
+        ) != Reply::No
+        {
+            return Ok(());
+        }
+        self.forks.record(leader, end.index);
+        Err(forked(from))
+    }
+
+    /// Returns this node's last committed entry if an append belongs to another history.
+    async fn contradicted_commit(
+        &self,
+        request: &AppendEntriesRequest<Types>,
+    ) -> Result<Option<LogId>, PeerRefusal> {
+        let (vote, previous) = (request.vote, request.prev_log_id);
+        let is_plain = {
+            let metrics = self.core.metrics();
+            let metrics = metrics.borrow_watched();
+            let follows = |committed: LogId| {
+                previous.is_some_and(|id| id == committed || id.index > committed.index)
+            };
+            metrics.vote == vote && metrics.local_committed.is_none_or(follows)
+        };
+        if is_plain {
+            return Ok(None);
+        }
+        let entries = request.entries.iter().map(|entry| entry.log_id);
+        let ids: Vec<LogId> = previous.into_iter().chain(entries).collect();
+        let found = self.core.with_raft_state(move |state| {
+            // A leader that was deposed honestly sends other ids too, and openraft refuses it.
+            let is_deposed = vote.leader_id.term < state.vote_ref().leader_id.term;
+            let committed = *state.local_committed().filter(|_| !is_deposed)?;
+            let contradicts =
+                |id: &LogId| fork::contradicts(*id, committed, |index| state.log_ids.get(index));
+            ids.iter().any(contradicts).then_some(committed)
+        });
+        found.await.map_err(PeerRefusal::unavailable)
+    }
+
+    /// Refuses entries that are further ahead of this node's clock than the tolerance, since they could close votes too
+    /// early. Those of an earlier term pass if they cannot be avoided: clocks may have been corrected since then, and
+    /// all writes would stop until the clocks have reached those timestamps.
+    async fn check_timestamps(
+        &self,
+        request: &AppendEntriesRequest<Types>,
+    ) -> Result<(), Rejection> {
+        let tolerance_ms = u64::try_from(self.clock_tolerance.as_millis()).unwrap_or(u64::MAX);
+        let now_ms = self.clock.now_ms();
+        let stamps = request
+            .entries
+            .iter()
+            .filter_map(|entry| Some((entry.log_id, command(entry)?.0)));
+        let mut ahead =
+            stamps.filter(|(_, stamp_ms)| *stamp_ms > now_ms.saturating_add(tolerance_ms));
+        // A member that has an entry also has all entries before it.
+        let Some((id, stamp_ms)) = ahead.next_back() else {
+            return Ok(());
+        };
+        if id.leader_id.term < request.vote.leader_id.term {
+            let holders = self.find_holders(&request.vote, id).await;
+            if holders.exist || !holders.can_elect {
+                return Ok(());
+            }
+        }
+        let ahead = Duration::from_millis(stamp_ms - now_ms);
+        tracing::warn!(
+            ?ahead,
+            tolerance = ?self.clock_tolerance,
+            "refused the leader's entries: their timestamps are ahead of this node's clock"
+        );
+        self.observer.append_refused(ahead);
+        // Otherwise any member could get the present leader blamed.
+        if self.core.metrics().borrow_watched().vote == request.vote {
+            self.admission.stamp_refused();
+        }
+        Err(Rejection::Ahead { stamp_ms })
+    }
+
+    /// Refuses a command that this node knows to be false, unless it is too late: an older version may have committed it.
+    async fn check_commands(
+        &self,
+        request: &AppendEntriesRequest<Types>,
+    ) -> Result<(), PeerRefusal> {
+        let is_false = |entry: &&RaftEntry| {
+            command(entry).is_some_and(|(_, payload)| self.admission.is_false(&payload))
+        };
+        let Some(id) = request
+            .entries
+            .iter()
+            .rfind(is_false)
+            .map(|entry| entry.log_id)
+        else {
+            return Ok(());
+        };
+        let holders = self.find_holders(&request.vote, id).await;
+        let is_inherited = id.leader_id.term < request.vote.leader_id.term;
+        if holders.exist || (is_inherited && !holders.can_elect) {
+            return Ok(());
+        }
+        let leader = request.vote.leader_id.voted_for;
+        tracing::warn!(
+            leader,
+            index = id.index,
+            "refused the leader's entries: one of them is false"
+        );
+        Err(PeerRefusal::unavailable(format_args!(
+            "entry {} is false",
+            id.index
+        )))
+    }
+
+    async fn find_holders(&self, leader: &RaftVote, id: LogId) -> Holders {
+        let question = Question::HasEntry(id.into());
+        let leader = leader.leader_id.voted_for;
+        let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
+        let members = membership.nodes().map(|(member, _)| *member);
+        let others = members.filter(|member| ![self.id, leader].contains(member));
+        let mut exist = self.knows(question).await;
+        let mut replies = self.ask(others, question, INQUIRY_TIMEOUT);
+        let mut answering = BTreeSet::from([self.id]);
+        while !exist && let Some((member, reply)) = replies.next().await {
+            exist = reply == Reply::Yes;
+            answering.extend((reply == Reply::No).then_some(member));
+        }
+        Holders {
+            exist,
+            can_elect: is_majority(&membership, &answering),
+        }
+    }
+
+    fn ask(
+        &self,
+        members: impl Iterator<Item = RawId>,
+        question: Question,
+        patience: Duration,
+    ) -> FuturesUnordered<impl Future<Output = (RawId, Reply)>> {
+        let request = wire::encode(&Inquiry::V1(question));
+        let ask = |member| {
+            let answer = self
+                .peers
+                .call(node_id(member), INQUIRY, request.clone(), patience);
+            async move { (member, reply(answer.await)) }
+        };
+        members.map(ask).collect()
+    }
+
+    /// Answers the question of another member.
+    pub(crate) async fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
+        let is_so = match wire::decode(body).map_err(|error| error.to_refusal())? {
+            Inquiry::V1(question) => self.knows(question).await,
+            Inquiry::Continues(end) => self
+                .hashes
+                .continues(end)
+                .await
+                .map_err(PeerRefusal::unavailable)?,
+        };
+        Ok(wire::encode(&InquiryAnswer::V1 { is_so }))
+    }
+
+    async fn knows(&self, question: Question) -> bool {
+        let known = self.core.with_raft_state(move |state| match question {
+            Question::IsVoter(node) => {
+                let memberships = &state.membership_state;
+                votes(memberships.effective(), node) || votes(memberships.committed(), node)
+            }
+            Question::HasEntry(id) => {
+                let id = LogId::from(id);
+                let is_purged = state
+                    .log_ids
+                    .purged()
+                    .is_some_and(|purged| id.index < purged.index);
+                is_purged || state.log_ids.get(id.index) == Some(id)
+            }
+        });
+        // A core that has stopped knows nothing.
+        known.await.unwrap_or(false)
+    }
+}
+
+/// What the members other than the leader say about an entry.
+struct Holders {
+    /// Whether one of them has the entry.
+    exist: bool,
+    /// Whether those that answer can elect another leader.
+    can_elect: bool,
+}
+
+fn reply(answer: Result<Bytes, PeerError>) -> Reply {
+    match answer.as_deref().map(wire::decode) {
+        Ok(Ok(InquiryAnswer::V1 { is_so: true })) => Reply::Yes,
+        Ok(Ok(InquiryAnswer::V1 { is_so: false })) => Reply::No,
+        // An older version follows every leader, and takes every entry of an earlier term.
+        Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
+            Reply::Yes
+        }
+        Ok(Err(_)) | Err(_) => Reply::Silence,
+    }
+}
+
+fn votes(membership: &StoredMembership, node: RawId) -> bool {
+    membership.voter_ids().any(|voter| voter == node)
+}
+
+/// Returns true if these nodes are a majority of each set of voters. A node that knows no members finds no majority.
+fn is_majority(membership: &StoredMembership, nodes: &BTreeSet<RawId>) -> bool {
+    let sets = membership.get_joint_config();
+    !sets.is_empty()
+        && sets
+            .iter()
+            .all(|voters| voters.intersection(nodes).count() > voters.len() / 2)
+}
+
+/// Returns the timestamp and the payload of an entry that has a command.
+fn command(entry: &RaftEntry) -> Option<(u64, Bytes)> {
+    match &entry.payload {
+        Payload::Normal(command) => record::split_command(command).ok(),
+        Payload::Blank | Payload::Membership(_) => None,
+    }
+}
+
+pub(crate) fn forked(leader: NodeId) -> PeerRefusal {
+    PeerRefusal::unavailable(format_args!(
+        "the history of node {leader} lacks entries that this node has committed"
+    ))
+}

@@ -1,0 +1,39 @@
+//! A leader runs twice with one key, and gives the seats different histories.
+
+use aegis_sim::twins::{HistoryCheck, HistoryViolation, run};
+
+const SEEDS: u64 = 300;
+
+#[test]
+fn all_certificates_lie_on_one_audit_log_and_no_seat_loses_an_entry() {
+    let (mut certificates, mut refused, mut installed) = (0, 0, 0);
+    for seed in 0..SEEDS {
+        let report = run(seed, None);
+        assert!(report.violations.is_empty(), "seed {seed}: {report:?}");
+        certificates += report.certificates;
+        refused += report.refused_snapshots;
+        installed += report.installed_snapshots;
+    }
+    assert!(
+        certificates > 100 && refused > 100 && installed > 100,
+        "{certificates}, {refused}, {installed}"
+    );
+}
+
+/// Canaries. The seeds are those of the test above.
+#[test]
+fn each_check_that_is_left_out_is_detected() {
+    for (check, violation) in [
+        (
+            HistoryCheck::AnchorInSnapshot,
+            HistoryViolation::TwoHistories,
+        ),
+        (HistoryCheck::SavedAnchor, HistoryViolation::LostEntry),
+        (HistoryCheck::MovedAnchor, HistoryViolation::LostEntry),
+        (HistoryCheck::AnchorInReview, HistoryViolation::LostEntry),
+    ] {
+        let is_detected =
+            (0..SEEDS).any(|seed| run(seed, Some(check)).violations.contains(&violation));
+        assert!(is_detected, "{check:?}");
+    }
+}

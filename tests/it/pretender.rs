@@ -1,0 +1,212 @@
+//! A script that has the certificate of a stopped member, and sends the other nodes whatever a test wants.
+//!
+//! It writes the messages as tuples, which postcard encodes like the enums and structs of the protocol.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+
+use aegis_committee::NOTICES;
+use aegis_ledger::{Command, Entry, Principal};
+use aegis_peers::{
+    FrameStream, Lane, NodeId, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers,
+};
+use bytes::Bytes;
+use futures::future::{self, BoxFuture};
+use futures::{FutureExt as _, StreamExt as _, stream};
+use serde::Serialize;
+
+use crate::cluster::{Cluster, PATIENCE, eventually};
+use crate::liars::endpoint;
+
+const V1: u8 = 0;
+const APPEND: PeerMethod = PeerMethod::call("/raft/append", Lane::Control, 1 << 20, 1 << 20);
+const FORWARD: PeerMethod = PeerMethod::call("/raft/forward", Lane::Control, 1 << 20, 1 << 20);
+
+/// A term and an index.
+pub type LogId = (u64, u64);
+
+/// A command as it is in the log.
+pub struct Stamped {
+    pub term: u64,
+    pub stamp_ms: u64,
+    pub entry: Vec<u8>,
+}
+
+impl Stamped {
+    pub fn tick(term: u64, stamp_ms: u64) -> Self {
+        let entry = Entry {
+            principal: Principal::System,
+            request: None,
+            command: Command::Tick,
+        };
+        Self {
+            term,
+            stamp_ms,
+            entry: entry.encode(),
+        }
+    }
+
+    fn record(&self) -> (u64, Vec<u8>) {
+        (
+            self.term,
+            [&[1], &self.stamp_ms.to_le_bytes()[..], &self.entry].concat(),
+        )
+    }
+}
+
+pub fn now_ms() -> u64 {
+    u64::try_from(jiff::Timestamp::now().as_millisecond()).unwrap()
+}
+
+/// What the other nodes have asked the pretender, as their leader.
+#[derive(Default)]
+pub struct Requests {
+    /// The commit index that the pretender confirms.
+    pub committed: u64,
+    /// How often each node has asked for it.
+    pub barriers: BTreeMap<u64, u32>,
+    pub forwarded: Vec<Vec<u8>>,
+}
+
+struct Service(Arc<Mutex<Requests>>);
+
+impl PeerService for Service {
+    fn call(
+        &self,
+        from: Peer,
+        method: PeerMethod,
+        body: Bytes,
+    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+        let mut requests = self.0.lock().unwrap();
+        if method.path() == FORWARD.path() {
+            requests
+                .forwarded
+                .extend(postcard::from_bytes::<(u8, Vec<Vec<u8>>)>(&body).unwrap().1);
+        } else if method.path() == "/raft/barrier" {
+            *requests.barriers.entry(from.node_id.get()).or_default() += 1;
+            return future::ok(encode(&(V1, Some(requests.committed)))).boxed();
+        }
+        future::err(PeerRefusal::failed("the pretender does not answer")).boxed()
+    }
+
+    fn stream(
+        &self,
+        _: Peer,
+        _: PeerMethod,
+        _: FrameStream,
+    ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
+        future::err(PeerRefusal::unavailable("the pretender has no log")).boxed()
+    }
+}
+
+fn encode(message: &impl Serialize) -> Bytes {
+    postcard::to_allocvec(message).unwrap().into()
+}
+
+fn node(id: u64) -> NodeId {
+    NodeId::new(id).unwrap()
+}
+
+pub struct Pretender {
+    id: u64,
+    peers: Peers,
+    pub requests: Arc<Mutex<Requests>>,
+    /// The last entry in all logs when the member was killed.
+    pub last: LogId,
+}
+
+impl Pretender {
+    /// Kills a member once all nodes have the same log, and takes its place.
+    pub async fn replace(cluster: &mut Cluster, id: u64) -> Self {
+        cluster.settled().await;
+        let status = cluster.status(id).await.unwrap();
+        cluster.kill(id);
+        let endpoint = Arc::new(endpoint(cluster, id));
+        let address = |id| format!("{}:8004", cluster.ip(id));
+        let peers = Peers::new(Arc::clone(&endpoint));
+        for other in cluster.ids().into_iter().filter(|other| *other != id) {
+            peers.set_address(node(other), address(other).parse().unwrap());
+        }
+        let last = (
+            status["term"].as_u64().unwrap(),
+            status["last_index"].as_u64().unwrap(),
+        );
+        let requests = Arc::new(Mutex::new(Requests {
+            committed: last.1,
+            ..Requests::default()
+        }));
+        let service = Arc::new(Service(Arc::clone(&requests)));
+        let server = PeerServer::bind(
+            address(id).parse().unwrap(),
+            endpoint,
+            aegis_raft::methods(),
+            service,
+        );
+        tokio::spawn(server.await.unwrap().serve(future::pending()));
+        Self {
+            id,
+            peers,
+            requests,
+            last,
+        }
+    }
+
+    /// Claims to lead in a term, and to have committed these entries after `previous`. Returns true if a node takes them.
+    pub async fn append(&self, to: u64, term: u64, previous: LogId, entries: &[Stamped]) -> bool {
+        let count = u64::try_from(entries.len()).unwrap();
+        let last = entries
+            .last()
+            .map_or(previous, |entry| (entry.term, previous.1 + count));
+        let records: Vec<_> = entries.iter().map(Stamped::record).collect();
+        let request = encode(&(
+            V1,
+            (term, self.id, true),
+            Some(previous),
+            Some(last),
+            records,
+        ));
+        self.call(to, APPEND, request)
+            .await
+            .is_some_and(|answer| answer.starts_with(&[V1, 0]))
+    }
+
+    /// Forwards an entry to the leader. Returns true if it was applied.
+    pub async fn forward(&self, to: u64, entry: Entry) -> bool {
+        let answer = self
+            .call(to, FORWARD, encode(&(V1, vec![entry.encode()])))
+            .await;
+        answer.unwrap().starts_with(&[V1, 1, 0])
+    }
+
+    /// Gives the other validators an entry with ballots, like a node that has received them. The streams must stay open.
+    pub async fn announce(&self, entry: Entry) -> Vec<FrameStream> {
+        let notice = encode(&(V1, 0_u8, vec![entry.encode()]));
+        let mut open = Vec::new();
+        for node in self.peers.nodes() {
+            let said = stream::iter([notice.clone()]).chain(stream::pending());
+            open.push(
+                self.peers
+                    .stream(node, NOTICES, said, PATIENCE)
+                    .await
+                    .unwrap(),
+            );
+        }
+        open
+    }
+
+    /// Returns `None` if the node refuses the call.
+    async fn call(&self, to: u64, method: PeerMethod, request: Bytes) -> Option<Bytes> {
+        eventually("the node answers the pretender", async || {
+            match self
+                .peers
+                .call(node(to), method, request.clone(), PATIENCE)
+                .await
+            {
+                Ok(answer) => Some(Some(answer)),
+                Err(aegis_peers::PeerError::Refused { .. }) => Some(None),
+                Err(_) => None,
+            }
+        })
+        .await
+    }
+}
