@@ -23,17 +23,18 @@ fn all_certificates_lie_on_one_audit_log_and_no_seat_loses_an_entry() {
 /// Canaries. The seeds are those of the test above.
 #[test]
 fn each_check_that_is_left_out_is_detected() {
-    for (check, violation) in [
-        (
-            HistoryCheck::AnchorInSnapshot,
-            HistoryViolation::TwoHistories,
-        ),
-        (HistoryCheck::SavedAnchor, HistoryViolation::LostEntry),
-        (HistoryCheck::MovedAnchor, HistoryViolation::LostEntry),
-        (HistoryCheck::AnchorInReview, HistoryViolation::LostEntry),
+    for check in [
+        HistoryCheck::AnchorInSnapshot,
+        HistoryCheck::SavedAnchor,
+        HistoryCheck::MovedAnchor,
+        HistoryCheck::AnchorInReview,
     ] {
-        let is_detected =
-            (0..SEEDS).any(|seed| run(seed, Some(check)).violations.contains(&violation));
+        let is_detected = (0..SEEDS).any(|seed| {
+            run(seed, Some(check))
+                .violations
+                .contains(&HistoryViolation::LostEntry)
+        });
+
         assert!(is_detected, "{check:?}");
     }
 }
