@@ -169,13 +169,13 @@ impl HeldBallots {
         clock: LedgerTime,
     ) {
         self.miss(leaf, clock);
-        if let Some(held) = self.ballots.get_mut(leaf) {
-            if let Some(leader) = leader {
-                held.submitted = held
-                    .submitted
-                    .filter(|(before, _)| before.node == leader.node)
-                    .or(Some((leader, now)));
-            }
+        if let Some(held) = self.ballots.get_mut(leaf)
+            && let Some(leader) = leader
+        {
+            held.submitted = held
+                .submitted
+                .filter(|(before, _)| before.node == leader.node)
+                .or(Some((leader, now)));
         }
     }
 

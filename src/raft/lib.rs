@@ -85,6 +85,7 @@ mod status;
 mod submit;
 mod succession;
 mod transfer;
+mod transfer_error;
 mod types;
 mod wire;
 
@@ -113,5 +114,6 @@ pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
-pub use transfer::{StopResult, TransferError};
+pub use transfer::StopResult;
+pub use transfer_error::TransferError;
 pub use wire::{COMMAND_BYTES_MAX, methods};

@@ -19,7 +19,7 @@ use crate::clock_watch::others;
 use crate::members::{lag, matched, other_voters, silence};
 use crate::settings::RaftSettings;
 use crate::state::Core;
-use crate::transfer::TransferError;
+use crate::transfer_error::TransferError;
 use crate::types::{Metrics, RaftVote, RawId, Types, log_id, node_id};
 
 /// A leader resigns by voting for this id, which never starts an election. A vote for itself would not end openraft's
