@@ -199,7 +199,7 @@ impl ReleasedCluster {
             (is_newest(&status) || status["level"]["rises_in_s"].is_u64()).then_some(status)
         })
         .await;
-        if !is_newest(&status) {
+        for _ in status["level"]["number"].as_u64().unwrap()..u64::from(Level::LATEST.number()) {
             self.run(&["cluster", "level", "raise"]);
         }
         eventually("the cluster is at the newest level", async || {
