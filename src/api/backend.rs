@@ -291,7 +291,7 @@ pub struct NodeStatus {
     pub disk_encryption: &'static str,
     /// The alarms that are raised.
     pub alarms: Vec<Alarm>,
-    /// Whether the tables have another history than the committee has signed.
+    /// True if the tables have another history than the committee has signed.
     pub is_contradicted: bool,
     pub version: String,
     /// The cluster's level, and what the next level waits for.

@@ -32,7 +32,7 @@ pub(crate) struct BackdatedSpan {
 
 #[derive(Debug)]
 pub(crate) struct Backdating {
-    /// How much older than a report the next entry may be, if all clocks are within the tolerance.
+    /// The next entry may be this much older than a report if all clocks are within the tolerance.
     margin_ms: u64,
     /// The report with which the next entries are compared.
     report: Option<CommitReport>,

@@ -13,7 +13,7 @@ use aegis_peers::NodeId;
 
 use crate::distrust::Leader;
 
-/// How long a complaint counts.
+/// A complaint expires after this time.
 const LIFETIME: Duration = Duration::from_secs(60);
 
 #[derive(Clone, Copy, Debug)]

@@ -93,7 +93,7 @@ impl Complaint {
 pub struct DistrustedNodes {
     disk: SafetyDisk,
     nodes: RwLock<BTreeMap<NodeId, LeaderFault>>,
-    /// When an administrator last cleared each node.
+    /// The time at which an administrator last trusted each node again.
     cleared_at: Mutex<BTreeMap<NodeId, Instant>>,
 }
 

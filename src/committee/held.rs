@@ -42,7 +42,7 @@ pub(crate) struct HeldBallot {
     /// The last leader to which this validator submitted the ballot again, and the time of the
     /// first submission to this node, in any term.
     submitted: Option<(Leader, Instant)>,
-    /// When this validator first found that the ledger lacks the ballot, in Unix milliseconds.
+    /// The time at which this validator first found that the ledger lacks the ballot.
     missed_at: Option<LedgerTime>,
 }
 
@@ -189,7 +189,6 @@ impl HeldBallots {
     /// vote too.
     pub(crate) fn missed_by(&self, time: LedgerTime) -> impl Iterator<Item = &Arc<Ballot>> {
         let was_missed = move |held: &&HeldBallot| held.missed_at.is_some_and(|at| at <= time);
-
         self.ballots
             .values()
             .filter(was_missed)

@@ -37,7 +37,7 @@ const BYTES_PER_SECOND_MAX: u64 = 32 << 20;
 /// A ballot that the local ledger has just stored.
 pub type AcceptedBallot = (VoteId, Arc<SignedBallot>);
 
-/// What the ledger has done with the ballots of some entries.
+/// The ballots of some entries, grouped by their outcome in the ledger.
 #[derive(Debug, Default)]
 pub struct BallotOutcomes {
     /// Leaf hashes of the ballots that it has stored, or has refused for good.

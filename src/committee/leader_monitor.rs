@@ -55,11 +55,11 @@ pub(crate) struct LeaderMonitor {
 #[derive(Debug)]
 struct LeaderConduct {
     tenure: Tenure,
-    /// When the observations began, or when this node was last found behind or busy with a long entry.
+    /// The start of the observations. They start again whenever this node is behind or busy with a long entry.
     since: Instant,
     /// How often missing ballots were submitted to the leader while it was working.
     submissions: u32,
-    /// When a ballot was last found missing.
+    /// The time of the last check that found a ballot missing.
     missing_at: Instant,
     /// The time at which the earliest overdue vote should have closed, and since when this vote has been the earliest.
     overdue: Option<(u64, Instant)>,

@@ -40,7 +40,7 @@ pub struct SeatConfig {
     pub settings: PbftSettings,
     /// How long a leader may take for a task that it should do at once, before the validator complains.
     pub patience: Duration,
-    /// How far the clocks of honest nodes may differ, in milliseconds.
+    /// The largest allowed difference between the clocks of honest nodes.
     pub clock_tolerance_ms: u64,
     /// The nodes that may not lead.
     pub distrust: Arc<DistrustedNodes>,

@@ -51,7 +51,6 @@ use crate::record::{RecordError, Recorder};
 use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
-
 use crate::validator::post_quantum::PostQuantumSeat;
 
 /// Delay of each seat before it submits a certificate, for each seat between the primary of the certificate's view and
@@ -66,7 +65,7 @@ struct UnrecordedCertificate {
     certificate: Arc<Certificate>,
     /// When the certificate must be submitted; `None` while it is being submitted.
     due: Option<Instant>,
-    /// Whether the seat has compared the certificate with its own history.
+    /// True once the seat has compared the certificate with its own history.
     is_compared: bool,
 }
 
@@ -348,9 +347,7 @@ impl ValidatorLoop {
         for effect in effects.into_iter().flatten() {
             inputs.extend(self.carry_out(effect)?);
         }
-        // The present leader need not be the one that has sent these closings, so it is not blamed for an early one.
         inputs.extend(self.read_closings(&view, BTreeSet::new())?);
-
         Ok(inputs)
     }
 

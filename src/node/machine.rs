@@ -64,9 +64,8 @@ pub(super) struct LedgerMachine {
     preparer: Preparer,
     /// The entries that are applied next, with their positions.
     prepared: VecDeque<(Position, Result<PreparedEntry, CodecError>)>,
-    /// What the batch has done with its ballots.
+    /// The outcomes of the batch's ballots.
     outcomes: BallotOutcomes,
-
     /// Whether the batch has a closing, or changes one of the [`VALIDATOR_TABLES`].
     wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.

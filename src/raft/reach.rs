@@ -26,7 +26,7 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
 pub(crate) struct LeaderReach {
     peers: Peers,
     leaderless: watch::Receiver<Option<Leaderless>>,
-    /// When each node last asked this one to confirm that it leads.
+    /// The time at which each node last asked this one to confirm that it leads.
     calls: Arc<Mutex<BTreeMap<RawId, Instant>>>,
 }
 

@@ -23,10 +23,10 @@ use crate::state::Core;
 use crate::types::{LogId, Payload, RaftEntry, RaftVote, RawId, StoredMembership, Types, node_id};
 use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender};
 
-/// How long a node waits for other members before it judges a leader. It is shorter than the timeout of replication.
+/// The timeout of a question to another member. It is shorter than the timeout of replication.
 pub(crate) const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// Why an append does not reach openraft.
+/// The reason why this node refuses an append.
 pub(crate) enum Rejection {
     /// An entry has this timestamp, which is ahead of this node's clock.
     Ahead {
@@ -335,11 +335,11 @@ impl Screening {
     }
 }
 
-/// What the members other than the leader say about an entry.
+/// The result of asking all members except the leader whether they have an entry.
 struct Holders {
-    /// Whether one of them has the entry.
+    /// True if one of them has the entry.
     exist: bool,
-    /// Whether those that answer can elect another leader.
+    /// True if those that answer can elect another leader.
     can_elect: bool,
 }
 

@@ -36,7 +36,7 @@ pub(crate) struct Handlers {
     pub(crate) core: Core,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) screening: Screening,
-    /// How long the answer to a candidate may wait for other members.
+    /// The timeout of questions to other members while a candidate waits for this node's vote.
     pub(crate) vote_patience: Duration,
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) applied: watch::Receiver<Option<u64>>,

@@ -12,7 +12,7 @@ use tokio::sync::Notify;
 use crate::types::RawId;
 use crate::wire::AppendResult;
 
-/// What the followers have acknowledged to this node.
+/// The log positions that the followers have acknowledged to this node.
 #[derive(Default)]
 pub(crate) struct Acknowledgements {
     followers: Mutex<Followers>,

@@ -58,12 +58,12 @@ pub fn now_ms() -> u64 {
     u64::try_from(jiff::Timestamp::now().as_millisecond()).unwrap()
 }
 
-/// What the other nodes have asked the pretender, as their leader.
+/// The requests that the pretender has received while the other nodes take it for their leader.
 #[derive(Default)]
 pub struct Requests {
     /// The commit index that the pretender confirms.
     pub committed: u64,
-    /// How often each node has asked for it.
+    /// The number of times that each node has asked for the commit index.
     pub barriers: BTreeMap<u64, u32>,
     pub forwarded: Vec<Vec<u8>>,
 }

@@ -10,7 +10,7 @@ use super::{EpochSession, NodeContext, ValidatorLoop};
 use crate::backdating::Backdating;
 use crate::error::ValidatorError;
 
-/// What a seat's clock says about a closing.
+/// The result of comparing a closing with the seat's clock.
 #[derive(Clone, Copy, Default)]
 pub(super) struct ClosingTime {
     /// True if the seat must not sign before its clock gets to the closing.

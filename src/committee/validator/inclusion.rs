@@ -25,7 +25,7 @@ const RESUBMIT_AFTER: Duration = Duration::from_millis(900);
 const RESUBMIT_DELAY_PER_SEAT: Duration = Duration::from_millis(150);
 /// How often a ballot that the ledger still lacks is checked again.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a ballot is held if the local ledger does not know its proposal or round yet. This time must pass in the
+/// A ballot is held for this time if the local ledger does not know its proposal or round yet. The time must pass in the
 /// ledger too. Only then has this node all entries that the ballot's sender had, whatever the leader holds back.
 const UNKNOWN_HELD_FOR_S: u64 = 60;
 /// Maximum number of ballots that the thread checks at a time. This takes a few milliseconds.

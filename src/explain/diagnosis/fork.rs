@@ -14,7 +14,7 @@ use crate::cluster::ClusterHealth;
 
 const CODE: &str = "history_forked";
 
-/// What a node has said about itself.
+/// The status that a node has reported about itself.
 #[derive(Clone, Copy, Debug)]
 pub struct OwnStatus<'a> {
     pub endpoint: &'a str,

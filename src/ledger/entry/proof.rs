@@ -1,4 +1,4 @@
-//! What proves an entry in a cluster with a committee.
+//! Declares the proof that each kind of entry has in a cluster with a committee.
 //!
 //! Any node can put any entry into the log, so the principal of an entry is only a claim.
 

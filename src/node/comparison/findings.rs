@@ -25,7 +25,7 @@ pub(super) struct Findings {
     /// Why the last digest could not be computed.
     unreadable: Option<String>,
     pub(super) silence: Option<Silence>,
-    /// Whether the tables, which the node does not trust, lack entries that it had applied before.
+    /// True if the node's untrusted tables lack entries that it had applied before.
     pub(super) lacks_anchor: bool,
 }
 

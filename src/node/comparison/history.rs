@@ -17,7 +17,7 @@ use crate::observe::targets;
 
 const SAVE_RETRY: Duration = Duration::from_secs(1);
 
-/// How a node has learned that there are two histories.
+/// The evidence that a node has of a second history.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Fork {
     /// This leader lacks entries that the node has committed.

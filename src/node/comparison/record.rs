@@ -31,12 +31,12 @@ pub(super) struct TrustRecord {
     pub(super) history: HistoryRecord,
 }
 
-/// What a node must remember so that its history only grows (ADR 52).
+/// The node saves this record so that a restart cannot make it accept another history (ADR 52).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct HistoryRecord {
     /// The end of the audit log in the last tables that the node has trusted. It counts only while there is a doubt.
     pub(super) anchor: Option<Anchor>,
-    /// Whether a quorum of seats has signed another history. Nothing ends this but the replacement of the node.
+    /// True if a quorum of seats has signed another history. The flag is never cleared.
     pub(super) is_contradicted: bool,
 }
 

@@ -79,7 +79,6 @@ impl TransferReceiver {
                 guard,
             },
             screening,
-
             store,
             transfer: Mutex::new(None),
             no_space: watch::Sender::default(),

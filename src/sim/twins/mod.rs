@@ -50,7 +50,7 @@ pub enum HistoryViolation {
     TwoHistories,
 }
 
-/// What has happened in a run.
+/// The violations and counts of one run.
 #[derive(Debug, Default)]
 pub struct TwinsReport {
     pub violations: BTreeSet<HistoryViolation>,

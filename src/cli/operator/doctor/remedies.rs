@@ -101,7 +101,6 @@ impl OperatorShell {
             true => missing.fold(line.to_owned(), |line, (option, value)| {
                 format!("{line} {option} {value}")
             }),
-
             false => line.to_owned(),
         }
     }

@@ -63,7 +63,7 @@ pub struct CoreRecord {
     /// Whether the cluster was restored from a snapshot and has applied no entry since.
     #[serde(skip)]
     pub is_restored: bool,
-    /// Whether the cluster was restored from a snapshot, and no entry has recorded that yet.
+    /// True if the cluster was restored from a snapshot, and no entry has recorded that yet.
     #[serde(skip)]
     pub awaits_incarnation: bool,
 }
