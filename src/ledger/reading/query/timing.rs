@@ -124,13 +124,13 @@ pub fn first_time_after(
     Ok(first)
 }
 
-/// Returns the time before which a seat must not take part in a signature: the end of the decision's appeal window and
-/// of its delay. The built-in signer only repeats a certificate, and waits for nothing.
+/// Returns the time before which a seat must not take part in a signature. If the decision was carried out, this is the
+/// end of its appeal window and of its delay. Other signatures start with the certificate, and wait for nothing.
 pub fn signable_from(
     archive: &dyn Archive,
     signature: SignatureId,
 ) -> Result<LedgerTime, ArchiveError> {
     let record = ProposalRecord::read(archive, &key::proposal(signature.proposal))?;
-    let record = record.filter(|_| !signature.is_built_in);
+    let record = record.filter(|record| !signature.is_built_in && record.executed_at.is_some());
     Ok(record.map_or(LedgerTime(0), |record| record.executable_from()))
 }
