@@ -188,6 +188,7 @@ mod tests {
         let [running, restored] = [false, true].map(|awaits_incarnation| {
             let core = CoreRecord {
                 level: Level::Seven,
+                restores: 1,
                 awaits_incarnation,
                 ..CoreRecord::default()
             };
