@@ -2,6 +2,7 @@
 
 mod freshness;
 mod proxy;
+mod upload;
 
 use std::fs;
 use std::net::SocketAddr;
@@ -141,6 +142,16 @@ async fn a_snapshot_goes_through_a_program_on_its_way_to_the_file() {
     let digest = status.lines().find(|line| line.starts_with("digest"));
     assert!(saved.contains(digest.unwrap()), "{saved}{status}");
 
+    cluster.cli_ok(&[
+        "snapshot",
+        "save",
+        &path("text"),
+        "--",
+        "sh",
+        "-c",
+        "xz | base64",
+    ]);
+
     // If the program fails or does not exist, there is no file.
     for (program, reason) in [("false", "false failed"), ("no-such-program", "cannot run")] {
         let file = path(program);
@@ -198,6 +209,11 @@ async fn a_program_that_saves_no_snapshot_makes_no_backup() {
     for (program, reason) in [
         ("dd of=/dev/null", "wrote 0 bytes"),
         ("cat >/dev/null; echo uploaded", "wrote 9 bytes"),
+        ("cat >/dev/null; printf %080d 0", "too short for a snapshot"),
+        ("sha512sum", "too short for a snapshot"),
+        ("cat >/dev/null; printf %09000d 0", "is a message"),
+        ("cat >/dev/null; seq -f 'sent part %g' 900", "is a message"),
+        ("gzip | head -c 100", "too short for a snapshot"),
         ("head -c 200; cat >/dev/null", "is not a complete snapshot"),
         ("cat; exit 1", "sh failed"),
     ] {
@@ -207,6 +223,9 @@ async fn a_program_that_saves_no_snapshot_makes_no_backup() {
         assert_eq!(names(&folder), before, "{program}");
         assert_eq!(cluster.metric(1, BACKUP).await, counted, "{program}");
     }
+    let hangs = ["--stall-timeout", "1", "--", "sleep", "600"];
+    let failed = stderr(&save().args(hangs).output().unwrap());
+    assert!(failed.contains("sleep has made no progress"), "{failed}");
     for words in [
         &["snapshot", "save", "-"][..],
         &["audit", "export", "--out", "-"],

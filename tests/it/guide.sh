@@ -275,6 +275,8 @@ follow() {
         ;;
     # Another program takes the place of age, which tests do not need. The file's name contains the second.
     *' -- age '*) until_true 'the next second has begun' ${line%% -- *} -- gzip ;;
+    # A folder takes the place of the object store.
+    *" --upload 'rclone "*) run "${line%% --upload *} --upload 'cat >/backup/{name}'" ;;
     # It may find something in a cluster that has just been restored.
     'aegis doctor') $line || [ $? = 5 ] ;;
     'aegis doctor --config '*) (on 1 ${line/node.toml//var/lib/aegis/node.toml}) ;;

@@ -1,10 +1,13 @@
 //! `aegis snapshot`: makes backups, checks them, and restores nodes from them.
 
 mod deletions;
+mod files;
 mod filter;
+mod output;
 mod rotation;
 mod save;
 mod source;
+mod upload;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

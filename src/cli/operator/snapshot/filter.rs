@@ -4,25 +4,21 @@
 //! checked while it passes.
 
 use std::fs::File;
-use std::io::{Read as _, Write as _};
-use std::path::Path;
+use std::io::Write as _;
 use std::process::Stdio;
+use std::time::Duration;
 
 use aegis_client::AnswerStream;
 use aegis_crypto::Digest;
 use sha2::{Digest as _, Sha256};
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin, Command};
+use tokio::time::timeout;
 
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::Local;
 
 /// A snapshot ends with the SHA-256 of everything before.
 const DIGEST_BYTES: usize = 32;
-/// The first bytes of a snapshot.
-const MAGIC: &[u8] = b"AEGISNAP";
-/// No program can make a snapshot shorter than this, since it contains its own digest and that of the genesis document.
-const OUTPUT_BYTES_MIN: usize = 2 * DIGEST_BYTES;
 
 /// Checks a snapshot while it passes.
 struct StreamChecker {
@@ -59,10 +55,12 @@ struct Filter {
     child: Child,
     input: ChildStdin,
     name: String,
+    /// The longest time for which the program may neither read nor end.
+    patience: Duration,
 }
 
 impl Filter {
-    fn start(program: &[String], file: File) -> Result<Self, Failure> {
+    fn start(program: &[String], file: File, patience: Duration) -> Result<Self, Failure> {
         let (name, arguments) = program
             .split_first()
             .ok_or_else(|| Failure::say(Exit::Usage, "name a program after --"))?;
@@ -78,13 +76,15 @@ impl Filter {
             child,
             input,
             name: name.clone(),
+            patience,
         })
     }
 
     /// Waits until the program has written everything.
     async fn finish(mut self) -> Result<(), Failure> {
         drop(self.input);
-        let ended = self.child.wait().await;
+        let ended = timeout(self.patience, self.child.wait()).await;
+        let ended = ended.map_err(|_| stalled(&self.name, self.patience))?;
         let status = ended.map_err(Failure::context(format!("cannot wait for {}", self.name)))?;
         match status.success() {
             true => Ok(()),
@@ -96,20 +96,29 @@ impl Filter {
     }
 }
 
-/// Receives a snapshot and sends it through a program into a file. Returns the snapshot's digest.
+fn stalled(name: &str, patience: Duration) -> Failure {
+    let seconds = patience.as_secs();
+    let message = format!("{name} has made no progress for {seconds} s (--stall-timeout)");
+    Failure::say(Exit::Failed, message)
+}
+
+/// Receives a snapshot and sends it through a program into a file. Returns the snapshot's digest and length.
 pub(super) async fn receive(
     stream: &mut AnswerStream,
     program: &[String],
     file: File,
+    patience: Duration,
     mut progress: impl FnMut(u64) -> Result<(), Failure>,
-) -> Result<Digest, Failure> {
-    let mut filter = Filter::start(program, file)?;
+) -> Result<(Digest, u64), Failure> {
+    let mut filter = Filter::start(program, file, patience)?;
     let mut checker = StreamChecker::new();
     let mut received: u64 = 0;
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
+        let written = timeout(patience, filter.input.write_all(&piece)).await;
+        let written = written.map_err(|_| stalled(&filter.name, patience))?;
         // If the program has ended early, its exit status says more than the closed pipe.
-        if filter.input.write_all(&piece).await.is_err() {
+        if written.is_err() {
             let name = filter.name.clone();
             filter.finish().await?;
             let message = format!("{name} has not read the whole backup");
@@ -119,7 +128,7 @@ pub(super) async fn receive(
         progress(received)?;
     }
     filter.finish().await?;
-    checker.finish().ok_or_else(damaged)
+    Ok((checker.finish().ok_or_else(damaged)?, received))
 }
 
 /// Receives a backup of drafts into a file. Like a snapshot, it ends with its digest.
@@ -139,31 +148,6 @@ pub(super) async fn receive_plain(
 fn damaged() -> Failure {
     let message = "the backup arrived incomplete or damaged";
     Failure::say(Exit::Failed, message)
-}
-
-/// Checks what a program has written, as far as this is possible without knowing the program.
-pub(super) fn check_output(
-    local: &dyn Local,
-    file: &Path,
-    program: &[String],
-) -> Result<(), Failure> {
-    let mut start = Vec::new();
-    File::open(file)
-        .and_then(|file| file.take(OUTPUT_BYTES_MIN as u64).read_to_end(&mut start))
-        .map_err(Failure::context(format!("cannot read {}", file.display())))?;
-    if start.len() < OUTPUT_BYTES_MIN {
-        let message = format!(
-            "`{}` wrote {} bytes, which cannot be a snapshot",
-            program.join(" "),
-            start.len()
-        );
-        return Err(Failure::say(Exit::Failed, message)
-            .advise("the program must write its result to standard output"));
-    }
-    if start.starts_with(MAGIC) {
-        local.snapshot_status(file)?;
-    }
-    Ok(())
 }
 
 #[cfg(test)]

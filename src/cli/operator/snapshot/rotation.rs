@@ -12,7 +12,7 @@ use aegis_crypto::Digest;
 use aegis_files::secret;
 use serde::{Deserialize, Serialize};
 
-use crate::operator::restore::drafts_file;
+use super::files::{self, origin_file};
 use crate::terminal::failure::Failure;
 
 /// The file name of a snapshot is this prefix, the time, and `SUFFIX`. So the names sort by time.
@@ -43,10 +43,6 @@ impl BackupOrigin {
         let origin: Self = serde_json::from_slice(&fs::read(origin_file(snapshot)).ok()?).ok()?;
         (fs::metadata(snapshot).ok()?.len() == origin.bytes).then_some(origin)
     }
-}
-
-fn origin_file(snapshot: &Path) -> PathBuf {
-    snapshot.with_extension("origin.json")
 }
 
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
@@ -87,13 +83,11 @@ pub(super) fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> io::Result
         if kept < keep {
             kept += u16::from(!found.stale);
         } else {
-            // The drafts go first, since no later rotation would find them without their snapshot.
-            let drafts = drafts_file(&snapshot);
-            if drafts.try_exists()? {
-                fs::remove_file(drafts)?;
+            for file in files::of_backup(&snapshot, found.cluster_id)? {
+                if !file.is_shared {
+                    fs::remove_file(file.path)?;
+                }
             }
-            fs::remove_file(&snapshot)?;
-            fs::remove_file(origin_file(&snapshot))?;
             rotated.removed.push(snapshot);
         }
     }
@@ -117,6 +111,8 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::operator::restore::drafts_file;
+    use crate::operator::snapshot::erased_texts;
 
     const OURS: BackupOrigin = BackupOrigin {
         cluster_id: Digest::ZERO,
@@ -143,9 +139,11 @@ mod tests {
         let named_by_hand = in_folder("aegis-1-upgrade.snapshot");
         fs::write(&named_by_hand, "data").unwrap();
         OURS.write(&named_by_hand).unwrap();
+        let shared = in_folder(&erased_texts(OURS.cluster_id));
+        fs::write(&shared, "orders").unwrap();
 
         let Rotated { removed, unknown } = rotate(&file(new), &OURS, keep).unwrap();
-        assert!(named_by_hand.exists());
+        assert!(named_by_hand.exists() && shared.exists());
         for (day, file) in (0..origins.len()).map(file).enumerate() {
             assert_eq!(drafts_file(&file).exists(), file.exists() && day % 2 == 0);
             assert_eq!(file.exists(), !removed.contains(&file));

@@ -1,7 +1,9 @@
-//! `aegis snapshot save`. It removes old backups and reports a new one only after the new one is checked and on disk.
+//! `aegis snapshot save`. It reports a new backup and removes old ones only after all files of the new one are checked,
+//! on disk and uploaded.
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use aegis_answers::erasures;
 use aegis_client::{Client, ClientError};
@@ -12,7 +14,8 @@ use serde::Serialize;
 
 use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
-use super::{deletions, erased_texts, filter};
+use super::upload::{self, UploadCommand};
+use super::{deletions, erased_texts, files, filter, output};
 use crate::connection::context::Context;
 use crate::connection::download::Download;
 use crate::operator::restore;
@@ -35,9 +38,26 @@ pub(crate) struct SaveArgs {
     /// Create the file with drafts, comments and shared state, which ends with `.drafts`, even if the node has none
     #[arg(long, hide_short_help = true)]
     drafts: bool,
+    /// A shell command that stores a file elsewhere, such as 'rclone rcat --size {bytes} s3:backups/{name}'
+    ///
+    /// The command runs once for each file of the backup, and reads the file from its standard input. {name} stands for
+    /// the file's name, and {bytes} for its size. The backup counts, and older ones are removed, only if all files were
+    /// uploaded.
+    #[arg(long, value_name = "COMMAND")]
+    upload: Option<UploadCommand>,
+    /// Fail if the backup makes no progress for this many seconds
+    #[arg(long, value_name = "SECONDS", default_value_t = 600, hide_short_help = true,
+          value_parser = clap::value_parser!(u32).range(1..))]
+    stall_timeout: u32,
     /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
     #[arg(last = true, value_name = "PROGRAM")]
     through: Vec<String>,
+}
+
+impl SaveArgs {
+    fn patience(&self) -> Duration {
+        Duration::from_secs(self.stall_timeout.into())
+    }
 }
 
 /// What is known about the content of a saved file.
@@ -59,6 +79,9 @@ struct SavedSnapshot {
     stale: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     drafts_file: Option<PathBuf>,
+    /// The names of the files that were uploaded.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    uploaded: Vec<String>,
 }
 
 pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
@@ -70,6 +93,9 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             return Err(Failure::say(Exit::Usage, missing));
         }
     };
+    if args.upload.is_some() {
+        upload::plain_name(&file)?;
+    }
     // A backup covers all spaces, and so does its list of erased texts.
     context.global.space = None;
     // `--stale` applies only if no node is up to date.
@@ -83,11 +109,11 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             true => {
                 // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
                 let download = Download::begin_replacing(&restore::drafts_file(&file))?;
-                receive_drafts(context, &source, download, &args.through).await
+                receive_drafts(context, &source, download, args).await
             }
             false => Ok(None),
         };
-        let content = receive(context, &source, &mut download, &args.through).await?;
+        let content = receive(context, &source, &mut download, args).await?;
         Ok((source, content, drafts))
     };
     let received = unless_stopped(receiving, "nothing was saved").await;
@@ -120,42 +146,81 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     if args.into.is_some() {
         origin.write(&file)?;
     }
-    let mut notes = Vec::new();
-    if source.is_stale {
-        notes.push(format!(
-            "warning: no leader has confirmed the state of {}, so this snapshot may lack acknowledged writes. It \
-             does not count as a backup, and no older one was removed.",
-            source.endpoint
-        ));
-    } else {
-        save_erasures(&client, source.cluster_id, &file).await?;
-        if let Err(error) = source.report_saved().await {
-            notes.push(format!(
-                "warning: the backup is saved, but the node's metrics do not show it: {error}"
-            ));
-        }
-        if args.into.is_some() && drafts_file.is_ok() && listed.is_ok() {
-            notes.extend(rotate(&file, &origin, args.keep)?);
-        }
-    }
-    let noted = notes
-        .into_iter()
-        .try_for_each(|note| context.console.note(note));
+    let erasures = match source.is_stale {
+        true => Ok(()),
+        false => save_erasures(&client, source.cluster_id, &file).await,
+    };
+    // Even an incomplete backup is worth more on another machine.
+    let uploading = upload_all(context, args, &file, source.cluster_id);
+    let uploaded = unless_stopped(uploading, "the upload is incomplete").await;
+
     let incomplete = |failure, missing| {
         never_done(failure).noting(&format!(
-            "the snapshot is saved as {}, but {missing} not; no older backup was removed",
+            "the snapshot is saved as {}, but {missing}; it does not count as a backup, and no older one was removed",
             file.display()
         ))
     };
-    let drafts_file = drafts_file.map_err(|it| incomplete(it, "the drafts are"))?;
-    listed.map_err(|it| incomplete(it, "the list of deleted drafts is"))?;
-    noted?;
+    let drafts_file = drafts_file.map_err(|it| incomplete(it, "the drafts are not"))?;
+    listed.map_err(|it| incomplete(it, "the list of deleted drafts is not"))?;
+    erasures.map_err(|it| incomplete(it, "the list of erased texts is not"))?;
+    let uploaded = uploaded.map_err(|it| incomplete(it, "not all files are uploaded"))?;
+    for note in conclude(&source, args, &file, &origin).await? {
+        context.console.note(note)?;
+    }
     let saved = SavedSnapshot {
         content,
         stale: origin.stale,
         drafts_file,
+        uploaded,
     };
     show(context, &file, &origin, saved, &args.through)
+}
+
+/// Reports a complete backup and removes old ones, unless it is stale. Returns what to tell the user about it.
+async fn conclude(
+    source: &SnapshotSource,
+    args: &SaveArgs,
+    file: &Path,
+    origin: &BackupOrigin,
+) -> Result<Vec<String>, Failure> {
+    if source.is_stale {
+        return Ok(vec![format!(
+            "warning: no leader has confirmed the state of {}, so this snapshot may lack acknowledged writes. It \
+             does not count as a backup, and no older one was removed.",
+            source.endpoint
+        )]);
+    }
+    let mut notes = Vec::new();
+    if let Err(error) = source.report_saved().await {
+        notes.push(format!(
+            "warning: the backup is saved, but the node's metrics do not show it: {error}"
+        ));
+    }
+    if args.into.is_some() {
+        notes.extend(rotate(file, origin, args.keep)?);
+    }
+    Ok(notes)
+}
+
+/// Uploads the files of a backup, if the user has asked for it. Returns their names.
+async fn upload_all(
+    context: &mut Context<'_>,
+    args: &SaveArgs,
+    snapshot: &Path,
+    cluster: Digest,
+) -> Result<Vec<String>, Failure> {
+    let Some(command) = &args.upload else {
+        return Ok(Vec::new());
+    };
+    let folder = secret::parent(snapshot).display();
+    let unreadable = Failure::context(format!("cannot read {folder}"));
+    let mut names = Vec::new();
+    for file in files::of_backup(snapshot, cluster).map_err(unreadable)? {
+        let uploading = command.upload(&mut context.console, &file.path, args.patience());
+        uploading.await?;
+        names.push(upload::plain_name(&file.path)?.to_owned());
+    }
+    Ok(names)
 }
 
 /// Downloads a snapshot into the hidden file of `download`, and checks it.
@@ -163,8 +228,9 @@ async fn receive(
     context: &mut Context<'_>,
     source: &SnapshotSource,
     download: &mut Download,
-    program: &[String],
+    args: &SaveArgs,
 ) -> Result<SavedContent, Failure> {
+    let (program, patience) = (&args.through, args.patience());
     let (mut stream, index) = source.request(context).await?;
     let len = stream.content_length();
     let mut bar = context.console.progress("snapshot", len.unwrap_or(0));
@@ -177,9 +243,9 @@ async fn receive(
         SavedContent::Plain(context.local.snapshot_status(download.path())?)
     } else {
         let unsaved = |failure: Failure| failure.noting("nothing was saved");
-        let digest = filter::receive(&mut stream, program, download.file()?, progress);
-        let digest = digest.await.map_err(unsaved)?;
-        filter::check_output(context.local, download.path(), program).map_err(unsaved)?;
+        let passed = filter::receive(&mut stream, program, download.file()?, patience, progress);
+        let (digest, bytes) = passed.await.map_err(unsaved)?;
+        output::check(context.local, download.path(), bytes, program).map_err(unsaved)?;
         SavedContent::Filtered { digest, index }
     })
 }
@@ -189,14 +255,17 @@ async fn receive_drafts(
     context: &mut Context<'_>,
     source: &SnapshotSource,
     download: Download,
-    program: &[String],
+    args: &SaveArgs,
 ) -> Result<Option<Download>, Failure> {
+    let (program, patience) = (&args.through, args.patience());
     if let Some(mut stream) = source.request_drafts().await? {
         if program.is_empty() {
             filter::receive_plain(&mut stream, download.file()?).await?;
         } else {
-            filter::receive(&mut stream, program, download.file()?, |_| Ok(())).await?;
-            filter::check_output(context.local, download.path(), program)?;
+            // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's
+            // output for the snapshot passes its check.
+            filter::receive(&mut stream, program, download.file()?, patience, |_| Ok(())).await?;
+            output::check_drafts(download.path(), program)?;
         }
         return Ok(Some(download));
     }
@@ -264,6 +333,10 @@ fn show(
     ))?;
     if let Some(drafts) = saved.drafts_file {
         let line = format!("drafts       {}", drafts.display());
+        context.console.line(line)?;
+    }
+    if !saved.uploaded.is_empty() {
+        let line = format!("uploaded     {}", saved.uploaded.join(", "));
         context.console.line(line)?;
     }
     context.console.note(
