@@ -29,8 +29,8 @@ impl Renewal {
         }
     }
 
-    /// Reads the certificates for other nodes and for clients again; new connections use them. If one of them cannot be
-    /// used, both old ones stay in use.
+    /// Reads the certificates for other nodes and for clients again. New connections use them, and connections with
+    /// nodes that are no longer trusted are closed. If one of them cannot be used, both old ones stay in use.
     pub(super) fn renew(&self) -> Result<()> {
         let credentials = read_credentials(&self.config, &self.genesis)?;
         let for_clients = self.api_certificate.successor()?;

@@ -1,10 +1,12 @@
 //! The parts that a node's server and client share.
 
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 use thiserror::Error;
+use tokio::sync::watch;
 
 use crate::inbound::InboundConnections;
+use crate::trust::TrustWatch;
 use crate::{
     Credentials, LimitsError, Membership, NoTransportObserver, PeerIdentity, TransportLimits,
     TransportObserver,
@@ -14,7 +16,7 @@ use crate::{
 #[derive(Clone)]
 pub struct Endpoint {
     pub(crate) identity: PeerIdentity,
-    credentials: Arc<RwLock<Credentials>>,
+    credentials: watch::Sender<Credentials>,
     pub(crate) membership: Arc<dyn Membership>,
     pub(crate) observer: Arc<dyn TransportObserver>,
     pub(crate) limits: TransportLimits,
@@ -32,7 +34,7 @@ impl Endpoint {
         check(identity, &credentials)?;
         Ok(Self {
             identity,
-            credentials: Arc::new(RwLock::new(credentials)),
+            credentials: watch::Sender::new(credentials),
             membership,
             observer: Arc::new(NoTransportObserver),
             limits: TransportLimits::default(),
@@ -50,21 +52,20 @@ impl Endpoint {
         Self { observer, ..self }
     }
 
-    /// Uses other credentials for new connections. Open connections keep the old ones. Fails if the credentials belong
-    /// to another node.
+    /// Uses other credentials for new connections, and closes each open connection whose peer presented a certificate
+    /// that they do not trust. Fails if the credentials belong to another node.
     pub fn renew(&self, credentials: Credentials) -> Result<(), EndpointError> {
         check(self.identity, &credentials)?;
-        let mut current = self
-            .credentials
-            .write()
-            .unwrap_or_else(PoisonError::into_inner);
-        *current = credentials;
+        self.credentials.send_replace(credentials);
         Ok(())
     }
 
-    pub(crate) fn credentials(&self) -> Credentials {
-        let current = self.credentials.read();
-        current.unwrap_or_else(PoisonError::into_inner).clone()
+    /// Returns the credentials for a handshake, and a watch that sees every later renewal, also one during the
+    /// handshake.
+    pub(crate) fn credentials(&self) -> (Credentials, TrustWatch) {
+        let mut renewals = self.credentials.subscribe();
+        let current = renewals.borrow_and_update().clone();
+        (current, TrustWatch::new(renewals))
     }
 
     #[must_use]

@@ -28,8 +28,8 @@
 //!
 //! # Invariants
 //! Nothing here knows what the messages mean. Membership is checked again for every request and
-//! every message of a stream, so a removed node is cut off at once. No lock is held while
-//! waiting.
+//! every message of a stream, so a removed node is cut off at once. The certificate of every open
+//! connection is checked again when the credentials are renewed. No lock is held while waiting.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -49,6 +49,7 @@ mod refusal;
 mod server;
 mod service;
 mod tls;
+mod trust;
 mod wire;
 
 pub use client::{

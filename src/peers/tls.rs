@@ -93,11 +93,20 @@ impl Credentials {
         self.node_id
     }
 
-    /// The end of the certificate's validity. After this time, a running node keeps its open connections, but cannot
-    /// open new ones.
+    /// The end of the certificate's validity. After this time, a running node cannot open new connections, and its
+    /// peers close the open ones when they renew their credentials.
     #[must_use]
     pub fn not_after(&self) -> SystemTime {
         self.not_after
+    }
+
+    /// Checks that a trusted authority has signed a peer's certificate, and that the certificate is valid now.
+    pub(crate) fn verify_peer(&self, chain: &[CertificateDer<'_>]) -> Result<(), rustls::Error> {
+        let (leaf, intermediates) = chain
+            .split_first()
+            .ok_or(rustls::Error::NoCertificatesPresented)?;
+        let now = UnixTime::now();
+        verify_chain(leaf, intermediates, &self.roots, &self.provider, now)
     }
 
     pub(crate) fn server_config(&self) -> Arc<ServerConfig> {

@@ -21,6 +21,7 @@ use crate::message::{
     BodyReadError, content_length, keep_alive, message_bytes, read_message, version_of,
 };
 use crate::method::HELLO_PATH;
+use crate::trust::TrustLoss;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{Endpoint, IdentityError, NodeId, PeerRefusal, RefusalCode, TransportLimits};
 
@@ -105,7 +106,7 @@ async fn handshake(
     socket: TcpStream,
     address: SocketAddr,
 ) -> Result<Connection, LinkError> {
-    let socket = secure(endpoint, node, socket, address).await?;
+    let (socket, trust_loss) = secure(endpoint, node, socket, address).await?;
     let (requests, mut http) = http2(&endpoint.limits)
         .handshake::<_, Outgoing>(socket)
         .await
@@ -117,8 +118,11 @@ async fn handshake(
         endpoint.limits.keep_alive_interval,
         endpoint.limits.keep_alive_timeout,
     );
+    // The driver watches the certificate itself, since it goes on when its link has moved to another connection.
     let driver = AbortOnDropHandle::new(tokio::spawn(async move {
         tokio::select! {
+            biased;
+            source = trust_loss => LinkError::Distrusted { source },
             ended = http => match ended {
                 Ok(()) => LinkError::Closed,
                 Err(source) => LinkError::Lost { source: source.into() },
@@ -147,7 +151,7 @@ async fn secure(
     node: NodeId,
     socket: TcpStream,
     address: SocketAddr,
-) -> Result<TlsStream<TcpStream>, LinkError> {
+) -> Result<(TlsStream<TcpStream>, TrustLoss), LinkError> {
     let failed = |source: std::io::Error| match IdentityError::within(&source) {
         Some(identity) => LinkError::Identity {
             address,
@@ -155,16 +159,18 @@ async fn secure(
         },
         None => LinkError::Tls { address, source },
     };
-    let config = endpoint
-        .credentials()
+    let (credentials, trust) = endpoint.credentials();
+    let config = credentials
         .client_config(node)
         .map_err(|error| failed(std::io::Error::other(error)))?;
     // This name is neither sent nor checked. The verifier checks the node's id instead.
     let name = ServerName::IpAddress(address.ip().into());
-    TlsConnector::from(Arc::new(config))
+    let socket = TlsConnector::from(Arc::new(config))
         .connect(name, socket)
         .await
-        .map_err(failed)
+        .map_err(failed)?;
+    let trust_loss = trust.loss(socket.get_ref().1);
+    Ok((socket, trust_loss))
 }
 
 fn http2(limits: &TransportLimits) -> h2::client::Builder {

@@ -143,6 +143,9 @@ pub enum LinkError {
         address: SocketAddr,
         source: IdentityError,
     },
+    /// This node has closed the connection after a renewal of its credentials.
+    #[error("the peer's certificate is no longer trusted")]
+    Distrusted { source: rustls::Error },
     /// The HTTP/2 handshake or the greeting failed. This error also occurs if the peer does not accept this node's
     /// certificate.
     #[error("the greeting failed")]
@@ -192,6 +195,7 @@ impl LinkError {
             Self::Resolve { .. } | Self::Connect { .. } => FailureKind::Connect,
             Self::Slow { .. }
             | Self::Tls { .. }
+            | Self::Distrusted { .. }
             | Self::Greeting { .. }
             | Self::MalformedGreeting => FailureKind::Handshake,
             Self::Identity { .. } => FailureKind::Identity,

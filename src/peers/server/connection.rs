@@ -19,6 +19,7 @@ use super::session::Session;
 use crate::limits::SEND_BUFFER_BYTES;
 use crate::message::{ErrorChain, keep_alive};
 use crate::tls::{ALPN, certified_node};
+use crate::trust::TrustLoss;
 use crate::wire::Outgoing;
 use crate::{Direction, FailureKind, IdentityError, NodeId, TransportLimits};
 
@@ -64,7 +65,7 @@ pub(super) async fn serve(
         outcome = timeout(limits.handshake_timeout, handshake(&shared, socket)) => outcome,
     };
     drop(handshake_permit);
-    let (http, node) = match outcome.unwrap_or(Err(HandshakeError::Slow)) {
+    let (http, node, trust_loss) = match outcome.unwrap_or(Err(HandshakeError::Slow)) {
         Ok(outcome) => outcome,
         Err(error) => {
             return shared.reject(None, address, error.kind(), &ErrorChain(&error));
@@ -79,7 +80,7 @@ pub(super) async fn serve(
     };
     let _inbound = shared.endpoint.inbound.add(node);
     let session = Arc::new(Session::new(shared, node, address));
-    drive(http, &session, &limits).await;
+    drive(http, trust_loss, &session, &limits).await;
     if session.is_greeted() {
         let observer = &session.shared().endpoint.observer;
         observer.disconnected(node, Direction::Inbound);
@@ -89,9 +90,9 @@ pub(super) async fn serve(
 async fn handshake(
     shared: &ServerShared,
     socket: TcpStream,
-) -> Result<(Http, NodeId), HandshakeError> {
+) -> Result<(Http, NodeId, TrustLoss), HandshakeError> {
     socket.set_nodelay(true).map_err(HandshakeError::Socket)?;
-    let credentials = shared.endpoint.credentials();
+    let (credentials, trust) = shared.endpoint.credentials();
     let socket = TlsAcceptor::from(credentials.server_config())
         .accept(socket)
         .await
@@ -105,11 +106,12 @@ async fn handshake(
         .and_then(<[_]>::first)
         .expect("the handshake fails without a client certificate");
     let node = certified_node(certificate, credentials.cluster_id())?;
+    let trust_loss = trust.loss(tls);
     let http = http2(shared.endpoint.limits())
         .handshake(socket)
         .await
         .map_err(HandshakeError::Http2)?;
-    Ok((http, node))
+    Ok((http, node, trust_loss))
 }
 
 fn http2(limits: &TransportLimits) -> h2::server::Builder {
@@ -133,7 +135,12 @@ fn http2(limits: &TransportLimits) -> h2::server::Builder {
 
 /// Drives the connection, and starts a task for each of its requests. The tasks may run longer than the connection
 /// exists.
-async fn drive(mut http: Http, session: &Arc<Session>, limits: &TransportLimits) {
+async fn drive(
+    mut http: Http,
+    mut trust_loss: TrustLoss,
+    session: &Arc<Session>,
+    limits: &TransportLimits,
+) {
     let shared = session.shared();
     let pings = http
         .ping_pong()
@@ -152,6 +159,11 @@ async fn drive(mut http: Http, session: &Arc<Session>, limits: &TransportLimits)
     loop {
         let accepted = tokio::select! {
             biased;
+            // This comes first, so that a peer cannot keep its connection by sending requests without a pause.
+            reason = &mut trust_loss => {
+                let reason = format_args!("its certificate is no longer trusted: {reason}");
+                return session.reject(FailureKind::Handshake, &reason);
+            }
             accepted = http.accept() => accepted,
             () = &mut stopping, if !is_closing => {
                 is_closing = true;

@@ -9,6 +9,7 @@ mod hostile;
 mod lifecycle;
 mod logs;
 mod raw;
+mod renewal;
 mod streams;
 mod support;
 mod trust;
