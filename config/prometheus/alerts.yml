@@ -48,10 +48,40 @@ groups:
           description: "The leader {{ $labels.instance }} gets answers from just enough voting nodes to commit."
           runbook: "docs/monitoring.md#aegisquorumatrisk"
 
+      # The value of `up` for nodes: targets that were nodes within the last week, and others if the name of their job
+      # contains "aegis" and they are not known to be a service.
+      - record: aegis:node_up
+        expr: >-
+          up and on (job, instance) last_over_time(aegis_build_info[1w])
+          or up{job=~"(?i).*aegis.*", job!~"(?i).*(registrar|notif|relay).*"}
+          unless on (job, instance) last_over_time(aegis_service_info[1w])
+
+      - alert: AegisClusterDown
+        expr: max by (job, cluster) (aegis:node_up) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: no node can be scraped"
+          description: "All nodes are down, or Prometheus cannot reach them. No other alert about this cluster can fire."
+          runbook: "docs/monitoring.md#aegisclusterdown"
+
+      - alert: AegisClusterVanished
+        # It waits for the service discovery of a Prometheus that has just started. It ends a day after a node last
+        # answered, since the cluster may have been retired.
+        expr: >-
+          max by (job, cluster) (max_over_time(aegis:node_up[1d])) == 1
+          unless on (job, cluster) aegis:node_up
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: all nodes have vanished from the targets"
+          description: "The service discovery finds no node, or the cluster was removed from the configuration of Prometheus."
+          runbook: "docs/monitoring.md#aegisclustervanished"
+
       - alert: AegisNodeDown
-        # Targets that were nodes within the last week, and those that never answered if the name of their job contains
-        # "aegis".
-        expr: up == 0 and on (job, instance) last_over_time(aegis_build_info[1w]) or up{job=~"(?i).*aegis.*"} == 0
+        expr: aegis:node_up == 0
         for: 1m
         labels:
           severity: warning
@@ -323,6 +353,34 @@ groups:
           summary: "{{ $labels.instance }}: a validator is faulty"
           description: "Since this node started, a validator did something that an honest validator with a working disk never does."
           runbook: "docs/monitoring.md#aegisvalidatorfault"
+
+  - name: aegis-services
+    rules:
+      - alert: AegisServiceDown
+        # Targets that were such a service within the last week or whose job is named after one, and jobs that have had no
+        # targets for less than a day.
+        expr: >-
+          up == 0 and on (job, instance) last_over_time(aegis_service_info{service=~"registrar|notifier|relay"}[1w])
+          or up{job=~"(?i).*aegis.*(registrar|notif|relay).*"} == 0
+          or max by (job, cluster) (last_over_time(aegis_service_info{service=~"registrar|notifier|relay"}[1d]))
+          unless on (job, cluster) up
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: {{ or $labels.instance \"the service\" }} cannot be scraped"
+          description: "A registrar, notifier or relay does not run, runs without --metrics-listen, or has vanished from the targets."
+          runbook: "docs/monitoring.md#aegisservicedown"
+
+      - alert: AegisServiceBehind
+        expr: aegis_service_behind_seconds > 600
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.task }} on {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          description: "The service runs, but cannot do this part of its work. Its log says why."
+          runbook: "docs/monitoring.md#aegisservicebehind"
 
   - name: aegis-attacks
     rules:

@@ -5,6 +5,42 @@ rule_files:
 evaluation_interval: 10m
 
 tests:
+  - name: "a vanished cluster alerts for a day, and one that is down for longer"
+    interval: 10m
+    input_series:
+      - series: 'up{job="retired",instance="a:8003"}'
+        values: '1x6 stale'
+      - series: 'aegis_build_info{job="retired",instance="a:8003"}'
+        values: '1x6 stale'
+      - series: 'up{job="votes",instance="b:8003"}'
+        values: '1x6 0x290'
+      - series: 'aegis_build_info{job="votes",instance="b:8003"}'
+        values: '1x6 stale'
+    alert_rule_test:
+      - eval_time: 24h
+        alertname: AegisClusterVanished
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "retired"
+            exp_annotations:
+              summary: "retired: all nodes have vanished from the targets"
+              description: "The service discovery finds no node, or the cluster was removed from the configuration of Prometheus."
+              runbook: "docs/monitoring.md#aegisclustervanished"
+      - eval_time: 26h
+        alertname: AegisClusterVanished
+        exp_alerts: []
+      - eval_time: 48h
+        alertname: AegisClusterDown
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "votes"
+            exp_annotations:
+              summary: "votes: no node can be scraped"
+              description: "All nodes are down, or Prometheus cannot reach them. No other alert about this cluster can fire."
+              runbook: "docs/monitoring.md#aegisclusterdown"
+
   - name: "cleaning pending: for three days without a break; a node that has cleaned its files is fine"
     interval: 1h
     input_series:

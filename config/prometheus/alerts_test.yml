@@ -202,6 +202,259 @@ tests:
               description: "The process does not run or hangs, its API cannot be reached, or Prometheus lacks the certificate of its authority."
               runbook: "docs/monitoring.md#aegisnodedown"
 
+  - name: "cluster down: no node answers; not a cluster with one node left, nor a service"
+    interval: 15s
+    input_series:
+      - series: 'up{job="votes",cluster="board",instance="a:8003"}'
+        values: '1x4 0x35 1x8'
+      - series: 'aegis_build_info{job="votes",cluster="board",instance="a:8003"}'
+        values: '1x4 stale _x35 1x8'
+      - series: 'up{job="votes",cluster="board",instance="b:8003"}'
+        values: '1x4 0x44'
+      - series: 'aegis_build_info{job="votes",cluster="board",instance="b:8003"}'
+        values: '1x4 stale'
+      # A service of the cluster that still answers does not hide the failure.
+      - series: 'up{job="votes",cluster="board",instance="a:8040"}'
+        values: '1x48'
+      - series: 'aegis_service_info{job="votes",cluster="board",instance="a:8040",service="registrar"}'
+        values: '1x48'
+      - series: 'up{job="votes",cluster="staff",instance="c:8003"}'
+        values: '1x48'
+      - series: 'aegis_build_info{job="votes",cluster="staff",instance="c:8003"}'
+        values: '1x48'
+      - series: 'up{job="votes",cluster="staff",instance="d:8003"}'
+        values: '1x4 0x44'
+      - series: 'aegis_build_info{job="votes",cluster="staff",instance="d:8003"}'
+        values: '1x4 stale'
+      - series: 'up{job="aegis-copy",instance="e:8020"}'
+        values: '1x4 0x44'
+      - series: 'aegis_service_info{job="aegis-copy",instance="e:8020",service="mirror"}'
+        values: '1x4 stale'
+      - series: 'up{job="aegis-notifier",instance="f:8041"}'
+        values: '0x48'
+      - series: 'up{job="database",instance="g:9187"}'
+        values: '0x48'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: AegisClusterDown
+        exp_alerts: []
+      - eval_time: 2m30s
+        alertname: AegisClusterDown
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "votes"
+              cluster: "board"
+            exp_annotations:
+              summary: "board: no node can be scraped"
+              description: "All nodes are down, or Prometheus cannot reach them. No other alert about this cluster can fire."
+              runbook: "docs/monitoring.md#aegisclusterdown"
+      - eval_time: 9m
+        alertname: AegisClusterVanished
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: AegisClusterDown
+        exp_alerts: []
+
+  - name: "cluster down: its nodes have never answered"
+    interval: 15s
+    input_series:
+      - series: 'up{job="aegis",instance="a:8003"}'
+        values: '0x8'
+      - series: 'up{job="aegis-staff",instance="b:8003"}'
+        values: '1x8'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: AegisClusterDown
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "aegis"
+            exp_annotations:
+              summary: "aegis: no node can be scraped"
+              description: "All nodes are down, or Prometheus cannot reach them. No other alert about this cluster can fire."
+              runbook: "docs/monitoring.md#aegisclusterdown"
+
+  - name: "cluster vanished: all its targets; not one whose nodes get other addresses"
+    interval: 15s
+    input_series:
+      - series: 'up{job="votes",cluster="board",instance="a:8003"}'
+        values: '1x4 stale'
+      - series: 'aegis_build_info{job="votes",cluster="board",instance="a:8003"}'
+        values: '1x4 stale'
+      - series: 'up{job="votes",cluster="board",instance="b:8003"}'
+        values: '1x4 stale'
+      - series: 'aegis_build_info{job="votes",cluster="board",instance="b:8003"}'
+        values: '1x4 stale'
+      - series: 'up{job="votes",cluster="board",instance="a:8040"}'
+        values: '1x40'
+      - series: 'aegis_service_info{job="votes",cluster="board",instance="a:8040",service="registrar"}'
+        values: '1x40'
+      - series: 'up{job="votes",cluster="staff",instance="c:8003"}'
+        values: '1x4 stale'
+      - series: 'aegis_build_info{job="votes",cluster="staff",instance="c:8003"}'
+        values: '1x4 stale'
+      - series: 'up{job="votes",cluster="staff",instance="d:8003"}'
+        values: '_x12 1x28'
+      - series: 'aegis_build_info{job="votes",cluster="staff",instance="d:8003"}'
+        values: '_x12 1x28'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: AegisClusterVanished
+        exp_alerts: []
+      - eval_time: 4m30s
+        alertname: AegisClusterVanished
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "votes"
+              cluster: "board"
+            exp_annotations:
+              summary: "board: all nodes have vanished from the targets"
+              description: "The service discovery finds no node, or the cluster was removed from the configuration of Prometheus."
+              runbook: "docs/monitoring.md#aegisclustervanished"
+      - eval_time: 10m
+        alertname: AegisClusterVanished
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: "votes"
+              cluster: "board"
+            exp_annotations:
+              summary: "board: all nodes have vanished from the targets"
+              description: "The service discovery finds no node, or the cluster was removed from the configuration of Prometheus."
+              runbook: "docs/monitoring.md#aegisclustervanished"
+      - eval_time: 10m
+        alertname: AegisClusterDown
+        exp_alerts: []
+
+  - name: "service down: stopped, never scraped or vanished; not restarted, nor a node"
+    interval: 15s
+    input_series:
+      - series: 'up{job="helpers",instance="a:8040"}'
+        values: '1x4 0x20'
+      - series: 'aegis_service_info{job="helpers",instance="a:8040",service="registrar"}'
+        values: '1x4 stale'
+      - series: 'up{job="helpers",instance="a:8041"}'
+        values: '1x4 0x3 1x16'
+      - series: 'aegis_service_info{job="helpers",instance="a:8041",service="notifier"}'
+        values: '1x4 stale _x3 1x16'
+      - series: 'up{job="aegis-relay",instance="b:8042"}'
+        values: '0x24'
+      - series: 'up{job="mail",instance="c:8041"}'
+        values: '1x4 stale'
+      - series: 'aegis_service_info{job="mail",instance="c:8041",service="notifier"}'
+        values: '1x4 stale'
+      - series: 'up{job="aegis",instance="d:8003"}'
+        values: '1x4 0x20'
+      - series: 'aegis_build_info{job="aegis",instance="d:8003"}'
+        values: '1x4 stale'
+    alert_rule_test:
+      - eval_time: 2m30s
+        alertname: AegisServiceDown
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: AegisServiceDown
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: "helpers"
+              instance: "a:8040"
+            exp_annotations:
+              summary: "helpers: a:8040 cannot be scraped"
+              description: "A registrar, notifier or relay does not run, runs without --metrics-listen, or has vanished from the targets."
+              runbook: "docs/monitoring.md#aegisservicedown"
+          - exp_labels:
+              severity: warning
+              job: "aegis-relay"
+              instance: "b:8042"
+            exp_annotations:
+              summary: "aegis-relay: b:8042 cannot be scraped"
+              description: "A registrar, notifier or relay does not run, runs without --metrics-listen, or has vanished from the targets."
+              runbook: "docs/monitoring.md#aegisservicedown"
+          - exp_labels:
+              severity: warning
+              job: "mail"
+            exp_annotations:
+              summary: "mail: the service cannot be scraped"
+              description: "A registrar, notifier or relay does not run, runs without --metrics-listen, or has vanished from the targets."
+              runbook: "docs/monitoring.md#aegisservicedown"
+
+  - name: "service behind: for more than ten minutes, not for five"
+    interval: 15s
+    input_series:
+      - series: 'aegis_service_behind_seconds{job="aegis-notifier",instance="a:8041",task="webhook:deploy"}'
+        values: '0+15x48 0x4'
+      - series: 'aegis_service_behind_seconds{job="aegis-notifier",instance="a:8041",task="approvers"}'
+        values: '0+15x20 0x32'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: AegisServiceBehind
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: AegisServiceBehind
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: "aegis-notifier"
+              instance: "a:8041"
+              task: "webhook:deploy"
+            exp_annotations:
+              summary: "aegis-notifier: webhook:deploy on a:8041 is 12m 0s behind"
+              description: "The service runs, but cannot do this part of its work. Its log says why."
+              runbook: "docs/monitoring.md#aegisservicebehind"
+      - eval_time: 13m
+        alertname: AegisServiceBehind
+        exp_alerts: []
+
+  - name: "mirror down: stopped, never scraped or vanished; not restarted"
+    interval: 15s
+    input_series:
+      - series: 'up{job="copies",instance="a:8020"}'
+        values: '1x4 0x20'
+      - series: 'aegis_mirror_entries{job="copies",instance="a:8020"}'
+        values: '7x4 stale'
+      - series: 'up{job="copies",instance="b:8020"}'
+        values: '1x4 0x3 1x16'
+      - series: 'aegis_mirror_entries{job="copies",instance="b:8020"}'
+        values: '7x4 stale _x3 7x16'
+      - series: 'up{job="mirror",instance="c:8020"}'
+        values: '0x24'
+      - series: 'up{job="gone",instance="d:8020"}'
+        values: '1x4 stale'
+      - series: 'aegis_mirror_entries{job="gone",instance="d:8020"}'
+        values: '7x4 stale'
+    alert_rule_test:
+      - eval_time: 2m30s
+        alertname: AegisMirrorDown
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: AegisMirrorDown
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: "copies"
+              instance: "a:8020"
+            exp_annotations:
+              summary: "a:8020: the mirror cannot be scraped"
+              description: "The mirror does not run, cannot be reached, or has vanished from the targets. None of its other alerts can fire."
+              runbook: "docs/mirrors.md#aegismirrordown"
+          - exp_labels:
+              severity: warning
+              job: "mirror"
+              instance: "c:8020"
+            exp_annotations:
+              summary: "c:8020: the mirror cannot be scraped"
+              description: "The mirror does not run, cannot be reached, or has vanished from the targets. None of its other alerts can fire."
+              runbook: "docs/mirrors.md#aegismirrordown"
+          - exp_labels:
+              severity: warning
+              job: "gone"
+            exp_annotations:
+              summary: "gone: the mirror cannot be scraped"
+              description: "The mirror does not run, cannot be reached, or has vanished from the targets. None of its other alerts can fire."
+              runbook: "docs/mirrors.md#aegismirrordown"
+
   - name: "lagging follower: 20,000 entries behind for minutes, not 20 or for a moment"
     interval: 15s
     input_series:

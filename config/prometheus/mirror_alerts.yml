@@ -2,6 +2,21 @@
 groups:
   - name: aegis-mirror
     rules:
+      - alert: AegisMirrorDown
+        # Targets that were mirrors within the last week or whose job is called "mirror", and jobs that have had no targets
+        # for less than a day.
+        expr: >-
+          up == 0 and on (job, instance) last_over_time(aegis_mirror_entries[1w])
+          or up{job="mirror"} == 0
+          or max by (job, cluster) (last_over_time(aegis_mirror_entries[1d])) unless on (job, cluster) up
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.instance $labels.job }}: the mirror cannot be scraped"
+          description: "The mirror does not run, cannot be reached, or has vanished from the targets. None of its other alerts can fire."
+          runbook: "docs/mirrors.md#aegismirrordown"
+
       - alert: AegisMirrorDistrusts
         expr: aegis_mirror_alarm{kind=~"fork|lost_decisions|invalid_bundle"} == 1
         for: 0s

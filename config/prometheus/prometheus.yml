@@ -21,3 +21,8 @@ scrape_configs:
           - 10.0.0.2:8003
           - 10.0.0.3:8003
           - 10.0.0.4:8003
+  # The registrar, the notifier and the relay get a job each, with the address in their option --metrics-listen.
+  # - job_name: aegis-notifier
+  #   static_configs:
+  #     - targets:
+  #         - 10.0.0.9:8041

@@ -20,6 +20,7 @@ mod help;
 mod mcp;
 mod operator;
 mod signing;
+mod supervision;
 mod terminal;
 mod tools;
 mod ui;

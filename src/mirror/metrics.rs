@@ -1,21 +1,23 @@
 //! The metrics of a mirror, in Prometheus' text format.
 
+use aegis_probes::metrics::{self, INFO_HELP, INFO_NAME, Samples, labelled, single};
 use jiff::Timestamp;
 
 use crate::gossip::GossipStatus;
 use crate::status::{MirrorAlarmKind, MirrorStatus};
 
-/// The values of a metric, each with its labels in braces.
-type Samples = Vec<(String, u64)>;
-
-/// A metric whose name ends with `_total` is a counter, and any other a gauge.
 struct MirrorMetric {
     name: &'static str,
     help: &'static str,
     samples: fn(&MirrorStatus, &GossipStatus) -> Samples,
 }
 
-const METRICS: [MirrorMetric; 13] = [
+const METRICS: [MirrorMetric; 14] = [
+    MirrorMetric {
+        name: INFO_NAME,
+        help: INFO_HELP,
+        samples: |_, _| metrics::info("mirror"),
+    },
     MirrorMetric {
         name: "aegis_mirror_alarm",
         help: "1 while an alarm of this kind is raised, otherwise 0.",
@@ -96,19 +98,10 @@ const METRICS: [MirrorMetric; 13] = [
     },
 ];
 
-fn single(value: u64) -> Samples {
-    vec![(String::new(), value)]
-}
-
 /// A time that is not known has no sample.
 fn time(time: Option<Timestamp>) -> Samples {
     let seconds = time.and_then(|time| u64::try_from(time.as_second()).ok());
     seconds.map(single).unwrap_or_default()
-}
-
-fn labelled<const N: usize>(label: &str, values: [(&str, u64); N]) -> Samples {
-    let sample = |(name, value)| (format!("{{{label}=\"{name}\"}}"), value);
-    values.map(sample).into()
 }
 
 /// The names of all metrics of a mirror.
@@ -117,17 +110,8 @@ pub fn metric_names() -> impl Iterator<Item = &'static str> {
 }
 
 pub(crate) fn render(status: &MirrorStatus, gossip: &GossipStatus) -> String {
-    let mut text = String::new();
-    for metric in &METRICS {
-        let (name, help) = (metric.name, metric.help);
-        let kind = match name.ends_with("_total") {
-            true => "counter",
-            false => "gauge",
-        };
-        text += &format!("# HELP {name} {help}\n# TYPE {name} {kind}\n");
-        for (labels, value) in (metric.samples)(status, gossip) {
-            text += &format!("{name}{labels} {value}\n");
-        }
-    }
-    text
+    let render = |metric: &MirrorMetric| {
+        metrics::render(metric.name, metric.help, (metric.samples)(status, gossip))
+    };
+    METRICS.iter().map(render).collect()
 }

@@ -18,6 +18,7 @@ use aegis_crypto::{Digest, Hasher};
 use aegis_files::{secret, state};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{EventPosition, ProposalType};
+use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use lettre::message::Mailbox;
 use tokio::task::JoinSet;
@@ -196,6 +197,7 @@ impl ApprovalNotifier {
     pub(crate) fn open(
         config: &NotifyConfig,
         cluster: NotifyingCluster,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("approvals.json");
         let told: Option<ApprovalMessages> = state::read_json(&file)?;
@@ -211,7 +213,7 @@ impl ApprovalNotifier {
             cluster,
             file,
             told: told.unwrap_or_default(),
-            retries: Retries::default(),
+            retries: Retries::new(task),
             sending: BTreeMap::new(),
             tasks: JoinSet::new(),
         })

@@ -13,6 +13,7 @@ use aegis_answers::comments::{self, RecentComment};
 use aegis_answers::plain;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Hasher;
+use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use tokio::sync::mpsc;
 
@@ -32,13 +33,16 @@ const ASKING_PAUSE: Duration = Duration::from_secs(2);
 pub(crate) async fn forward_comments(
     client: &Client,
     notes: &Notes,
+    task: WatchedTask,
     sender: mpsc::Sender<Vec<RecentComment>>,
 ) -> Result<(), NotifyError> {
     let (wait, mut after) = (format!("{}s", client.held_for().as_secs()), None);
+    let mut setback = None;
     loop {
         let target = comments::RECENT.target().with_some("after", after.as_ref());
         let pause = match client.read(&target.with("wait", &wait)).await {
             Ok(answer) => {
+                task.record(&mut setback, false);
                 let recent = answer.value;
                 after = Some(recent.next);
                 if !recent.items.is_empty() && sender.send(recent.items).await.is_err() {
@@ -50,6 +54,7 @@ pub(crate) async fn forward_comments(
             // Released nodes lack the route until they are upgraded, and a notifier without a token may not use it.
             Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 404) => PAUSES.1,
             Err(error) => {
+                task.record(&mut setback, true);
                 notes
                     .say(format!("cannot read new comments: {error}"))
                     .await?;
@@ -71,12 +76,13 @@ impl CommentNotifier {
     pub(crate) fn open(
         config: &NotifyConfig,
         cluster: NotifyingCluster,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         Ok(Self {
             addresses: Address::by_agent(config)?,
             cluster,
             inbox: CommentInbox::open(config.dir.join("comments.json"))?,
-            retries: Retries::default(),
+            retries: Retries::new(task),
         })
     }
 
@@ -84,7 +90,7 @@ impl CommentNotifier {
     pub(crate) async fn run(mut self, client: &Client, notes: &Notes) -> Result<(), NotifyError> {
         let (sender, comments) = mpsc::channel(1);
         tokio::select! {
-            failed = forward_comments(client, notes, sender) => failed,
+            failed = forward_comments(client, notes, self.retries.task.clone(), sender) => failed,
             failed = self.take_turns(comments, notes) => failed,
         }
     }

@@ -11,6 +11,8 @@ use std::time::Duration;
 use aegis_client::follow::{EventFollower, FollowedEvent};
 use aegis_client::{Client, pause_for};
 use aegis_ledger::{EventPosition, Name};
+use aegis_probes::{Setback, WatchedTask};
+use jiff::Timestamp;
 use tokio::time::Instant;
 
 use crate::cluster::NotifyingCluster;
@@ -29,6 +31,11 @@ const ASIDE_PAUSES: (Duration, Duration) = (Duration::from_secs(300), Duration::
 const ASIDE_MAX: usize = 1_000;
 /// After this many events that the webhook has not subscribed to, its position is saved although nothing was sent.
 const UNWANTED_MAX: u32 = 1_000;
+
+/// A webhook is behind while it is sent an event that is older than this, even if it accepts every event.
+const EVENT_AGE_MAX: Duration = Duration::from_secs(60);
+/// The pause between two looks at whether `aegis notify resend` has sent the events that were set aside.
+const RESEND_CHECK_PAUSE: Duration = Duration::from_secs(60);
 
 /// The result of sending a message. The duration is the pause that the receiver asks for.
 #[derive(Debug, PartialEq, Eq)]
@@ -110,6 +117,7 @@ pub(crate) struct DeliveryJob<'a> {
     pub(crate) cluster: &'a NotifyingCluster,
     pub(crate) records: &'a WebhookRecords,
     pub(crate) notes: &'a Notes,
+    pub(crate) task: &'a WatchedTask,
 }
 
 /// Sends the events of one webhook.
@@ -121,6 +129,9 @@ pub(crate) struct Delivery<'a, E, R> {
     aside_max: usize,
     /// Whether the receiver has accepted an event since the last failed delivery in order.
     takes: bool,
+    /// This lasts from a failure until the receiver accepts any event, or no event waits. An event that is refused while
+    /// others are accepted does not count.
+    setback: Option<Setback>,
 }
 
 impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
@@ -147,12 +158,13 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             aside: aside.collect(),
             aside_max: ASIDE_MAX,
             takes: false,
+            setback: None,
         })
     }
 
     /// Sends events until the receiver ends the subscription with `410 Gone`.
     pub(crate) async fn run(mut self) -> Result<(), NotifyError> {
-        let mut unwanted = 0;
+        let (mut unwanted, mut resend_check_at) = (0, Instant::now());
         loop {
             let due = self.aside.iter().min_by_key(|(_, aside)| aside.at);
             let due = due.map(|(place, aside)| (*place, aside.at));
@@ -162,6 +174,11 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
                     Some((place, _)) => self.send_aside(place).await?,
                     None => DeliveryOutcome::Next,
                 },
+                () = tokio::time::sleep_until(resend_check_at), if self.setback.is_some() => {
+                    resend_check_at = Instant::now() + RESEND_CHECK_PAUSE;
+                    self.forget_resent();
+                    DeliveryOutcome::Next
+                }
                 told = self.events.next() => {
                     let event = self.read(&told?)?;
                     let wanted = event.filter(|event| self.job.kinds.contains(&event.kind));
@@ -191,6 +208,11 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
     /// Repeats an event until the receiver accepts it or the event is set aside.
     async fn send_in_turn(&mut self, event: &WebhookEvent) -> Result<DeliveryOutcome, NotifyError> {
         let id = &event.message.id;
+        let age = event.time.map(|time| Timestamp::now().duration_since(time));
+        let age = age.and_then(|age| Duration::try_from(age).ok());
+        let _overdue = age
+            .filter(|age| *age > EVENT_AGE_MAX)
+            .map(|age| self.job.task.overdue(age));
         let (mut attempts, mut refusals) = (0, 0);
         loop {
             attempts += 1;
@@ -213,6 +235,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
                 }
             };
             self.takes = false;
+            self.job.task.record(&mut self.setback, true);
             if attempts == 1 {
                 let note = format!("{id} was not accepted: {reason}; it is sent again");
                 self.say(note).await?;
@@ -260,12 +283,14 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             }
             DeliveryVerdict::Ended => self.end(&event.message.id).await,
             DeliveryVerdict::Away(_, asked) => {
+                self.job.task.record(&mut self.setback, true);
                 let at = Instant::now() + pause_for(1, first, longest, asked);
                 let all = self.aside.values_mut();
                 all.for_each(|aside| aside.at = aside.at.max(at));
                 Ok(DeliveryOutcome::Next)
             }
             DeliveryVerdict::Refused(reason, asked) => {
+                self.job.task.record(&mut self.setback, !self.takes);
                 self.job.records.set_aside(place, &reason)?;
                 if let Some(aside) = self.aside.get_mut(&place) {
                     aside.refusals = aside.refusals.saturating_add(1);
@@ -282,9 +307,19 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         Ok(DeliveryOutcome::Next)
     }
 
+    /// Forgets the events that `aegis notify resend` has sent, and ends the setback if none is left.
+    fn forget_resent(&mut self) {
+        let records = self.job.records;
+        self.aside.retain(|place, _| records.is_aside(*place));
+        if self.aside.is_empty() {
+            self.setback = None;
+        }
+    }
+
     /// Records that the receiver has accepted an event. If the delivery before had failed, the receiver is back, so all
     /// events that were set aside are due now.
     fn record_acceptance(&mut self) {
+        self.setback = None;
         if !self.takes {
             self.takes = true;
             let now = Instant::now();

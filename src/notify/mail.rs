@@ -263,6 +263,16 @@ async fn in_time<T>(step: impl Future<Output = Result<T, SmtpError>>) -> Result<
     }
 }
 
+/// Returns true if the server's enhanced status code (RFC 3463) is about the recipient's address or mailbox.
+pub(crate) fn blames_recipient(error: &DeliveryError) -> bool {
+    error.reason.split_whitespace().any(|word| {
+        matches!(
+            word.split('.').collect::<Vec<_>>()[..],
+            ["4" | "5", "1", "1" | "2" | "3" | "6" | "10"] | ["4" | "5", "2", "1" | "2"]
+        )
+    })
+}
+
 pub(crate) fn header(name: &'static str, value: String) -> HeaderValue {
     HeaderValue::new(HeaderName::new_from_ascii_str(name), value)
 }
@@ -482,5 +492,15 @@ pub(crate) mod tests {
         }
         let server = MailServer::parse("smtps://a.org/relay.b.org").unwrap();
         assert_eq!(server.hello.as_deref(), Some("relay.b.org"));
+    }
+
+    #[test]
+    fn only_a_wrong_address_or_a_full_mailbox_is_the_fault_of_the_recipient() {
+        let blames = |answer: &str| blames_recipient(&DeliveryError::because(answer));
+        assert!(blames("permanent error (550): 5.1.1 no such user"));
+        assert!(blames("transient error (452): 4.2.2 the mailbox is full"));
+        assert!(!blames("permanent error (553): 5.1.8 bad sender"));
+        assert!(!blames("permanent error (554): 5.7.1 relay access denied"));
+        assert!(!blames("no connection to 5.1.1.9"));
     }
 }

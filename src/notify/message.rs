@@ -66,6 +66,8 @@ pub(crate) struct WebhookMessage {
 pub(crate) struct WebhookEvent {
     pub(crate) at: EventPosition,
     pub(crate) kind: Kind,
+    /// The time of the event by the cluster's clock.
+    pub(crate) time: Option<Timestamp>,
     pub(crate) message: WebhookMessage,
 }
 
@@ -102,6 +104,7 @@ impl WebhookEvent {
         Ok(Some(Self {
             at: told.at,
             kind,
+            time: serde_json::from_str(timestamp.get())?,
             message: WebhookMessage {
                 // The signed text has a full stop after the id, so the id must not contain one.
                 id: format!("evt_{}_{ordinal}_{}", index.0, cluster.short_id()),

@@ -11,6 +11,7 @@ use aegis_client::{Client, until_answered};
 use aegis_crypto::Hasher;
 use aegis_files::state;
 use aegis_ledger::EventPosition;
+use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
@@ -78,6 +79,7 @@ impl KeyNotifier {
     pub(crate) fn open(
         config: &NotifyConfig,
         cluster: NotifyingCluster,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("keys.json");
         let messages: Option<KeyMessages> = state::read_json(&file)?;
@@ -86,7 +88,7 @@ impl KeyNotifier {
             cluster,
             file,
             messages: messages.unwrap_or_default(),
-            retries: Retries::default(),
+            retries: Retries::new(task),
             tasks: JoinSet::new(),
         })
     }

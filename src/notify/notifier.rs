@@ -7,6 +7,7 @@ use std::sync::Arc;
 use aegis_client::Client;
 use aegis_files::secret;
 use aegis_files::state::StateError;
+use aegis_probes::ServiceHealth;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -50,6 +51,7 @@ impl<'c> Notifier<'c> {
         self,
         client: Client,
         cluster: NotifyingCluster,
+        health: &ServiceHealth,
     ) -> Result<RunningNotifier, NotifyError> {
         let (config, client) = (self.config, Arc::new(client));
         let (sender, notes) = mpsc::channel(NOTES_MAX);
@@ -57,31 +59,39 @@ impl<'c> Notifier<'c> {
         let mut tasks = JoinSet::new();
         for subscription in self.subscriptions {
             let ((client, notes), cluster) = (shared(), cluster.clone());
-            tasks.spawn(async move { subscription.run(&client, &cluster, &notes).await });
+            let task = health.task(&format!("webhook:{}", subscription.webhook.name));
+            tasks.spawn(async move { subscription.run(&client, &cluster, &notes, &task).await });
         }
         if !config.voter.is_empty() || !config.approver.is_empty() {
-            let keys = KeyNotifier::open(config, cluster.clone())?;
+            let keys = KeyNotifier::open(config, cluster.clone(), health.task("new_keys"))?;
             let (client, notes) = shared();
             tasks.spawn(async move { keys.run(&client, &notes).await });
-            let reports = ReportReminder::open(config, cluster.clone())?;
+            let reports = ReportReminder::open(config, cluster.clone(), health.task("reports"))?;
             let (client, notes) = shared();
             tasks.spawn(async move { reports.run(&client, &notes).await });
-            let comments = CommentNotifier::open(config, cluster.clone())?;
+            let comments = CommentNotifier::open(config, cluster.clone(), health.task("comments"))?;
             let (client, notes) = shared();
             tasks.spawn(async move { comments.run(&client, &notes).await });
         }
         if !config.voter.is_empty() {
-            let voters = VoteReminder::open(config, cluster.clone())?;
+            let voters = VoteReminder::open(config, cluster.clone(), health.task("voters"))?;
             let (client, notes) = shared();
             tasks.spawn(async move { voters.run(&client, &notes).await });
         }
         if let (Some(members), Some(mailer)) = (&config.members, config.mailer()?) {
             let (client, notes) = shared();
-            let members = MemberNotifier::open(config, members, mailer, cluster.clone(), notes)?;
+            let members = MemberNotifier::open(
+                config,
+                members,
+                mailer,
+                cluster.clone(),
+                notes,
+                health.task("members"),
+            )?;
             tasks.spawn(async move { members.run(&client).await });
         }
         if !config.approver.is_empty() {
-            let approvers = ApprovalNotifier::open(config, cluster)?;
+            let approvers = ApprovalNotifier::open(config, cluster, health.task("approvers"))?;
             let (client, notes) = shared();
             tasks.spawn(async move { approvers.run(&client, &notes).await });
         }

@@ -13,6 +13,7 @@ use aegis_client::{Client, until_answered};
 use aegis_crypto::Hasher;
 use aegis_files::state;
 use aegis_ledger::{EventPosition, Outcome, Status};
+use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -50,6 +51,7 @@ impl ReportReminder {
     pub(crate) fn open(
         config: &NotifyConfig,
         cluster: NotifyingCluster,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("reports.json");
         let reports: Option<AwaitedReports> = state::read_json(&file)?;
@@ -58,7 +60,7 @@ impl ReportReminder {
             cluster,
             file,
             reports: reports.unwrap_or_default(),
-            retries: Retries::default(),
+            retries: Retries::new(task),
         })
     }
 

@@ -5,12 +5,17 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_client::pause_for;
+use aegis_probes::{Setback, WatchedTask};
 use jiff::Timestamp;
 
 use crate::outbound::DeliveryError;
 
 /// The first and the longest pause before a failed message is sent again.
 pub(crate) const PAUSES: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(300));
+
+/// A message counts as waiting for this long after its next attempt is due, which is longer than an attempt can take. If
+/// no attempt has failed by then, the message is no longer needed, for example because the voter has voted.
+const ATTEMPT_TIME_MAX: Duration = Duration::from_secs(300);
 
 /// A message to one address: the id of the approval or vote that it is about, and the name of the message.
 pub(crate) type AddressedMessage = (String, String);
@@ -58,38 +63,80 @@ impl Schedule {
     }
 }
 
-/// The messages that could not be sent: for each, the number of failures in a row, and the time of the next attempt.
+/// The messages that could not be sent.
+pub(crate) struct Retries {
+    messages: BTreeMap<AddressedMessage, FailedMessage>,
+    /// This task is behind while messages wait.
+    pub(crate) task: WatchedTask,
+}
+
 #[derive(Default)]
-pub(crate) struct Retries(BTreeMap<AddressedMessage, (u32, Timestamp)>);
+struct FailedMessage {
+    /// The number of failures in a row.
+    failures: u32,
+    next_at: Timestamp,
+    setback: Option<Setback>,
+}
 
 impl Retries {
+    pub(crate) const fn new(task: WatchedTask) -> Self {
+        Self {
+            messages: BTreeMap::new(),
+            task,
+        }
+    }
+
     /// The earliest time at which a message may be sent. It is in the past if the last attempt did not fail.
     pub(crate) fn at(&self, message: &AddressedMessage) -> Timestamp {
-        let retry = self.0.get(message);
-        retry.map_or(Timestamp::MIN, |(_, at)| *at)
+        let failed = self.messages.get(message);
+        failed.map_or(Timestamp::MIN, |failed| failed.next_at)
     }
 
     /// Records that a message could not be sent, and returns the pause before the next attempt.
     pub(crate) fn fail(&mut self, message: AddressedMessage, error: &DeliveryError) -> Duration {
-        let (failures, at) = self.0.entry(message).or_insert((0, Timestamp::MIN));
-        *failures = failures.saturating_add(1);
-        let pause = pause_for(*failures, PAUSES.0, PAUSES.1, error.retry_after);
-        *at = Timestamp::now() + pause;
+        self.record(message, error, true)
+    }
+
+    /// Like [`fail`](Self::fail), but the task is not behind, since the operator can do nothing about the failure.
+    pub(crate) fn fail_unreported(
+        &mut self,
+        message: AddressedMessage,
+        error: &DeliveryError,
+    ) -> Duration {
+        self.record(message, error, false)
+    }
+
+    fn record(
+        &mut self,
+        message: AddressedMessage,
+        error: &DeliveryError,
+        is_reported: bool,
+    ) -> Duration {
+        let failed = self.messages.entry(message).or_default();
+        failed.failures = failed.failures.saturating_add(1);
+        let pause = pause_for(failed.failures, PAUSES.0, PAUSES.1, error.retry_after);
+        failed.next_at = Timestamp::now() + pause;
+        self.task.record(&mut failed.setback, is_reported);
+        if let Some(setback) = &failed.setback {
+            setback.keep_for(pause + ATTEMPT_TIME_MAX);
+        }
         pause
     }
 
     /// How often in a row a message could not be sent.
     pub(crate) fn failures(&self, message: &AddressedMessage) -> u32 {
-        self.0.get(message).map_or(0, |(failures, _)| *failures)
+        self.messages
+            .get(message)
+            .map_or(0, |failed| failed.failures)
     }
 
     pub(crate) fn succeed(&mut self, message: &AddressedMessage) {
-        self.0.remove(message);
+        self.messages.remove(message);
     }
 
     /// Forgets all failed messages about this approval or vote.
     pub(crate) fn forget(&mut self, id: &str) {
-        self.0.retain(|(about, _), _| about != id);
+        self.messages.retain(|(about, _), _| about != id);
     }
 }
 
@@ -120,7 +167,10 @@ mod tests {
     #[test]
     fn pauses_grow_until_a_message_is_sent() {
         let message = |name: &str| ("prop_1".to_owned(), name.to_owned());
-        let (mut retries, error) = (Retries::default(), DeliveryError::because("no answer"));
+        let (mut retries, error) = (
+            Retries::new(WatchedTask::default()),
+            DeliveryError::because("no answer"),
+        );
         let first = retries.fail(message("alice 0"), &error);
         let second = retries.fail(message("alice 0"), &error);
         assert!(first >= PAUSES.0 && second > first, "{first:?} {second:?}");
@@ -130,6 +180,27 @@ mod tests {
         assert_eq!(retries.at(&message("alice 0")), Timestamp::MIN);
         retries.fail(message("alice 0"), &error);
         retries.forget("prop_1");
-        assert!(retries.0.is_empty());
+        assert!(retries.messages.is_empty());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_task_is_behind_for_as_long_as_a_message_is_tried() {
+        let message = || ("prop_1".to_owned(), "alice 0".to_owned());
+        let (task, error) = (WatchedTask::default(), DeliveryError::because("no answer"));
+        let mut retries = Retries::new(task.clone());
+        retries.fail_unreported(message(), &error);
+        assert_eq!(task.behind(), None);
+        let mut waited = Duration::ZERO;
+        for _ in 0..20 {
+            let pause = retries.fail(message(), &error);
+            tokio::time::advance(pause).await;
+            waited += pause;
+        }
+        assert_eq!(task.behind(), Some(waited));
+        tokio::time::advance(ATTEMPT_TIME_MAX).await;
+        assert_eq!(task.behind(), None);
+        retries.fail(message(), &error);
+        retries.succeed(&message());
+        assert_eq!(task.behind(), None);
     }
 }

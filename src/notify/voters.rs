@@ -18,6 +18,7 @@ use aegis_explain::time::local;
 use aegis_explain::{repeated_round, sentence};
 use aegis_files::state;
 use aegis_ledger::{AgentId, ProposalType, Status};
+use aegis_probes::WatchedTask;
 use jiff::{SignedDuration, Timestamp};
 use tokio::task::JoinSet;
 
@@ -136,6 +137,7 @@ impl VoteReminder {
     pub(crate) fn open(
         config: &NotifyConfig,
         cluster: NotifyingCluster,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("votes.json");
         let reminded: Option<SentReminders> = state::read_json(&file)?;
@@ -150,7 +152,7 @@ impl VoteReminder {
             cluster,
             file,
             reminded: reminded.unwrap_or_default(),
-            retries: Retries::default(),
+            retries: Retries::new(task),
             sending: BTreeSet::new(),
             tasks: JoinSet::new(),
         })

@@ -6,6 +6,7 @@ use std::time::Duration;
 use aegis_client::others::{read_within, reason_of, refusal, retry_after};
 use aegis_client::{Client, follow, until_answered};
 use aegis_ledger::{EventPosition, Name};
+use aegis_probes::WatchedTask;
 use http::StatusCode;
 use jiff::Timestamp;
 use reqwest::{Client as HttpClient, Response, header};
@@ -119,6 +120,7 @@ impl WebhookSubscription {
         client: &Client,
         cluster: &NotifyingCluster,
         notes: &Notes,
+        task: &WatchedTask,
     ) -> Result<(), NotifyError> {
         let records = &self.records;
         let place = match records.place()? {
@@ -138,6 +140,7 @@ impl WebhookSubscription {
             cluster,
             records,
             notes,
+            task,
         };
         let delivery = Delivery::new(job, FollowedCluster::new(client, place), self)?;
         delivery.run().await

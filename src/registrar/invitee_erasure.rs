@@ -6,8 +6,9 @@ use std::time::{Duration, SystemTime};
 
 use aegis_answers::invitations::AgentInvitations;
 use aegis_client::until_answered;
-use tokio::time::interval;
+use aegis_probes::WatchedTask;
 
+use crate::chores::RegistrarChore;
 use crate::inviter::in_background;
 use crate::mail_erasure::erased_at;
 use crate::refusal::JoinRefusal;
@@ -18,16 +19,15 @@ const INTERVAL: Duration = Duration::from_secs(3_600);
 
 impl RegistrarServer {
     /// Deletes invitees in time, until this future is dropped. A failure is tried again.
-    pub(crate) async fn watch_invitees(&self, note: impl Fn(String)) {
-        let mut ticks = interval(INTERVAL);
+    pub(crate) async fn watch_invitees(&self, task: &WatchedTask, note: impl Fn(String)) {
+        let mut chore = RegistrarChore::new(task, INTERVAL);
+        let failed = |reason: &str| {
+            note(format!(
+                "cannot delete the names of former invitees: {reason}"
+            ))
+        };
         loop {
-            ticks.tick().await;
-            if let Err(refusal) = self.forget_invitees().await {
-                let reason = refusal.detail();
-                note(format!(
-                    "cannot delete the names of former invitees: {reason}"
-                ));
-            }
+            chore.end_round(self.forget_invitees().await, failed).await;
         }
     }
 

@@ -8,6 +8,7 @@
 
 mod admission;
 mod busy_spaces;
+mod chores;
 mod client;
 mod devices;
 mod folder;

@@ -9,8 +9,10 @@ use aegis_answers::erasures::{Erasure, ErasureStatus};
 use aegis_client::until_answered;
 use aegis_files::state::StateError;
 use aegis_ledger::AgentId;
+use aegis_probes::WatchedTask;
 use tokio::time::sleep;
 
+use crate::chores::RegistrarChore;
 use crate::invitation::Invitation;
 use crate::refusal::JoinRefusal;
 use crate::server::RegistrarServer;
@@ -37,26 +39,25 @@ pub(crate) fn erased_at(erasures: Vec<Erasure>) -> BTreeMap<AgentId, i64> {
 
 impl RegistrarServer {
     /// Deletes addresses in time, until this future is dropped. A failure is tried again.
-    pub(crate) async fn watch_addresses(&self, note: impl Fn(String)) {
+    pub(crate) async fn watch_addresses(&self, task: &WatchedTask, note: impl Fn(String)) {
         let members = async {
-            let mut checked_index = None;
+            let (mut chore, mut checked_index) = (RegistrarChore::new(task, ROUND_PAUSE), None);
+            let failed = |reason: &str| {
+                note(format!(
+                    "cannot delete the mail addresses of former members: {reason}"
+                ))
+            };
             loop {
-                if let Err(refusal) = self.check_members(&mut checked_index).await {
-                    let reason = refusal.detail();
-                    note(format!(
-                        "cannot delete the mail addresses of former members: {reason}"
-                    ));
-                }
-                sleep(ROUND_PAUSE).await;
+                let result = self.check_members(&mut checked_index).await;
+                chore.end_round(result, failed).await;
             }
         };
         let outboxes = async {
+            let mut chore = RegistrarChore::new(task, OUTBOX_PAUSE);
+            let failed = |reason: &str| note(format!("cannot delete expired mails: {reason}"));
             loop {
-                if let Err(error) = self.discard_expired_mails() {
-                    let refusal = JoinRefusal::from(error);
-                    note(format!("cannot delete expired mails: {}", refusal.detail()));
-                }
-                sleep(OUTBOX_PAUSE).await;
+                let result = self.discard_expired_mails().map_err(JoinRefusal::from);
+                chore.end_round(result, failed).await;
             }
         };
         tokio::join!(members, outboxes);

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_probes::ServiceHealth;
 use axum::Router;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -45,11 +46,19 @@ impl RegistrarServer {
         serve_http: ServeHttp,
         listener: TcpListener,
         stop: impl Future<Output = ()> + Send + 'static,
+        health: &ServiceHealth,
         note: impl Fn(String),
     ) {
-        if let Err(error) = self.mail.folder.prepare(&self.public_url) {
-            note(format!("members cannot get mail: {}", chain(&error)));
-        }
+        let _without_mail = self
+            .mail
+            .folder
+            .prepare(&self.public_url)
+            .err()
+            .map(|error| {
+                note(format!("members cannot get mail: {}", chain(&error)));
+                health.chore("mail_folder").setback()
+            });
+        let (keys, deletion) = (health.chore("waiting_keys"), health.chore("deletion"));
         let registrar = Arc::new(self);
         let service = HttpService {
             name: "registrar",
@@ -63,9 +72,9 @@ impl RegistrarServer {
         };
         tokio::select! {
             () = serve_http(service) => {}
-            () = registrar.watch_devices(&note) => {}
-            () = registrar.watch_invitees(&note) => {}
-            () = registrar.watch_addresses(&note) => {}
+            () = registrar.watch_devices(&keys, &deletion, &note) => {}
+            () = registrar.watch_invitees(&deletion, &note) => {}
+            () = registrar.watch_addresses(&deletion, &note) => {}
         }
     }
 }

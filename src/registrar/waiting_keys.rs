@@ -9,10 +9,11 @@ use aegis_answers::agents::Agent;
 use aegis_crypto::Kid;
 use aegis_crypto::claims::RegistrationClaims;
 use aegis_ledger::{AgentId, KEYS_MAX};
+use aegis_probes::WatchedTask;
 use http::StatusCode;
 use serde::Serialize;
-use tokio::time::sleep;
 
+use crate::chores::RegistrarChore;
 use crate::invitation::Invitation;
 use crate::key_notes::KeyNote;
 use crate::queue::{DeviceRequest, JoinRequest};
@@ -163,41 +164,50 @@ impl RegistrarServer {
     }
 
     /// Registers waiting keys in time and forgets ended ones, until this future is dropped. A failure is tried again.
-    pub(crate) async fn watch_devices(&self, note: impl Fn(String)) {
+    pub(crate) async fn watch_devices(
+        &self,
+        keys: &WatchedTask,
+        deletion: &WatchedTask,
+        note: impl Fn(String),
+    ) {
         let checking = async {
+            let mut chore = RegistrarChore::new(keys, CHECK_PAUSE);
+            let failed = |reason: &str| note(format!("cannot add all waiting keys: {reason}"));
             loop {
-                if let Err(refusal) = self.advance_keys(&note).await {
-                    note(format!(
-                        "cannot read the waiting keys: {}",
-                        refusal.detail()
-                    ));
-                }
-                sleep(CHECK_PAUSE).await;
+                chore
+                    .end_round(self.advance_keys(&note).await, failed)
+                    .await;
             }
         };
         let tidying = async {
+            let mut chore = RegistrarChore::new(deletion, TIDY_PAUSE);
+            let failed =
+                |reason: &str| note(format!("cannot delete the names of old devices: {reason}"));
             loop {
-                if let Err(refusal) = self.forget_ended_keys().await {
-                    let reason = refusal.detail();
-                    note(format!("cannot delete the names of old devices: {reason}"));
-                }
-                sleep(TIDY_PAUSE).await;
+                chore
+                    .end_round(self.forget_ended_keys().await, failed)
+                    .await;
             }
         };
         tokio::join!(checking, tidying);
     }
 
+    /// Advances each key that may change. Fails if one of them has to be tried again.
     async fn advance_keys(&self, note: impl Fn(String)) -> Result<(), JoinRefusal> {
         let now = Invitation::until(Duration::ZERO);
         // A member refuses a replacement in the ledger, and operators should not find it among the pending keys then.
         let may_change = |device: DeviceRequest| device.from <= now || device.replacement.is_some();
+        let mut result = Ok(());
         for (kid, request) in self.queue.waiting()? {
             if request.device.is_some_and(may_change)
                 && let Err(refusal) = self.advance_key(&kid).await
             {
                 note(format!("cannot add the key {kid}: {}", refusal.detail()));
+                if !refusal.is_final() {
+                    result = Err(refusal);
+                }
             }
         }
-        Ok(())
+        result
     }
 }

@@ -15,6 +15,7 @@ use serde_json::Value;
 use crate::cluster::{PATIENCE, bin, client, eventually, read};
 use crate::examples::Dev;
 use crate::monitoring::project;
+use crate::probes::{ON_A_FREE_PORT, Probes};
 use crate::running::Running;
 
 /// A space of a cluster. Its commands run in the test's folder.
@@ -394,4 +395,15 @@ async fn three_levels_across_two_clusters_reach_the_result_of_a_hand_count() {
         std::os::unix::fs::PermissionsExt::mode(&mode) & 0o777,
         0o600
     );
+
+    let serve = [
+        &["federation", "serve", "--dir", "north"][..],
+        &ON_A_FREE_PORT,
+    ]
+    .concat();
+    let _watched = region.start(&as_agent(&serve, clerk), "watched.log");
+    let probes = Probes::in_log(&folder.path().join("watched.log")).await;
+    probes.until_ready().await;
+    drop(upper);
+    probes.until_behind(&["parent:north"]).await;
 }

@@ -76,6 +76,7 @@ mod partitions;
 mod paths;
 mod pipelines;
 mod pretender;
+mod probes;
 mod proxy;
 mod reading;
 mod receipts;

@@ -172,6 +172,7 @@ fn check_alerts(rules: &str, page: &str) {
     for rule in items(&rules["groups"])
         .iter()
         .flat_map(|group| items(&group["rules"]))
+        .filter(|rule| !rule.contains_mapping_key("record"))
     {
         let name = rule["alert"].as_str().unwrap();
         names.insert(name);
@@ -218,15 +219,21 @@ fn rules_and_panels_name_metrics_that_exist() {
         .flat_map(|group| items(&group["rules"]))
         .map(|rule| {
             let expr = rule["expr"].as_str().unwrap().to_owned();
+            let name = rule.as_mapping_get("record");
             PanelQuery {
-                place: rule["alert"].as_str().unwrap().to_owned(),
+                place: name
+                    .unwrap_or_else(|| &rule["alert"])
+                    .as_str()
+                    .unwrap()
+                    .to_owned(),
                 expr,
             }
         });
     for PanelQuery { place, expr } in alerts.chain(panel_queries()) {
         for metric in metrics_in(&expr) {
+            let mut of_services = aegis_mirror::metric_names().chain(aegis_probes::metric_names());
             assert!(
-                NAMES.contains(&metric) || aegis_mirror::metric_names().any(|it| it == metric),
+                NAMES.contains(&metric) || of_services.any(|it| it == metric),
                 "{place} asks for {metric}, which nobody records"
             );
         }
@@ -277,9 +284,9 @@ fn is_ours(name: &str) -> bool {
 
 #[test]
 fn the_guide_lists_every_metric_and_no_other() {
-    let of_nodes = NAMES.iter().copied();
+    let names = NAMES.iter().copied().chain(aegis_probes::metric_names());
     let (of_drafts, others): (BTreeSet<_>, _) =
-        of_nodes.partition(|name| name.starts_with("aegis_drafts_"));
+        names.partition(|name| name.starts_with("aegis_drafts_"));
     for (guide, names) in [
         ("docs/monitoring.md", others),
         ("docs/operations/drafts.md", of_drafts),

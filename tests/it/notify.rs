@@ -17,6 +17,7 @@ use crate::cli::write_secret;
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually};
 use crate::monitoring::project;
+use crate::probes::{ON_A_FREE_PORT, Probes};
 use crate::running::Running;
 
 /// A cluster, the `aegis notify` that follows it, and its receivers.
@@ -343,6 +344,25 @@ chat = "http://127.0.0.1:PORT/chat"
 chat_kind = "slack"
 private = true
 "#;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_notifier_is_not_ready_while_receivers_fail_or_the_cluster_has_no_leader() {
+    let mut told = NotifySetup::new(2, PEOPLE).await;
+    told.cluster.register(1, 3).await;
+    told.notify_with(|command| {
+        command.args(ON_A_FREE_PORT);
+    });
+    let probes = Probes::in_log(&told.folder.join("notes")).await;
+    probes.until_ready().await;
+    told.receiver = None;
+    told.ask("Deploy", 600).await;
+    probes.until_behind(&["approvers", "webhook:all"]).await;
+    told.receive();
+    probes.until_ready().await;
+    // The other node still answers, but without a majority.
+    told.cluster.kill(2);
+    probes.until_behind(&["cluster"]).await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_approver_is_notified_at_once_and_reminded_later() {

@@ -6,6 +6,7 @@ its systemd. That starts this file again as a service, which does what an operat
 machine.
 """
 
+import json
 import os
 import subprocess
 import sys
@@ -54,7 +55,9 @@ def install(binary: Path, report: Path) -> None:
     Path("/sys/fs/cgroup").mkdir()
     run("mount", "-t", "cgroup2", "none", "/sys/fs/cgroup")
     Path("/usr/local/bin/aegis").symlink_to("/run/aegis")
-    for name, line in {"passwd": "aegis:x:4242:4242::/var/lib/aegis:/bin/false", "group": "aegis:x:4242:"}.items():
+    users = list(enumerate(["aegis", "aegis-services", "aegis-relay"], 4242))
+    for name, form in {"passwd": "{1}:x:{0}:{0}::/var/lib/{1}:/bin/false", "group": "{1}:x:{0}:"}.items():
+        line = "\n".join(form.format(*user) for user in users)
         changed = Path("/run", name)
         changed.write_text(f"{Path('/etc', name).read_text().rstrip()}\n{line}\n")
         run("mount", "--bind", changed, f"/etc/{name}")
@@ -89,6 +92,25 @@ def shown(unit: str, name: str) -> str:
     return run("systemctl", "show", f"--property={name}", "--value", unit).strip()
 
 
+def start_service(name: str, user: str, files: dict[str, str], variables: str = "") -> None:
+    """Installs a service as the head of its unit says, and starts it."""
+    folder = Path(f"/var/lib/aegis-{name}")
+    token = Path(os.environ["AEGIS_TOKEN_FILE"]).read_text()
+    for file, text in (files | {"token": token, "ca.pem": (NODE / "ca.pem").read_text()}).items():
+        (folder / file).parent.mkdir(parents=True, exist_ok=True)
+        (folder / file).touch(0o600)
+        (folder / file).write_text(text)
+    run("chown", "-R", f"{user}:", folder)
+    Path(f"/run/{name}.env").write_text(f"AEGIS_ENDPOINT={os.environ['AEGIS_ENDPOINT']}\n{variables}")
+    settings(f"aegis-{name}.service", f"[Service]\nEnvironmentFile=\nEnvironmentFile=/run/{name}.env\n")
+    run("systemctl", "start", f"aegis-{name}.service")
+
+
+def until_answer(port: int, path: str, text: str) -> None:
+    command = ["curl", "--silent", f"http://127.0.0.1:{port}{path}"]
+    until(f"{port}{path} says {text}", lambda: text in subprocess.run(command, capture_output=True, text=True).stdout)
+
+
 def check() -> None:
     cluster = Path("/run/cluster")
     run("aegis", "init", "--dir", cluster, "--nodes", "1", "--host", "127.0.0.1")
@@ -112,8 +134,26 @@ def check() -> None:
     run("systemctl", "start", "aegis-backup.service")
     [backup] = Path("/var/lib/aegis-backup").glob("*.snapshot")
     print(run("aegis", "snapshot", "status", backup))
-    # A backup that fails is tried again.
+
+    key = (cluster / "operator/registrar.pem").read_text()
+    start_service("registrar", "aegis-services", {"registrar.pem": key})
+    until_answer(8040, "/readyz", "ok")
+    start_service("notifier", "aegis-services", {"notify.toml": (
+        '[mail]\nserver = "smtp://127.0.0.1"\nfrom = "aegis@example.org"\n'
+        '[members]\nregistrar = "/var/lib/aegis-registrar/registrar"\n'
+    )})
+    until_answer(8041, "/readyz", "ok")
     run("systemctl", "stop", "aegis.service")
+    # This cluster has no body, so the relay gets only as far as waiting for the stopped node.
+    parent = json.dumps({"signer": "north", "agent_id": "north", "access": {"endpoints": [endpoint]}})
+    start_service("relay", "aegis-relay", {"relay.pem": key, "federation/north.parent.json": parent}, "AEGIS_AGENT=a\n")
+    for port, name in enumerate(["registrar", "notifier", "relay"], 8040):
+        until_answer(port, "/readyz", "cluster is")
+        until_answer(port, "/metrics", f'service="{name}"')
+        run("systemctl", "stop", f"aegis-{name}.service")
+        assert shown(f"aegis-{name}.service", "Result") == "success", name
+
+    # A backup that fails is tried again.
     run("systemctl", "start", "--no-block", "aegis-backup.service")
     until("the next attempt is due", lambda: shown("aegis-backup.service", "SubState") == "auto-restart")
     run("systemctl", "stop", "aegis-backup.service")

@@ -17,6 +17,7 @@ use futures::stream::select_all;
 
 use crate::connection::context::Context;
 use crate::connection::{home, waiting};
+use crate::supervision::SupervisionArgs;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -32,7 +33,12 @@ pub(crate) enum FederationCommand {
     /// Register a body in its parent, after its members have approved that
     Join(Box<join::FederationJoinArgs>),
     /// Open a vote of the body for each vote of its parent, and cast the result there
-    Serve(RelayArgs),
+    Serve {
+        #[command(flatten)]
+        relay: RelayArgs,
+        #[command(flatten)]
+        supervision: SupervisionArgs,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -61,17 +67,21 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     match command {
         FederationCommand::Join(args) => join::run(context, args).await,
-        FederationCommand::Serve(args) => {
+        FederationCommand::Serve { relay, supervision } => {
             let mut stop = StopSignals::new()?;
             tokio::select! {
-                served = serve(context, args) => served,
+                served = serve(context, relay, supervision) => served,
                 () = stop.asked() => Ok(()),
             }
         }
     }
 }
 
-async fn serve(context: &mut Context<'_>, args: &RelayArgs) -> Result<(), Failure> {
+async fn serve(
+    context: &mut Context<'_>,
+    args: &RelayArgs,
+    supervision: &SupervisionArgs,
+) -> Result<(), Failure> {
     let files = ParentFile::read_all(&args.dir)?;
     if files.is_empty() {
         let what = format!("{} has no bodies", args.dir.display());
@@ -79,6 +89,7 @@ async fn serve(context: &mut Context<'_>, args: &RelayArgs) -> Result<(), Failur
         return Err(Failure::say(Exit::Usage, what).advise(advice));
     }
     let local = context.client()?;
+    let mut supervision = supervision.begin(context, "relay", &local).await?;
     waiting::for_cluster(&mut context.console, &local).await?;
     let (id, key) = args.identity(&local).await?;
     let relay = Signer { id: &id, key: &key };
@@ -91,10 +102,18 @@ async fn serve(context: &mut Context<'_>, args: &RelayArgs) -> Result<(), Failur
             "{name} votes in its parent as {}",
             file.agent_id
         ))?;
-        let body = BodyRelay::new(&local, file.signer, relay, parent, file.agent_id);
+        let body = BodyRelay::new(
+            &local,
+            file.signer,
+            relay,
+            parent,
+            file.agent_id,
+            &supervision.health,
+        );
         bodies.push(Box::pin(body.run()));
     }
     context.console.note(aegis_answers::signers::NOTICE)?;
+    supervision.mark_started();
     let mut news = select_all(bodies);
     while let Some(line) = news.next().await {
         context.console.line(plain(&line))?;

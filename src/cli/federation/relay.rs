@@ -14,6 +14,7 @@ use aegis_client::{CheckedBallotForm, Client, Signer, pause_for};
 use aegis_crypto::{Digest, NumberText};
 use aegis_explain::time::local;
 use aegis_ledger::{AgentId, BodyVote, LedgerTime, Name, ProposalNo};
+use aegis_probes::{ServiceHealth, Setback, WatchedTask};
 use futures::stream::{self, Stream, StreamExt as _};
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -42,6 +43,10 @@ pub(crate) struct BodyRelay<'r> {
     rounds: BTreeMap<RoundId, (RoundProgress, Attempts)>,
     /// The attempts to list them.
     listing: Attempts,
+    /// This task is behind while the parent does not list its rounds.
+    parent_task: WatchedTask,
+    /// This task is behind while a step fails for one of the open rounds.
+    rounds_task: WatchedTask,
 }
 
 struct RelayEnds<'r> {
@@ -76,6 +81,7 @@ struct Attempts {
     failures: u32,
     next_at: Option<Instant>,
     last_message: Option<String>,
+    setback: Option<Setback>,
 }
 
 impl Attempts {
@@ -84,7 +90,13 @@ impl Attempts {
     }
 
     /// Records an attempt. Returns its message if that is new.
-    fn record(&mut self, about: &str, result: Result<Option<String>, Failure>) -> Option<String> {
+    fn record(
+        &mut self,
+        task: &WatchedTask,
+        about: &str,
+        result: Result<Option<String>, Failure>,
+    ) -> Option<String> {
+        task.record(&mut self.setback, result.is_err());
         let message = match result {
             Ok(message) => {
                 (self.failures, self.next_at) = (0, None);
@@ -121,8 +133,11 @@ impl<'r> BodyRelay<'r> {
         relay: Signer<'r>,
         parent: Client,
         voter: AgentId,
+        health: &ServiceHealth,
     ) -> Self {
         Self {
+            parent_task: health.task(&format!("parent:{name}")),
+            rounds_task: health.task(&format!("votes:{name}")),
             ends: RelayEnds {
                 local,
                 name,
@@ -156,7 +171,11 @@ impl<'r> BodyRelay<'r> {
             Ok(open) => open,
             Err(error) => {
                 let about = format!("the parent of {}", ends.name);
-                return Vec::from_iter(self.listing.record(&about, Err(error.into())));
+                return Vec::from_iter(self.listing.record(
+                    &self.parent_task,
+                    &about,
+                    Err(error.into()),
+                ));
             }
         };
         self.listing = Attempts::default();
@@ -168,7 +187,7 @@ impl<'r> BodyRelay<'r> {
             if attempts.is_due() {
                 let about = format!("{} of the parent of {}", parent.proposal_id, ends.name);
                 let result = ends.advance(&about, open, &mut progress).await;
-                news.extend(attempts.record(&about, result));
+                news.extend(attempts.record(&self.rounds_task, &about, result));
             }
             self.rounds.insert(id, (progress, attempts));
         }

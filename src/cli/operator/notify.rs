@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use crate::connection::context::Context;
 use crate::connection::waiting;
+use crate::supervision::SupervisionArgs;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::terminal::table::TextTable;
@@ -20,7 +21,12 @@ use crate::terminal::table::TextTable;
 #[derive(Debug, Subcommand)]
 pub(crate) enum NotifyCommand {
     /// Send webhooks and messages to everybody in the configuration. Continues where the last run stopped
-    Serve(FileArgs),
+    Serve {
+        #[command(flatten)]
+        file: FileArgs,
+        #[command(flatten)]
+        supervision: SupervisionArgs,
+    },
     /// Show each webhook's state, the events that it refused, and the file with its secret
     Status(FileArgs),
     /// Send one test message to every webhook, mail address and chat, and show what each answers
@@ -63,7 +69,9 @@ impl From<NotifyError> for Failure {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &NotifyCommand) -> Result<(), Failure> {
     match command {
-        NotifyCommand::Serve(args) => serve(context, &NotifyConfig::read(&args.config)?).await,
+        NotifyCommand::Serve { file, supervision } => {
+            serve(context, &NotifyConfig::read(&file.config)?, supervision).await
+        }
         NotifyCommand::Status(args) => status(context, &NotifyConfig::read(&args.config)?),
         NotifyCommand::Test(args) => test(context, &NotifyConfig::read(&args.config)?).await,
         NotifyCommand::Resend {
@@ -78,15 +86,21 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &NotifyCommand) -> R
     }
 }
 
-async fn serve(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failure> {
+async fn serve(
+    context: &mut Context<'_>,
+    config: &NotifyConfig,
+    supervision: &SupervisionArgs,
+) -> Result<(), Failure> {
     let notifier = Notifier::open(config)?;
     let client = context.client()?;
+    let mut supervision = supervision.begin(context, "notifier", &client).await?;
     let mut stop = StopSignals::new()?;
     let cluster = tokio::select! {
         status = waiting::for_cluster(&mut context.console, &client) => NotifyingCluster::of(&status?),
         () = stop.asked() => return Ok(()),
     };
-    let mut notifier = notifier.start(client, cluster)?;
+    let mut notifier = notifier.start(client, cluster, &supervision.health)?;
+    supervision.mark_started();
     let (webhooks, approvers, voters) = config.receivers();
     let members = match config.mails_members() {
         true => ", and the members who have entered an address",

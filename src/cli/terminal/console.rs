@@ -15,6 +15,12 @@ const REWRITE: &str = "\r\x1b[2K";
 /// The width of a progress bar, in characters.
 const PROGRESS_CHARS: usize = 30;
 
+/// Prints a note of a running service.
+pub(crate) fn note_for_operator(note: String) {
+    // The service continues even if nobody can read the note.
+    drop(Console::standard().note(note));
+}
+
 pub(crate) struct Console {
     out: Box<dyn Write + Send>,
     err: Box<dyn Write + Send>,

@@ -7,11 +7,12 @@ use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
+use aegis_probes::ServiceHealth;
 use aegis_registrar::{ClusterFacts, JoinQueue, RegistrarServer, ServeHttp};
 use tokio::net::TcpListener;
 
 use crate::connection::folder::ClusterFolder;
-use crate::operator::enrolment::note_for_operator;
+use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::Failure;
 
 /// The validity of the link of a trial cluster.
@@ -70,7 +71,13 @@ impl TrialRegistrar {
     ) {
         let Self { server, listener } = self;
         server
-            .serve(serve_http, listener, stop, note_for_operator)
+            .serve(
+                serve_http,
+                listener,
+                stop,
+                &ServiceHealth::default(),
+                note_for_operator,
+            )
             .await;
     }
 }

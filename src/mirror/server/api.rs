@@ -74,7 +74,7 @@ impl CopyReader {
             DataRoute::Metrics => {
                 let text = metrics::render(&mirror.status(), &mirror.gossip.status());
                 Ok(MirrorReply::bytes(
-                    "text/plain; version=0.0.4",
+                    aegis_probes::metrics::CONTENT_TYPE,
                     Caching::Never,
                     text,
                 ))

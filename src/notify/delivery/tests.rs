@@ -81,6 +81,8 @@ struct Delivered {
     taken: Vec<(usize, Duration)>,
     came: Vec<(usize, Duration)>,
     aside: Vec<(EventPosition, String)>,
+    /// The time for which the webhook had been behind at the end.
+    behind: Option<Duration>,
 }
 
 /// Runs a delivery for the time `length`. At most `aside_max` events are set aside.
@@ -108,6 +110,7 @@ async fn deliver(
         cluster: &cluster("prod"),
         records: &records,
         notes: &Notes(sender),
+        task: &WatchedTask::default(),
     };
     let history = TimedEvents {
         start,
@@ -116,11 +119,17 @@ async fn deliver(
     };
     let mut delivery = Delivery::new(job, history, &receiver).unwrap();
     delivery.aside_max = aside_max;
-    let ended = timeout(length, delivery.run()).await;
+    let mut running = std::pin::pin!(delivery.run());
+    let ended = timeout(length, &mut running).await;
     assert!(ended.is_err(), "the delivery ended by itself");
+    let (taken, came) = (
+        receiver.taken.lock().unwrap().clone(),
+        receiver.came.lock().unwrap().clone(),
+    );
     Delivered {
-        taken: receiver.taken.into_inner().unwrap(),
-        came: receiver.came.into_inner().unwrap(),
+        taken,
+        came,
+        behind: job.task.behind(),
         aside: records.all_aside().unwrap(),
     }
 }
@@ -183,6 +192,7 @@ async fn an_event_that_is_always_refused_delays_the_others_only_once() {
     let bad = bad.count();
     assert!((15..40).contains(&bad), "{bad}");
     assert_eq!(delivered.aside, [(place(1), "it answers 500".to_owned())]);
+    assert_eq!(delivered.behind, None);
 }
 
 #[tokio::test(start_paused = true)]
@@ -213,4 +223,20 @@ async fn an_unreachable_receiver_later_gets_all_events_in_order() {
     assert_eq!(numbers, [1, 2]);
     assert!(delivered.taken[0].1 < DAY + 10 * MINUTE);
     assert!(delivered.came.len() < 320, "{}", delivered.came.len());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_webhook_is_behind_until_its_receiver_accepts_an_event() {
+    let away = || DeliveryVerdict::Away("it answers 503".to_owned(), None);
+    let failures: [fn() -> DeliveryVerdict; 2] = [error, away];
+    for failure in failures {
+        for (length, behind) in [(HOUR, Some(HOUR)), (DAY, None)] {
+            let delivered = deliver(&[Duration::ZERO], ASIDE_MAX, length, |at, _| match at {
+                at if at < 2 * HOUR => failure(),
+                _ => DeliveryVerdict::Taken,
+            })
+            .await;
+            assert_eq!(delivered.behind, behind, "{:?}", failure());
+        }
+    }
 }

@@ -24,6 +24,7 @@ use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, until_answered};
 use aegis_ledger::{DEFAULT_SPACE, EventPosition, Status};
 use aegis_mailing::{MailFolder, MailWarning};
+use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use tokio::sync::mpsc;
 use tokio::time::MissedTickBehavior;
@@ -66,6 +67,7 @@ impl MemberNotifier {
         mailer: Arc<Mailer>,
         cluster: NotifyingCluster,
         notes: Notes,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         let folder = MailFolder::of_registrar(&members.registrar);
         let records = MemberRecords::open(&config.dir)?;
@@ -77,7 +79,7 @@ impl MemberNotifier {
                 before: config.reminders.before(),
             },
             comments: CommentInbox::open(records.comments_file())?,
-            post: Post::new(mailer, cluster, records.clone(), notes)?,
+            post: Post::new(mailer, cluster, records.clone(), notes, task)?,
             folder,
             records,
         })
@@ -110,7 +112,7 @@ impl MemberNotifier {
         let (comment_sender, comments) = mpsc::channel(1);
         tokio::select! {
             failed = forward_events(client, from, sender) => failed,
-            failed = forward_comments(client, &notes, comment_sender) => failed,
+            failed = forward_comments(client, &notes, self.post.retries.task.clone(), comment_sender) => failed,
             failed = self.take_turns(client, schedule, events, comments) => failed,
         }
     }

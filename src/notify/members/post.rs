@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use aegis_ledger::AgentId;
 use aegis_mailing::{MailFolder, SpaceMail};
+use aegis_probes::WatchedTask;
 use jiff::{SignedDuration, Timestamp};
 
 use super::letters::{LetterWriter, MemberLetter};
 use super::records::{DailyCounts, MemberRecords};
 use crate::cluster::NotifyingCluster;
 use crate::error::NotifyError;
-use crate::mail::{MailConnection, Mailer};
+use crate::mail::{MailConnection, Mailer, blames_recipient};
 use crate::notes::Notes;
 use crate::outbound::DeliveryError;
 use crate::schedule::{AddressedMessage, Retries};
@@ -73,12 +74,13 @@ impl Post {
         cluster: NotifyingCluster,
         records: MemberRecords,
         notes: Notes,
+        task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         Ok(Self {
             mailer,
             cluster,
             notes,
-            retries: Retries::default(),
+            retries: Retries::new(task),
             counts: records.counts()?,
             records,
             connection: None,
@@ -196,7 +198,11 @@ impl Post {
         whom: &str,
         error: &DeliveryError,
     ) -> Result<Timestamp, NotifyError> {
-        let pause = self.retries.fail(attempt, error);
+        // Members enter their own addresses, so a wrong one must not raise an alert.
+        let pause = match blames_recipient(error) {
+            true => self.retries.fail_unreported(attempt, error),
+            false => self.retries.fail(attempt, error),
+        };
         let again = pause.as_secs();
         let note = format!("cannot send mail to {whom}: {error}; next attempt in {again} s");
         self.notes.say(note).await?;

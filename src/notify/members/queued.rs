@@ -112,6 +112,7 @@ mod tests {
     use std::sync::Arc;
 
     use aegis_mailing::MailSubscription;
+    use aegis_probes::WatchedTask;
     use tokio::sync::mpsc;
 
     use super::*;
@@ -128,7 +129,14 @@ mod tests {
         let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
         let (notes, _unread) = mpsc::channel(16);
         let records = MemberRecords::open(dir).unwrap();
-        let mut post = Post::new(mailer, cluster("prod"), records, Notes(notes)).unwrap();
+        let mut post = Post::new(
+            mailer,
+            cluster("prod"),
+            records,
+            Notes(notes),
+            WatchedTask::default(),
+        )
+        .unwrap();
         let folder = MailFolder::of_registrar(dir);
         send(&folder, &folder.space(None), &mut post).await.unwrap();
         let lines = received.await.unwrap().into_iter();

@@ -28,7 +28,6 @@ pub(crate) use join::{JoinArgs, join};
 use mail::MailArgs;
 use revoke::RevokeArgs;
 use serve::EnrolmentServeArgs;
-pub(crate) use serve::note_for_operator;
 
 /// The registrar's address if none was configured.
 const DEFAULT_URL: &str = "http://127.0.0.1:8010";

@@ -17,7 +17,8 @@ use tokio::net::TcpListener;
 use super::RegistrarKey;
 use crate::connection::context::Context;
 use crate::connection::{home, waiting};
-use crate::terminal::console::Console;
+use crate::supervision::SupervisionArgs;
+use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
@@ -45,6 +46,8 @@ pub(crate) struct EnrolmentServeArgs {
     client_secret: Option<PathBuf>,
     #[command(flatten)]
     admission: JoinRuleArgs,
+    #[command(flatten)]
+    supervision: SupervisionArgs,
 }
 
 /// Rules on who may join. Somebody must satisfy each kind of rule that is given.
@@ -130,6 +133,10 @@ impl EnrolmentServeArgs {
             .map_or_else(|| format!("http://{address}"), base_url);
         let logins = self.logins(context, &public_url).await?;
         let client = context.client()?;
+        let mut supervision = self
+            .supervision
+            .begin(context, "registrar", &client)
+            .await?;
         let status = waiting::for_cluster(&mut context.console, &client).await?;
         // A cluster that has just started may have no leader yet. Nobody can join before it has one.
         let genesis = until_answered(|| async {
@@ -163,8 +170,15 @@ impl EnrolmentServeArgs {
             context.local.http_server(),
             async move { stop.asked().await },
         );
+        supervision.mark_started();
         registrar
-            .serve(serve_http, listener, stop, note_for_operator)
+            .serve(
+                serve_http,
+                listener,
+                stop,
+                &supervision.health,
+                note_for_operator,
+            )
             .await;
         Ok(())
     }
@@ -219,12 +233,6 @@ impl EnrolmentServeArgs {
         }
         Ok(Some(Logins::new(provider, rules)))
     }
-}
-
-/// Prints a note of a running registrar.
-pub(crate) fn note_for_operator(note: String) {
-    // The registrar continues even if nobody can read the note.
-    drop(Console::standard().note(note));
 }
 
 /// Returns true if only this machine can reach the address.

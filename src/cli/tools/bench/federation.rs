@@ -9,6 +9,7 @@ use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, BallotSettings, BodyRegistration, Name, SignerKind};
+use aegis_probes::ServiceHealth;
 use clap::Args;
 use futures::StreamExt as _;
 use futures::future::try_join_all;
@@ -108,6 +109,7 @@ async fn measure(
             federation.relay.signer(),
             client.in_all_spaces(),
             voter.clone(),
+            &ServiceHealth::default(),
         );
         relays.push(Box::pin(relay.run()));
         voters.push(voter);
