@@ -8,7 +8,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::node::{Alarm, ClusterStatus};
 use aegis_crypto::SeatCount;
 
-use super::members::host;
+use super::members::replacement;
 use super::{Diagnosis, Finding};
 use crate::cluster::ClusterHealth;
 
@@ -204,16 +204,11 @@ fn sources<'a>(kept: &Side<'a>) -> (Vec<OwnStatus<'a>>, bool) {
 fn replacements(other: &Side<'_>, unused_id: Option<u64>) -> String {
     let steps = (0..).zip(&other.0).filter_map(|(turn, node)| {
         let member = node.status.member(node.status.node_id)?;
-        let (old, new) = (member.id.0, unused_id.map(|id| id + turn));
-        let create = RemedyCommand::AddNode { id: new, host: host(member), zone: member.zone.as_deref(), standby: false };
-        let finish = match member.votes() {
-            true => format!("run {}", RemedyCommand::Replace { old, new }),
-            false => format!("add it without promoting it, and run {}", RemedyCommand::RemoveNode { id: old }),
-        };
         Some(format!(
-            "save the writes that only {} has with {}, stop it, create a node with {create}, start it, and {finish}",
+            "save the writes that only {} has with {}, stop it, {}",
             member.name,
-            node.save()
+            node.save(),
+            replacement(node.status, member, unused_id.map(|id| id + turn))
         ))
     });
     steps.collect::<Vec<_>>().join("; then ")

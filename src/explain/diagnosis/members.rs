@@ -110,17 +110,6 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
         "start it again, or run {} in its folder",
         RemedyCommand::ExamineNode
     );
-    let (id, new) = (member.id.0, examined.unused_id);
-    let remove = RemedyCommand::RemoveNode { id };
-    let create = format!(
-        "create a node with {} (change the host if the machine is lost too), start it",
-        RemedyCommand::AddNode {
-            id: new,
-            host: host(member),
-            zone: member.zone.as_deref().or(unknown_zone(examined.status)),
-            standby: false,
-        }
-    );
     let mut members = examined.status.members.iter();
     let has_standby = members.any(|other| other.standby && !other.is_silent());
     let if_lost = match (member.votes(), member.witness) {
@@ -132,14 +121,31 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
                 RemedyCommand::Autopilot
             )
         }
-        (true, _) => format!(
-            "{create}, and run {}",
-            RemedyCommand::Replace { old: id, new }
-        ),
-        (false, true) => format!("{create}, add it without promoting it, and run {remove}"),
-        (false, false) => format!("run {remove}"),
+        (false, false) => format!("run {}", RemedyCommand::RemoveNode { id: member.id.0 }),
+        _ => replacement(examined.status, member, examined.unused_id),
     };
     format!("{start}; if it is lost, {if_lost}")
+}
+
+/// Says how to put a node with the number `new` in the place of a member.
+pub(super) fn replacement(status: &ClusterStatus, member: &Member, new: Option<u64>) -> String {
+    let old = member.id.0;
+    let create = RemedyCommand::AddNode {
+        id: new,
+        host: host(member),
+        zone: member.zone.as_deref().or(unknown_zone(status)),
+        standby: false,
+    };
+    let finish = match member.votes() {
+        true => format!("and run {}", RemedyCommand::Replace { old, new }),
+        false => format!(
+            "add it without promoting it, and run {}",
+            RemedyCommand::RemoveNode { id: old }
+        ),
+    };
+    format!(
+        "create a node with {create} (change the host to use another machine), start it, {finish}"
+    )
 }
 
 /// Returns the command that creates a further node. Its host is known only if all members run on the same one.
@@ -161,7 +167,7 @@ fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
     has_zones.then_some(RemedyCommand::ZONE)
 }
 
-pub(super) fn host(member: &Member) -> &str {
+fn host(member: &Member) -> &str {
     let address = &member.api_address;
     let host = address
         .rsplit_once(':')
