@@ -38,3 +38,11 @@ fn each_check_that_is_left_out_is_detected() {
         assert!(is_detected, "{check:?}");
     }
 }
+
+/// A canary for the other invariant. A lost entry leads to a second certificate only if two honest seats go on with it.
+#[test]
+fn two_certified_histories_are_detected() {
+    let violations = |seed| run(seed, Some(HistoryCheck::SavedAnchor)).violations;
+
+    assert!((0..SEEDS).any(|seed| violations(seed).contains(&HistoryViolation::TwoHistories)));
+}

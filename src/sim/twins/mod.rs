@@ -77,6 +77,8 @@ struct Process {
     validator: Validator<SimDisk>,
     /// The number of closings that the validator has got.
     requested: u64,
+    /// The value that the twins have proposed to this process for each closing.
+    proposed: BTreeMap<Sequence, Digest>,
 }
 
 impl Process {
@@ -92,6 +94,7 @@ impl Process {
             disk,
             validator,
             requested: 0,
+            proposed: BTreeMap::new(),
         }
     }
 
@@ -325,8 +328,8 @@ impl TwinsWorld {
         }
     }
 
-    /// The liar controls the network. It shows a seat only the values that this seat agrees with, so that it is not
-    /// convicted.
+    /// The liar controls the network. It shows a seat only the values that this seat agrees with, and only one for
+    /// each closing, so that it is not convicted.
     fn inputs(&mut self, recipient: usize) -> Vec<Input> {
         let process = &mut self.processes[recipient];
         let values: Vec<_> = process.values().collect();
@@ -346,9 +349,13 @@ impl TwinsWorld {
         let mut inputs: Vec<_> = new.map(request).collect();
         process.requested = values.len() as u64;
         let has = |digest: Digest| {
-            values
-                .iter()
-                .any(|(_, value)| value.full_digest() == digest)
+            values.iter().any(|(sequence, value)| {
+                value.full_digest() == digest
+                    && process
+                        .proposed
+                        .get(sequence)
+                        .is_none_or(|first| *first == digest)
+            })
         };
         let arrives = |(to, message): &mut (usize, Message)| {
             *to == recipient
@@ -359,7 +366,13 @@ impl TwinsWorld {
                     _ => true,
                 }
         };
-        for (_, message) in self.in_flight.extract_if(.., arrives) {
+        let arrived: Vec<_> = self.in_flight.extract_if(.., arrives).collect();
+        for (_, message) in arrived {
+            if let Message::PrePrepare(proposal) = &message {
+                process
+                    .proposed
+                    .insert(proposal.sequence, proposal.value.full_digest());
+            }
             let verified = self.verifier.verify(Frame {
                 scope: scope(),
                 message,
