@@ -186,7 +186,7 @@ impl HeldBallots {
     }
 
     /// The ballots that this validator had missed by `time`. It has submitted them again, unless the ledger lacked their
-    /// vote too.
+    /// vote too, or the leader had not answered an earlier submission.
     pub(crate) fn missed_by(&self, time: LedgerTime) -> impl Iterator<Item = &Arc<Ballot>> {
         let was_missed = move |held: &&HeldBallot| held.missed_at.is_some_and(|at| at <= time);
         self.ballots

@@ -24,7 +24,8 @@ const RESUBMIT_AFTER: Duration = Duration::from_millis(900);
 /// How much longer each seat waits than the seat before it.
 const RESUBMIT_DELAY_PER_SEAT: Duration = Duration::from_millis(150);
 /// How often a ballot that the ledger still lacks is checked again.
-const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_millis(CHECK_INTERVAL_MS);
+const CHECK_INTERVAL_MS: u64 = 1_000;
 /// A ballot is held for this time if the local ledger does not know its proposal or round yet. The time must pass in the
 /// ledger too. Only then has this node all entries that the ballot's sender had, whatever the leader holds back.
 const UNKNOWN_HELD_FOR_S: u64 = 60;
@@ -182,6 +183,10 @@ impl ValidatorLoop {
                     if !self.submitting && missing.len() < BATCH_MAX {
                         missing.push(Ballot::clone(&held.ballot));
                         self.held.submit(&leaf, report.leader, now, clock);
+                    } else {
+                        // A leader that answers slowly can keep the ballot waiting for ever, so it counts as missed from
+                        // its next turn on.
+                        self.held.miss(&leaf, clock.plus_ms(CHECK_INTERVAL_MS));
                     }
                     true
                 }
