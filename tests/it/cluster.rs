@@ -598,10 +598,15 @@ impl Cluster {
 
     /// Removes the time for appeals and the delay from the policy `standard`.
     pub fn carry_out_decisions_at_once(&self) {
+        self.carry_out_decisions_after(0);
+    }
+
+    /// Sets the time for appeals in the policy `standard`, and removes the delay.
+    pub fn carry_out_decisions_after(&self, appeal_window_s: u64) {
         let policy = self.cli_ok(&["policy", "show", "standard", "-o", "json"]);
         let mut policy: Value = serde_json::from_str(&policy).unwrap();
         policy["version"] = json!(2);
-        policy["appeal_window_s"] = json!(0);
+        policy["appeal_window_s"] = json!(appeal_window_s);
         policy["implementation_delay_s"] = json!(0);
         let file = self.dir.path().join("at-once.json");
         std::fs::write(&file, policy.to_string()).unwrap();

@@ -62,7 +62,26 @@ fn commands(terms: &BallotTerms) -> Vec<Command> {
         attestation: None,
         proof: None,
     };
+    let takeover = json!({
+        "title": "T", "description": "D", "type": "configuration_change", "open": true, "electorate": ["a3"],
+        "content": {"committee": {"remove": {"name": "node-2"}}},
+    });
+    // A node that gets this refusal for a real certificate stops serving.
+    let mismatch = Refusal::CertificateMismatch {
+        ordinal: Ordinal(1),
+        field: "audit_hash".to_owned(),
+        certified: Digest::ZERO.to_string(),
+        expected: Digest::of("other").to_string(),
+    };
     let mut commands = vec![
+        Command::Propose {
+            document: aegis_crypto::canonicalize(&takeover.to_string(), 16).unwrap(),
+            signature: None,
+        },
+        Command::RefuseProposal {
+            digest: terms.digest,
+            refusal: Box::new(mismatch),
+        },
         Command::Signed {
             order: tally.clone(),
             statement: "e30.e30.AA".to_owned(),

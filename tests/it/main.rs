@@ -42,6 +42,7 @@ mod events;
 mod everything;
 mod examples;
 mod false_entries;
+mod false_members;
 mod false_times;
 mod faults;
 mod federations;

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use aegis_committee::NOTICES;
 use aegis_ledger::{Command, Entry, Principal};
@@ -21,9 +22,13 @@ use crate::liars::endpoint;
 const V1: u8 = 0;
 const APPEND: PeerMethod = PeerMethod::call("/raft/append", Lane::Control, 1 << 20, 1 << 20);
 const FORWARD: PeerMethod = PeerMethod::call("/raft/forward", Lane::Control, 1 << 20, 1 << 20);
+/// The outcome of a forwarded command that says that the leader is busy.
+const BUSY: (u8, u8) = (3, 0);
 
 /// A term and an index.
 pub type LogId = (u64, u64);
+/// A term and the bytes of a log entry.
+type LogRecord = (u64, Vec<u8>);
 
 /// A command as it is in the log.
 pub struct Stamped {
@@ -46,7 +51,7 @@ impl Stamped {
         }
     }
 
-    fn record(&self) -> (u64, Vec<u8>) {
+    fn record(&self) -> LogRecord {
         (
             self.term,
             [&[1], &self.stamp_ms.to_le_bytes()[..], &self.entry].concat(),
@@ -61,11 +66,14 @@ pub fn now_ms() -> u64 {
 /// The requests that the pretender has received while the other nodes take it for their leader.
 #[derive(Default)]
 pub struct Requests {
-    /// The commit index that the pretender confirms.
-    pub committed: u64,
+    /// The commit index that the pretender confirms, if any.
+    pub committed: Option<u64>,
     /// The number of times that each node has asked for the commit index.
     pub barriers: BTreeMap<u64, u32>,
-    pub forwarded: Vec<Vec<u8>>,
+    /// The forwarded entries, each with its sender.
+    pub forwarded: Vec<(u64, Vec<u8>)>,
+    /// If this is set, the pretender declines each forwarded entry after this time. Otherwise the call fails.
+    pub delay: Option<Duration>,
 }
 
 struct Service(Arc<Mutex<Requests>>);
@@ -79,12 +87,16 @@ impl PeerService for Service {
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let mut requests = self.0.lock().unwrap();
         if method.path() == FORWARD.path() {
-            requests
-                .forwarded
-                .extend(postcard::from_bytes::<(u8, Vec<Vec<u8>>)>(&body).unwrap().1);
+            let (_, entries) = postcard::from_bytes::<(u8, Vec<Vec<u8>>)>(&body).unwrap();
+            let answer = encode(&(V1, vec![BUSY; entries.len()]));
+            let sent = entries.into_iter().map(|entry| (from.node_id.get(), entry));
+            requests.forwarded.extend(sent);
+            if let Some(delay) = requests.delay {
+                return tokio::time::sleep(delay).map(|()| Ok(answer)).boxed();
+            }
         } else if method.path() == "/raft/barrier" {
             *requests.barriers.entry(from.node_id.get()).or_default() += 1;
-            return future::ok(encode(&(V1, Some(requests.committed)))).boxed();
+            return future::ok(encode(&(V1, requests.committed))).boxed();
         }
         future::err(PeerRefusal::failed("the pretender does not answer")).boxed()
     }
@@ -132,7 +144,7 @@ impl Pretender {
             status["last_index"].as_u64().unwrap(),
         );
         let requests = Arc::new(Mutex::new(Requests {
-            committed: last.1,
+            committed: Some(last.1),
             ..Requests::default()
         }));
         let service = Arc::new(Service(Arc::clone(&requests)));
@@ -153,11 +165,39 @@ impl Pretender {
 
     /// Claims to lead in a term, and to have committed these entries after `previous`. Returns true if a node takes them.
     pub async fn append(&self, to: u64, term: u64, previous: LogId, entries: &[Stamped]) -> bool {
-        let count = u64::try_from(entries.len()).unwrap();
-        let last = entries
-            .last()
-            .map_or(previous, |entry| (entry.term, previous.1 + count));
         let records: Vec<_> = entries.iter().map(Stamped::record).collect();
+        self.append_records(to, term, previous, &records).await
+    }
+
+    /// Like [`Self::append`], with a change of the members after which the pretender is the only voter.
+    pub async fn append_members(
+        &self,
+        cluster: &Cluster,
+        to: u64,
+        term: u64,
+        members: &[u64],
+    ) -> bool {
+        let addresses = |id: &u64| {
+            let address = |port| format!("{}:{port}", cluster.ip(*id));
+            (*id, (format!("node-{id}"), address(8004), address(8003)))
+        };
+        let members: BTreeMap<_, _> = members.iter().map(addresses).collect();
+        let record = encode(&(2_u8, vec![vec![self.id]], members));
+        self.append_records(to, term, self.last, &[(term, record.into())])
+            .await
+    }
+
+    async fn append_records(
+        &self,
+        to: u64,
+        term: u64,
+        previous: LogId,
+        records: &[LogRecord],
+    ) -> bool {
+        let count = u64::try_from(records.len()).unwrap();
+        let last = records
+            .last()
+            .map_or(previous, |(term, _)| (*term, previous.1 + count));
         let request = encode(&(
             V1,
             (term, self.id, true),

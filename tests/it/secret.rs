@@ -19,9 +19,9 @@ pub const VOTERS: u32 = 5;
 const SIDES: [&str; 3] = ["for", "against", "abstain"];
 
 /// Opens a secret vote as soon as the committee has made a joint key.
-async fn open_secret_vote(cluster: &Cluster) -> String {
+pub async fn open_secret_vote(cluster: &Cluster, period_s: u64) -> String {
     let document = json!({"title": "Chair", "description": "", "type": "decision", "content": {}, "open": true,
-                          "metadata": {"aegis": {"results": "secret"}}});
+                          "voting_period_s": period_s, "metadata": {"aegis": {"results": "secret"}}});
     eventually("a joint key is ready", async || {
         let (status, body) = cluster.post(1, "/proposals", &document).await;
         if status == StatusCode::CREATED {
@@ -35,7 +35,7 @@ async fn open_secret_vote(cluster: &Cluster) -> String {
 }
 
 /// Returns the body of `POST /votes` for an encrypted ballot.
-fn encrypt(ballot: &BallotTerms, terms: &Terms, voter: u32, side: &str) -> Value {
+pub fn encrypt(ballot: &BallotTerms, terms: &Terms, voter: u32, side: &str) -> Value {
     let no: ProposalNo = ballot.proposal.parse().unwrap();
     let mut claims = ballot.claims(voter, side);
     let context = BallotContext {
@@ -56,7 +56,7 @@ fn encrypt(ballot: &BallotTerms, terms: &Terms, voter: u32, side: &str) -> Value
 }
 
 /// Reads what voters sign, and the terms with the joint key.
-async fn ballot(cluster: &Cluster, proposal: &str) -> (BallotTerms, Terms) {
+pub async fn ballot(cluster: &Cluster, proposal: &str) -> (BallotTerms, Terms) {
     let (status, terms) = cluster
         .get(1, &format!("/proposals/{proposal}/terms"))
         .await;
@@ -75,7 +75,7 @@ async fn ballot(cluster: &Cluster, proposal: &str) -> (BallotTerms, Terms) {
 }
 
 /// Returns the number of votes for which a node that does not run has partial decryptions.
-fn decrypted_votes(cluster: &Cluster, node: u64) -> usize {
+pub fn decrypted_votes(cluster: &Cluster, node: u64) -> usize {
     let folder = cluster.node_dir(node).join("store");
     let store = Store::open(&folder, &StoreOptions::default()).unwrap();
     let mut votes = 0;
@@ -97,7 +97,7 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
     // The seats begin to make joint keys now.
     cluster.kill(2);
     cluster.start_node(2);
-    let proposal = open_secret_vote(&cluster).await;
+    let proposal = open_secret_vote(&cluster, 3_600).await;
     eventually("every seat has a share", async || {
         let (_, committee) = cluster.get(1, "/committee").await;
         (committee["joint_keys"]["lacking_shares"] == 0).then_some(())

@@ -5,6 +5,7 @@ use aegis_ledger::query::Anchor;
 use aegis_ledger::*;
 use serde_json::json;
 
+use crate::approvals::{ask, document};
 use crate::requests::at_level;
 use crate::restores::restored;
 use crate::world::*;
@@ -201,4 +202,110 @@ fn the_first_entry_after_each_index_is_found() {
             (later < 9).then_some(LedgerTime(start + (later + 1) * 1_000))
         );
     }
+}
+
+#[test]
+fn at_level_6_a_repeated_restore_voids_approvals_and_changes_no_result() {
+    for (level, is_usable) in [(Level::Six, false), (Level::Seven, true)] {
+        let (mut world, no) = world(level);
+        let proposal = ask(&mut world, &document("1/2", &[2, 3])).unwrap();
+        world.cast(2, proposal, Choice::For).unwrap();
+        world.recount_and_certify(proposal);
+        world.sides(no, "aa");
+        let certified = world.statement(1);
+
+        let (incarnation, head) = (world.ledger.core().incarnation, Digest::ZERO);
+        let replayed = world.run(Principal::System, Command::Restored { incarnation, head });
+        assert_eq!(replayed.is_err(), is_usable);
+        let step = Step::Execute;
+        let used = world.order_by(agent(1), 1, Ordered::Step { proposal, step });
+        assert_eq!(used.is_ok(), is_usable, "{used:?}");
+        world.sides(no, "..f");
+        world.recount_and_certify(no);
+        assert_eq!(
+            (world.status(no), world.statement(1)),
+            (Status::Rejected, certified)
+        );
+    }
+}
+
+#[test]
+fn a_leader_decides_whether_a_ballot_comes_before_its_voters_removal() {
+    for (is_removal_first, outcome) in [(false, Status::Rejected), (true, Status::Approved)] {
+        let (mut world, no) = world(Level::LATEST);
+        world.sides(no, "f");
+        let against = world.sign(2, &world.vote(2, no, Choice::Against));
+        let remove = |world: &mut World| {
+            world
+                .administer(Ordered::RemoveAgent { agent: id(2) })
+                .unwrap()
+        };
+        if is_removal_first {
+            remove(&mut world);
+            assert_eq!(
+                world.cast_ballot(against).unwrap_err().cause(),
+                RefusalCause::Voter
+            );
+        } else {
+            world.cast_ballot(against).unwrap();
+            remove(&mut world);
+        }
+        run_out(&mut world);
+        world.recount_and_certify(no);
+        assert_eq!(world.status(no), outcome);
+    }
+}
+
+/// The liar names each possible author, and has `a3` as its accomplice.
+#[test]
+fn an_unsigned_proposal_lets_no_accomplice_decide_for_others() {
+    let changes = [
+        json!({"type": "configuration_change", "content": {"committee": {"remove": {"name": "v1"}}}}),
+        json!({"type": "configuration_change", "content": {"experiments.signers": true}}),
+        json!({"type": "emergency_action", "content": {}, "action": "quarantine", "target": "a1"}),
+    ];
+    for mut document in changes {
+        (document["title"], document["description"], document["open"]) =
+            (json!("T"), json!("D"), json!(true));
+        for author in [Principal::Administrator, agent(1), agent(2)] {
+            let (mut world, _) = world(Level::LATEST);
+            let mut narrowed = document.clone();
+            narrowed["electorate"] = json!(["a3"]);
+            let refused = world.propose_document(author.clone(), &narrowed.to_string());
+            assert!(refused.is_err(), "{author}: {narrowed}");
+
+            let no = world
+                .propose_document(author.clone(), &document.to_string())
+                .unwrap();
+            world.sides(no, "..f");
+            assert_eq!(world.status(no), Status::Voting, "{author}: {document}");
+            world.sides(no, ".a");
+            if world.status(no) == Status::Voting {
+                world.end_round(no);
+            }
+            assert_ne!(world.status(no), Status::Approved, "{author}: {document}");
+        }
+    }
+}
+
+#[test]
+fn a_false_refusal_misleads_only_the_client_whose_key_it_has() {
+    let (mut world, no) = world(Level::LATEST);
+    world.sides(no, "aa");
+    let refusal = Box::new(Refusal::VotingClosed {
+        proposal: no,
+        status: Status::Approved,
+    });
+    let digest = world.view(no).record.digest;
+    world.apply(keyed(agent(1), Command::RefuseProposal { digest, refusal }));
+    let propose = Command::Propose {
+        document: aegis_crypto::canonicalize(&document("1/2", &[2, 3]).to_string(), 16).unwrap(),
+        signature: None,
+    };
+    let answer = world.apply(keyed(agent(1), propose.clone()));
+    assert_eq!(answer.outcome.unwrap_err().code(), "voting_closed");
+    world.run(agent(1), propose).unwrap();
+    world.sides(no, "..f");
+    world.recount_and_certify(no);
+    assert_eq!(world.status(no), Status::Rejected);
 }

@@ -8,7 +8,7 @@ use serde_json::json;
 use sha2::{Digest as _, Sha512};
 
 use crate::rules::*;
-use crate::seats::{Seats, seat_key};
+use crate::seats::{Seats, seat_key, signed_step};
 use crate::world::*;
 
 const LIAR: u8 = 3;
@@ -218,6 +218,63 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     assert_eq!(world.status(no), Status::Rejected);
     assert_eq!(world.view(no).tally.heads, [2, 3, 0]);
     world.recount_and_certify(no);
+}
+
+/// Lets the seats work. The leader sends each step about a key first with its own signature, and repeats all earlier
+/// messages after each one.
+fn work_under_lying_leader(world: &mut World, seats: &mut Seats, sent: &mut Vec<Command>) {
+    world.tick_at(world.now);
+    while let Some((seat, task)) = (0..=LIAR).find_map(|seat| Some((seat, world.seat_task(seat)?)))
+    {
+        let command = seats.command(seat, &task);
+        if let Command::JointKey(message) = &command
+            && seat != LIAR
+        {
+            let forged = signed_step(LIAR, &task, message.step.clone());
+            world.run(Principal::System, forged).unwrap_err();
+        }
+        world.run(Principal::System, command.clone()).unwrap();
+        world.tick_at(world.now);
+        sent.push(command);
+        let state = |world: &World| {
+            (
+                query::joint_keys(&world.tables).unwrap(),
+                world.ledger.core().closings,
+            )
+        };
+        let before = state(world);
+        for old in &*sent {
+            world.apply(Entry {
+                principal: Principal::System,
+                request: None,
+                command: old.clone(),
+            });
+        }
+        assert_eq!(state(world), before);
+    }
+}
+
+#[test]
+fn forged_and_repeated_messages_of_seats_change_no_secret_vote() {
+    let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
+    let (mut seats, mut sent) = (Seats::default(), Vec::new());
+    work_under_lying_leader(&mut world, &mut seats, &mut sent);
+    for (side, heads) in [("for", [5, 0, 0]), ("against", [0, 5, 0])] {
+        let no = world.propose_secret(json!({})).unwrap();
+        for voter in 1..=5 {
+            world.cast_secret(voter, no, &[side]).unwrap();
+        }
+        world.recount_and_certify(no);
+        for mut old in sent.clone() {
+            if let Command::Decrypt { proposal, .. } = &mut old {
+                *proposal = no;
+                world.run(Principal::System, old).unwrap_err();
+            }
+        }
+        work_under_lying_leader(&mut world, &mut seats, &mut sent);
+        assert_eq!(world.view(no).tally.heads, heads);
+        world.recount_and_certify(no);
+    }
 }
 
 #[test]

@@ -80,6 +80,27 @@ fn one_faulty_seat_cannot_stop_a_signature_at_any_step() {
     }
 }
 
+/// Otherwise the leader could have honest seats excluded for wrong shares.
+#[test]
+fn a_seat_cannot_take_a_step_for_another_one() {
+    let (mut cluster, id) = begun();
+    for seat in [0, 1, 2, 0, 1, 2] {
+        let step = cluster.step(seat).unwrap();
+        let share = Some(codec::decode(&[1; 32], "share").unwrap());
+        cluster
+            .send(
+                3,
+                SigningStep {
+                    share,
+                    ..step.clone()
+                },
+            )
+            .unwrap_err();
+        cluster.send(seat, step).unwrap();
+    }
+    claims_of(&cluster.finish(id), &cluster.key());
+}
+
 #[test]
 fn two_seats_cannot_sign_and_the_others_are_named() {
     let (mut cluster, id) = begun();

@@ -451,6 +451,36 @@ fn a_full_space_accepts_short_justifications() {
     );
 }
 
+/// Any node can submit proposals in a member's name.
+#[test]
+fn a_node_that_fills_a_space_stops_only_long_justifications_and_changed_ballots() {
+    let mut board = Board::new();
+    board.limit(None, Some(1));
+    let no = board.propose(11).unwrap();
+    board.say(11, no, 0).unwrap();
+    for len in [30_000, 3_000, 300, 0] {
+        let mut filler = board.document();
+        filler["content"] = json!({"text": "x".repeat(len)});
+        let mut fill = || {
+            board
+                .world
+                .propose_document(Principal::Administrator, &filler.to_string())
+        };
+        let refusal = (0..50).find_map(|_| fill().err()).unwrap();
+        assert!(refusal.to_string().contains("megabytes"), "{refusal}");
+    }
+    for (voter, reason_len) in [(11, 0), (12, 1_001)] {
+        let refusal = board.say(voter, no, reason_len).unwrap_err();
+        assert_eq!(
+            (refusal.code(), refusal.cause()),
+            ("policy_violation", RefusalCause::Voter)
+        );
+    }
+    board.say(12, no, 1_000).unwrap();
+    board.say(13, no, 0).unwrap();
+    assert_eq!(board.world.status(no), Status::Approved);
+}
+
 /// A signed ballot with `against` is longer than one with `for`, and members see the size of their space.
 #[test]
 fn the_counted_size_of_a_hidden_ballot_hides_its_answer() {
