@@ -21,7 +21,7 @@ pub fn repeated_round(round: &SecretRound) -> Option<String> {
     let why = match round.repeated.as_deref()? {
         "restore" => "the cluster was restored from a backup",
         "appeal" => "an appeal was upheld",
-        "omission" => "the count left out ballots",
+        "omission" => "the count left out ballots, or voting was too short",
         "administrator" => "an administrator has restarted the vote, or has replaced the committee",
         _ => "the vote is repeated",
     };
