@@ -21,11 +21,12 @@ use std::sync::Arc;
 
 use aegis_api::{HttpLimits, serve_standalone};
 use aegis_cli::{
-    AfterSnapshot, Credential, Exit, Failure, HttpService, Local, ReadyCallback, RestoreResult,
-    SeenBy, ServeHttp, SnapshotSummary, StartOutlook, ToolRequest,
+    Credential, Exit, Failure, HttpService, Local, PlannedFiles, ReadyCallback, RestoreInput,
+    RestoreResult, SavedMember, SeenBy, ServeHttp, SnapshotSummary, StartOutlook, ToolRequest,
 };
 use aegis_config::{Config, ConfigError};
 use aegis_crypto::{Committee, Digest, SeatNo};
+use aegis_ledger::Genesis;
 use aegis_pbft::Evidence;
 use futures::future::BoxFuture;
 
@@ -92,15 +93,29 @@ impl Local for NodeCommands {
         snapshot_status::summary(file)
     }
 
+    fn members_in(&self, path: &Path) -> Result<Option<Vec<SavedMember>>, Failure> {
+        restore::members_in(path).map_err(Failure::failed)
+    }
+
     fn restore(
         &self,
-        file: &Path,
+        input: &RestoreInput<'_>,
         nodes: &[PathBuf],
-        after: &AfterSnapshot<'_>,
     ) -> Result<RestoreResult, Failure> {
-        // Check the complete snapshot before the first folder is created.
-        self.snapshot_status(file)?;
-        restore::restore(file, nodes, after).map_err(Failure::failed)
+        restore::restore(input, nodes).map_err(Failure::failed)
+    }
+
+    fn plan_restore(
+        &self,
+        input: &RestoreInput<'_>,
+        genesis: &Genesis,
+        plan: &Path,
+    ) -> Result<RestoreResult, Failure> {
+        restore::write_plan(input, genesis, plan).map_err(Failure::failed)
+    }
+
+    fn follow_plan(&self, files: &PlannedFiles<'_>, node: &Path) -> Result<RestoreResult, Failure> {
+        restore::follow_plan(files, node).map_err(Failure::failed)
     }
 }
 

@@ -4,6 +4,7 @@ mod autopilot;
 mod comparison;
 mod level;
 mod members;
+mod settings;
 
 pub use autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
@@ -14,6 +15,7 @@ pub use members::{
     Absence, Leadership, Member, MemberRole, MemberState, MembershipChanged, NewLearner,
     NodeAddresses, NodeNumber, PromoteRequest, TransferRequest,
 };
+pub use settings::NodeSettings;
 
 use crate::path::{ApiPath, Raw};
 
@@ -28,6 +30,7 @@ pub const HOLD_LEVEL: ApiPath<Raw> = ApiPath::new("/cluster/level/hold");
 pub const COMPARE: ApiPath<ComparisonReceipt> = ApiPath::new("/cluster/comparisons");
 pub const COMPARISON: ApiPath<TablesComparison> = ApiPath::new("/cluster/comparisons/{id}");
 pub const AUTOPILOT: ApiPath<AutopilotStatus> = ApiPath::new("/cluster/autopilot");
+pub const SETTINGS: ApiPath<NodeSettings> = ApiPath::new("/cluster/settings");
 pub const SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot");
 pub const DRAFTS: ApiPath<Raw> = ApiPath::new("/cluster/drafts");
 pub const DRAFT_DELETIONS: ApiPath<Raw> = ApiPath::new("/cluster/drafts/deletions");

@@ -65,6 +65,9 @@ pub struct ClusterStatus {
     pub ledger_time: Option<Time>,
     /// The members of the cluster.
     pub members: Vec<Member>,
+    /// The numbers of the nodes that were members before. Absent in answers of older nodes.
+    #[serde(default)]
+    pub removed_members: Option<Vec<NodeNumber>>,
     /// The number of proposals in each status.
     pub proposals: BTreeMap<String, u64>,
     /// The committee that certifies decisions, or null if the cluster has none.

@@ -14,6 +14,11 @@ pub enum RemedyCommand<'a> {
         zone: Option<&'a str>,
         standby: bool,
     },
+    /// Creates the node that takes the place of node `old`.
+    AddSuccessor {
+        old: u64,
+        id: Option<u64>,
+    },
     Autopilot,
     CommitteeStatus,
     CorrectTime,
@@ -85,6 +90,13 @@ impl RemedyCommand<'_> {
                     zone.map_or_else(String::new, |zone| format!(" --zone {}", quoted(zone)));
                 let (dir, host) = (Self::DIR, quoted(host));
                 format!("aegis init --dir {dir} --add-node{standby}{id} --host {host}{zone}")
+            }
+            Self::AddSuccessor { old, id } => {
+                let id = id.map_or_else(String::new, |id| format!(" --id {id}"));
+                format!(
+                    "aegis init --dir {} --add-node{id} --replaces {old}",
+                    Self::DIR
+                )
             }
             Self::Autopilot => "aegis autopilot".to_owned(),
             Self::CommitteeStatus => "aegis committee status".to_owned(),

@@ -285,6 +285,7 @@ pub struct NodeStatus {
     /// The last entry that the node has applied.
     pub applied_index: LogIndex,
     pub members: Vec<Member>,
+    pub removed_members: Vec<NodeNumber>,
     /// Free space on the data folder's file system, in bytes.
     pub free_bytes: u64,
     /// How the data folder is encrypted: `disk`, `folder`, `declared`, `none` or `unknown`.

@@ -308,6 +308,7 @@ pub(crate) fn table() -> Vec<Route> {
         ),
         get(answers::cluster::COMPARISON, handler!(cluster::comparison)),
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),
+        get(answers::cluster::SETTINGS, handler!(node::settings)),
         get_all(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
         get_all(answers::cluster::DRAFTS, handler!(backups::drafts)),
         get_all(

@@ -1,5 +1,6 @@
 //! The settings of the API.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -33,6 +34,9 @@ pub struct ApiSettings {
     /// The limits of the HTTP listener.
     pub http: HttpLimits,
     pub events: EventLimits,
+    /// The node's settings by their keys in its configuration, for `GET /cluster/settings`.
+    pub reported: BTreeMap<String, serde_json::Value>,
+    pub admin_token_check: u16,
 }
 
 impl ApiSettings {
@@ -51,6 +55,8 @@ impl ApiSettings {
             traces: false,
             http: HttpLimits::default(),
             events: EventLimits::default(),
+            reported: BTreeMap::new(),
+            admin_token_check: 0,
         }
     }
 

@@ -41,8 +41,8 @@ pub use operator::snapshot::{deleted_drafts, erased_texts};
 use terminal::console::Console;
 pub use terminal::failure::{Exit, Failure};
 pub use terminal::local::{
-    AfterSnapshot, Credential, FormerMember, Local, ReadyCallback, RestoreResult, SeenBy,
-    SnapshotSummary, StartOutlook, ToolRequest,
+    Credential, Local, PlannedFiles, ReadyCallback, RestoreInput, RestoreResult, SavedMember,
+    SeenBy, SnapshotSummary, StartOutlook, ToolRequest,
 };
 use terminal::thumbprint;
 

@@ -75,10 +75,7 @@ impl Local for MockLocal {
     }
 
     fn snapshot_status(&self, file: &Path) -> Result<SnapshotSummary, Failure> {
-        Err(Failure::say(
-            Exit::Negative,
-            format_args!("{} is damaged", file.display()),
-        ))
+        Err(damaged(file))
     }
 
     fn convict(&self, _: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure> {
@@ -93,26 +90,41 @@ impl Local for MockLocal {
         |name, _| Err(format!("there is no tool {name}"))
     }
 
+    fn members_in(&self, _: &Path) -> Result<Option<Vec<crate::SavedMember>>, Failure> {
+        Ok(None)
+    }
+
     fn restore(
         &self,
-        _: &Path,
-        nodes: &[PathBuf],
-        _: &AfterSnapshot<'_>,
+        input: &crate::RestoreInput<'_>,
+        _: &[PathBuf],
     ) -> Result<RestoreResult, Failure> {
-        Ok(RestoreResult {
-            drafts: None,
-            incarnation: 1,
-            index: 7,
-            folders: nodes.to_vec(),
-            ended_again: Vec::new(),
-            to_end_again: Vec::new(),
-            repeated_votes: Vec::new(),
-            overdue: Vec::new(),
-            has_signers: false,
-            numbers_from: 1_000_001,
-            restores: 1,
-        })
+        Err(damaged(input.snapshot))
     }
+
+    fn plan_restore(
+        &self,
+        input: &crate::RestoreInput<'_>,
+        _: &aegis_ledger::Genesis,
+        _: &Path,
+    ) -> Result<RestoreResult, Failure> {
+        Err(damaged(input.snapshot))
+    }
+
+    fn follow_plan(
+        &self,
+        files: &crate::PlannedFiles<'_>,
+        _: &Path,
+    ) -> Result<RestoreResult, Failure> {
+        Err(damaged(files.snapshot))
+    }
+}
+
+fn damaged(file: &Path) -> Failure {
+    Failure::say(
+        Exit::Negative,
+        format_args!("{} is damaged", file.display()),
+    )
 }
 
 /// Runs a command line.
@@ -615,7 +627,7 @@ fn the_exit_code_follows_from_the_nodes_error() {
         aegis(&["snapshot", "status", &text(&good)]).0,
         Exit::Negative
     );
-    let (exit, out, _) = aegis(&[
+    let (exit, _, err) = aegis(&[
         "snapshot",
         "restore",
         &text(&bad),
@@ -623,8 +635,7 @@ fn the_exit_code_follows_from_the_nodes_error() {
         "a/node.toml",
         "b/node.toml",
     ]);
-    assert_eq!(exit, Exit::Done);
-    assert!(out.contains("aegis serve --config b/node.toml"), "{out}");
+    assert_eq!(exit, Exit::Negative, "{err}");
 }
 
 #[test]

@@ -121,6 +121,11 @@ impl Client {
         self.download(&cluster::DRAFTS.target()).await
     }
 
+    /// Reads the settings of the node that answers.
+    pub async fn node_settings(&self) -> Result<Answer<cluster::NodeSettings>, ClientError> {
+        self.read(&cluster::SETTINGS.target()).await
+    }
+
     /// Downloads the list of the drafts and comments that were deleted, as the node that answers knows it.
     pub async fn draft_deletions(&self) -> Result<AnswerStream, ClientError> {
         self.download(&cluster::DRAFT_DELETIONS.target()).await

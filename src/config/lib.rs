@@ -8,6 +8,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod checks;
+mod inheritance;
 mod layers;
 mod syntax;
 #[cfg(test)]
@@ -26,6 +27,7 @@ use serde::{Deserialize, Serialize};
 
 use toml::{Table, Value};
 
+pub use inheritance::{Inheritance, LeftSetting, Settings, SettingsReport};
 use layers::Layers;
 
 pub use layers::{ConfigFault, Origin};
@@ -51,6 +53,9 @@ pub struct Config {
     pub autopilot: AutopilotConfig,
     #[serde(default)]
     pub log: LogConfig,
+    /// The folder of the file that the configuration was read from.
+    #[serde(skip)]
+    folder: PathBuf,
 }
 
 /// The section `[node]`.
@@ -500,6 +505,7 @@ impl Config {
             committee: CommitteeConfig::default(),
             autopilot: AutopilotConfig::default(),
             log: LogConfig::default(),
+            folder: PathBuf::new(),
         }
     }
 
@@ -564,6 +570,14 @@ impl Config {
     }
 
     fn resolve(&mut self, folder: &Path) {
+        for path in self.paths() {
+            // `join` keeps paths that are absolute already.
+            *path = folder.join(&*path);
+        }
+        folder.clone_into(&mut self.folder);
+    }
+
+    fn paths(&mut self) -> impl Iterator<Item = &mut PathBuf> {
         let paths = [
             &mut self.cluster.genesis,
             &mut self.peers.authority,
@@ -575,10 +589,7 @@ impl Config {
         let keys = committee.key.iter_mut().chain(&mut committee.trial_keys);
         let api_files = self.api.certificate.iter_mut().chain(&mut self.api.key);
         let optional = self.log.file.iter_mut().chain(keys).chain(api_files);
-        for path in paths.into_iter().chain(optional) {
-            // `join` keeps paths that are absolute already.
-            *path = folder.join(&*path);
-        }
+        paths.into_iter().chain(optional)
     }
 
     /// The highest level that the node supports.

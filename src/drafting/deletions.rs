@@ -11,6 +11,7 @@
 //! A submission is listed because an order to erase the proposal also deletes its draft.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -78,6 +79,25 @@ impl DeletionList {
             _ => return None,
         }
         Some(())
+    }
+}
+
+impl fmt::Display for DeletionList {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for key in &self.objects {
+            writeln!(f, "{key} deleted")?;
+        }
+        for (key, notes) in &self.notes {
+            notes
+                .iter()
+                .try_for_each(|note| writeln!(f, "{key} deleted {note}"))?;
+        }
+        for (key, proposals) in &self.submissions {
+            for (proposal, at_ms) in proposals {
+                writeln!(f, "{key} submitted {proposal} {at_ms}")?;
+            }
+        }
+        Ok(())
     }
 }
 

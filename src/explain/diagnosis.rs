@@ -53,6 +53,8 @@ pub enum ApiFault {
     TokenRefused,
     /// Another node answers at the node's address, perhaps of another cluster.
     OtherNode,
+    /// The node belongs to this incarnation, which is not the cluster's.
+    OtherIncarnation(u64),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

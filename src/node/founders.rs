@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use crate::observe::targets;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FoundingRole {
+pub(super) enum FoundingRole {
     Voter,
     /// The member is a witness. It becomes a learner when the first leader adds it.
     Witness,
@@ -31,7 +31,7 @@ pub(super) async fn found_cluster(config: &Config, raft: &RaftNode) -> Result<()
 }
 
 /// Returns the founding members with this role.
-pub(crate) fn founders(
+pub(super) fn founders(
     config: &Config,
     role: FoundingRole,
 ) -> Result<BTreeMap<NodeId, MemberAddresses>> {

@@ -9,7 +9,7 @@ mod comparison;
 mod connections;
 pub(crate) mod data_folder;
 mod drafts;
-pub(crate) mod founders;
+mod founders;
 mod leaderless;
 mod machine;
 mod own_records;

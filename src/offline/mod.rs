@@ -1,6 +1,7 @@
 //! The commands that need a node's code, but no running node.
 
 pub(crate) mod authority;
+mod members;
 pub(crate) mod new_store;
 mod packing;
 mod random;

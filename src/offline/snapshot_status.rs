@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use aegis_cli::{Exit, Failure, FormerMember, SnapshotSummary};
+use aegis_cli::{Exit, Failure, SnapshotSummary};
 use aegis_ledger::{ArchiveError, CommitteeRecord, Record as _, Table};
-use aegis_raft::RaftMemberRole;
+
 use aegis_storage::{BadSnapshot, SnapshotInfo, SnapshotReader};
 
-use super::packing;
+use super::{members, packing};
 
 pub(crate) fn summary(file: &Path) -> Result<SnapshotSummary, Failure> {
     let (info, committee) = read_snapshot(file).map_err(|error| match error {
@@ -23,12 +23,8 @@ pub(crate) fn summary(file: &Path) -> Result<SnapshotSummary, Failure> {
                 .context(format!("{} is not a complete snapshot", file.display())),
         ),
     })?;
-    let members = aegis_raft::former_members(&info.header).map_err(Failure::failed)?;
-    let members = members.into_iter().map(|(id, (node, role))| FormerMember {
-        id: id.get(),
-        name: node.name,
-        voter: role == RaftMemberRole::Voter,
-    });
+    let members = members::at(&info.header.applied).map_err(Failure::failed)?;
+
     let records = Table::ALL
         .into_iter()
         .map(|table| (table.name().to_owned(), info.records_of(table)));
@@ -39,7 +35,7 @@ pub(crate) fn summary(file: &Path) -> Result<SnapshotSummary, Failure> {
         bytes: info.bytes,
         digest: info.digest,
         records: records.collect(),
-        members: members.collect(),
+        members,
         seats: committee.map(|committee| committee.seats),
     })
 }

@@ -108,7 +108,7 @@ pub use observer::{NoObserver, Observer};
 pub use overlay::{Overlay, PendingChanges};
 pub use purge::LogInUse;
 pub use reads::BarrierError;
-pub use restore::{IncarnationStart, IncarnationStartError, former_members, incarnation_start};
+pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at};
 pub use retention::{LogRetention, NoRetention};
 pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};

@@ -543,6 +543,12 @@ impl RaftNode {
         )
     }
 
+    /// The numbers of the nodes that were removed, or that a restore has left out.
+    #[must_use]
+    pub fn removed_members(&self) -> Vec<u64> {
+        self.roster.removed_members()
+    }
+
     /// Completes when a failure has stopped the node. The process must then exit with an error. Never completes if the
     /// node is shut down normally.
     pub async fn failed(&self) -> String {

@@ -44,11 +44,11 @@ pub enum IncarnationStartError {
     Members { reason: String },
 }
 
-/// Returns the members at the time of a snapshot, with their roles.
-pub fn former_members(
-    snapshot: &SnapshotHeader,
+/// Returns the members at an applied position, with their roles.
+pub fn members_at(
+    applied: &Applied,
 ) -> Result<BTreeMap<NodeId, (MemberAddresses, RaftMemberRole)>, IncarnationStartError> {
-    let state = read(snapshot)?;
+    let state = read(applied)?;
     let membership = state.membership.membership();
     let voters: BTreeSet<RawId> = membership.voter_ids().collect();
     let members = membership.nodes().map(|(id, node)| {
@@ -58,8 +58,8 @@ pub fn former_members(
     Ok(members.collect())
 }
 
-fn read(snapshot: &SnapshotHeader) -> Result<AppliedState, IncarnationStartError> {
-    AppliedState::decode(Some(&snapshot.applied))
+fn read(applied: &Applied) -> Result<AppliedState, IncarnationStartError> {
+    AppliedState::decode(Some(applied))
         .map_err(|error| IncarnationStartError::Applied(io::Error::other(error)))
 }
 
@@ -71,7 +71,7 @@ pub fn incarnation_start(
     learners: BTreeMap<NodeId, MemberAddresses>,
     restores: u64,
 ) -> Result<IncarnationStart, IncarnationStartError> {
-    let mut state = read(snapshot)?;
+    let mut state = read(&snapshot.applied)?;
     let before = state.last.ok_or(IncarnationStartError::Empty)?;
     let restores = restores.max(before.index / INCARNATION_ENTRIES) + 1;
     let last = log_id(

@@ -92,6 +92,11 @@ impl Roster {
             .contains(&node)
     }
 
+    pub(crate) fn removed_members(&self) -> Vec<RawId> {
+        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        known.used.difference(&known.members).copied().collect()
+    }
+
     fn pins(&self) -> MutexGuard<'_, BTreeMap<RawId, StoreId>> {
         self.pins.lock().unwrap_or_else(PoisonError::into_inner)
     }

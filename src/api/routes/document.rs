@@ -220,6 +220,7 @@ struct PublicDocument;
     cluster::compare,
     cluster::comparison,
     cluster::autopilot,
+    node::settings,
     backups::snapshot,
     backups::drafts,
     backups::draft_deletions,

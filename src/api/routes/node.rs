@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_answers::Time;
 use aegis_answers::agents::Deciders;
-use aegis_answers::cluster::LevelStatus;
+use aegis_answers::cluster::{LevelStatus, NodeSettings};
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::{ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
 use aegis_crypto::SeatNo;
@@ -93,6 +93,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         applied_index: status.applied_index.0,
         ledger_time: Some(Time(core.time)),
         members: status.members,
+        removed_members: Some(status.removed_members),
         proposals: statuses.into_iter().zip(core.statuses).collect(),
         committee,
         free_bytes: status.free_bytes,
@@ -128,6 +129,33 @@ pub(crate) async fn readings(call: &Call) -> HandlerResult {
     // The view is only needed to check that the caller may read.
     call.read(Consistency::Stale).await?;
     Ok(Reply::json(&call.backend().readings().await))
+}
+
+/// Read the settings of the node
+///
+/// The settings with which this node runs, from its configuration file and its environment. Backups record them, and
+/// new nodes take them over.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::SETTINGS.template(),
+    operation_id = "read_node_settings",
+    tag = "cluster",
+    responses((status = 200, description = "The settings", body = NodeSettings)),
+    security(("token" = [])),
+)]
+pub(crate) async fn settings(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    let (backend, settings) = (call.backend(), &call.edge.settings);
+    let view = backend.view(Consistency::Stale).await?;
+    let status = backend.status();
+    Ok(Reply::json(&NodeSettings {
+        cluster_id: backend.genesis().cluster_id(),
+        incarnation: status.incarnation,
+        restores: query::core(&*view.archive)?.restores.into(),
+        node_id: status.id,
+        settings: settings.reported.clone(),
+        admin_token_check: settings.admin_token_check,
+    }))
 }
 
 /// Read the genesis document

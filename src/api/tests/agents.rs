@@ -439,6 +439,7 @@ async fn administrator_operations_refuse_other_callers() {
         ("POST", "/tokens"),
         ("DELETE", "/tokens/tok_1"),
         ("GET", "/audit/export"),
+        ("GET", "/cluster/settings"),
         ("GET", "/cluster/snapshot"),
         ("GET", "/cluster/drafts"),
         ("GET", "/cluster/drafts/deletions"),

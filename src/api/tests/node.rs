@@ -407,6 +407,7 @@ impl Backend for TestNode {
             committed_index: index,
             applied_index: index,
             members: self.members.lock().unwrap().clone(),
+            removed_members: Vec::new(),
             free_bytes: 1 << 40,
             disk_encryption: "none",
             alarms: vec![Alarm::new("test", "an alarm")],

@@ -20,24 +20,24 @@
 //! ```
 
 mod certificates;
+mod plan;
 
 use std::fs;
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+
 use std::path::{Path, PathBuf};
 
-use aegis_config::{Config, MemberConfig, NodeConfig};
+use aegis_config::Config;
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
-use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, Level, initial_policies_digest};
+use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, initial_policies_digest};
 use zeroize::Zeroizing;
 
 use crate::connection::register::{RecordedNode, Register};
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::{Credential, Local, RestoreResult};
+use crate::terminal::local::{Credential, Local, RestoreResult, SavedMember};
+pub(crate) use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
 
-/// The difference between the ports of two nodes on one machine.
-const PORT_STEP: u16 = 10;
 /// The prefix of an administrator's token, so that people and secret scanners recognise it.
 const TOKEN_PREFIX: &str = "aegis_admin_";
 /// The name of the operator's folder inside the cluster's folder.
@@ -47,8 +47,6 @@ pub(crate) const GENESIS: &str = "genesis.json";
 pub(crate) const AUTHORITY: &str = "ca.pem";
 /// The key of a node's seat, in the node's folder.
 pub(crate) const SEAT_KEY: &str = "seat-key.pem";
-/// The number of seats of an `aegis dev` process: the fewest that tolerate a dishonest one.
-const TRIAL_SEATS: usize = 4;
 
 /// An administrator's key, in the operator's folder.
 pub(crate) const ADMINISTRATOR_KEY: &str = "administrator.pem";
@@ -60,214 +58,6 @@ pub(crate) fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
         .chain(others)
         .map(|name| operator.join(name))
         .collect()
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ports {
-    pub(crate) api: u16,
-    pub(crate) peers: u16,
-    pub(crate) events: u16,
-}
-
-impl Ports {
-    /// The ports of the `number`th node on a machine, from 1. The first node has its API at `base`.
-    pub(crate) fn of(base: u16, number: u64) -> Option<Self> {
-        let step = u16::try_from(number.checked_sub(1)?)
-            .ok()?
-            .checked_mul(PORT_STEP)?;
-        let api = base.checked_add(step)?;
-        Some(Self {
-            api,
-            peers: api.checked_add(1)?,
-            events: api.checked_add(3)?,
-        })
-    }
-}
-
-/// The committee seats that a new node gets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NodeSeating {
-    None,
-    One,
-    /// One seat, whose key was made on the node's own machine.
-    WithKey(Jwk),
-    /// The node is a whole `aegis dev` cluster, and has all seats.
-    Trial,
-}
-
-/// A seat of a new node.
-struct NewSeat {
-    name: String,
-    /// The file with its key, in its node's folder.
-    file: String,
-}
-
-/// A seat with its key, and the node that gets it.
-pub(crate) struct SeatKey {
-    node: u64,
-    seat: NewSeat,
-    key: SecretKey,
-}
-
-impl SeatKey {
-    /// Returns the node and the public key.
-    pub(crate) fn public(&self) -> (u64, Jwk) {
-        (self.node, self.key.public().into())
-    }
-
-    pub(crate) fn seat_name(&self) -> &str {
-        &self.seat.name
-    }
-
-    /// The key of a node's one seat.
-    pub(crate) fn of(node: u64, name: String, key: SecretKey) -> Self {
-        let file = SEAT_KEY.to_owned();
-        let seat = NewSeat { name, file };
-        Self { node, seat, key }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct NodePlan {
-    pub(crate) id: u64,
-    /// The name or address at which other nodes reach this one.
-    pub(crate) host: String,
-    pub(crate) ports: Ports,
-    /// Whether the node only receives the log and has no vote.
-    pub(crate) witness: bool,
-    /// The node's seats in the committee.
-    pub(crate) seating: NodeSeating,
-    /// A file in the node's folder to log to, instead of standard error.
-    pub(crate) log_file: Option<&'static str>,
-    /// Whether the node can replace a voting node that fails.
-    pub(crate) standby: bool,
-    pub(crate) zone: Option<String>,
-}
-
-impl NodePlan {
-    pub(crate) fn name(&self) -> String {
-        format!("node-{}", self.id)
-    }
-
-    pub(crate) fn has_seat(&self) -> bool {
-        self.seating != NodeSeating::None
-    }
-
-    fn seats(&self) -> Vec<NewSeat> {
-        match self.seating {
-            NodeSeating::None => Vec::new(),
-            NodeSeating::One | NodeSeating::WithKey(_) => vec![NewSeat {
-                name: self.name(),
-                file: SEAT_KEY.to_owned(),
-            }],
-            NodeSeating::Trial => (1..=TRIAL_SEATS)
-                .map(|number| {
-                    let name = format!("validator-{number}");
-                    let file = format!("{name}.pem");
-                    NewSeat { name, file }
-                })
-                .collect(),
-        }
-    }
-
-    fn address(&self, port: u16) -> String {
-        address(&self.host, port)
-    }
-
-    pub(crate) fn api_address(&self) -> String {
-        self.address(self.ports.api)
-    }
-
-    pub(crate) fn peer_address(&self) -> String {
-        self.address(self.ports.peers)
-    }
-
-    pub(crate) fn events_address(&self) -> String {
-        self.address(self.ports.events)
-    }
-
-    pub(crate) fn endpoint(&self) -> String {
-        let scheme = if self.listens_on_loopback() {
-            "http"
-        } else {
-            "https"
-        };
-        format!("{scheme}://{}", self.api_address())
-    }
-
-    /// The address at which the node listens. If `host` is a name other than `localhost`, the node listens at all IPv4
-    /// and IPv6 addresses of its machine.
-    fn listen(&self, port: u16) -> SocketAddr {
-        let ip = if self.host == "localhost" {
-            IpAddr::V4(Ipv4Addr::LOCALHOST)
-        } else {
-            self.host
-                .parse()
-                .unwrap_or(IpAddr::V6(Ipv6Addr::UNSPECIFIED))
-        };
-        SocketAddr::new(ip, port)
-    }
-
-    /// The address of the port for events. It has no encryption, so only the node's own machine can reach it.
-    fn listen_for_events(&self) -> SocketAddr {
-        if self.listens_on_loopback() {
-            self.listen(self.ports.events)
-        } else {
-            SocketAddr::new(Ipv4Addr::LOCALHOST.into(), self.ports.events)
-        }
-    }
-
-    /// Whether only the node's own machine can reach the node's API.
-    pub(crate) fn listens_on_loopback(&self) -> bool {
-        self.listen(self.ports.api).ip().is_loopback()
-    }
-
-    /// The node as a founding member.
-    fn member(&self) -> MemberConfig {
-        MemberConfig {
-            id: self.id,
-            name: self.name(),
-            peer_address: self.peer_address(),
-            api_address: self.api_address(),
-            witness: self.witness,
-        }
-    }
-
-    /// The node's configuration. The files of its folder have the default names, except those that are set here.
-    fn config(&self, admin_token: Digest, plain_http: bool, founders: &[Self]) -> Config {
-        let (id, name) = (self.id, self.name());
-        let mut config = Config::new(NodeConfig { id, name }, admin_token);
-        // A trial cluster is never upgraded, so it can try the rules of the next level.
-        let level = match self.seating {
-            NodeSeating::Trial => Level::LATEST,
-            _ => Level::OFFERED,
-        };
-        config.cluster.level = Some(level.number());
-        config.cluster.members = founders.iter().map(Self::member).collect();
-        config.api.listen = self.listen(self.ports.api);
-        config.api.events_listen = self.listen_for_events();
-        config.api.certificate = Some("api.pem".into());
-        config.api.key = Some("api-key.pem".into());
-        config.api.plain_http = plain_http;
-        config.peers.listen = self.listen(self.ports.peers);
-        let mut keys = self.seats().into_iter().map(|seat| seat.file.into());
-        match self.seating {
-            NodeSeating::Trial => config.committee.trial_keys = keys.collect(),
-            _ => config.committee.key = keys.next(),
-        }
-        config.autopilot.standby = self.standby;
-        config.autopilot.zone.clone_from(&self.zone);
-        config.log.file = self.log_file.map(PathBuf::from);
-        config
-    }
-}
-
-/// `host:port`, as nodes and clients write it.
-fn address(host: &str, port: u16) -> String {
-    match host.parse() {
-        Ok(ip) => SocketAddr::new(ip, port).to_string(),
-        Err(_) => format!("{host}:{port}"),
-    }
 }
 
 /// Whether a new node gets a data folder.
@@ -297,7 +87,7 @@ impl ClusterFolder {
         self.0.join(GENESIS)
     }
 
-    fn authority(&self) -> PathBuf {
+    pub(crate) fn authority(&self) -> PathBuf {
         self.0.join(AUTHORITY)
     }
 
@@ -354,8 +144,7 @@ impl ClusterFolder {
             for (id, api_address) in std::iter::once(own).chain(founders) {
                 let node = RecordedNode {
                     api_address,
-                    peer_address: None,
-                    seat_key: None,
+                    ..RecordedNode::default()
                 };
                 register.nodes.insert(id, node);
             }
@@ -372,7 +161,7 @@ impl ClusterFolder {
         self.update_register(nodes, seat_keys, |_| {})
     }
 
-    fn update_register(
+    pub(crate) fn update_register(
         &self,
         nodes: &[NodePlan],
         seat_keys: &[(u64, Jwk)],
@@ -387,23 +176,50 @@ impl ClusterFolder {
                 api_address: node.api_address(),
                 peer_address: Some(node.peer_address()),
                 seat_key,
+                zone: node.zone.clone(),
+                standby: node.standby,
+                is_gone: false,
             };
             register.nodes.insert(node.id, made);
         }
         register.write(&self.operator())
     }
 
-    /// Adds a restore to the register, with the restored nodes and the public keys of their committee seats.
+    /// Adds a restore to the register, with the new nodes and the public keys of their committee seats.
     pub(crate) fn remember_restore(
         &self,
         nodes: &[NodePlan],
         seat_keys: &[(u64, Jwk)],
+        members: &[SavedMember],
         restored: &RestoreResult,
     ) -> Result<(), Failure> {
         self.update_register(nodes, seat_keys, |register| {
             register.incarnation = restored.incarnation;
             register.restores = restored.restores;
+            for (id, node) in &mut register.nodes {
+                node.is_gone = members.iter().all(|member| member.id != *id);
+            }
         })
+    }
+
+    /// Finds the cluster's folder from the administrator's token, if that is in the operator's folder.
+    pub(crate) fn of_token(token: &Path) -> Option<Self> {
+        let operator = secret::parent(token).canonicalize().ok()?;
+        Self::find(operator.parent()?).filter(|_| operator.ends_with(OPERATOR))
+    }
+
+    /// Reads an administrator's key, if there is one in the operator's folder.
+    pub(crate) fn administrator_key(&self) -> Result<Option<SecretKey>, Failure> {
+        let count = self.read_genesis()?.administrators().len();
+        let files = self.administrator_keys(u64::try_from(count).unwrap_or(u64::MAX));
+        let file = files.into_iter().find(|file| file.exists());
+        file.map(|file| secret::read_key(&file).map_err(Failure::failed))
+            .transpose()
+    }
+
+    pub(crate) fn admin_token_digest(&self) -> Result<Digest, Failure> {
+        let token = secret::read(&self.admin_token()).map_err(Failure::failed)?;
+        Ok(Digest::of(token.trim().as_bytes()))
     }
 
     /// Finds the cluster's folder from a node's configuration, if the node's folder is still inside it.
@@ -572,13 +388,12 @@ impl ClusterFolder {
                 .map_err(Failure::failed)?;
             authority
         };
-        let token = secret::read(&self.admin_token()).map_err(Failure::failed)?;
         Ok(NodeFolderInput {
             local,
             folder: self,
             genesis,
             authority,
-            admin_token: Digest::of(token.trim().as_bytes()),
+            admin_token: self.admin_token_digest()?,
             plain_http: self.register()?.plain_http,
             seat_keys: Vec::new(),
         })

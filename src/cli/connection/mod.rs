@@ -2,6 +2,7 @@
 
 pub(crate) mod advice;
 pub(crate) mod chat;
+pub(crate) mod cluster_settings;
 pub(crate) mod committee;
 pub(crate) mod comparison;
 pub(crate) mod context;

@@ -12,7 +12,7 @@ use futures::stream::FuturesUnordered;
 use serde_json::value::RawValue;
 
 /// The timeout for a request to a node.
-const PATIENCE: Duration = Duration::from_secs(3);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(3);
 /// If an endpoint has not answered after this time, the client also asks the next one.
 const HEAD_START: Duration = Duration::from_secs(1);
 

@@ -1,10 +1,11 @@
 //! The register in the operator's folder: the cluster's incarnation, and the numbers and addresses of its nodes.
 //!
-//! `aegis init` needs it to add a node, since the folders of the other nodes may be on their own machines.
+//! It has only what commands have done with this copy of the folder. So they believe a running cluster first.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::io;
+use std::ops::Not;
 use std::path::Path;
 
 use aegis_crypto::Jwk;
@@ -46,7 +47,7 @@ impl Default for Register {
 }
 
 /// A node in the register.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RecordedNode {
     /// The address of the node's API.
     pub(crate) api_address: String,
@@ -56,6 +57,13 @@ pub(crate) struct RecordedNode {
     /// The public key for a committee seat. The private key is in the node's folder, even while the node has no seat.
     #[serde(default)]
     pub(crate) seat_key: Option<Jwk>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) zone: Option<String>,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(crate) standby: bool,
+    /// True if a restore has left the node out. Its number stays taken, but not its addresses.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(crate) is_gone: bool,
 }
 
 impl Register {

@@ -1,17 +1,20 @@
 //! `aegis init`: creates the files of a new cluster, or of another node.
 
-use std::collections::BTreeSet;
+mod add_node;
+mod running;
+
 use std::path::{Path, PathBuf};
 
-use aegis_answers::RemedyCommand;
-use aegis_crypto::{Jwk, SeatCount, SecretKey};
+use aegis_crypto::{Jwk, SeatCount};
 use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::folder::{
-    ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, SeatKey, StoreFolder,
+    ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder,
 };
+use crate::operator::old_nodes::OldNodes;
+use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
 
@@ -22,6 +25,7 @@ const VOTERS_WITH_WITNESS: u64 = 3;
 const NODES_MAX: u64 = 31;
 
 #[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
 pub(crate) struct InitArgs {
     /// The folder in which the cluster's files are created; for options that change a cluster, such as --add-node, its
     /// existing folder
@@ -65,19 +69,34 @@ pub(crate) struct InitArgs {
     #[arg(long, value_name = "PORT", default_value_t = 8003)]
     port: u16,
     /// Create the files of another node for the cluster in DIR
+    ///
+    /// The node gets the settings of the running nodes. The command asks them at --endpoint and at the addresses in DIR.
     #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "rebuild"])]
     add_node: bool,
     /// The number of the added node; by default one more than the highest in DIR
     #[arg(long, value_name = "ID", requires = "add_node",
           value_parser = clap::value_parser!(u64).range(1..))]
     id: Option<u64>,
+    /// Give the added node the host, the ports, the zone and the role of this node, which it will replace
+    #[arg(long, value_name = "ID", requires = "add_node", conflicts_with = "port",
+        value_parser = clap::value_parser!(u64).range(1..))]
+    replaces: Option<u64>,
+    /// With --add-node or --rebuild: take the settings from this configuration of a node, or from a backup's file that
+    /// ends with `.settings.json`
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "existing",
+        hide_short_help = true
+    )]
+    settings_from: Vec<PathBuf>,
     /// Make the added node a standby, which can replace a voting node that fails
     #[arg(long, requires = "add_node")]
     standby: bool,
     /// The zone of the node, such as its data centre or rack, in the order of the nodes; repeat the option for each
     #[arg(long = "zone", value_name = "ZONE", conflicts_with_all = ["rebuild", "renew", "renew_authority"])]
     zones: Vec<String>,
-    /// Only after a restore: the incarnation number that `aegis status` shows, if DIR does not contain it yet
+    /// The incarnation number that `aegis status` shows; needed only after a restore, if no node answers
     #[arg(long, value_name = "N", requires = "add_node", hide_short_help = true)]
     incarnation: Option<u64>,
     /// Create new certificates for this node of the cluster in DIR
@@ -102,7 +121,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     } else if let Some(id) = args.renew {
         renew(context, args, id)
     } else if args.add_node {
-        add_node(context, args)
+        add_node::run(context, args)
     } else if args.rebuild {
         rebuild(context, args)
     } else {
@@ -301,104 +320,6 @@ fn warn(context: &mut Context<'_>, plan: &[NodePlan]) -> Result<(), Failure> {
     Ok(())
 }
 
-fn add_node(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let folder = find(&args.dir)?;
-    let register = folder.register()?;
-    let last = register.nodes.last_key_value().map(|(last, _)| *last);
-    let id = args.id.or(last.map(|last| last.saturating_add(1)));
-    let id = id.ok_or_else(|| {
-        Failure::say(
-            Exit::Usage,
-            format_args!(
-                "cannot tell which node numbers are taken: the nodes' folders are no longer in {}",
-                folder.dir().display()
-            ),
-        )
-        .advise("pass --id with a number that no node of the cluster has had")
-    })?;
-    let incarnation = args.incarnation.unwrap_or(register.incarnation);
-    let hosts = args.hosts();
-    let [host] = hosts.as_slice() else {
-        return Err(Failure::say(
-            Exit::Usage,
-            "--add-node creates one node; pass only one --host",
-        ));
-    };
-    let taken = register.nodes.into_values().map(|node| node.api_address);
-    let mut node = plan_added_node(id, host, args.port, &taken.collect())?;
-    node.standby = args.standby;
-    node.zone = match args.zones.as_slice() {
-        [] => None,
-        [zone] => Some(zone.clone()),
-        _ => {
-            let what = "--add-node creates one node; pass only one --zone";
-            return Err(Failure::say(Exit::Usage, what));
-        }
-    };
-    if host == RemedyCommand::HOST || node.zone.as_deref() == Some(RemedyCommand::ZONE) {
-        let what = "HOST and ZONE are placeholders; replace them by the new node's host and zone";
-        return Err(Failure::say(Exit::Usage, what));
-    }
-    // The key is for a committee seat, which the agents can give to the node later.
-    let mut keys = Vec::new();
-    let mut public = None;
-    if folder.read_genesis()?.committee().is_some() {
-        let key = SecretKey::generate().map_err(Failure::failed)?;
-        public = Some(Jwk::from(key.public()));
-        node.seating = NodeSeating::One;
-        keys.push(SeatKey::of(id, node.name(), key));
-    }
-    let cluster_id = folder.add_nodes(
-        context.local,
-        std::slice::from_ref(&node),
-        &[],
-        keys,
-        StoreFolder::Make { incarnation },
-    )?;
-    let known: Vec<_> = public.map(|key| (id, key)).into_iter().collect();
-    folder.remember(std::slice::from_ref(&node), &known)?;
-    let config = folder.node_config(id);
-    let (peer_address, api_address) = (node.peer_address(), node.api_address());
-    if context.wants_json() {
-        return context.console.json(&json!({
-            "cluster_id": cluster_id,
-            "id": id,
-            "config": config,
-            "peer_address": peer_address,
-            "api_address": api_address,
-            "seat_key": public,
-        }));
-    }
-    // A standby keeps its key for the seat of a node that it replaces.
-    let seatless = match public.filter(|_| !args.standby) {
-        None => String::new(),
-        Some(key) => format!(
-            "\n\nThe node has no seat in the committee until a certified decision gives it one:\n  \
-             aegis committee add {} --public-key '{}'",
-            node.name(),
-            serde_json::to_string(&key).map_err(Failure::context("cannot write a key"))?
-        ),
-    };
-    let then = match args.standby {
-        true => {
-            "`aegis autopilot` shows when the node is ready to replace a voting node.".to_owned()
-        }
-        false => format!(
-            "When `aegis status` shows that the node has caught up, let it vote:\n  aegis cluster promote {id}"
-        ),
-    };
-    context.console.line(format_args!(
-        "Created the files of node {id} in {}.\n\n\
-         Copy that folder to {host}, start the node there, and add it to the cluster:\n  \
-         aegis serve --config {}\n  \
-         aegis cluster add-learner {id} --name {} --peer-address {peer_address} --api-address {api_address}\n\n\
-         {then}{seatless}",
-        folder.node(id).display(),
-        config.display(),
-        node.name(),
-    ))
-}
-
 fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
     let made = find(&args.dir)?.renew(context.local, id, &args.hosts)?;
     if context.wants_json() {
@@ -442,7 +363,8 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         voters: args.nodes,
         witnesses: args.witnesses.unwrap_or(others),
     };
-    let plan: Vec<_> = plan(size, &args.hosts(), args.port)?
+    let old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
+    let mut plan: Vec<_> = plan(size, &args.hosts(), args.port)?
         .into_iter()
         .map(|node| NodePlan {
             seating: if seats.iter().any(|seat| seat.name.as_str() == node.name()) {
@@ -450,9 +372,17 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             } else {
                 NodeSeating::None
             },
+            zone: old.facts.get(&node.id).and_then(|facts| facts.zone.clone()),
             ..node
         })
         .collect();
+    let succession = Succession {
+        old: &old,
+        members: &[],
+        predecessors: &plan.iter().map(|node| (node.id, node.id)).collect(),
+        unknown_because: "this command reads no backup",
+    };
+    let settings = succession.hand_over(&folder, &mut plan)?;
     let cluster_id = folder.add_nodes(
         context.local,
         &plan,
@@ -466,9 +396,9 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         .map(|node| folder.node_config(node.id).display().to_string())
         .collect();
     if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"cluster_id": cluster_id, "configs": configs}));
+        settings.show(context)?;
+        let made = json!({"cluster_id": cluster_id, "configs": configs, "settings": settings});
+        return context.console.json(&made);
     }
     context.console.line(format_args!(
         "Created the files of {} nodes of cluster {cluster_id} in {}, without data folders.\n\n\
@@ -482,9 +412,9 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             "\nCopy {SEAT_KEY} from each node's old folder to its new one. If a key is lost, remove the\n\
              section [committee] from that node's node.toml, and give its seat a new key when the cluster\n\
              runs (`aegis committee rotate-key`)."
-        ))?;
+))?;
     }
-    Ok(())
+    settings.show(context)
 }
 
 fn find(dir: &Path) -> Result<ClusterFolder, Failure> {
@@ -526,41 +456,14 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
     for (id, host) in (1..=nodes).zip(hosts.iter().cycle()) {
         let before = plan.iter().filter(|node| node.host == *host).count();
         let number = u64::try_from(before).unwrap_or(u64::MAX).saturating_add(1);
+        let ports = Ports::of(port, number).ok_or_else(|| no_ports(port))?;
         plan.push(NodePlan {
-            id,
-            host: host.clone(),
-            ports: Ports::of(port, number).ok_or_else(|| no_ports(port))?,
             witness: id > size.voters,
-            seating: NodeSeating::None,
-            log_file: None,
-            standby: false,
-            zone: None,
+            ..NodePlan::new(id, host, ports)
         });
     }
-    Ok(plan)
-}
 
-/// Plans a node with the first ports that no other node of its host has.
-fn plan_added_node(
-    id: u64,
-    host: &str,
-    port: u16,
-    taken: &BTreeSet<String>,
-) -> Result<NodePlan, Failure> {
-    let places = (1..).map_while(|number| {
-        Some(NodePlan {
-            id,
-            host: host.to_owned(),
-            ports: Ports::of(port, number)?,
-            witness: false,
-            seating: NodeSeating::None,
-            log_file: None,
-            standby: false,
-            zone: None,
-        })
-    });
-    let mut places = places.skip_while(|place| taken.contains(&place.api_address()));
-    places.next().ok_or_else(|| no_ports(port))
+    Ok(plan)
 }
 
 fn no_ports(base: u16) -> Failure {
@@ -634,24 +537,6 @@ mod tests {
         let plan = plan(voters(3), &hosts(&["a", "b", "a"]), 8003).unwrap();
         let apis: Vec<_> = plan.iter().map(NodePlan::api_address).collect();
         assert_eq!(apis, ["a:8003", "b:8003", "a:8013"]);
-    }
-
-    #[test]
-    fn an_added_node_gets_the_first_free_ports() {
-        let taken = ["h:8003", "h:8023", "i:8013"].map(str::to_owned).into();
-        for (host, expected) in [("h", "h:8013"), ("i", "i:8003"), ("j", "j:8003")] {
-            assert_eq!(
-                plan_added_node(4, host, 8003, &taken)
-                    .unwrap()
-                    .api_address(),
-                expected
-            );
-        }
-        let taken = ["h:65530".to_owned()].into();
-        assert_eq!(
-            plan_added_node(4, "h", 65_530, &taken).unwrap_err().exit(),
-            Exit::Usage
-        );
     }
 
     #[test]

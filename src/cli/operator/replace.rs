@@ -3,11 +3,14 @@
 //! Each step follows from the current state of the cluster. After an interruption, the command can be run again and
 //! continues.
 
+mod stalled;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_answers::cluster::{Member, NewLearner, NodeNumber};
 use aegis_answers::committee::SeatStatus;
+use aegis_answers::node::ClusterStatus;
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
@@ -33,7 +36,7 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 pub(crate) struct ReplaceArgs {
     /// The number of the node to replace
     old: NodeNumber,
-    /// The number of the new node; create it with `aegis init --add-node`, and start it first
+    /// The number of the new node; create it with `aegis init --add-node --replaces`, and start it first
     #[arg(long = "with", value_name = "ID")]
     new: NodeNumber,
     /// The new node's address for other nodes, host:port, if the operator's folder does not have it
@@ -78,16 +81,24 @@ enum Seat {
     Moved,
 }
 
+/// The facts about the two nodes that the members may no longer show, or not yet.
+#[derive(Clone, Copy, Debug, Default)]
+struct KnownRoles {
+    /// True if this run has seen the old node as a voter.
+    old_voted: bool,
+    new_is_standby: bool,
+}
+
 /// Returns the next step. An old node that still answers is removed last, so the cluster never has fewer voters than
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
 ///
-/// The successor of a witness is not promoted. The witness is removed last, so that a later run still knows what it was.
-/// `old_voted` is true if this run has seen the old node as a voter.
+/// The successor of a witness or a standby is not promoted. Such a node is removed last, so that a later run still knows
+/// what it was.
 fn next(
     members: &[Member],
     (old, new): (NodeNumber, NodeNumber),
     seat: &Seat,
-    old_voted: bool,
+    known: KnownRoles,
 ) -> Task {
     let find = |id| members.iter().find(|member| member.id == id);
     let Some(coming) = find(new) else {
@@ -98,13 +109,19 @@ fn next(
     if !votes && !has_caught_up {
         return Task::CatchUp(coming.lag.filter(|_| !coming.is_silent()));
     }
-    let is_witness = match find(old) {
-        Some(going) => !going.votes() && *seat != Seat::None,
-        None => !old_voted && *seat == Seat::Moved,
+    let is_standby = known.new_is_standby || coming.standby;
+    let lacks_voter = members
+        .iter()
+        .filter(|it| it.votes())
+        .count()
+        .is_multiple_of(2);
+    let stays_learner = match find(old) {
+        Some(going) => !going.votes() && (*seat != Seat::None || is_standby),
+        None => !known.old_voted && (*seat == Seat::Moved || (is_standby && !lacks_voter)),
     };
     match find(old) {
-        Some(going) if going.is_silent() && !is_witness => Task::Remove { is_lost: true },
-        _ if !votes && !is_witness => Task::Promote,
+        Some(going) if going.is_silent() && !stays_learner => Task::Remove { is_lost: true },
+        _ if !votes && !stays_learner => Task::Promote,
         _ if matches!(seat, Seat::Awaits(..)) => Task::Seat,
         Some(going) => Task::Remove {
             is_lost: going.is_silent(),
@@ -126,19 +143,26 @@ pub(crate) async fn run(
             "--with names the same node; a new node needs a number of its own",
         ));
     }
+    let mut recorded = recorded_nodes(context)?;
+    let status = status_of_leader(context, client).await?;
+    check_known(&status, (old, new), recorded.contains_key(&old.0))?;
     let question = format!("Replace node {old} by node {new}? Node {old} cannot come back.");
     if !args.yes && !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    let mut recorded = recorded_nodes(context)?;
     let old_key = recorded.get(&old.0).and_then(|node| node.seat_key);
     let made = new_node(recorded.remove(&new.0), args);
     let (mut shown, mut risk) = (None, None::<ClientError>);
-    let mut old_voted = false;
+    let mut known = KnownRoles {
+        old_voted: false,
+        new_is_standby: made.as_ref().is_some_and(|made| made.standby),
+    };
+    let mut unchanged_since = Instant::now();
     loop {
-        let members = members_of_leader(context, client).await?;
+        let status = status_of_leader(context, client).await?;
+        let members = &status.members;
         let seat = match made.as_ref().and_then(|made| made.seat_key) {
-            Some(key) => seat_of(&seats(client).await?, &members, (old, old_key), key),
+            Some(key) => seat_of(&seats(client).await?, members, (old, old_key), key),
             None => Seat::None,
         };
         let votes = |id| {
@@ -146,12 +170,18 @@ pub(crate) async fn run(
                 .iter()
                 .any(|member| member.id == id && member.votes())
         };
-        old_voted |= votes(old);
-        let step = next(&members, (old, new), &seat, old_voted);
+        known.old_voted |= votes(old);
+        let step = next(members, (old, new), &seat, known);
         let is_new = shown.as_ref() != Some(&step);
         // A node can fall silent between reading the members and sending a change. Then another step comes first.
         if let Some(risk) = risk.take().filter(|_| !is_new) {
             return Err(risk.into());
+        }
+        if is_new {
+            unchanged_since = Instant::now();
+        } else if unchanged_since.elapsed().as_secs() >= context.global.timeout {
+            stalled::explain(context, client, &status, new, &step).await?;
+            unchanged_since = Instant::now();
         }
         match &step {
             Task::Add => {
@@ -200,7 +230,7 @@ pub(crate) async fn run(
                     note(
                         context,
                         format_args!(
-                            "Node {new} is a witness. If node {old} was a voter, run `aegis cluster promote {new}`."
+                            "Node {new} does not vote. If node {old} was a voter, run `aegis cluster promote {new}`."
                         ),
                     )?;
                 }
@@ -211,6 +241,24 @@ pub(crate) async fn run(
         }
         shown = Some(step);
     }
+}
+
+/// Fails if the cluster has never had the old node. It may have been removed by an earlier run.
+fn check_known(
+    status: &ClusterStatus,
+    (old, new): (NodeNumber, NodeNumber),
+    is_recorded: bool,
+) -> Result<(), Failure> {
+    let was_member = match &status.removed_members {
+        Some(removed) => removed.contains(&old),
+        // An older node does not say which nodes were removed.
+        None => is_recorded || status.member(new).is_some(),
+    };
+    if was_member || status.member(old).is_some() {
+        return Ok(());
+    }
+    let what = format_args!("the cluster has never had a node {old}; nothing was changed");
+    Err(Failure::say(Exit::NotFound, what).advise("`aegis status` lists the nodes"))
 }
 
 fn note(context: &mut Context<'_>, words: std::fmt::Arguments<'_>) -> Result<(), Failure> {
@@ -258,6 +306,7 @@ fn new_node(known: Option<RecordedNode>, args: &ReplaceArgs) -> Option<RecordedN
         api_address,
         peer_address: args.peer_address.clone(),
         seat_key,
+        ..known.clone().unwrap_or_default()
     });
     given
         .or(known)
@@ -275,14 +324,17 @@ fn unknown_place(node: NodeNumber) -> Failure {
     )
 }
 
-/// Fetches the members from the leader. Only the leader knows which nodes answer, and how far behind they are.
-async fn members_of_leader(context: &Context<'_>, client: &Client) -> Result<Vec<Member>, Failure> {
+/// Fetches the status of the leader. Only the leader knows which nodes answer, and how far behind they are.
+async fn status_of_leader(
+    context: &Context<'_>,
+    client: &Client,
+) -> Result<ClusterStatus, Failure> {
     let deadline = Instant::now() + Duration::from_secs(context.global.timeout);
     while Instant::now() < deadline {
         let status = client.status().await?.value;
         let leader = status.leader.and_then(|leader| status.member(leader));
         if status.leader == Some(status.node_id) {
-            return Ok(status.members);
+            return Ok(status);
         }
         if let Some(leader) = leader {
             let one = context.client_of(&client.endpoint_of(&leader.api_address))?;
@@ -290,7 +342,7 @@ async fn members_of_leader(context: &Context<'_>, client: &Client) -> Result<Vec
             if let Ok(answer) = one.status().await
                 && answer.leader == Some(answer.node_id)
             {
-                return Ok(answer.value.members);
+                return Ok(answer.value);
             }
         }
         tokio::time::sleep(POLL).await;
@@ -309,9 +361,8 @@ pub(crate) async fn answers_soon(
 ) -> Result<bool, Failure> {
     let deadline = Instant::now() + ANSWERS_WITHIN;
     while Instant::now() < deadline {
-        let members = members_of_leader(context, client).await?;
-        let member = members.iter().find(|member| member.id == id);
-        if member.is_some_and(|member| !member.is_silent()) {
+        let status = status_of_leader(context, client).await?;
+        if status.member(id).is_some_and(|member| !member.is_silent()) {
             return Ok(true);
         }
         tokio::time::sleep(POLL).await;
@@ -450,7 +501,7 @@ mod tests {
             let members = members(&[&rest[..], own].concat());
             let nodes = (NodeNumber(2), NodeNumber(5));
             assert_eq!(
-                next(&members, nodes, seat, false),
+                next(&members, nodes, seat, KnownRoles::default()),
                 expected,
                 "{own:?} {seat:?}"
             );
@@ -461,7 +512,36 @@ mod tests {
     fn the_successor_of_a_lost_voter_is_promoted_even_if_its_seat_has_already_moved() {
         let members = members(&[(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)]);
         let nodes = (NodeNumber(2), NodeNumber(5));
-        assert_eq!(next(&members, nodes, &Seat::Moved, true), Task::Promote);
+        let known = KnownRoles {
+            old_voted: true,
+            ..KnownRoles::default()
+        };
+        assert_eq!(next(&members, nodes, &Seat::Moved, known), Task::Promote);
+    }
+
+    #[test]
+    fn a_standby_is_promoted_only_in_place_of_a_voter() {
+        let known = KnownRoles {
+            new_is_standby: true,
+            ..KnownRoles::default()
+        };
+        let rest = [(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)];
+        for (own, expected) in [
+            (&[(2, 'v', 0)][..], Task::Promote),
+            (&[], Task::Promote),
+            (&[(2, 'L', 0), (4, 'v', 0)], Task::Remove { is_lost: true }),
+            (&[(4, 'v', 0)], Task::Done),
+        ] {
+            let (members, nodes) = (
+                members(&[&rest[..], own].concat()),
+                (NodeNumber(2), NodeNumber(5)),
+            );
+            assert_eq!(
+                next(&members, nodes, &Seat::None, known),
+                expected,
+                "{own:?}"
+            );
+        }
     }
 
     #[test]

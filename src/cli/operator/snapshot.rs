@@ -9,17 +9,15 @@ mod save;
 mod source;
 mod upload;
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
 use clap::Subcommand;
 
 use crate::connection::context::Context;
-use crate::connection::folder::ClusterFolder;
-use crate::operator::restore;
+use crate::operator::restore::in_place;
 use crate::terminal::failure::Failure;
-use crate::terminal::local::{AfterSnapshot, SnapshotSummary};
+use crate::terminal::local::SnapshotSummary;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum SnapshotCommand {
@@ -34,16 +32,7 @@ pub(crate) enum SnapshotCommand {
         file: PathBuf,
     },
     /// Create the nodes' data folders from a snapshot (`aegis restore` also creates their other files)
-    Restore {
-        /// The snapshot
-        file: PathBuf,
-        /// The configuration files of all nodes; their data folders must not exist yet
-        #[arg(long, value_name = "NODE.TOML", num_args = 1.., required = true)]
-        to: Vec<PathBuf>,
-        /// The file with drafts, comments and shared state; by default the one beside the snapshot, if there is one
-        #[arg(long, value_name = "FILE", hide_short_help = true)]
-        drafts: Option<PathBuf>,
-    },
+    Restore(in_place::InPlaceArgs),
 }
 
 pub(crate) async fn run(
@@ -56,10 +45,7 @@ pub(crate) async fn run(
             let summary = context.local.snapshot_status(file)?;
             show(context, file, &summary)
         }
-        SnapshotCommand::Restore { file, to, drafts } => {
-            let drafts = restore::drafts_to_restore(file, drafts.as_deref());
-            restore(context, file, to, drafts.as_deref())
-        }
+        SnapshotCommand::Restore(args) => in_place::run(context, args),
     }
 }
 
@@ -103,46 +89,6 @@ fn render(file: &Path, summary: &SnapshotSummary) -> String {
         }
     }
     lines.join("\n")
-}
-
-fn restore(
-    context: &mut Context<'_>,
-    file: &Path,
-    to: &[PathBuf],
-    drafts: Option<&Path>,
-) -> Result<(), Failure> {
-    let folders: BTreeSet<_> = to
-        .iter()
-        .filter_map(|config| ClusterFolder::of_node(config))
-        .collect();
-    let mut after = AfterSnapshot {
-        drafts,
-        ..AfterSnapshot::default()
-    };
-    for folder in &folders {
-        after.restores = after.restores.max(folder.register()?.restores);
-    }
-    let restored = context.local.restore(file, to, &after)?;
-    for folder in &folders {
-        folder.remember_restore(&[], &[], &restored)?;
-    }
-    if context.wants_json() {
-        return context.console.json(&restored);
-    }
-    let console = &mut context.console;
-    console.line(format_args!(
-        "Restored index {} as incarnation {} into:",
-        restored.index, restored.incarnation
-    ))?;
-    for folder in &restored.folders {
-        console.line(format_args!("  {}", folder.display()))?;
-    }
-    console.line(format_args!("\n{}", restore::ended_text(&restored, false)))?;
-    console.line("\nThe restored nodes refuse the old ones. Start them:")?;
-    for config in to {
-        console.line(format_args!("  aegis serve --config {}", config.display()))?;
-    }
-    Ok(())
 }
 
 #[cfg(test)]

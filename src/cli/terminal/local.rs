@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Committee, Digest, SeatNo, SecretKey};
-use aegis_ledger::SeatRecord;
+use aegis_ledger::{Genesis, SeatRecord};
 use aegis_registrar::ServeHttp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
@@ -91,17 +91,39 @@ pub trait Local: Sync {
     /// With [`Exit::Negative`](crate::Exit::Negative) if it is damaged.
     fn snapshot_status(&self, file: &Path) -> Result<SnapshotSummary, Failure>;
 
-    /// Creates the data folders of nodes from a snapshot, all with the same new incarnation. `nodes` are the nodes'
-    /// configuration files, which name the data folders. Tokens, keys, agents and roles that were revoked or removed
-    /// after the snapshot are revoked again, if the data in `after` shows this.
+    /// Returns the members that a snapshot or the folder of a stopped node shows. Returns `None` for other files.
     ///
-    /// # Errors If the snapshot is damaged or belongs to another cluster, or a data folder is not empty.
+    /// # Errors
+    /// If the file or the folder cannot be read.
+    fn members_in(&self, path: &Path) -> Result<Option<Vec<SavedMember>>, Failure>;
+
+    /// Creates the data folders of nodes from a snapshot, all with the same new incarnation. `nodes` are the nodes'
+    /// configuration files, which name the data folders.
+    ///
+    /// # Errors
+    /// If the snapshot is damaged or belongs to another cluster, or a data folder is not empty.
     fn restore(
         &self,
-        file: &Path,
+        input: &RestoreInput<'_>,
         nodes: &[PathBuf],
-        after: &AfterSnapshot<'_>,
     ) -> Result<RestoreResult, Failure>;
+
+    /// Decides everything that a restore changes, and writes it to the new file `plan`.
+    ///
+    /// # Errors
+    /// If the snapshot is damaged or belongs to another cluster, or the file cannot be created.
+    fn plan_restore(
+        &self,
+        input: &RestoreInput<'_>,
+        genesis: &Genesis,
+        plan: &Path,
+    ) -> Result<RestoreResult, Failure>;
+
+    /// Creates the data folder of one node from a snapshot and its plan.
+    ///
+    /// # Errors
+    /// If the plan is for another snapshot or for other nodes, if it was used already, or if the data folder is not empty.
+    fn follow_plan(&self, files: &PlannedFiles<'_>, node: &Path) -> Result<RestoreResult, Failure>;
 
     /// Returns the seat of this committee that signed both of two contradictory messages. Returns `None` if the messages
     /// prove no such thing.
@@ -147,37 +169,54 @@ pub struct SnapshotSummary {
     /// The number of records of each kind.
     pub records: BTreeMap<String, u64>,
     /// The nodes that the cluster had.
-    pub members: Vec<FormerMember>,
+    pub members: Vec<SavedMember>,
     /// The committee's seats, if they differ from those in the genesis document.
     pub seats: Option<Vec<SeatRecord>>,
 }
 
-/// A node that the cluster had when a snapshot was taken.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct FormerMember {
+/// A member of a cluster in a snapshot, or in a restore.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedMember {
     /// The node's number.
     pub id: u64,
     pub name: String,
-    /// Whether the node had a vote in Raft. A node without a vote only received the log.
+    /// Whether the node has a vote in Raft. A node without a vote only receives the log.
     pub voter: bool,
+    pub peer_address: String,
+    pub api_address: String,
 }
 
-/// Information about the time after the snapshot that is restored.
-#[derive(Clone, Copy, Default)]
-pub struct AfterSnapshot<'a> {
-    /// Newer data, if there is any: a stopped node's folder, a newer snapshot, or an export of the audit log.
+/// Everything from which a restore makes the new incarnation.
+#[derive(Clone, Copy)]
+pub struct RestoreInput<'a> {
+    pub snapshot: &'a Path,
+    /// The members of the new incarnation.
+    pub members: &'a [SavedMember],
+    /// Newer data, if there is any: a stopped node's folder, a newer snapshot, or an export of the audit log. The restore
+    /// repeats the revocations and the stricter rules that it shows.
     pub newer: Option<&'a Path>,
     /// A file with drafts, comments and shared state, from `aegis snapshot save`.
     pub drafts: Option<&'a Path>,
-    /// An administrator's key. It signs the commands that revoke tokens, keys and roles, and remove agents, again if
-    /// the cluster has a committee.
+    /// An administrator's key. It signs the repeated commands if the cluster has a committee.
     pub administrator: Option<&'a SecretKey>,
-    /// How often the cluster was restored before, as far as the operator's folder knows.
+    /// How often the cluster was restored before, as far as is known.
+    pub restores: u64,
+}
+
+/// The files from which one node of a planned restore gets its data.
+#[derive(Clone, Copy)]
+pub struct PlannedFiles<'a> {
+    pub snapshot: &'a Path,
+    /// The digest of the snapshot, which has been checked.
+    pub digest: Digest,
+    pub plan: &'a Path,
+    pub drafts: Option<&'a Path>,
+    /// The number of the last restore of this node, or 0.
     pub restores: u64,
 }
 
 /// The result of a restoration.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestoreResult {
     /// The new incarnation of the cluster.
     pub incarnation: u64,
@@ -185,11 +224,9 @@ pub struct RestoreResult {
     pub index: u64,
     /// The data folders that were created.
     pub folders: Vec<PathBuf>,
-    /// Tokens, keys, agents and roles that were revoked or removed after the snapshot, and that the restoration has
-    /// revoked again.
+    /// The revocations and stricter rules from after the snapshot that the restore has repeated.
     pub ended_again: Vec<String>,
-    /// Tokens, keys, agents and roles that were revoked or removed after the snapshot, and that people have to revoke
-    /// again.
+    /// The changes from after the snapshot that people have to repeat.
     pub to_end_again: Vec<String>,
     /// The secret votes whose ballots are void, and which begin again.
     pub repeated_votes: Vec<String>,

@@ -49,20 +49,16 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
         .prefix("aegis-dev-")
         .tempdir()
         .map_err(Failure::context("cannot make a temporary folder"))?;
+    let ports = match args.free_ports {
+        true => free_ports()?,
+        false => fixed_ports(args.port)?,
+    };
     let node = NodePlan {
-        id: 1,
-        host: "127.0.0.1".to_owned(),
-        ports: if args.free_ports {
-            free_ports()?
-        } else {
-            fixed_ports(args.port)?
-        },
-        witness: false,
         seating: NodeSeating::Trial,
         log_file: Some("aegis.log"),
-        standby: false,
-        zone: None,
+        ..NodePlan::new(1, "127.0.0.1", ports)
     };
+
     let nodes = std::slice::from_ref(&node);
     let (folder, _) = ClusterFolder::create(context.local, temporary.path(), "dev", 1, nodes)?;
     serve(context, &folder, &node, args.agents)?;

@@ -202,15 +202,15 @@ fn sources<'a>(kept: &Side<'a>) -> (Vec<OwnStatus<'a>>, bool) {
 }
 
 fn replacements(other: &Side<'_>, unused_id: Option<u64>) -> String {
-    let steps = (0..).zip(&other.0).filter_map(|(turn, node)| {
-        let member = node.status.member(node.status.node_id)?;
-        Some(format!(
+    let steps = (0..).zip(&other.0).map(|(turn, node)| {
+        format!(
             "save the writes that only {} has with {}, stop it, {}",
-            member.name,
+            node.status.node_name,
             node.save(),
-            replacement(node.status, member, unused_id.map(|id| id + turn))
-        ))
+            replacement(node.status.node_id.0, unused_id.map(|id| id + turn))
+        )
     });
+
     steps.collect::<Vec<_>>().join("; then ")
 }
 

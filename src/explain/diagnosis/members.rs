@@ -15,7 +15,11 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     let unreachable = unreachable_leader(examined);
     let members = examined.status.members.iter().flat_map(|member| {
         let reading = examined.reading(member);
+        let fault = examined.api_faults.get(&member.id.0);
         let found = match member.is_silent() {
+            _ if matches!(fault, Some(ApiFault::OtherIncarnation(_))) => {
+                [api_fault(examined, member), None, None]
+            }
             true => [silent(examined, member, reading), None, None],
             false => [
                 api_fault(examined, member),
@@ -110,6 +114,7 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
         "start it again, or run {} in its folder",
         RemedyCommand::ExamineNode
     );
+    let (id, new) = (member.id.0, examined.unused_id);
     let mut members = examined.status.members.iter();
     let has_standby = members.any(|other| other.standby && !other.is_silent());
     let if_lost = match (member.votes(), member.witness) {
@@ -121,30 +126,19 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
                 RemedyCommand::Autopilot
             )
         }
-        (false, false) => format!("run {}", RemedyCommand::RemoveNode { id: member.id.0 }),
-        _ => replacement(examined.status, member, examined.unused_id),
+        (true, _) | (_, true) => replacement(id, new),
+        (false, false) => format!("run {}", RemedyCommand::RemoveNode { id }),
     };
+
     format!("{start}; if it is lost, {if_lost}")
 }
 
-/// Says how to put a node with the number `new` in the place of a member.
-pub(super) fn replacement(status: &ClusterStatus, member: &Member, new: Option<u64>) -> String {
-    let old = member.id.0;
-    let create = RemedyCommand::AddNode {
-        id: new,
-        host: host(member),
-        zone: member.zone.as_deref().or(unknown_zone(status)),
-        standby: false,
-    };
-    let finish = match member.votes() {
-        true => format!("and run {}", RemedyCommand::Replace { old, new }),
-        false => format!(
-            "add it without promoting it, and run {}",
-            RemedyCommand::RemoveNode { id: old }
-        ),
-    };
+/// Says how to replace node `old` by a node with the number `new`.
+pub(super) fn replacement(old: u64, new: Option<u64>) -> String {
     format!(
-        "create a node with {create} (change the host to use another machine), start it, {finish}"
+        "create a node with {} (add --host if the machine is lost too), start it, and run {}",
+        RemedyCommand::AddSuccessor { old, id: new },
+        RemedyCommand::Replace { old, new }
     )
 }
 
@@ -187,6 +181,23 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
             "token_refused",
             "it refuses a request that other nodes accept, because of the token",
             "use the same `cluster.admin_token_sha256` and `api.open_reads` on all nodes",
+        ),
+        ApiFault::OtherIncarnation(incarnation) => Finding::new(
+            "incarnation_differs",
+            format!(
+                "it belongs to incarnation {incarnation}, but {} to incarnation {}, so they refuse each other",
+                examined.status.node_name, examined.status.incarnation
+            ),
+            match examined.status.leader {
+                Some(_) => format!(
+                    "it has missed a restore; stop it, {}",
+                    replacement(member.id.0, examined.unused_id)
+                ),
+                None => format!(
+                    "restore all nodes again with one plan; see --plan in {}",
+                    RemedyCommand::RestoreHelp
+                ),
+            },
         ),
         ApiFault::OtherNode => Finding::new(
             "api_address_wrong",

@@ -30,7 +30,7 @@ pub use windows::{WindowRecord, earlier_amount};
 
 /// The sets of tiers of a space, sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TiersRecord(Vec<TierSet>);
+pub struct TiersRecord(pub Vec<TierSet>);
 
 impl Record for TiersRecord {
     const TABLE: Table = Table::Tiers;

@@ -214,6 +214,12 @@ impl Backend for NodeBackend {
             committed_index: index(status.committed_index),
             applied_index: index(status.applied_index),
             members: self.members.describe(&status.members),
+            removed_members: self
+                .raft
+                .removed_members()
+                .into_iter()
+                .map(NodeNumber)
+                .collect(),
             free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
             disk_encryption: self.disk_encryption,
             alarms: self.alarms.current(),

@@ -23,8 +23,7 @@ pub(super) fn read(
     newer: Option<&Path>,
     cluster: Digest,
 ) -> Result<SavedDrafts> {
-    let backup = DraftsBackup::open(file, cluster)
-        .with_context(|| format!("cannot restore the drafts in {}", file.display()))?;
+    let backup = open(file, cluster)?;
     let mut deletions = DeletionList::default();
     for path in [file, snapshot].into_iter().chain(newer) {
         let (source, added) = if path.is_dir() {
@@ -39,6 +38,18 @@ pub(super) fn read(
         added.with_context(|| format!("cannot read {}", source.display()))?;
     }
     Ok(SavedDrafts { backup, deletions })
+}
+
+/// Reads a backup with the list of deletions that a plan has.
+pub(super) fn of_plan(file: &Path, lines: &str, cluster: Digest) -> Result<SavedDrafts> {
+    let (backup, mut deletions) = (open(file, cluster)?, DeletionList::default());
+    deletions.add_lines(lines)?;
+    Ok(SavedDrafts { backup, deletions })
+}
+
+fn open(file: &Path, cluster: Digest) -> Result<DraftsBackup> {
+    DraftsBackup::open(file, cluster)
+        .with_context(|| format!("cannot restore the drafts in {}", file.display()))
 }
 
 fn add_list(deletions: &mut DeletionList, path: &Path) -> Result<()> {

@@ -18,7 +18,7 @@ use tokio_util::task::AbortOnDropHandle;
 use crate::fork::ForkWatch;
 use crate::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::members::nodes;
-use crate::restore::former_members;
+use crate::restore::members_at;
 use crate::screening::{INQUIRY_TIMEOUT, Screening, forked};
 use crate::snapshot::{SnapshotData, meta_of};
 use crate::state::Core;
@@ -293,7 +293,7 @@ impl Installer {
     /// Connects to the members that this node does not know yet, so that the guard can ask them. The configuration
     /// counts too, since a forged snapshot may leave members out.
     fn connect(&self, header: &SnapshotHeader) -> Result<TemporaryConnections, PeerRefusal> {
-        let members = former_members(header).map_err(PeerRefusal::failed)?;
+        let members = members_at(&header.applied).map_err(PeerRefusal::failed)?;
         let members = members.into_iter().take(MEMBERS_MAX);
         let members =
             members.filter_map(|(id, (node, _))| Some((id, node.peer_addr.parse().ok()?)));

@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
 
-use super::{AUTHORITY, ClusterFolder, NodeFolderInput, address, in_new_folder};
+use super::plan::{address, split_address};
+use super::{AUTHORITY, ClusterFolder, NodeFolderInput, in_new_folder};
 use crate::connection::register::RecordedNode;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{Local, SeenBy};
@@ -33,19 +34,13 @@ impl NodeFolderInput<'_> {
 impl RecordedNode {
     /// The name or address at which the node is reached.
     fn host(&self) -> &str {
-        let host = self.api_address.rsplit_once(':');
-        host.map_or(&*self.api_address, |(host, _)| host)
-            .trim_matches(['[', ']'])
+        split_address(&self.api_address).map_or(&self.api_address, |(host, _)| host)
     }
 
     /// Changes the host in the node's addresses. The ports stay the same.
     fn move_to(&mut self, host: &str) {
-        let moved = |before: &str| {
-            let port = before
-                .rsplit_once(':')
-                .and_then(|(_, port)| port.parse().ok());
-            port.map(|port| address(host, port))
-        };
+        let moved = |before: &str| split_address(before).map(|(_, port)| address(host, port));
+
         if let Some(api_address) = moved(&self.api_address) {
             self.api_address = api_address;
         }

@@ -50,13 +50,11 @@ impl OperatorShell {
         });
         let operator = global.token_file.as_deref().map(secret::parent);
         let register = operator.map(Register::read).transpose()?.flatten();
-        let folder = operator.and_then(|operator| {
-            let operator = operator
-                .canonicalize()
-                .ok()
-                .filter(|path| path.ends_with("operator"))?;
-            ClusterFolder::find(operator.parent()?)
-        });
+        let folder = global
+            .token_file
+            .as_deref()
+            .and_then(ClusterFolder::of_token);
+
         Ok(Self {
             options: options.collect(),
             dir: folder.map(|folder| quoted(&text(folder.dir()))),

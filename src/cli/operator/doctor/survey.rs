@@ -122,6 +122,7 @@ impl Survey {
                 Err(ApiFault::Unreachable(reason)) => reason,
                 Err(ApiFault::TokenRefused) => "the node refuses the token",
                 Err(ApiFault::OtherNode) => "another node answers at its address",
+                Err(ApiFault::OtherIncarnation(_)) => "the node belongs to another incarnation",
             };
             json!({"name": name, "failure": failure})
         });
@@ -168,10 +169,13 @@ fn checked(
         _ => ApiFault::Unreachable(error.to_string()),
     })?;
     let found = &report.status;
-    let is_member = found.node_id == member.id
-        && found.cluster_id == cluster.cluster_id
-        && found.incarnation == cluster.incarnation;
-    is_member.then_some(report).ok_or(ApiFault::OtherNode)
+    if found.node_id != member.id || found.cluster_id != cluster.cluster_id {
+        return Err(ApiFault::OtherNode);
+    }
+    match found.incarnation == cluster.incarnation {
+        true => Ok(report),
+        false => Err(ApiFault::OtherIncarnation(found.incarnation)),
+    }
 }
 
 /// Combines the statuses of the nodes into the one that knows most.

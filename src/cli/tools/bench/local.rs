@@ -135,22 +135,19 @@ fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
             .ok_or_else(|| Failure::say(Exit::Failed, "cannot find free ports"))
     };
     let node = |id| {
+        let ports = Ports {
+            api: port()?,
+            peers: port()?,
+            events: port()?,
+        };
         Ok(NodePlan {
-            id,
-            host: HOST.to_owned(),
-            ports: Ports {
-                api: port()?,
-                peers: port()?,
-                events: port()?,
-            },
             witness: id > VOTERS,
             seating: match has_committee {
                 true => NodeSeating::One,
                 false => NodeSeating::None,
             },
-            log_file: None,
-            standby: false,
-            zone: None,
+
+            ..NodePlan::new(id, HOST, ports)
         })
     };
     (1..=nodes).map(node).collect()

@@ -171,14 +171,9 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
         .map(|id| {
             let ports = Ports::of(args.port, id)?;
             Some(NodePlan {
-                id,
-                host: args.host.to_string(),
-                ports,
                 witness: id > VOTERS,
                 seating: NodeSeating::One,
-                log_file: None,
-                standby: false,
-                zone: None,
+                ..NodePlan::new(id, &args.host.to_string(), ports)
             })
         })
         .collect::<Option<Vec<_>>>()

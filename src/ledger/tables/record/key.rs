@@ -144,7 +144,8 @@ pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<
 }
 
 /// The key of a space in tables that can also have a row for `default`, and the common prefix of its rules.
-pub(crate) fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
+#[must_use]
+pub fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
     prefixed(space.map_or("", SpaceId::as_str))
 }
 

@@ -63,6 +63,14 @@ fn choose(
         let key = recorded(member.id.0).filter(|_| !is_taken);
         seats.extend(key.map(|key| (member, member.name.clone(), key)));
     }
+    // A standby keeps its key for the seat of a node that it replaces.
+    let is_spare = |node: &Member| node.standby && held().all(|seat| seat.node != Some(node.id));
+    let usable = seats
+        .iter()
+        .filter(|(node, ..)| !is_spare(node) && !node.is_silent());
+    if usable.count() >= present.len() {
+        seats.retain(|(node, ..)| !is_spare(node));
+    }
     let answering = seats.iter().filter(|(node, ..)| !node.is_silent()).count();
     let quorum = SeatCount::new(seats.len()).map(SeatCount::quorum);
     if quorum.is_some_and(|quorum| answering < usize::from(quorum)) {

@@ -1,0 +1,28 @@
+//! The settings of a node, from which new and restored nodes get theirs.
+
+use std::collections::BTreeMap;
+
+use aegis_crypto::Digest;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use super::NodeNumber;
+
+/// The settings with which a node runs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct NodeSettings {
+    /// The cluster's id: SHA-256 of its genesis document.
+    #[schema(value_type = String)]
+    pub cluster_id: Digest,
+    /// The cluster's incarnation.
+    pub incarnation: u64,
+    /// The number of times that the cluster was restored.
+    pub restores: u64,
+    /// The node's number.
+    pub node_id: NodeNumber,
+    /// The values that differ from their defaults, and all files and addresses, by keys such as `api.open_reads`.
+    pub settings: BTreeMap<String, Value>,
+    /// A number that changes with the administrator's token.
+    pub admin_token_check: u16,
+}

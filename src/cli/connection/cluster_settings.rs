@@ -1,0 +1,108 @@
+//! The roles and the settings of all nodes of a cluster, and the file in which a backup records them.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::Path;
+
+use aegis_answers::cluster::{Member, NodeNumber, NodeSettings};
+use aegis_answers::node::ClusterStatus;
+use aegis_client::Client;
+use aegis_config::SettingsReport;
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use futures::future::join_all;
+use serde::{Deserialize, Serialize};
+
+use super::readings::PATIENCE;
+use crate::terminal::failure::Failure;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ClusterSettings {
+    pub(crate) cluster_id: Digest,
+    pub(crate) incarnation: u64,
+    /// The log index that the cluster had reached. It also grows with each restore.
+    pub(crate) index: u64,
+    pub(crate) members: Vec<Member>,
+    /// The members that have reported their settings.
+    pub(crate) nodes: Vec<NodeSettings>,
+}
+
+impl ClusterSettings {
+    /// Asks each member itself. The endpoints are asked too, since the members may be behind a load balancer.
+    pub(crate) async fn ask(client: &Client, status: &ClusterStatus) -> Self {
+        let mut asked: Vec<(String, Option<&Member>)> = Vec::new();
+        for member in &status.members {
+            asked.push((client.endpoint_of(&member.api_address), Some(member)));
+        }
+        for endpoint in client.endpoints() {
+            if asked.iter().all(|(known, _)| known != endpoint) {
+                asked.push((endpoint.to_owned(), None));
+            }
+        }
+        asked.retain(|(_, member)| !member.is_some_and(Member::is_silent));
+        let answers = asked.iter().map(|(endpoint, member)| async move {
+            let node = client.only(endpoint, PATIENCE).ok()?;
+            let answer = node.node_settings().await.ok()?.value;
+            let is_member = status.member(answer.node_id).is_some()
+                && member.is_none_or(|member| member.id == answer.node_id)
+                && (answer.cluster_id, answer.incarnation)
+                    == (status.cluster_id, status.incarnation);
+            is_member.then_some(answer)
+        });
+        let mut nodes = BTreeMap::new();
+        for answer in join_all(answers).await.into_iter().flatten() {
+            nodes.entry(answer.node_id).or_insert(answer);
+        }
+        Self {
+            cluster_id: status.cluster_id,
+            incarnation: status.incarnation,
+            index: status.applied_index,
+            members: status.members.clone(),
+            nodes: nodes.into_values().collect(),
+        }
+    }
+
+    /// Returns the numbers of the members whose settings are missing.
+    pub(crate) fn unreported(&self) -> Vec<NodeNumber> {
+        let members = self.members.iter().map(|member| member.id);
+        members
+            .filter(|id| self.nodes.iter().all(|node| node.node_id != *id))
+            .collect()
+    }
+
+    pub(crate) fn restores(&self) -> u64 {
+        // The nodes agree on it, unless one lies.
+        self.nodes
+            .iter()
+            .map(|node| node.restores)
+            .min()
+            .unwrap_or(0)
+    }
+
+    /// `origin` follows the name of each node in messages.
+    pub(crate) fn reports(&self, origin: &str) -> Vec<SettingsReport> {
+        let report = |node: &NodeSettings| SettingsReport {
+            node: node.node_id.0,
+            source: format!("node {}{origin}", node.node_id),
+            settings: node.settings.clone(),
+            admin_token_check: node.admin_token_check,
+        };
+        self.nodes.iter().map(report).collect()
+    }
+
+    /// Returns `None` if there is no such file.
+    pub(crate) fn read(path: &Path) -> Result<Option<Self>, Failure> {
+        let what = format!("cannot read the settings in {}", path.display());
+        match fs::read(path) {
+            Ok(text) => serde_json::from_slice(&text).map_err(Failure::context(what)),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(Failure::context(what)(error)),
+        }
+    }
+
+    pub(crate) fn write(&self, path: &Path) -> Result<(), Failure> {
+        let text = serde_json::to_string_pretty(self).map_err(Failure::failed)?;
+        secret::replace(path, &format!("{text}\n")).map_err(Failure::failed)
+    }
+}

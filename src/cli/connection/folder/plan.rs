@@ -1,0 +1,275 @@
+//! Describes a node whose files are about to be created, and makes its configuration.
+
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::path::PathBuf;
+
+use aegis_config::{Config, MemberConfig, NodeConfig, Settings};
+use aegis_crypto::{Digest, Jwk, SecretKey};
+use aegis_ledger::Level;
+
+use super::SEAT_KEY;
+use crate::terminal::local::SavedMember;
+
+/// The number of seats of an `aegis dev` process: the fewest that tolerate a dishonest one.
+const TRIAL_SEATS: usize = 4;
+
+/// The difference between the ports of two nodes on one machine.
+const PORT_STEP: u16 = 10;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Ports {
+    pub(crate) api: u16,
+    pub(crate) peers: u16,
+    pub(crate) events: u16,
+}
+
+impl Ports {
+    /// The ports of the `number`th node on a machine, from 1. The first node has its API at `base`.
+    pub(crate) fn of(base: u16, number: u64) -> Option<Self> {
+        let step = u16::try_from(number.checked_sub(1)?)
+            .ok()?
+            .checked_mul(PORT_STEP)?;
+        let api = base.checked_add(step)?;
+        Some(Self {
+            api,
+            peers: api.checked_add(1)?,
+            events: api.checked_add(3)?,
+        })
+    }
+}
+
+/// The committee seats that a new node gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeSeating {
+    None,
+    One,
+    /// One seat, whose key was made on the node's own machine.
+    WithKey(Jwk),
+    /// The node is a whole `aegis dev` cluster, and has all seats.
+    Trial,
+}
+
+/// A seat of a new node.
+pub(super) struct NewSeat {
+    pub(super) name: String,
+    /// The file with its key, in its node's folder.
+    pub(super) file: String,
+}
+
+/// A seat with its key, and the node that gets it.
+pub(crate) struct SeatKey {
+    pub(super) node: u64,
+    pub(super) seat: NewSeat,
+    pub(super) key: SecretKey,
+}
+
+impl SeatKey {
+    /// Returns the node and the public key.
+    pub(crate) fn public(&self) -> (u64, Jwk) {
+        (self.node, self.key.public().into())
+    }
+
+    pub(crate) fn seat_name(&self) -> &str {
+        &self.seat.name
+    }
+
+    /// The key of a node's one seat.
+    pub(crate) fn of(node: u64, name: String, key: SecretKey) -> Self {
+        let file = SEAT_KEY.to_owned();
+        let seat = NewSeat { name, file };
+        Self { node, seat, key }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NodePlan {
+    pub(crate) id: u64,
+    /// The name or address at which other nodes reach this one.
+    pub(crate) host: String,
+    pub(crate) ports: Ports,
+    /// Whether the node only receives the log and has no vote.
+    pub(crate) witness: bool,
+    /// The node's seats in the committee.
+    pub(crate) seating: NodeSeating,
+    /// A file in the node's folder to log to, instead of standard error.
+    pub(crate) log_file: Option<&'static str>,
+    /// Whether the node can replace a voting node that fails.
+    pub(crate) standby: bool,
+    pub(crate) zone: Option<String>,
+    /// The settings that the node takes over from other nodes.
+    pub(crate) settings: Settings,
+}
+
+impl NodePlan {
+    /// Plans a voting node without a seat.
+    pub(crate) fn new(id: u64, host: &str, ports: Ports) -> Self {
+        Self {
+            id,
+            host: host.to_owned(),
+            ports,
+            witness: false,
+            seating: NodeSeating::None,
+            log_file: None,
+            standby: false,
+            zone: None,
+            settings: Settings::new(),
+        }
+    }
+
+    /// Plans a node with the addresses of an existing one. Returns `None` if an address has no port.
+    pub(crate) fn at(id: u64, api_address: &str, peer_address: Option<&str>) -> Option<Self> {
+        let (host, api) = split_address(api_address)?;
+        let mut ports = Ports::of(api, 1)?;
+        if let Some(peer_address) = peer_address {
+            (_, ports.peers) = split_address(peer_address)?;
+        }
+        Some(Self::new(id, host, ports))
+    }
+
+    pub(crate) fn saved_member(&self) -> SavedMember {
+        SavedMember {
+            id: self.id,
+            name: self.name(),
+            voter: !self.witness && !self.standby,
+            peer_address: self.peer_address(),
+            api_address: self.api_address(),
+        }
+    }
+    pub(crate) fn name(&self) -> String {
+        format!("node-{}", self.id)
+    }
+
+    pub(crate) fn has_seat(&self) -> bool {
+        self.seating != NodeSeating::None
+    }
+
+    pub(super) fn seats(&self) -> Vec<NewSeat> {
+        match self.seating {
+            NodeSeating::None => Vec::new(),
+            NodeSeating::One | NodeSeating::WithKey(_) => vec![NewSeat {
+                name: self.name(),
+                file: SEAT_KEY.to_owned(),
+            }],
+            NodeSeating::Trial => (1..=TRIAL_SEATS)
+                .map(|number| {
+                    let name = format!("validator-{number}");
+                    let file = format!("{name}.pem");
+                    NewSeat { name, file }
+                })
+                .collect(),
+        }
+    }
+
+    fn address(&self, port: u16) -> String {
+        address(&self.host, port)
+    }
+
+    pub(crate) fn api_address(&self) -> String {
+        self.address(self.ports.api)
+    }
+
+    pub(crate) fn peer_address(&self) -> String {
+        self.address(self.ports.peers)
+    }
+
+    pub(crate) fn events_address(&self) -> String {
+        self.address(self.ports.events)
+    }
+
+    pub(crate) fn endpoint(&self) -> String {
+        let scheme = if self.listens_on_loopback() {
+            "http"
+        } else {
+            "https"
+        };
+        format!("{scheme}://{}", self.api_address())
+    }
+
+    /// The address at which the node listens. If `host` is a name other than `localhost`, the node listens at all IPv4
+    /// and IPv6 addresses of its machine.
+    fn listen(&self, port: u16) -> SocketAddr {
+        let ip = if self.host == "localhost" {
+            IpAddr::V4(Ipv4Addr::LOCALHOST)
+        } else {
+            self.host
+                .parse()
+                .unwrap_or(IpAddr::V6(Ipv6Addr::UNSPECIFIED))
+        };
+        SocketAddr::new(ip, port)
+    }
+
+    /// The address of the port for events. It has no encryption, so only the node's own machine can reach it.
+    fn listen_for_events(&self) -> SocketAddr {
+        if self.listens_on_loopback() {
+            self.listen(self.ports.events)
+        } else {
+            SocketAddr::new(Ipv4Addr::LOCALHOST.into(), self.ports.events)
+        }
+    }
+
+    /// Whether only the node's own machine can reach the node's API.
+    pub(crate) fn listens_on_loopback(&self) -> bool {
+        self.listen(self.ports.api).ip().is_loopback()
+    }
+
+    /// The node as a founding member.
+    fn member(&self) -> MemberConfig {
+        MemberConfig {
+            id: self.id,
+            name: self.name(),
+            peer_address: self.peer_address(),
+            api_address: self.api_address(),
+            witness: self.witness,
+        }
+    }
+
+    /// The node's configuration. The files of its folder have the default names, except those that are set here.
+    pub(crate) fn config(
+        &self,
+        admin_token: Digest,
+        plain_http: bool,
+        founders: &[Self],
+    ) -> Config {
+        let (id, name) = (self.id, self.name());
+        let mut config = Config::new(NodeConfig { id, name }, admin_token);
+        // A trial cluster is never upgraded, so it can try the rules of the next level.
+        let level = match self.seating {
+            NodeSeating::Trial => Level::LATEST,
+            _ => Level::OFFERED,
+        };
+        config.cluster.level = Some(level.number());
+        if founders.iter().any(|founder| founder.id == self.id) {
+            config.cluster.members = founders.iter().map(Self::member).collect();
+        }
+        config.api.listen = self.listen(self.ports.api);
+        config.api.events_listen = self.listen_for_events();
+        config.api.certificate = Some("api.pem".into());
+        config.api.key = Some("api-key.pem".into());
+        config.api.plain_http = plain_http;
+        config.peers.listen = self.listen(self.ports.peers);
+        let mut keys = self.seats().into_iter().map(|seat| seat.file.into());
+        match self.seating {
+            NodeSeating::Trial => config.committee.trial_keys = keys.collect(),
+            _ => config.committee.key = keys.next(),
+        }
+        config.autopilot.standby = self.standby;
+        config.autopilot.zone.clone_from(&self.zone);
+        config.log.file = self.log_file.map(PathBuf::from);
+        let config = config.with_settings(&self.settings);
+        config.expect("only valid settings are taken over")
+    }
+}
+
+/// `host:port`, as nodes and clients write it.
+pub(super) fn address(host: &str, port: u16) -> String {
+    match host.parse() {
+        Ok(ip) => SocketAddr::new(ip, port).to_string(),
+        Err(_) => format!("{host}:{port}"),
+    }
+}
+
+/// Returns the host and the port of an address.
+pub(crate) fn split_address(address: &str) -> Option<(&str, u16)> {
+    let (host, port) = address.rsplit_once(':')?;
+    Some((host.trim_matches(['[', ']']), port.parse().ok()?))
+}

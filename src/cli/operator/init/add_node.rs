@@ -1,0 +1,419 @@
+//! `aegis init --add-node`: creates the files of another node, with the settings of the running ones.
+
+use std::collections::BTreeMap;
+
+use aegis_answers::RemedyCommand;
+use aegis_answers::cluster::{Member, NodeNumber};
+use aegis_answers::node::ClusterStatus;
+use aegis_crypto::{Jwk, SecretKey};
+use serde_json::json;
+
+use super::running::{self, NotAsked, RunningCluster};
+use super::{InitArgs, find, no_ports};
+use crate::connection::context::Context;
+use crate::connection::folder::{
+    ClusterFolder, NodePlan, NodeSeating, Ports, SeatKey, StoreFolder,
+};
+use crate::connection::register::Register;
+use crate::operator::old_nodes::{NodeJob, OldNodes};
+use crate::operator::taken_settings::{Succession, TakenSettings};
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::SavedMember;
+use crate::terminal::runtime::block_on;
+
+pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
+    check(args)?;
+    let folder = find(&args.dir)?;
+    let (register, genesis) = (folder.register()?, folder.read_genesis()?);
+    let mut old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
+    let running = block_on(running::ask(
+        context,
+        &folder,
+        &register,
+        genesis.cluster_id(),
+    ))?;
+    if let Ok(running) = &running {
+        old.add_cluster(&running.settings, "");
+    }
+    let status = running.as_ref().ok().map(|running| &running.status);
+    let nodes = KnownNodes::new(&register, status);
+    let id = args
+        .id
+        .or(nodes.unused_id())
+        .ok_or_else(|| unknown_numbers(&folder))?;
+    let (mut node, skipped) = nodes.place(id, args)?;
+    let job = nodes.job(args, &old);
+    node.standby = job == NodeJob::Standby;
+    node.zone = args
+        .zones
+        .first()
+        .cloned()
+        .or_else(|| nodes.zone(args.replaces?, &old));
+    let mut settings = take_settings(args, &folder, old, &running, &mut node)?;
+    if node.zone.is_none() && nodes.has_zones() {
+        settings.warn("other nodes have a zone, but this one has none; set `autopilot.zone` in its node.toml.".to_owned());
+    }
+
+    // The key is for a committee seat, which the agents can give to the node later.
+    let key = genesis.committee().map(|_| SecretKey::generate());
+    let key = key.transpose().map_err(Failure::failed)?;
+    let keys = Vec::from_iter(key.map(|key| SeatKey::of(id, node.name(), key)));
+    let public: Vec<_> = keys.iter().map(SeatKey::public).collect();
+    if !keys.is_empty() {
+        node.seating = NodeSeating::One;
+    }
+    let known = status.map_or(register.incarnation, |status| status.incarnation);
+    let incarnation = args.incarnation.unwrap_or(known);
+    let new = std::slice::from_ref(&node);
+    let cluster_id = folder.add_nodes(
+        context.local,
+        new,
+        &[],
+        keys,
+        StoreFolder::Make { incarnation },
+    )?;
+    folder.update_register(new, &public, |register| {
+        if let Ok(running) = &running {
+            register.incarnation = running.status.incarnation;
+            register.restores = register.restores.max(running.settings.restores());
+        }
+    })?;
+
+    for (owner, address) in skipped {
+        context.console.note(format_args!(
+            "note: {} belongs to node {owner}, so node {id} gets other ports. If it replaces that node, create it with \
+             --replaces {owner}.",
+            plain(&address)
+        ))?;
+    }
+    let seat_key = public.first().map(|(_, key)| *key);
+    if context.wants_json() {
+        settings.show(context)?;
+        return context.console.json(&json!({
+            "cluster_id": cluster_id,
+            "id": id,
+            "config": folder.node_config(id),
+            "peer_address": node.peer_address(),
+            "api_address": node.api_address(),
+            "seat_key": seat_key,
+            "incarnation": incarnation,
+            "settings": settings,
+        }));
+    }
+    let dir = folder.node(id);
+    context.console.line(format_args!(
+        "Created the files of node {id} in {}.",
+        dir.display()
+    ))?;
+    settings.show(context)?;
+    let replaced = args
+        .replaces
+        .filter(|old| nodes.may_be_member(*old) || job == NodeJob::Voter);
+    context
+        .console
+        .line(next_steps(&folder, &node, job, replaced, seat_key))
+}
+
+fn check(args: &InitArgs) -> Result<(), Failure> {
+    let is_placeholder = args.hosts.iter().any(|it| it == RemedyCommand::HOST)
+        || args.zones.iter().any(|it| it == RemedyCommand::ZONE);
+    let fault = match (args.hosts.len(), args.zones.len()) {
+        (2.., _) => "--add-node creates one node; pass only one --host",
+        (_, 2..) => "--add-node creates one node; pass only one --zone",
+        _ if is_placeholder => {
+            "HOST and ZONE are placeholders; replace them by the new node's host and zone"
+        }
+        _ if args.id.is_some() && args.id == args.replaces => {
+            "a new node needs a number of its own"
+        }
+        _ => return Ok(()),
+    };
+    Err(Failure::say(Exit::Usage, fault))
+}
+
+fn unknown_numbers(folder: &ClusterFolder) -> Failure {
+    let what = format_args!(
+        "cannot tell which node numbers are taken: the nodes' folders are no longer in {}",
+        folder.dir().display()
+    );
+    Failure::say(Exit::Usage, what)
+        .advise("pass --id with a number that no node of the cluster has had")
+}
+
+/// If the cluster does not tell its settings, those in the folders that are still beside the operator's are better than
+/// the defaults.
+fn take_settings(
+    args: &InitArgs,
+    folder: &ClusterFolder,
+    mut old: OldNodes,
+    running: &Result<RunningCluster, NotAsked>,
+    node: &mut NodePlan,
+) -> Result<TakenSettings, Failure> {
+    let unknown_because = match running {
+        Ok(_) => {
+            "the nodes run an older version, or do not accept an operator's token from this machine"
+        }
+        Err(NotAsked::TokenRefused) => "the nodes refuse the token",
+        Err(NotAsked::NoAnswer) => "no node answers",
+    };
+    let is_guessed = old.settings.deciding().is_empty();
+    if is_guessed {
+        let configs = folder
+            .node_ids()?
+            .into_iter()
+            .map(|id| folder.node_config(id));
+        old.add_configs(configs.filter(|config| config.exists()))?;
+    }
+    let members = running
+        .iter()
+        .flat_map(|it| &it.status.members)
+        .map(|member| SavedMember {
+            id: member.id.0,
+            name: member.name.clone(),
+            voter: member.votes(),
+            peer_address: member.peer_address.clone(),
+            api_address: member.api_address.clone(),
+        });
+    let recorded = folder.register()?.nodes.into_iter();
+    let recorded = recorded
+        .filter_map(|(id, it)| NodePlan::at(id, &it.api_address, it.peer_address.as_deref()));
+    // The node that is replaced is expected to be silent.
+    old.unreported.retain(|id| Some(id.0) != args.replaces);
+    let succession = Succession {
+        old: &old,
+        members: &members
+            .chain(recorded.map(|it| it.saved_member()))
+            .collect::<Vec<_>>(),
+        predecessors: &args
+            .replaces
+            .map(|old| (node.id, old))
+            .into_iter()
+            .collect(),
+        unknown_because,
+    };
+    let mut settings = succession.hand_over(folder, std::slice::from_mut(node))?;
+    if is_guessed && !old.settings.deciding().is_empty() {
+        settings.warn(format!(
+            "the settings come from files that may be outdated, because {unknown_because}. Compare them with those of \
+             a running node."
+        ));
+    }
+    if running.is_err() && args.incarnation.is_none() {
+        settings.warn(format!(
+            "the cluster's incarnation and members come from {}. If the cluster was restored without this\nfolder, it \
+             will refuse the node. Name a running node with --endpoint.",
+            folder.dir().display()
+        ));
+    }
+    Ok(settings)
+}
+
+/// The nodes that the running cluster and the operator's folder know.
+struct KnownNodes<'a> {
+    register: &'a Register,
+    members: Option<&'a [Member]>,
+    removed: &'a [NodeNumber],
+}
+
+impl<'a> KnownNodes<'a> {
+    fn new(register: &'a Register, status: Option<&'a ClusterStatus>) -> Self {
+        let removed = status.and_then(|status| status.removed_members.as_deref());
+        Self {
+            register,
+            members: status.map(|status| &*status.members),
+            removed: removed.unwrap_or_default(),
+        }
+    }
+
+    fn members(&self) -> impl Iterator<Item = &'a Member> {
+        self.members.into_iter().flatten()
+    }
+
+    fn member(&self, id: u64) -> Option<&'a Member> {
+        self.members().find(|member| member.id.0 == id)
+    }
+
+    fn may_be_member(&self, id: u64) -> bool {
+        self.members.is_none() || self.member(id).is_some()
+    }
+
+    fn unused_id(&self) -> Option<u64> {
+        let known = self.members().map(|member| &member.id).chain(self.removed);
+        let ids = known
+            .map(|id| id.0)
+            .chain(self.register.nodes.keys().copied());
+        ids.max()?.checked_add(1)
+    }
+
+    fn has_zones(&self) -> bool {
+        self.members().any(|member| member.zone.is_some())
+    }
+
+    fn zone(&self, id: u64, old: &OldNodes) -> Option<String> {
+        let reported = old.facts.get(&id).and_then(|facts| facts.zone.clone());
+        reported.or_else(|| self.register.nodes.get(&id)?.zone.clone())
+    }
+
+    fn job(&self, args: &InitArgs, old: &OldNodes) -> NodeJob {
+        let replaced = args
+            .replaces
+            .filter(|id| !self.member(*id).is_some_and(Member::votes));
+        let reported = replaced.and_then(|id| old.facts.get(&id)?.job_without_vote);
+        // A node that has restarted does not know that a silent member is a standby.
+        let was_standby = replaced
+            .and_then(|id| self.register.nodes.get(&id))
+            .is_some_and(|node| node.standby);
+        match reported {
+            _ if args.standby => NodeJob::Standby,
+            None | Some(NodeJob::ReadReplica) if was_standby => NodeJob::Standby,
+            job => job.unwrap_or(NodeJob::Voter),
+        }
+    }
+
+    /// Returns the API addresses that are in use, with the numbers of their nodes. The nodes in the register that the
+    /// cluster has never had may be about to join.
+    fn taken(&self, counts_waiting: bool) -> BTreeMap<String, u64> {
+        let waiting = self.register.nodes.iter().filter(|(id, node)| {
+            counts_waiting
+                && !node.is_gone
+                && self.member(**id).is_none()
+                && !self.removed.contains(&NodeNumber(**id))
+        });
+        let waiting = waiting.map(|(id, node)| (node.api_address.clone(), *id));
+        let members = self.members().map(|it| (it.api_address.clone(), it.id.0));
+        waiting.chain(members).collect()
+    }
+
+    /// Chooses the host and the ports. Also returns the addresses that it has skipped, with the numbers of their nodes.
+    fn place(&self, id: u64, args: &InitArgs) -> Result<(NodePlan, Vec<(u64, String)>), Failure> {
+        let Some(replaced) = args.replaces else {
+            let host = args.hosts().swap_remove(0);
+            return first_free(id, &host, args.port, &self.taken(true));
+        };
+        let place = match (self.member(replaced), self.register.nodes.get(&replaced)) {
+            (Some(it), _) => NodePlan::at(id, &it.api_address, Some(&it.peer_address)),
+            (None, Some(it)) => NodePlan::at(id, &it.api_address, it.peer_address.as_deref()),
+            (None, None) => None,
+        };
+        let mut node = place.ok_or_else(|| {
+            let what =
+                format_args!("neither the cluster nor the operator's folder knows node {replaced}");
+            Failure::say(Exit::NotFound, what).advise("`aegis status` lists the nodes")
+        })?;
+        if let Some(host) = args.hosts.first() {
+            node.host.clone_from(host);
+        }
+        let mut taken = self.taken(false);
+        taken.retain(|_, owner| *owner != replaced);
+        match taken.contains_key(&node.api_address()) {
+            true => first_free(id, &node.host, node.ports.api, &taken),
+            false => Ok((node, Vec::new())),
+        }
+    }
+}
+
+fn first_free(
+    id: u64,
+    host: &str,
+    port: u16,
+    taken: &BTreeMap<String, u64>,
+) -> Result<(NodePlan, Vec<(u64, String)>), Failure> {
+    let mut skipped = Vec::new();
+    for ports in (1..).map_while(|number| Ports::of(port, number)) {
+        let node = NodePlan::new(id, host, ports);
+        match taken.get_key_value(&node.api_address()) {
+            Some((address, owner)) => skipped.push((*owner, address.clone())),
+            None => return Ok((node, skipped)),
+        }
+    }
+    Err(no_ports(port))
+}
+
+fn next_steps(
+    folder: &ClusterFolder,
+    node: &NodePlan,
+    job: NodeJob,
+    replaced: Option<u64>,
+    seat_key: Option<Jwk>,
+) -> String {
+    let (id, name) = (node.id, node.name());
+    let add = format!(
+        "aegis cluster add-learner {id} --name {name} --peer-address {} --api-address {}",
+        node.peer_address(),
+        node.api_address()
+    );
+    let join = match (replaced, job) {
+        (Some(old), NodeJob::ReadReplica) => format!("{add}\n  aegis cluster remove {old}"),
+        (Some(old), _) => RemedyCommand::Replace { old, new: Some(id) }.line(),
+        // A standby keeps its key for the seat of a node that it replaces.
+        (None, NodeJob::Standby) => format!(
+            "{add}\n\n`aegis autopilot` shows when the node is ready to replace a voting node."
+        ),
+        (None, _) => {
+            let seat = seat_key.map(|key| {
+                format!(
+                    "\n\nThe node has no seat in the committee until a certified decision gives it one:\n  \
+                     aegis committee add {name} --public-key '{}'",
+                    json!(key)
+                )
+            });
+            format!(
+                "{add}\n\nWhen `aegis status` shows that the node has caught up, let it vote:\n  aegis cluster promote {id}{}",
+                seat.unwrap_or_default()
+            )
+        }
+    };
+    format!(
+        "\nCopy the node's folder to {}, start the node there, and add it to the cluster:\n  aegis serve --config {}\n  {join}",
+        plain(&node.host),
+        folder.node_config(id).display(),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::connection::register::RecordedNode;
+
+    #[test]
+    fn an_added_node_gets_the_first_free_ports() {
+        let taken = [("h:8003", 1), ("h:8023", 2), ("i:8013", 3), ("k:65530", 4)];
+        let taken = taken.map(|(address, id)| (address.to_owned(), id)).into();
+        for (host, expected, skips) in [("h", "h:8013", 1), ("i", "i:8003", 0), ("j", "j:8003", 0)]
+        {
+            let (node, skipped) = first_free(5, host, 8003, &taken).unwrap();
+            assert_eq!((&*node.api_address(), skipped.len()), (expected, skips));
+        }
+        let refused = first_free(5, "k", 65_530, &taken).unwrap_err();
+        assert_eq!(refused.exit(), Exit::Usage);
+    }
+
+    #[test]
+    fn removed_nodes_keep_their_numbers_but_not_their_addresses() {
+        let recorded = |id| RecordedNode {
+            api_address: format!("h{id}:8003"),
+            is_gone: id == 4,
+            ..RecordedNode::default()
+        };
+        let register = Register {
+            nodes: (1..=4).map(|id| (id, recorded(id))).collect(),
+            ..Register::default()
+        };
+        let moved = json!([{
+            "id": 1, "name": "node-1", "role": "voter", "state": "leading",
+            "peer_address": "new:8004", "api_address": "new:8003",
+        }]);
+        let members: Vec<Member> = serde_json::from_value(moved).unwrap();
+        let nodes = KnownNodes {
+            register: &register,
+            members: Some(&members),
+            removed: &[NodeNumber(2), NodeNumber(7)],
+        };
+        assert_eq!(
+            Vec::from_iter(nodes.taken(true).into_keys()),
+            ["h3:8003", "new:8003"]
+        );
+        assert_eq!(nodes.unused_id(), Some(8));
+    }
+}

@@ -1,0 +1,101 @@
+//! Finds the running cluster that belongs to an operator's folder.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use aegis_answers::node::ClusterStatus;
+use aegis_client::{Answer, Client, ClientError};
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use futures::future::join_all;
+
+use crate::connection::cluster_settings::ClusterSettings;
+use crate::connection::context::{Context, DEFAULT_ENDPOINT};
+use crate::connection::folder::{ClusterFolder, NodePlan};
+use crate::connection::readings::PATIENCE;
+use crate::connection::register::Register;
+use crate::terminal::failure::Failure;
+
+pub(super) struct RunningCluster {
+    pub(super) status: ClusterStatus,
+    pub(super) settings: ClusterSettings,
+}
+
+/// The reason why a running cluster was not found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum NotAsked {
+    NoAnswer,
+    TokenRefused,
+}
+
+/// Asks the nodes at `--endpoint` and at the addresses in the register.
+pub(super) async fn ask(
+    context: &Context<'_>,
+    folder: &ClusterFolder,
+    register: &Register,
+    cluster: Digest,
+) -> Result<Result<RunningCluster, NotAsked>, Failure> {
+    let recorded = register.nodes.iter().filter(|(_, node)| !node.is_gone);
+    let recorded = recorded.filter_map(|(id, node)| NodePlan::at(*id, &node.api_address, None));
+    let mut endpoints: BTreeSet<_> = recorded.map(|node| node.endpoint()).collect();
+    let named = context
+        .global
+        .endpoint
+        .iter()
+        .map(|it| it.trim().to_owned());
+    endpoints.extend(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
+    let mut authorities = context.authority()?.unwrap_or_default();
+    authorities.push(b'\n');
+    if folder.authority().exists() {
+        let unreadable = Failure::context(format!("cannot read {}", folder.authority().display()));
+        authorities.extend(fs::read(folder.authority()).map_err(unreadable)?);
+    }
+    let client = |endpoint: &String, token| {
+        Client::new(
+            std::slice::from_ref(endpoint),
+            token,
+            Some(&authorities),
+            PATIENCE,
+        )
+    };
+
+    // The shell's variables may name another cluster, which must not see this cluster's token.
+    let found = endpoints.into_iter().map(|endpoint| async {
+        let found = client(&endpoint, None).ok()?.cluster_id().await.ok()?;
+        (found == cluster).then_some(endpoint)
+    });
+    let endpoints: Vec<_> = join_all(found).await.into_iter().flatten().collect();
+    let mut reason = NotAsked::NoAnswer;
+    if endpoints.is_empty() {
+        return Ok(Err(reason));
+    }
+    for file in std::iter::once(&folder.admin_token()).chain(&context.global.token_file) {
+        let token = secret::read(file).map_err(Failure::failed)?;
+        let client = Client::new(&endpoints, Some(&token), Some(&authorities), PATIENCE)?;
+        let statuses = endpoints
+            .iter()
+            .map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await });
+        let statuses = join_all(statuses).await;
+        let is_refusal = |error: &ClientError| error.refusal() == Some("unauthenticated");
+        if statuses.iter().any(|it| it.as_ref().is_err_and(is_refusal)) {
+            reason = NotAsked::TokenRefused;
+        }
+        let statuses: Vec<_> = statuses.into_iter().flatten().collect();
+        if let Some(best) = best(&statuses) {
+            let settings = ClusterSettings::ask(&client.preferring(&best.raw.endpoint), best).await;
+            let status = best.value.clone();
+            return Ok(Ok(RunningCluster { status, settings }));
+        }
+    }
+    Ok(Err(reason))
+}
+
+/// Nodes from before a restore may still run. So the incarnation that most nodes have wins, and then the newest state.
+fn best(statuses: &[Answer<ClusterStatus>]) -> Option<&Answer<ClusterStatus>> {
+    statuses.iter().max_by_key(|status| {
+        let alike = statuses
+            .iter()
+            .filter(|other| other.incarnation == status.incarnation);
+        (alike.count(), status.leader.is_some(), status.applied_index)
+    })
+}

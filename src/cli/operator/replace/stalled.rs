@@ -1,0 +1,82 @@
+//! Finds out why a replacement makes no progress.
+
+use aegis_answers::cluster::{Member, NodeNumber};
+use aegis_answers::node::ClusterStatus;
+use aegis_client::Client;
+
+use super::Task;
+use crate::connection::context::Context;
+use crate::connection::readings::PATIENCE;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+
+/// The alarms of a node that cannot catch up without an operator's help.
+const BLOCKING_ALARMS: [&str; 3] = ["low_space", "snapshot_refused", "history_forked"];
+
+/// Is called when a step has lasted as long as `--timeout`. Fails with the reason, unless the new node may be receiving a
+/// snapshot, during which its lag stays the same.
+pub(super) async fn explain(
+    context: &mut Context<'_>,
+    client: &Client,
+    cluster: &ClusterStatus,
+    new: NodeNumber,
+    step: &Task,
+) -> Result<(), Failure> {
+    let seconds = context.global.timeout;
+    let fail = |what: String| {
+        let advice =
+            "run this command again when that is corrected; it continues where it has stopped";
+        Err(Failure::say(Exit::Unreachable, plain(&what)).advise(advice))
+    };
+    let (Task::CatchUp(lag), Some(member)) = (step, cluster.member(new)) else {
+        return fail(format!(
+            "the cluster has put off the next change for {seconds} s: a node does not answer, lags, or is being changed"
+        ));
+    };
+    let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
+    let own = node.status().await.map(|answer| answer.value);
+    let Some(lag) = lag else {
+        let reason = match own {
+            Ok(own) => why_silent(cluster, member, &own),
+            Err(error) => {
+                format!("is it running? Its API does not answer this machine either: {error}")
+            }
+        };
+        return fail(format!(
+            "node {new} has not answered the leader for {seconds} s: {reason}"
+        ));
+    };
+    let mut alarms = own.iter().flat_map(|own| &own.alarms);
+    match alarms.find(|alarm| BLOCKING_ALARMS.contains(&alarm.code.as_str())) {
+        Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
+        None => context.console.note(format_args!(
+            "Node {new} answers, and is still {lag} log entries behind. It may be receiving a snapshot."
+        )),
+    }
+}
+
+fn why_silent(cluster: &ClusterStatus, member: &Member, own: &ClusterStatus) -> String {
+    if own.cluster_id != cluster.cluster_id {
+        format!(
+            "a node of the cluster {} answers at {}",
+            own.cluster_id, member.api_address
+        )
+    } else if own.node_id != member.id {
+        format!(
+            "node {} answers at {}; stop it",
+            own.node_id, member.api_address
+        )
+    } else if own.incarnation != cluster.incarnation {
+        format!(
+            "it was made for incarnation {}, but the cluster has incarnation {}; remove it, and create another node \
+             with `aegis init --add-node`",
+            own.incarnation, cluster.incarnation
+        )
+    } else {
+        format!(
+            "it runs, but the leader gets no connection to {}; check the firewall, and look for errors about \
+             certificates in its log",
+            member.peer_address
+        )
+    }
+}

@@ -1,0 +1,259 @@
+//! Gives the committee's seats to the nodes of a restore. A seat whose key is lost gets a new one.
+
+use std::path::PathBuf;
+
+use aegis_crypto::{Jwk, SeatCount, SecretKey};
+use aegis_files::secret;
+use aegis_ledger::SeatRecord;
+use serde::Serialize;
+
+use crate::connection::folder::{NodePlan, NodeSeating, SeatKey};
+use crate::terminal::failure::{Exit, Failure};
+
+pub(super) struct RestoredSeats {
+    /// The keys for the nodes' folders.
+    pub(super) keys: Vec<SeatKey>,
+    /// The number of seats that have their old keys.
+    pub(super) kept: usize,
+    pub(super) lost: Vec<LostSeat>,
+}
+
+/// `files` have the keys that were saved.
+pub(super) fn assign(
+    seats: &[SeatRecord],
+    files: &[PathBuf],
+    nodes: &mut [NodePlan],
+) -> Result<RestoredSeats, Failure> {
+    let mut keys = seat_nodes(seats, read_keys(files)?, nodes)?;
+    let (kept, mut lost) = (keys.len(), Vec::new());
+    if let Some(committee) = SeatCount::new(seats.len()) {
+        let new = new_seat_keys(seats, committee, &keys, nodes)?;
+        lost.extend(new.iter().map(LostSeat::of));
+        keys.extend(new);
+        // A standby needs a key for the seat of a node that it replaces.
+        for node in nodes
+            .iter_mut()
+            .filter(|node| node.standby && !node.has_seat())
+        {
+            let key = SecretKey::generate().map_err(Failure::failed)?;
+            node.seating = NodeSeating::One;
+            keys.push(SeatKey::of(node.id, node.name(), key));
+        }
+    }
+    Ok(RestoredSeats { keys, kept, lost })
+}
+
+/// A restore numbers the nodes anew, so a standby may get the name of a seat that it has never had.
+fn is_home(node: &NodePlan, seat: &str) -> bool {
+    node.name() == seat && !node.standby
+}
+
+/// A seat whose key is lost, with the new key that its node got.
+#[derive(Debug, Serialize)]
+pub(super) struct LostSeat {
+    name: String,
+    node: u64,
+    public_key: Jwk,
+}
+
+impl LostSeat {
+    fn of(key: &SeatKey) -> Self {
+        let (node, public_key) = key.public();
+        Self {
+            name: key.seat_name().to_owned(),
+            node,
+            public_key,
+        }
+    }
+}
+
+/// Creates new keys for the seats whose keys are lost. Each goes to the node with the seat's name, or else to the first
+/// node without a key. If too few seats are left for a quorum, every node gets a key, so that a new committee can be
+/// founded.
+fn new_seat_keys(
+    seats: &[SeatRecord],
+    committee: SeatCount,
+    kept: &[SeatKey],
+    nodes: &mut [NodePlan],
+) -> Result<Vec<SeatKey>, Failure> {
+    let has_quorum = kept.len() >= usize::from(committee.quorum());
+    let lost = seats.iter().map(|seat| seat.name.to_string());
+    let mut lost: Vec<_> = lost
+        .filter(|name| kept.iter().all(|key| key.seat_name() != name))
+        .collect();
+    let is_free = |node: &NodePlan| !node.has_seat();
+    if !has_quorum {
+        lost = nodes
+            .iter()
+            .filter(|node| is_free(node) && !node.standby)
+            .map(NodePlan::name)
+            .collect();
+    }
+    lost.sort_by_key(|name| nodes.iter().all(|node| !is_home(node, name)));
+    let mut keys = Vec::new();
+    for name in lost {
+        let own = nodes
+            .iter()
+            .position(|node| is_home(node, &name) && is_free(node));
+        let place = own.or_else(|| nodes.iter().position(is_free));
+        // There may be fewer nodes than seats.
+        if let Some(node) = place.and_then(|place| nodes.get_mut(place)) {
+            let key = SecretKey::generate().map_err(Failure::failed)?;
+            node.seating = NodeSeating::One;
+            keys.push(SeatKey::of(node.id, name, key));
+        }
+    }
+    Ok(keys)
+}
+
+fn read_keys(files: &[PathBuf]) -> Result<Vec<(&PathBuf, SecretKey)>, Failure> {
+    let keys = files.iter().map(|file| {
+        let key = secret::read_key(file).map_err(Failure::failed)?;
+        Ok((file, key))
+    });
+    keys.collect()
+}
+
+/// Gives each key to the node with its seat's name, or else to the first node without a seat.
+fn seat_nodes(
+    seats: &[SeatRecord],
+    keys: Vec<(&PathBuf, SecretKey)>,
+    nodes: &mut [NodePlan],
+) -> Result<Vec<SeatKey>, Failure> {
+    let mut found = Vec::new();
+    for (file, key) in keys {
+        let public = key.public();
+        let seat = seats
+            .iter()
+            .find(|seat| *seat.public_key.public_key() == public);
+        let seat = seat.ok_or_else(|| {
+            let reason = format_args!(
+                "{} is not the key of any seat in the committee",
+                file.display()
+            );
+            Failure::say(Exit::Negative, reason)
+        })?;
+        found.push((seat.name.to_string(), key));
+    }
+    // Seats with a node of the same name come first, so that no other seat takes that node.
+    found.sort_by_key(|(name, _)| nodes.iter().all(|node| !is_home(node, name)));
+    let mut given = Vec::new();
+    for (name, key) in found {
+        let own = nodes.iter().position(|node| is_home(node, &name));
+        let place = own.or_else(|| nodes.iter().position(|node| !node.has_seat()));
+        let node = place.and_then(|place| nodes.get_mut(place));
+        let node = node.filter(|node| !node.has_seat()).ok_or_else(|| {
+            let reason = format_args!(
+                "there are more seat keys than nodes, or two keys for the seat {name}"
+            );
+            Failure::say(Exit::Usage, reason)
+        })?;
+        node.seating = NodeSeating::One;
+        given.push(SeatKey::of(node.id, name, key));
+    }
+    Ok(given)
+}
+
+/// Tells the operator how to have the new keys of seats approved.
+pub(super) fn lost_seats_text(seats: SeatCount, kept: usize, lost: &[LostSeat]) -> String {
+    let (count, quorum) = (seats.count(), seats.quorum());
+    if kept < usize::from(quorum) {
+        return format!(
+            "\nOnly {kept} of the committee's {count} seats have their keys, but {quorum} must sign: the committee \
+             can\ncertify nothing, not even a change of itself. If you can still save seat-key.pem from old \
+             nodes,\nremove the new folders and restore again with --seat-key for each. Otherwise start the \
+             nodes,\nand appoint a new committee with their new keys:\n  \
+             aegis committee found --out founding.json"
+        );
+    }
+    let mut text = format!(
+        "\n{kept} of the committee's {count} seats have their keys, which is enough to certify. The others got new \
+         keys,\nand can sign when the agents have approved them. Start the cluster, and propose each new key:"
+    );
+    for seat in lost {
+        let key = serde_json::to_string(&seat.public_key).expect("a public key is plain JSON");
+        text.push_str(&format!(
+            "\n  aegis committee rotate-key {} --public-key '{key}'",
+            seat.name
+        ));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_ledger::SeatName;
+
+    use super::*;
+    use crate::operator::init::{Size, plan};
+
+    fn key(seed: u8) -> SecretKey {
+        SecretKey::from_seed(&[seed; 32])
+    }
+
+    #[test]
+    fn a_seat_goes_to_the_node_of_the_same_name_or_to_a_free_node() {
+        let seats: Vec<SeatRecord> = [(1, "node-1"), (2, "node-7"), (3, "node-3")]
+            .map(|(seed, name)| SeatRecord {
+                name: name.parse::<SeatName>().unwrap(),
+                public_key: key(seed).public().into(),
+            })
+            .into();
+        let size = Size {
+            voters: 3,
+            witnesses: 0,
+        };
+        let hosts = ["a".to_owned()];
+        let file = PathBuf::from("k");
+        let give = |seeds: &[u8]| {
+            let mut nodes = plan(size, &hosts, 8003).unwrap();
+            let keys = seeds.iter().map(|seed| (&file, key(*seed))).collect();
+            seat_nodes(&seats, keys, &mut nodes).map(|keys| {
+                let seated: Vec<_> = nodes.iter().map(NodePlan::has_seat).collect();
+                (keys.len(), seated)
+            })
+        };
+        assert_eq!(give(&[2, 3, 1]).unwrap(), (3, vec![true; 3]));
+        assert_eq!(give(&[2, 1]).unwrap(), (2, vec![true, true, false]));
+        assert_eq!(give(&[3]).unwrap(), (1, vec![false, false, true]));
+        assert_eq!(give(&[9]).unwrap_err().exit(), Exit::Negative);
+        assert_eq!(give(&[1, 1]).unwrap_err().exit(), Exit::Usage);
+    }
+
+    #[test]
+    fn a_seat_without_its_key_gets_a_new_one_and_the_command_to_propose_it() {
+        let seats: Vec<SeatRecord> = (1..=4)
+            .map(|number| SeatRecord {
+                name: format!("node-{number}").parse().unwrap(),
+                public_key: key(number).public().into(),
+            })
+            .collect();
+        let size = Size {
+            voters: 3,
+            witnesses: 1,
+        };
+        let committee = SeatCount::new(4).unwrap();
+        let file = PathBuf::from("k");
+        let restore = |seeds: &[u8]| {
+            let mut nodes = plan(size, &["a".to_owned()], 8003).unwrap();
+            let keys = seeds.iter().map(|seed| (&file, key(*seed))).collect();
+            let kept = seat_nodes(&seats, keys, &mut nodes).unwrap();
+            let new = new_seat_keys(&seats, committee, &kept, &mut nodes).unwrap();
+            assert!(nodes.iter().all(NodePlan::has_seat));
+            let lost: Vec<_> = new.iter().map(LostSeat::of).collect();
+            (
+                lost.iter().map(|seat| seat.node).collect::<Vec<_>>(),
+                lost_seats_text(committee, kept.len(), &lost),
+            )
+        };
+        let (nodes, told) = restore(&[1, 2, 4]);
+        assert_eq!(nodes, [3]);
+        assert!(
+            told.contains("aegis committee rotate-key node-3 --public-key '{\"crv\""),
+            "{told}"
+        );
+        let (nodes, told) = restore(&[2, 4]);
+        assert_eq!(nodes, [1, 3]);
+        assert!(told.contains("aegis committee found --out"), "{told}");
+    }
+}

@@ -1,0 +1,267 @@
+//! Plans the new nodes of a restore, and decides which old node's place each of them takes.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::NewNodes;
+use crate::connection::folder::{NodePlan, split_address};
+use crate::operator::init::{Size, plan};
+use crate::operator::old_nodes::{NodeFacts, NodeJob};
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::local::SavedMember;
+
+/// A node of the restored cluster.
+#[derive(Debug, Serialize)]
+pub(super) struct Successor {
+    pub(super) id: u64,
+    pub(super) role: NodeJob,
+    zone: Option<String>,
+    api_address: String,
+    /// The node whose place it takes.
+    pub(super) predecessor: Option<SavedMember>,
+}
+
+pub(super) struct Successors {
+    pub(super) nodes: Vec<NodePlan>,
+    pub(super) places: Vec<Successor>,
+    /// The old nodes whose places no node takes.
+    dropped: Vec<(NodeJob, SavedMember)>,
+}
+
+impl Successors {
+    pub(super) fn plan(
+        args: &NewNodes,
+        members: &[SavedMember],
+        facts: &BTreeMap<u64, NodeFacts>,
+    ) -> Result<Self, Failure> {
+        let mut old = jobs(members, facts, args.standbys);
+        let count = |job| old.iter().filter(|(own, _)| *own == job).count() as u64;
+        // Earlier versions made witnesses of all nodes without a vote, so --witnesses has always limited them all.
+        let unless_limited = |job| args.witnesses.map_or(count(job), |_| 0);
+        let counts = [
+            (NodeJob::Voter, args.nodes.unwrap_or(count(NodeJob::Voter))),
+            (
+                NodeJob::Witness,
+                args.witnesses.unwrap_or(count(NodeJob::Witness)),
+            ),
+            (
+                NodeJob::Standby,
+                args.standbys.unwrap_or(unless_limited(NodeJob::Standby)),
+            ),
+            (NodeJob::ReadReplica, unless_limited(NodeJob::ReadReplica)),
+        ];
+        let jobs: Vec<_> = counts
+            .iter()
+            .flat_map(|&(job, count)| (0..count).map(move |_| job))
+            .collect();
+        let [(_, voters), ..] = counts;
+        let witnesses = jobs.len() as u64 - voters;
+        let mut nodes = plan(Size { voters, witnesses }, &args.hosts, args.port)?;
+        if !args.zones.is_empty() && args.zones.len() != nodes.len() {
+            let (nodes, zones) = (nodes.len(), args.zones.len());
+            let what = format_args!(
+                "there are {nodes} nodes and {zones} zones; give one --zone for each node"
+            );
+            return Err(Failure::say(Exit::Usage, what));
+        }
+
+        let mut predecessors = vec![None; nodes.len()];
+        // A node on the host of an old one takes its place, so that the zone stays with the machine.
+        for needs_same_host in [true, false] {
+            for ((node, job), found) in nodes.iter().zip(&jobs).zip(&mut predecessors) {
+                let is_at_host = |member: &SavedMember| {
+                    split_address(&member.api_address).is_some_and(|(host, _)| host == node.host)
+                };
+                let fits = |(own, member): &(NodeJob, SavedMember)| {
+                    own == job && (!needs_same_host || is_at_host(member))
+                };
+                if let Some(at) = old.iter().position(fits).filter(|_| found.is_none()) {
+                    *found = Some(old.remove(at).1);
+                }
+            }
+        }
+        let mut places = Vec::new();
+        for (at, ((node, role), predecessor)) in
+            nodes.iter_mut().zip(jobs).zip(predecessors).enumerate()
+        {
+            let recorded = || facts.get(&predecessor.as_ref()?.id)?.zone.clone();
+            node.zone = args.zones.get(at).cloned().or_else(recorded);
+            node.witness = role == NodeJob::Witness;
+            node.standby = role == NodeJob::Standby;
+            places.push(Successor {
+                id: node.id,
+                role,
+                zone: node.zone.clone(),
+                api_address: node.api_address(),
+                predecessor,
+            });
+        }
+        Ok(Self {
+            nodes,
+            places,
+            dropped: old,
+        })
+    }
+
+    /// Returns the nodes that `cluster.members` names. A node without a vote that is named there is a witness.
+    pub(super) fn founders(&self) -> Vec<NodePlan> {
+        let nodes = self.nodes.iter().zip(&self.places);
+        let founders = nodes.filter(|(_, place)| place.role <= NodeJob::Witness);
+        founders.map(|(node, _)| node.clone()).collect()
+    }
+
+    pub(super) fn members(&self) -> Vec<SavedMember> {
+        let members = self
+            .nodes
+            .iter()
+            .zip(&self.places)
+            .map(|(node, place)| SavedMember {
+                voter: place.role == NodeJob::Voter,
+                ..node.saved_member()
+            });
+        members.collect()
+    }
+
+    pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {
+        let places = self.places.iter();
+        places
+            .filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id)))
+            .collect()
+    }
+
+    pub(super) fn text(&self) -> String {
+        let mut text = "\nThe new nodes:".to_owned();
+        for place in &self.places {
+            let zone = place.zone.iter().map(|zone| format!(" in zone {zone}"));
+            let old = place.predecessor.iter();
+            let old =
+                old.map(|old| format!(", in place of node {} at {}", old.id, old.api_address));
+            let rest: String = zone.chain(old).collect();
+            let (id, role, address) = (place.id, place.role.name(), &place.api_address);
+            text += &format!("\n  node {id}: {role} at {address}{}", plain(&rest));
+        }
+        for (job, member) in &self.dropped {
+            text += &format!(
+                "\n  No node takes the place of the {} {}.",
+                job.name(),
+                plain(&member.name)
+            );
+        }
+        text
+    }
+}
+
+/// A node without a vote whose job is unknown counts as a witness, unless it is needed to make up the standbys.
+fn jobs(
+    members: &[SavedMember],
+    facts: &BTreeMap<u64, NodeFacts>,
+    standbys: Option<u64>,
+) -> Vec<(NodeJob, SavedMember)> {
+    let known = |member: &SavedMember| match member.voter {
+        true => Some(NodeJob::Voter),
+        false => facts.get(&member.id)?.job_without_vote,
+    };
+    let known_standbys = members
+        .iter()
+        .filter(|it| known(it) == Some(NodeJob::Standby));
+    let mut missing = 0..standbys
+        .unwrap_or(0)
+        .saturating_sub(known_standbys.count() as u64);
+    // Witnesses are founding members, so standbys have the higher numbers.
+    let jobs = members.iter().rev().map(|member| {
+        let guessed = || {
+            missing
+                .next()
+                .map_or(NodeJob::Witness, |_| NodeJob::Standby)
+        };
+        (known(member).unwrap_or_else(guessed), member.clone())
+    });
+    let mut jobs: Vec<_> = jobs.collect();
+    jobs.reverse();
+    jobs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Restores a cluster in which the voting node 2 was replaced by node 6.
+    fn restored(is_recorded: bool, change: impl FnOnce(&mut NewNodes)) -> Vec<String> {
+        let old = [
+            (1, None),
+            (3, None),
+            (4, Some(NodeJob::Witness)),
+            (5, Some(NodeJob::Standby)),
+            (6, None),
+        ];
+        let members = old.map(|(id, job)| SavedMember {
+            id,
+            name: format!("node-{id}"),
+            voter: job.is_none(),
+            peer_address: format!("h{id}:8004"),
+            api_address: format!("h{id}:8003"),
+        });
+        let facts = old
+            .into_iter()
+            .filter(|_| is_recorded)
+            .map(|(id, job_without_vote)| {
+                let zone = Some(format!("z{id}"));
+                (
+                    id,
+                    NodeFacts {
+                        job_without_vote,
+                        zone,
+                    },
+                )
+            });
+        let mut args = NewNodes {
+            hosts: vec!["h".to_owned()],
+            port: 8003,
+            ..NewNodes::default()
+        };
+        change(&mut args);
+        let text = Successors::plan(&args, &members, &facts.collect())
+            .unwrap()
+            .text();
+        text.lines()
+            .skip(2)
+            .map(|line| line.trim().to_owned())
+            .collect()
+    }
+
+    #[test]
+    fn roles_are_kept_and_zones_stay_with_their_hosts() {
+        let hosts = ["new", "h6", "h1", "h4", "h5"].map(str::to_owned);
+        assert_eq!(
+            restored(true, |args| args.hosts = hosts.into()),
+            [
+                "node 1: voting node at new:8003 in zone z3, in place of node 3 at h3:8003",
+                "node 2: voting node at h6:8003 in zone z6, in place of node 6 at h6:8003",
+                "node 3: voting node at h1:8003 in zone z1, in place of node 1 at h1:8003",
+                "node 4: witness at h4:8003 in zone z4, in place of node 4 at h4:8003",
+                "node 5: standby at h5:8003 in zone z5, in place of node 5 at h5:8003",
+            ]
+        );
+    }
+
+    #[test]
+    fn nodes_that_are_left_out_are_named() {
+        let lines = restored(true, |args| {
+            (args.nodes, args.witnesses) = (Some(1), Some(0))
+        });
+        assert_eq!(lines.len(), 5);
+        assert_eq!(lines[3], "No node takes the place of the standby node-5.");
+    }
+
+    #[test]
+    fn an_older_backup_needs_an_option_for_its_standbys() {
+        assert!(restored(false, |_| {})[4].starts_with("node 5: witness"));
+        let lines = restored(false, |args| args.standbys = Some(1));
+        assert_eq!(
+            lines[4],
+            "node 5: standby at h:8043, in place of node 5 at h5:8003"
+        );
+    }
+}

@@ -1,0 +1,238 @@
+//! Makes the changes in which a restored state differs from its snapshot.
+//!
+//! Revocations and stricter rules from after the snapshot are repeated, so the old rights do not work even for a moment.
+//! Numbers that proposals, tokens and ballots may have got
+//! after the snapshot are skipped, so `prop_7` never names two proposals. Texts that were erased after the snapshot are
+//! erased again, and orders to erase texts that still waited are kept. Proposals that were cancelled or erased after the
+//! snapshot are cancelled.
+
+use aegis_cli::RestoreResult;
+use aegis_crypto::claims::CommandClaims;
+use aegis_crypto::{SecretKey, Typ, jws};
+use aegis_ledger::{
+    Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime, Level,
+    LogIndex, OrderSeqRecord, Principal, Record as _, query,
+};
+use aegis_raft::{Overlay, PendingChanges};
+use anyhow::{Context as _, Result, ensure};
+use jiff::Timestamp;
+
+use super::ended::{
+    EndedRight, LaterChanges, NewerData, RepeatedRow, cancellations, order_of, typed,
+};
+use super::proposals;
+
+/// The most log entries for erasing texts again.
+const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;
+
+/// The changes that a restoration makes to the snapshot.
+pub(super) struct Amendment<'a> {
+    pub(super) genesis: &'a Genesis,
+    pub(super) newer: Option<NewerData>,
+    /// Orders to erase texts that may have been given or changed after the snapshot.
+    pub(super) erased: &'a [(ErasureNo, ErasureRecord)],
+    /// The highest level that the restored nodes support.
+    pub(super) known: Level,
+    /// An administrator's key. It signs the commands if the cluster has a committee.
+    pub(super) administrator: Option<&'a SecretKey>,
+    /// The log index at which the new incarnation begins. The commands get the indexes right before it.
+    pub(super) index: LogIndex,
+    /// How often the cluster was restored, including this time.
+    pub(super) restores: u64,
+}
+
+impl Amendment<'_> {
+    /// Returns the changes, and the parts of the result that describe them.
+    pub(super) fn make(&self, archive: &dyn Archive) -> Result<(Vec<Change>, RestoreResult)> {
+        let mut ledger = Ledger::load(archive, self.genesis)?;
+        let found = self.later_changes(archive)?;
+        let (mut ended, mut left) = (Vec::new(), found.left);
+        let mut pending = PendingChanges::default();
+        let count = u64::try_from(found.endings.len())?;
+        let first = self.index.0.saturating_sub(count);
+        // Each command that a key signs needs a higher `seq` than the one before. Unix time in microseconds is higher
+        // than all earlier ones, since clients use it as well.
+        let now_us = u64::try_from(Timestamp::now().as_microsecond())?;
+        for ((index, seq), ending) in (first..).zip(now_us..).zip(found.endings) {
+            let EndedRight { what, command } = ending;
+            let by_hand = typed(&command)
+                .map(|line| format!(": {line}"))
+                .unwrap_or_default();
+            let overlay = Overlay {
+                base: archive,
+                pending: &pending,
+            };
+            let entry = match self.entry(&ledger, command, seq) {
+                Ok(entry) => entry,
+                Err(reason) => {
+                    left.push(format!("{what} ({reason}){by_hand}"));
+                    continue;
+                }
+            };
+            let time = ledger.core().time;
+            let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
+            pending.extend(applied.changes);
+            match applied.answer.outcome {
+                Ok(_) => ended.push(what),
+                Err(refusal) => left.push(format!("{what} ({refusal}){by_hand}")),
+            }
+        }
+        for RepeatedRow { what, change } in found.rows {
+            pending.extend(vec![change]);
+            ended.push(what);
+        }
+        // Otherwise anybody could send a lost command again, such as one that gave a role which was taken away later. A `seq`
+        // from the future would lock its key.
+        for (key, seq) in found.used_seqs {
+            let overlay = Overlay {
+                base: archive,
+                pending: &pending,
+            };
+            let known = OrderSeqRecord::read(&overlay, &key)?.map(|it| it.seq);
+            let seq = seq.min(now_us);
+            if known < Some(seq) {
+                pending.extend(vec![OrderSeqRecord { seq }.put(key)]);
+            }
+        }
+
+        ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
+        let mut core = ledger.core().clone();
+        let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
+        let last = core.skip_numbers(self.restores, greatest);
+        pending.extend(vec![core.put(Vec::new())]);
+        let amended = Overlay {
+            base: archive,
+            pending: &pending,
+        };
+        let secret_votes = query::secret_votes(&amended)?;
+        let overdue = proposals::overdue(&amended, LedgerTime(now_us / 1_000))?;
+        let result = RestoreResult {
+            ended_again: ended,
+            to_end_again: left,
+            repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
+            overdue,
+            has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
+            numbers_from: last + 1,
+            restores: self.restores,
+            ..RestoreResult::default()
+        };
+        Ok((pending.into_changes(), result))
+    }
+
+    /// Returns what has ended after the snapshot, according to the newer data and the orders to erase texts.
+    fn later_changes(&self, archive: &dyn Archive) -> Result<LaterChanges> {
+        let undecided = proposals::undecided(archive)?;
+        let mut found = match &self.newer {
+            Some(newer) => newer.ended_since(archive, self.genesis, &undecided)?,
+            None => LaterChanges::default(),
+        };
+        let endings = cancellations(&undecided, &found.cancelled, self.erased);
+        found.endings.extend(endings);
+        Ok(found)
+    }
+
+    /// Erases texts again that were erased after the snapshot, and keeps the orders that have not taken effect. Returns
+    /// lines that describe this.
+    fn restore_erasures(
+        &self,
+        archive: &dyn Archive,
+        ledger: &mut Ledger,
+        pending: &mut PendingChanges,
+    ) -> Result<Vec<String>> {
+        if self.erased.is_empty() {
+            return Ok(Vec::new());
+        }
+        ensure!(
+            self.known >= Level::Four,
+            "there are orders to erase texts, but these nodes support only level {}: remove `cluster.level_max`",
+            self.known
+        );
+        // These entries come before all others of the new incarnation.
+        let mut index = self.index.0.saturating_sub(ERASING_ENTRIES_MAX);
+        let mut apply = |ledger: &mut Ledger, pending: &mut PendingChanges, command| {
+            let overlay = Overlay {
+                base: archive,
+                pending,
+            };
+            let entry = Entry {
+                principal: Principal::System,
+                request: None,
+                command,
+            };
+            let time = ledger.core().time;
+            index += 1;
+            let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
+            pending.extend(applied.changes);
+            anyhow::Ok(())
+        };
+        if ledger.core().level < Level::Four {
+            apply(ledger, pending, Command::RaiseLevel { to: Level::Four })?;
+        }
+        while ledger.has_texts_to_erase() {
+            apply(ledger, pending, Command::Tick)?;
+        }
+        let overlay = Overlay {
+            base: archive,
+            pending,
+        };
+        let changes = ledger.repeat_erasures(&overlay, self.erased)?;
+        let repeated = changes.len();
+        pending.extend(changes);
+        while ledger.has_texts_to_erase() {
+            apply(ledger, pending, Command::Tick)?;
+        }
+        let overlay = Overlay {
+            base: archive,
+            pending,
+        };
+        let (changes, orders) = ledger.restore_pending_erasures(&overlay, self.erased)?;
+        pending.extend(changes);
+        let waiting = orders.iter().filter(|order| order.is_open()).count();
+        let withdrawn = orders.len() - waiting;
+        let lines = [
+            (
+                repeated,
+                format!("the texts of {repeated} orders to erase texts"),
+            ),
+            (
+                waiting,
+                format!("the texts of {waiting} waiting orders, once these are due"),
+            ),
+            (
+                withdrawn,
+                format!("{withdrawn} orders to erase texts that were withdrawn"),
+            ),
+        ];
+        let lines = lines.into_iter().filter(|(count, _)| *count > 0);
+        Ok(lines.map(|(_, line)| line).collect())
+    }
+
+    /// Creates an entry in the administrator's name, signed if the cluster requires it.
+    fn entry(&self, ledger: &Ledger, command: Command, seq: u64) -> Result<Entry> {
+        let must_be_signed = ledger.committee().is_some() && command.must_be_signed().is_some();
+        let command = match order_of(&command).filter(|_| must_be_signed) {
+            None => command,
+            Some(order) => {
+                let key = self
+                    .administrator
+                    .context("the administrator's key is not in the operator's folder")?;
+                let claims = CommandClaims {
+                    aud: self.genesis.cluster_id(),
+                    sub: Principal::Administrator.to_string(),
+                    order: order.claims(),
+                    jti: None,
+                    seq: Some(seq),
+                    iat: i64::try_from(ledger.core().time.0 / 1_000)?,
+                    exp: None,
+                };
+                let statement = jws::sign(Typ::COMMAND, key, &claims)?;
+                Command::Signed { order, statement }
+            }
+        };
+        Ok(Entry {
+            principal: Principal::Administrator,
+            request: None,
+            command,
+        })
+    }
+}

@@ -1,0 +1,176 @@
+//! Finds the changes after a snapshot in an export of the audit log.
+//!
+//! An export has only the digests of commands. So this module builds each command that could have revoked or removed
+//! something in the snapshot, and looks for its digest. Other commands can only be listed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_crypto::Digest;
+use aegis_ledger::{
+    AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord, DelegationRecord,
+    ProposalNo, Record as _, Role,
+};
+
+use super::LaterChanges;
+use super::rights::{
+    dismiss, end_key, end_token, leave, lower_role, remove, revoke_delegation, valid_tokens,
+};
+use crate::offline::restore::proposals::cancel;
+
+/// The kinds of commands whose loss gives nobody a right. All others are listed, also those of later versions.
+const HISTORY: [&str; 31] = [
+    "tick",
+    "restored",
+    "raise_level",
+    "record_certificate",
+    "report_cleaning",
+    "compare_tables",
+    "joint_key",
+    "decrypt",
+    "sign",
+    "propose",
+    "review",
+    "open",
+    "cast",
+    "tally",
+    "execute",
+    "closing",
+    "report_effect",
+    "verify_outcome",
+    "analyse",
+    "request_signature",
+    "register_agents",
+    "issue_token",
+    "add_key",
+    "record_invitations",
+    "use_invitation",
+    "rename_agent",
+    "set_look",
+    "set_logo",
+    "report",
+    "report_stake",
+    "post_quantum",
+];
+
+/// The kinds of commands that change delegations.
+const DELEGATING: [&str; 4] = [
+    "delegate",
+    "delegate_until",
+    "revoke_delegation",
+    "revoke_all",
+];
+
+/// Finds the commands in an export of the audit log that revoked or removed something in the snapshot. The digest of a
+/// signed command also covers its signature, so it cannot be computed from the snapshot, and the export does not show
+/// what the command changed.
+pub(super) fn look_up(
+    before: &dyn Archive,
+    core: &CoreRecord,
+    undecided: &[ProposalNo],
+    entries: &[AuditEntry],
+    found: &mut LaterChanges,
+) -> Result<(), ArchiveError> {
+    let later = entries.iter().filter(|entry| {
+        entry.seq >= core.audit_entries
+            && entry.outcome == "ok"
+            && !HISTORY
+                .iter()
+                .chain(&DELEGATING)
+                .any(|kind| entry.kind == *kind)
+    });
+    let mut unknown: BTreeMap<Digest, &AuditEntry> =
+        later.map(|entry| (entry.payload, entry)).collect();
+    // An audit entry names the agent that changed a delegation, but not the delegation. So all delegations of that
+    // agent are deleted, and the agent has to create the valid ones again.
+    let changed = entries.iter().filter(|entry| {
+        let kind = entry.kind.as_str();
+        entry.seq >= core.audit_entries && entry.outcome == "ok" && DELEGATING.contains(&kind)
+    });
+    let changed: BTreeSet<_> = changed.map(|entry| entry.principal.as_str()).collect();
+    DelegationRecord::each(before, &[], None, |key, delegation| {
+        if changed.contains(delegation.from.as_str()) {
+            found
+                .rows
+                .push(revoke_delegation(key.to_vec(), &delegation));
+        }
+        Ok(())
+    })?;
+    let mut was_carried_out = |command: &Command| unknown.remove(&command.digest()).is_some();
+    let cancelled = undecided.iter().filter(|no| was_carried_out(&cancel(**no)));
+    found.cancelled.extend(cancelled);
+    let mut endings: Vec<_> = valid_tokens(before, core)?
+        .into_iter()
+        .map(end_token)
+        .collect();
+    endings.retain(|ending| was_carried_out(&ending.command));
+    AgentRecord::each(before, &[], None, |_, agent| {
+        if agent.standing.is_final() {
+            return Ok(());
+        }
+        let id = &agent.id;
+        let mut candidates = vec![remove(id), dismiss(id)];
+        candidates.extend(agent.kids().map(|kid| end_key(id, kid)));
+        candidates.extend(agent.groups.iter().map(|group| leave(id, group)));
+        candidates.retain(|ending| was_carried_out(&ending.command));
+        endings.append(&mut candidates);
+        for role in [Role::Reader, Role::Member, Role::Manager, Role::Owner] {
+            let change = lower_role(id, agent.role, role);
+            if was_carried_out(&change.command) && role < agent.role {
+                endings.push(change);
+            }
+        }
+        Ok(())
+    })?;
+    found.endings.extend(endings);
+    let mut unknown: Vec<_> = unknown.into_values().collect();
+    unknown.sort_by_key(|entry| entry.seq);
+    found.left.extend(unknown.into_iter().map(|entry| {
+        format!(
+            "{} by {} at {}: the audit log does not say what it changed",
+            entry.kind,
+            entry.principal,
+            entry.time.rfc3339()
+        )
+    }));
+    let later = entries
+        .iter()
+        .filter(|entry| entry.seq >= core.audit_entries);
+    let approved = later
+        .filter(|it| it.kind == "closing" && it.outcome == "approved")
+        .count();
+    if approved > 0 {
+        found.left.push(format!(
+"votes approved {approved} proposals: the audit log does not say if they changed policies, deciders, signers \
+             or the committee"
+));
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_ledger::Act;
+
+    use super::*;
+
+    #[test]
+    fn the_acts_that_set_rules_are_not_history() {
+        let listed: Vec<_> = Act::ALL
+            .iter()
+            .map(|act| act.kind)
+            .filter(|kind| !HISTORY.contains(kind))
+            .collect();
+        for kind in [
+            "set_approval_rule",
+            "set_tiers",
+            "require_approval_rules",
+            "name_deciders",
+            "install_policy",
+            "limit_space",
+            "set_retention",
+        ] {
+            assert!(listed.contains(&kind), "{kind}");
+        }
+        assert!(DELEGATING.iter().all(|kind| listed.contains(kind)));
+    }
+}
