@@ -136,6 +136,12 @@ impl Cluster {
         Self::make(binary, TempDir::new().unwrap(), 4, &["--committee"])
     }
 
+    /// Creates one node with a committee of one seat.
+    pub fn init_with_one_seat() -> Self {
+        let words = ["--committee", "--nodes", "1"];
+        Self::make(Path::new(bin()), TempDir::new().unwrap(), 1, &words)
+    }
+
     /// Like [`Cluster::init`], in this folder.
     pub fn init_in(dir: TempDir, nodes: u8) -> Self {
         let count = nodes.to_string();

@@ -201,6 +201,8 @@ follow() {
         run "${line/9f2c01d4e8a7b365/$space}"
         ;;
     *' --watch') timeout 2 $line || [ $? = 124 ] ;;
+    # disasters.sh runs these on separate hosts.
+    *' --replaces '* | *' --plan '*) ;;
     'aegis init --dir /secure/cluster --add-node --standby'*)
         run "$line"
         move_and_start

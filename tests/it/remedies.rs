@@ -45,9 +45,9 @@ macro_rules! pasted_by {
 }
 
 pasted_by! {
-    a_lost_node_is_replaced: ExamineNode, Replace, RestoreHelp;
+    a_lost_node_is_replaced: ExamineNode, AddSuccessor, Replace, RestoreHelp;
     a_standby_is_added_and_removed: AddNode, RemoveNode;
-    a_lost_witness_is_replaced: AddNode, RemoveNode, Autopilot;
+    a_lost_witness_is_replaced: AddSuccessor, Replace;
     a_committee_without_a_quorum_is_replaced: Found;
     a_founding_over_a_working_committee_raises_an_alarm: RemoveFile;
     the_level_is_released_and_raised: ReleaseLevel, RaiseLevel;
@@ -215,13 +215,17 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
         command.current_dir(cluster.node_dir(3));
     });
     assert!(examined.contains("ports are in order"), "{examined}");
-    let add = RemedyCommand::AddNode {
+    let add = RemedyCommand::AddSuccessor {
+        old: 3,
         id: Some(4),
-        host: &cluster.ip(3).to_string(),
-        zone: Some("z3"),
-        standby: false,
     };
     shell.paste_with(&cluster, &silent, add, without_variables);
+    let config = read(&cluster.node_dir(4).join("node.toml"));
+    let address = format!("{}:8003", cluster.ip(3));
+    assert!(
+        config.contains("zone = \"z3\"") && config.contains(&address),
+        "{config}"
+    );
     cluster.start_node(4);
     let replace = RemedyCommand::Replace {
         old: 3,
@@ -296,24 +300,25 @@ async fn a_lost_witness_is_replaced(shell: &mut Shell) {
     cluster.ready().await;
     cluster.attest(1).await;
     cluster.kill(4);
-    let silent = advised(&cluster, "without promoting it").await;
-    let add = RemedyCommand::AddNode {
+    let silent = advised(&cluster, "--replaces 4").await;
+    let add = RemedyCommand::AddSuccessor {
+        old: 4,
         id: Some(5),
-        host: &cluster.ip(4).to_string(),
-        zone: None,
-        standby: false,
     };
-    let steps = shell.paste(&cluster, &silent, add);
+    shell.paste(&cluster, &silent, add);
     cluster.start_node(5);
-    cluster.logged(5, "node started").await;
-    run(&cluster, line_with(&steps, "add-learner"), |_| {});
-    shell.paste(&cluster, &silent, RemedyCommand::RemoveNode { id: 4 });
-    let silent = finding(&cluster, "seat_silent").await;
-    let advice = shell.paste(&cluster, &silent, RemedyCommand::Autopilot);
-    run(&cluster, line_with(&advice, "--public-key"), |_| {});
+    let replace = RemedyCommand::Replace {
+        old: 4,
+        new: Some(5),
+    };
+    shell.paste(&cluster, &silent, replace);
     let vote = cluster.ballot(1, "prop_1").await.vote(1, "for");
     let (status, body) = cluster.post(1, "/votes", &vote).await;
     assert!(status.is_success(), "{body}");
+    cluster.cli_ok(&["proposals", "certificate", "prop_1", "--wait"]);
+    let told = shell.paste(&cluster, &silent, replace);
+    assert!(told.contains("Node 5 does not vote"), "{told}");
+
     for code in ["seat_silent", "node_silent", "voters_even"] {
         is_gone(&cluster, code).await;
     }

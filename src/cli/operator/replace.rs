@@ -206,6 +206,10 @@ pub(crate) async fn run(
                     let words = match lag {
                         None => "does not answer yet. Is it running, and is its address right?"
                             .to_owned(),
+                        // After a restore, the numbers of log entries begin at a trillion.
+                        Some(lag) if *lag >= status.last_index => {
+                            "has not received any data yet.".to_owned()
+                        }
                         Some(lag) => format!("is {lag} log entries behind."),
                     };
                     note(context, format_args!("Node {new} {words}"))?;

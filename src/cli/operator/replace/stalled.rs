@@ -35,7 +35,7 @@ pub(super) async fn explain(
     };
     let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
     let own = node.status().await.map(|answer| answer.value);
-    let Some(lag) = lag else {
+    if lag.is_none() {
         let reason = match own {
             Ok(own) => why_silent(cluster, member, &own),
             Err(error) => {
@@ -45,12 +45,12 @@ pub(super) async fn explain(
         return fail(format!(
             "node {new} has not answered the leader for {seconds} s: {reason}"
         ));
-    };
+    }
     let mut alarms = own.iter().flat_map(|own| &own.alarms);
     match alarms.find(|alarm| BLOCKING_ALARMS.contains(&alarm.code.as_str())) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
         None => context.console.note(format_args!(
-            "Node {new} answers, and is still {lag} log entries behind. It may be receiving a snapshot."
+            "Node {new} answers, but has not caught up yet. It may be receiving a snapshot."
         )),
     }
 }

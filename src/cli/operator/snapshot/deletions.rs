@@ -13,7 +13,7 @@ use crate::terminal::failure::Failure;
 
 /// Adds the node's deletions to the list, if there are any. Earlier lines stay, since a new node may lack some of them.
 pub(super) async fn save(source: &SnapshotSource, snapshot: &Path) -> Result<(), Failure> {
-    if !source.has_drafts {
+    if !source.status.has_drafts {
         return Ok(());
     }
     let (mut stream, mut received) = (source.request_deletions().await?, Vec::new());
@@ -24,7 +24,7 @@ pub(super) async fn save(source: &SnapshotSource, snapshot: &Path) -> Result<(),
         return Ok(());
     }
     let received = String::from_utf8(received).map_err(Failure::failed)?;
-    let list = snapshot.with_file_name(deleted_drafts(source.cluster_id));
+    let list = snapshot.with_file_name(deleted_drafts(source.status.cluster_id));
     let earlier = match fs::read_to_string(&list) {
         Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
         read => read.map_err(Failure::context(format!("cannot read {}", list.display())))?,

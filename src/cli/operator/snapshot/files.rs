@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::Digest;
 
 use super::{deleted_drafts, erased_texts};
-use crate::operator::restore::drafts_file;
+use crate::operator::restore::{drafts_file, settings_file};
 
 pub(super) struct BackupFile {
     pub(super) path: PathBuf,
@@ -32,6 +32,7 @@ pub(super) fn of_backup(snapshot: &Path, cluster: Digest) -> io::Result<Vec<Back
         shared(erased_texts(cluster)),
         shared(deleted_drafts(cluster)),
         own(drafts_file(snapshot)),
+        own(settings_file(snapshot)),
         own(snapshot.to_owned()),
         own(origin_file(snapshot)),
     ] {

@@ -16,6 +16,7 @@ use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
 use super::{deletions, erased_texts, files, filter, output};
+use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
 use crate::connection::download::Download;
 use crate::operator::restore;
@@ -105,7 +106,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let receiving = async {
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
         // The drafts come first, so the snapshot has every proposal that they refer to.
-        let drafts = match args.drafts || source.has_drafts {
+        let drafts = match args.drafts || source.status.has_drafts {
             true => {
                 // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
                 let download = Download::begin_replacing(&restore::drafts_file(&file))?;
@@ -138,8 +139,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
-        cluster_id: source.cluster_id,
-        incarnation: source.incarnation,
+        cluster_id: source.status.cluster_id,
+        incarnation: source.status.incarnation,
         stale: source.is_stale,
         bytes: fs::metadata(&file).map_err(unreadable)?.len(),
     };
@@ -148,10 +149,11 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     }
     let erasures = match source.is_stale {
         true => Ok(()),
-        false => save_erasures(&client, source.cluster_id, &file).await,
+        false => save_erasures(&client, source.status.cluster_id, &file).await,
     };
+    let settings = save_settings(context, &client, &source, &file).await;
     // Even an incomplete backup is worth more on another machine.
-    let uploading = upload_all(context, args, &file, source.cluster_id);
+    let uploading = upload_all(context, args, &file, source.status.cluster_id);
     let uploaded = unless_stopped(uploading, "the upload is incomplete").await;
 
     let incomplete = |failure, missing| {
@@ -163,6 +165,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let drafts_file = drafts_file.map_err(|it| incomplete(it, "the drafts are not"))?;
     listed.map_err(|it| incomplete(it, "the list of deleted drafts is not"))?;
     erasures.map_err(|it| incomplete(it, "the list of erased texts is not"))?;
+    settings.map_err(|it| incomplete(it, "the nodes' settings are not"))?;
     let uploaded = uploaded.map_err(|it| incomplete(it, "not all files are uploaded"))?;
     for note in conclude(&source, args, &file, &origin).await? {
         context.console.note(note)?;
@@ -274,6 +277,23 @@ async fn receive_drafts(
         source.endpoint
     ))?;
     Ok(None)
+}
+
+/// Saves the roles and the settings of the nodes beside a snapshot.
+async fn save_settings(
+    context: &mut Context<'_>,
+    client: &Client,
+    source: &SnapshotSource,
+    snapshot: &Path,
+) -> Result<(), Failure> {
+    let settings = ClusterSettings::ask(&client.preferring(&source.endpoint), &source.status).await;
+    settings.write(&restore::settings_file(snapshot))?;
+    match settings.nodes.is_empty() {
+true => context.console.note(
+"warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
+),
+false => Ok(()),
+}
 }
 
 /// Saves the orders to erase texts beside a snapshot, if there are any.

@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use aegis_answers::node::ClusterStatus;
 use aegis_client::{Answer, AnswerStream, Client, ClientError};
-use aegis_crypto::Digest;
 use futures::future::join_all;
 use tokio::time::Instant;
 
@@ -25,11 +24,9 @@ const RETRY_PAUSE: Duration = Duration::from_secs(1);
 pub(super) struct SnapshotSource {
     node: Client,
     pub(super) endpoint: String,
-    pub(super) cluster_id: Digest,
-    pub(super) incarnation: u64,
     /// Whether no leader has confirmed the node's state.
     pub(super) is_stale: bool,
-    pub(super) has_drafts: bool,
+    pub(super) status: ClusterStatus,
     /// The log index that the snapshot must have reached.
     index_min: u64,
 }
@@ -64,7 +61,7 @@ impl SnapshotSource {
         });
         let survivors = join_all(survivors).await.into_iter().flatten();
         survivors
-            .max_by_key(|survivor| (survivor.incarnation, survivor.index_min))
+            .max_by_key(|survivor| (survivor.status.incarnation, survivor.index_min))
             .ok_or_else(|| {
                 Failure::from(unconfirmed).advise(
                     "nothing was saved; without a leader, a node accepts only the administrator's token",
@@ -76,10 +73,8 @@ impl SnapshotSource {
         Ok(Self {
             node,
             endpoint: status.raw.endpoint.clone(),
-            cluster_id: status.cluster_id,
-            incarnation: status.incarnation,
             is_stale: false,
-            has_drafts: status.has_drafts,
+            status: status.value.clone(),
             index_min: known_index(status.raw.index, &status.raw.endpoint)?,
         })
     }

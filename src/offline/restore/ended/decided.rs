@@ -37,8 +37,10 @@ pub(super) fn compare(
 
 /// Returns true if a vote needs at least the same majority and quorum under `one` as under `other`.
 pub(super) fn is_as_strict(one: &Policy, other: &Policy) -> bool {
-    (one.method == Method::Unanimous
-        || (one.method == other.method && one.threshold >= other.threshold))
+    let is_majority =
+        |it: &Policy| matches!(it.method, Method::SimpleMajority | Method::SuperMajority);
+    let is_comparable = one.method == other.method || (is_majority(one) && is_majority(other));
+    (one.method == Method::Unanimous || (is_comparable && one.threshold >= other.threshold))
         && one.quorum_minimum >= other.quorum_minimum
         && one.quorum_heads_min >= other.quorum_heads_min
 }
