@@ -260,7 +260,7 @@ impl Inheritance {
     /// as it would be at the node's own address.
     pub fn left_out(&self, expected: impl Fn(u64) -> Config) -> Vec<LeftSetting> {
         let (mut left, defaults) = (Vec::<LeftSetting>::new(), blank().values());
-        for report in self.reports() {
+        for (at, report) in self.reports().enumerate() {
             let expected = expected(report.node).values();
             let keys: BTreeSet<_> = report.settings.keys().chain(defaults.keys()).collect();
             for key in keys {
@@ -275,7 +275,7 @@ impl Inheritance {
                 };
                 let mut earlier = left.iter_mut();
                 match earlier.find(|it| it.key == *key && it.value == *value) {
-                    Some(same) if same.sources.contains(&report.source) => {}
+                    Some(_) if at >= self.deciding.len() => {}
                     Some(same) => same.sources.push(report.source.clone()),
                     None => left.push(LeftSetting {
                         key: key.clone(),

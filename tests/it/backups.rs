@@ -358,7 +358,7 @@ async fn interrupted_backups_do_not_fill_the_disk() {
     assert!(saved.status.success(), "{}", stderr(&saved));
     let saved = names(&folder);
     assert!(
-        saved.len() == 2 && saved.iter().all(|name| name.starts_with("aegis-")),
+        saved.len() == 3 && saved.iter().all(|name| name.starts_with("aegis-")),
         "{saved:?}"
     );
 }

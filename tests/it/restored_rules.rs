@@ -142,18 +142,16 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         tiers.contains("spending") && !tiers.contains("500"),
         "{tiers}"
     );
-    let own_approvers = cluster.cli(&[
-        "gate",
-        "--need",
-        "1",
-        "--of",
-        "a1",
-        "--no-wait",
-        "--",
-        "true",
-    ]);
-    let refusal = String::from_utf8_lossy(&own_approvers.stderr);
-    assert!(refusal.contains("rule"), "{own_approvers:?}");
+    let genesis = cluster.data().join("genesis.json");
+    let gate = format!(
+        "gate --need 1 --of a1 --genesis {} --no-wait -- true",
+        genesis.display()
+    );
+    let refused = cluster.cli(&gate.split(' ').collect::<Vec<_>>());
+    assert!(
+        String::from_utf8_lossy(&refused.stderr).contains("rule"),
+        "{refused:?}"
+    );
 
     for words in [
         "rule read was set to allow more",

@@ -164,12 +164,11 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
     cluster.kill(2);
     cluster.forget(2);
     cluster.cli_ok(&["cluster", "remove", "2", "--yes"]);
-    let told = add(&cluster, 2);
-    assert!(
-        told.contains(&format!("--api-address {}:8003", cluster.ip(2))),
-        "{told}"
-    );
-    assert!(add(&cluster, 2).contains("belongs to node 3, so node 4 gets other ports"));
+    let told = add(&cluster, 3);
+    let freed = format!("--api-address {}:8003", cluster.ip(2));
+    assert!(add(&cluster, 2).contains(&freed));
+    assert!(add(&cluster, 2).contains("belongs to node 4, so node 5 gets other ports"));
+
     cluster.start_node(3);
     let (_, add_learner) = told.split_once("aegis cluster add-learner").unwrap();
     let words = add_learner.lines().next().unwrap().split_whitespace();

@@ -173,6 +173,10 @@ impl TakenSettings {
                 lines.extend(left);
             }
         }
+        if self.left_out.iter().any(|it| it.key == "storage.dir") {
+            lines
+                .push("If you set `storage.dir`, move the node's folder `store` there.".to_owned());
+        }
         lines
     }
 }

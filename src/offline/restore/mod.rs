@@ -102,10 +102,8 @@ pub(crate) fn follow_plan(files: &PlannedFiles<'_>, node: &Path) -> Result<Resto
     );
     ensure!(
         incarnation.start.restores > files.restores,
-        "this node has taken part in restore {} of the cluster, but the plan is for restore {}. With a plan that was \
-         used before, the node could vote and sign twice. Replace the node, or make a new plan and use it on all nodes",
-        files.restores,
-        incarnation.start.restores
+        "this node has already used this plan or a later one, and could now vote and sign twice.\nReplace the node, or \
+         make a new plan for all nodes. If the node has not run since, remove its file `last-restore`."
     );
     let drafts = plan.deletions.as_deref().map(|deletions| {
         let file = files.drafts.context(
