@@ -23,7 +23,7 @@ use crate::space::SpaceMonitor;
 /// The sequence number of the oldest open RocksDB snapshot, or 0 if none is open.
 const OLDEST_VIEW: &str = "rocksdb.oldest-snapshot-sequence";
 /// RocksDB's property for the bytes that a column family has not flushed yet.
-const UNFLUSHED_BYTES: &str = "rocksdb.cur-size-all-mem-tables";
+pub(crate) const UNFLUSHED_BYTES: &str = "rocksdb.cur-size-all-mem-tables";
 /// The column families of the tables that contain texts.
 const WITH_TEXTS: [Family; 3] = [Family::Ledger, Family::Ballots, Family::Events];
 /// RocksDB rewrites at most this much before it deletes the old files. It equals 25 files of the largest size.

@@ -26,8 +26,9 @@ pub struct StoreOptions {
     pub free_floor_bytes: u64,
     /// The number of snapshot files that are kept; at least 1.
     pub snapshots_kept: usize,
-    /// The maximum size of a snapshot that is accepted from another node, in bytes.
-    pub snapshot_bytes_max: u64,
+    /// The maximum size of a snapshot that is accepted from another node, in bytes. Without it, only the free space
+    /// limits a snapshot.
+    pub snapshot_bytes_max: Option<u64>,
     /// Called after a failure that must end the process. The default logs the failure and exits with
     /// [`EXIT_CODE`](crate::EXIT_CODE). If this function returns, every later write fails with
     /// [`Stopped`](crate::Stopped).
@@ -48,7 +49,7 @@ impl Default for StoreOptions {
             ballast_bytes: 16 << 20,
             free_floor_bytes: 64 << 20,
             snapshots_kept: 2,
-            snapshot_bytes_max: 64 << 30,
+            snapshot_bytes_max: None,
             on_fatal: Arc::new(exit_process),
             observer: Arc::new(()),
         }

@@ -394,6 +394,11 @@ impl Store {
         self.inner.space.is_low()
     }
 
+    /// Estimates the size of a snapshot of the present tables. The estimate tends to be too high.
+    pub fn estimated_snapshot_bytes(&self) -> io::Result<u64> {
+        crate::snapshot::estimate::snapshot_bytes(&self.inner.generation())
+    }
+
     /// Measures the disk space that the store uses, including the snapshots and the ballast file. This reads the size
     /// of each of its files, but ignores the folders that others keep beside them.
     pub fn disk_bytes(&self) -> io::Result<u64> {

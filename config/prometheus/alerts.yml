@@ -209,6 +209,28 @@ groups:
           description: "There is less free space than storage.free_floor_mib. Another node leads if it has more. If the disk becomes completely full, the node exits."
           runbook: "docs/monitoring.md#aegisdiskfull"
 
+      - alert: AegisLimitNear
+        expr: >-
+          aegis_limit_used_bytes / aegis_limit_bytes >= 0.8
+          unless aegis_limit_used_bytes{limit="snapshot_space"} > aegis_limit_bytes
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its limit {{ $labels.limit }}"
+          description: "`aegis doctor` shows the figures and what to do."
+          runbook: "docs/monitoring.md#aegislimitnear"
+
+      - alert: AegisNoRoomForSnapshot
+        expr: aegis_limit_used_bytes{limit="snapshot_space"} > aegis_limit_bytes
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} lacks the disk space to receive a snapshot"
+          description: "It would need about {{ $value | humanize1024 }}B. After an outage, the node could not catch up."
+          runbook: "docs/monitoring.md#aegisnoroomforsnapshot"
+
       - alert: AegisCleaningPending
         expr: min_over_time(aegis_cleaning_pending[6h]) == 1
         for: 3d

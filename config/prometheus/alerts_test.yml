@@ -729,6 +729,66 @@ tests:
               description: "Less than 1 GiB is free, or the disk will be full within four hours at the present rate."
               runbook: "docs/monitoring.md#aegisdiskfilling"
 
+  - name: "limits: four fifths are used, or a snapshot does not fit"
+    interval: 1m
+    input_series:
+      - series: 'aegis_limit_used_bytes{job="aegis",instance="node-1:8003",limit="snapshot_size"}'
+        values: '79x30'
+      - series: 'aegis_limit_bytes{job="aegis",instance="node-1:8003",limit="snapshot_size"}'
+        values: '100x30'
+      - series: 'aegis_limit_used_bytes{job="aegis",instance="node-1:8003",limit="snapshot_space"}'
+        values: '80x30'
+      - series: 'aegis_limit_bytes{job="aegis",instance="node-1:8003",limit="snapshot_space"}'
+        values: '100x30'
+      - series: 'aegis_limit_used_bytes{job="aegis",instance="node-2:8003",limit="snapshot_size"}'
+        values: '120x30'
+      - series: 'aegis_limit_bytes{job="aegis",instance="node-2:8003",limit="snapshot_size"}'
+        values: '100x30'
+      - series: 'aegis_limit_used_bytes{job="aegis",instance="node-3:8003",limit="snapshot_space"}'
+        values: '2048x30'
+      - series: 'aegis_limit_bytes{job="aegis",instance="node-3:8003",limit="snapshot_space"}'
+        values: '1024x30'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: AegisLimitNear
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: AegisNoRoomForSnapshot
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AegisLimitNear
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+              instance: "node-1:8003"
+              limit: snapshot_space
+            exp_annotations:
+              summary: "node-1:8003 has reached 80% of its limit snapshot_space"
+              description: "`aegis doctor` shows the figures and what to do."
+              runbook: "docs/monitoring.md#aegislimitnear"
+          - exp_labels:
+              severity: warning
+              job: aegis
+              instance: "node-2:8003"
+              limit: snapshot_size
+            exp_annotations:
+              summary: "node-2:8003 has reached 120% of its limit snapshot_size"
+              description: "`aegis doctor` shows the figures and what to do."
+              runbook: "docs/monitoring.md#aegislimitnear"
+      - eval_time: 20m
+        alertname: AegisNoRoomForSnapshot
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+              instance: "node-3:8003"
+              limit: snapshot_space
+            exp_annotations:
+              summary: "node-3:8003 lacks the disk space to receive a snapshot"
+              description: "It would need about 2kiB. After an outage, the node could not catch up."
+              runbook: "docs/monitoring.md#aegisnoroomforsnapshot"
+
   - name: "disk full: the alarm of a node"
     interval: 15s
     input_series:

@@ -32,6 +32,7 @@ pub const COMPARISON: ApiPath<TablesComparison> = ApiPath::new("/cluster/compari
 pub const AUTOPILOT: ApiPath<AutopilotStatus> = ApiPath::new("/cluster/autopilot");
 pub const SETTINGS: ApiPath<NodeSettings> = ApiPath::new("/cluster/settings");
 pub const SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot");
+pub const LIVE_SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot/stream");
 pub const DRAFTS: ApiPath<Raw> = ApiPath::new("/cluster/drafts");
 pub const DRAFT_DELETIONS: ApiPath<Raw> = ApiPath::new("/cluster/drafts/deletions");
 pub const REPORT_BACKUP: ApiPath<Raw> = ApiPath::new("/cluster/backups");

@@ -142,8 +142,12 @@ pub trait Backend: Send + Sync + 'static {
     /// Which dead voting nodes the leader would replace. A node that does not lead asks the leader.
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>>;
 
-    /// A snapshot of the state now, as a stream of the file that `restore` reads.
+    /// A snapshot of the state now, as a stream of the file that `restore` reads. The node first writes the whole
+    /// file, and fails if that makes no progress.
     fn snapshot(&self) -> BoxFuture<'_, Result<SnapshotStream, SnapshotError>>;
+
+    /// The same bytes as [`Self::snapshot`], sent while they are made.
+    fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError>;
 
     /// The checks of `/livez`, which show whether the process works.
     fn liveness(&self) -> Vec<HealthPart>;
@@ -457,6 +461,14 @@ pub struct SnapshotStream {
     /// The index of the last log entry that the snapshot reflects.
     pub index: LogIndex,
     /// The content. An error ends the stream early, which the client notices by the length.
+    pub stream: BoxStream<'static, io::Result<Bytes>>,
+}
+
+/// A snapshot that is sent while it is made, so its length and digest are not known yet.
+pub struct LiveSnapshot {
+    /// The index of the last log entry that the snapshot reflects.
+    pub index: LogIndex,
+    /// The content. An error ends the stream early, which the client notices by the missing digest at the end.
     pub stream: BoxStream<'static, io::Result<Bytes>>,
 }
 

@@ -31,9 +31,10 @@ mod standalone;
 pub use aegis_answers::bundle;
 pub use backend::{
     Absence, Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency,
-    Contradiction, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, Member,
-    MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus,
-    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError, TablesComparison,
+    Contradiction, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding,
+    LiveSnapshot, Member, MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole,
+    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    TablesComparison,
 };
 pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};

@@ -203,6 +203,10 @@ catalogue! {
         "Free space on the data folder's file system."
     Gauge DISK_FULL = "aegis_disk_full_timestamp_seconds", Seconds;
         "Unix time at which the disk will be full if it fills as fast as in the last day; 0 if it does not fill."
+    Gauge LIMIT = "aegis_limit_bytes", Bytes;
+        "A limit on something that grows: `snapshot_size` is `storage.snapshot_mib_max`, and `snapshot_space` the free disk space."
+    Gauge LIMIT_USED = "aegis_limit_used_bytes", Bytes;
+        "The part of a limit that is used. For snapshots it is an estimate of their size, or of the space to receive one."
     Gauge OPEN_FILES_MAX = "aegis_open_files_max", Count;
         "Number of files and connections that the process may open."
     Gauge MEMORY_AVAILABLE = "aegis_memory_available_bytes", Bytes;

@@ -45,7 +45,7 @@ use aegis_ledger::TokenRole;
 pub use document::openapi;
 
 use crate::server::body::{BATCH_BYTES_MAX, BODY_BYTES_MAX, BodyRule, TEXT_BODY_BYTES_MAX};
-use crate::server::route::{Handler, Route, delete, get, get_all, post, put, root};
+use crate::server::route::{Handler, Route, delete, get, get_all, get_unlimited, post, put, root};
 
 /// Converts a handler function to the type that the table needs.
 macro_rules! handler {
@@ -309,7 +309,11 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::cluster::COMPARISON, handler!(cluster::comparison)),
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),
         get(answers::cluster::SETTINGS, handler!(node::settings)),
-        get_all(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
+        get_unlimited(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
+        get(
+            answers::cluster::LIVE_SNAPSHOT,
+            handler!(backups::live_snapshot),
+        ),
         get_all(answers::cluster::DRAFTS, handler!(backups::drafts)),
         get_all(
             answers::cluster::DRAFT_DELETIONS,

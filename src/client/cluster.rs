@@ -106,14 +106,22 @@ impl Client {
 
     /// Streams a snapshot. Unless `allows_stale` is set, a leader must confirm that it has every acknowledged write.
     /// Older nodes do not ask the leader, so compare the stream's index with that of a linearizable read.
+    ///
+    /// The answer begins at once and has no length. Only an older node first writes the whole snapshot to its disk.
     pub async fn snapshot(&self, allows_stale: bool) -> Result<AnswerStream, ClientError> {
         let consistency = if allows_stale {
             "stale"
         } else {
             "linearizable"
         };
-        let target = cluster::SNAPSHOT.target().with("consistency", consistency);
-        self.download(&target).await
+        let [live, written] = [cluster::LIVE_SNAPSHOT, cluster::SNAPSHOT]
+            .map(|path| path.target().with("consistency", consistency));
+        match self.download(&live).await {
+            Err(ClientError::Refused(problem)) if problem.status == 404 => {
+                self.download(&written).await
+            }
+            answer => answer,
+        }
     }
 
     /// Downloads a backup of the drafts, comments and shared objects of the node that answers.

@@ -28,7 +28,7 @@ use crate::others::{is_loopback, read_within, reason_of, retry_after};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// Idle connections are closed after this time. Nodes keep theirs longer, so no request meets a closed connection.
 const POOL_IDLE_TIMEOUT: Duration = Duration::from_secs(10);
-/// A stream fails if no data arrives for this long.
+/// By default, a stream fails if no data arrives for this long.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 /// The longest answer that is accepted, in bytes. Streams may be longer.
 const ANSWER_BYTES_MAX: usize = 64 << 20;
@@ -177,6 +177,8 @@ pub struct Client {
     /// The index of the endpoint that served last.
     served: AtomicUsize,
     timeout: Duration,
+    /// A stream fails if no data arrives for this long.
+    stall_timeout: Duration,
     /// How many nodes have to confirm a write.
     confirmations: usize,
     /// The space that reads are limited to, if any.
@@ -239,6 +241,7 @@ impl Client {
             endpoints,
             served: AtomicUsize::new(0),
             timeout,
+            stall_timeout: STALL_TIMEOUT,
             confirmations: 1,
             space: None,
             stale: false,
@@ -260,12 +263,21 @@ impl Client {
         }
     }
 
+    /// Returns a copy of this client whose streams fail if no data arrives for this long.
+    pub fn with_stall_timeout(&self, stall_timeout: Duration) -> Self {
+        Self {
+            stall_timeout,
+            ..self.copy()
+        }
+    }
+
     fn copy(&self) -> Self {
         Self {
             http: self.http.clone(),
             endpoints: self.endpoints.clone(),
             served: AtomicUsize::new(self.served.load(Ordering::Relaxed)),
             timeout: self.timeout,
+            stall_timeout: self.stall_timeout,
             confirmations: self.confirmations,
             space: self.space.clone(),
             stale: self.stale,
@@ -494,7 +506,7 @@ impl Client {
         };
         let (mut tried, mut unserved) = (Vec::new(), None);
         for endpoint in self.rotation() {
-            let response = match timeout(STALL_TIMEOUT, self.send(endpoint, &request)).await {
+            let response = match timeout(self.stall_timeout, self.send(endpoint, &request)).await {
                 Ok(response) => response,
                 Err(undone) => {
                     tried.push((endpoint.text.clone(), undone.reason));
@@ -506,9 +518,10 @@ impl Client {
                 return Ok(AnswerStream {
                     endpoint: endpoint.text.clone(),
                     response,
+                    stall_timeout: self.stall_timeout,
                 });
             }
-            let body = timeout(STALL_TIMEOUT, read_whole(response)).await;
+            let body = timeout(self.stall_timeout, read_whole(response)).await;
             let problem = problem(status, &body.unwrap_or_default());
             if !request.repeat.may_follow(status) {
                 return Err(ClientError::Refused(Box::new(problem)));
@@ -698,6 +711,7 @@ enum RequestRound {
 pub struct AnswerStream {
     pub endpoint: String,
     response: reqwest::Response,
+    stall_timeout: Duration,
 }
 
 impl AnswerStream {
@@ -718,7 +732,7 @@ impl AnswerStream {
             endpoint: self.endpoint.clone(),
             reason: format!("the answer broke off: {}", undone.reason),
         };
-        timeout(STALL_TIMEOUT, piece).await.map_err(broken)
+        timeout(self.stall_timeout, piece).await.map_err(broken)
     }
 }
 

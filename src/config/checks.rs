@@ -216,11 +216,9 @@ impl StorageConfig {
             self.comparison_interval_s,
             1..=2_592_000,
         );
-        checks.range(
-            "storage.snapshot_mib_max",
-            self.snapshot_mib_max,
-            1..=u32::MAX,
-        );
+        if let Some(mib) = self.snapshot_mib_max {
+            checks.range("storage.snapshot_mib_max", mib, 1..=u32::MAX);
+        }
     }
 }
 

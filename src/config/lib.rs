@@ -220,8 +220,8 @@ pub struct StorageConfig {
     pub free_floor_mib: u32,
     /// The number of snapshot files that are kept.
     pub snapshots_kept: u32,
-    /// The largest snapshot that is accepted from another node.
-    pub snapshot_mib_max: u32,
+    /// The largest snapshot that is accepted from another node. Default: only the free space limits it.
+    pub snapshot_mib_max: Option<u32>,
     /// The shortest time between two cleanings of the files, which remove erased texts.
     pub cleaning_interval_s: u32,
     /// The time between two comparisons of all nodes' tables.
@@ -254,7 +254,7 @@ impl Default for StorageConfig {
             ballast_mib: 16,
             free_floor_mib: 64,
             snapshots_kept: 2,
-            snapshot_mib_max: 65_536,
+            snapshot_mib_max: None,
             cleaning_interval_s: 86_400,
             comparison_interval_s: 86_400,
             encryption: DiskEncryptionPolicy::Optional,

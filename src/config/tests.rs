@@ -97,7 +97,12 @@ fn the_examples_show_the_defaults() {
         assert!([30_000, header_timeout_ms].contains(&example.api.header_timeout_ms));
         assert_eq!(api, least.api);
         assert_eq!(example.peers, least.peers);
-        assert_eq!(example.storage, least.storage);
+        // Released versions limited snapshots by default.
+        let storage = StorageConfig {
+            snapshot_mib_max: None,
+            ..example.storage
+        };
+        assert_eq!(storage, least.storage);
         assert_eq!(example.raft, least.raft);
         assert_eq!(
             CommitteeConfig {

@@ -23,7 +23,7 @@ use crate::record;
 use crate::summary::ObjectSummary;
 
 /// If the files are larger than this, the node accepts only changes that delete something.
-const BYTES_MAX: u64 = 1 << 30;
+pub(crate) const BYTES_MAX: u64 = 1 << 30;
 /// Other nodes can send more, since each of them applies the limit by itself.
 const REPLICATED_BYTES_MAX: u64 = 2 * BYTES_MAX;
 /// Each file counts with this much more than its length, since even that of a deleted object takes a block of the disk.
@@ -181,11 +181,16 @@ impl Objects {
         self.check_space_up_to(BYTES_MAX)
     }
 
+    /// Returns the size that counts towards the limits.
+    pub(crate) fn counted_bytes(&self) -> u64 {
+        self.bytes + FILE_OVERHEAD_BYTES * (self.file_count() as u64)
+    }
+
     pub(crate) fn check_space_up_to(&self, bytes_max: u64) -> Result<(), DraftingError> {
         if self.is_low_on_space {
             return Err(DraftingError::LowSpace);
         }
-        match self.bytes + FILE_OVERHEAD_BYTES * (self.file_count() as u64) < bytes_max {
+        match self.counted_bytes() < bytes_max {
             true => Ok(()),
             false => Err(DraftingError::Full { bytes_max }),
         }

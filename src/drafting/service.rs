@@ -48,6 +48,10 @@ pub struct Drafting {
 pub struct DraftingHealth {
     /// The size of all files.
     pub bytes: u64,
+    /// The size that counts towards `bytes_max`. It includes an overhead for each file.
+    pub counted_bytes: u64,
+    /// The size at which the node refuses changes from clients.
+    pub bytes_max: u64,
     /// The nodes that have lacked changes of this node for more than a minute, each with the reason.
     pub differing: Vec<(u64, String)>,
     /// Why this node cannot read or write its files.
@@ -217,8 +221,11 @@ impl Drafting {
         let lasting = differences.iter();
         let lasting = lasting.filter(|(_, it)| it.since.elapsed() > DIFFERENCE_TOLERATED);
         let differing = lasting.map(|(peer, it)| (*peer, it.reason.clone()));
+        let status = self.worker.status.borrow();
         DraftingHealth {
-            bytes: self.worker.status.borrow().bytes,
+            bytes: status.bytes,
+            counted_bytes: status.counted_bytes,
+            bytes_max: crate::objects::BYTES_MAX,
             differing: differing.collect(),
             failure: self.failure.borrow().clone(),
         }

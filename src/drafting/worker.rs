@@ -32,6 +32,7 @@ type JobReply = Box<dyn FnOnce(&Arc<UnsavedObjects>)>;
 pub(crate) struct StoreStatus {
     pub(crate) files: usize,
     pub(crate) bytes: u64,
+    pub(crate) counted_bytes: u64,
     pub(crate) confirmed_ms: Option<u64>,
 }
 
@@ -162,6 +163,7 @@ impl ObjectWorker {
         self.status.send_replace(StoreStatus {
             files: objects.file_count(),
             bytes: objects.bytes(),
+            counted_bytes: objects.counted_bytes(),
             confirmed_ms: objects.confirmed_ms(),
         });
         for delta in outgoing {

@@ -3,6 +3,7 @@
 mod clock;
 mod committee;
 mod fork;
+mod limits;
 mod machine;
 mod members;
 mod metrics;
@@ -142,6 +143,7 @@ impl Examination<'_> {
         for node in self.nodes {
             let found = machine::findings(node, self.now)
                 .into_iter()
+                .chain(limits::findings(node))
                 .filter(is_news);
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }

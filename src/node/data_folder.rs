@@ -92,7 +92,7 @@ fn storage_options(config: &StorageConfig, observers: &Observers) -> aegis_stora
         ballast_bytes: mib(config.ballast_mib),
         free_floor_bytes: mib(config.free_floor_mib),
         snapshots_kept: usize::try_from(config.snapshots_kept).unwrap_or(usize::MAX),
-        snapshot_bytes_max: mib(config.snapshot_mib_max),
+        snapshot_bytes_max: config.snapshot_mib_max.map(mib),
         observer: observers.storage(),
         ..aegis_storage::StoreOptions::default()
     }

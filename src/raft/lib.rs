@@ -78,6 +78,7 @@ mod server;
 mod set_back;
 mod settings;
 mod snapshot;
+mod snapshot_progress;
 mod snapshot_transfer;
 mod stall;
 mod state;
@@ -112,6 +113,8 @@ pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, me
 pub use retention::{LogRetention, NoRetention};
 pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
+pub use snapshot_progress::{SnapshotStalled, while_snapshot_grows};
+pub use snapshot_transfer::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
 pub use transfer::StopResult;

@@ -159,6 +159,7 @@ impl RaftNode {
         let offsets = Arc::new(ClockOffsets::new(Arc::clone(&clock)));
 
         let snapshots = Snapshots::new(store.clone(), Arc::clone(&guard), Arc::clone(&observer));
+        let transfer_failures = snapshots.failures.clone();
         let urgent = UrgentCommits::default();
         let (machine, applied) = StateMachine::start(
             machine,
@@ -258,7 +259,12 @@ impl RaftNode {
             admission,
             failover: failover.clone(),
             reach: reach.clone(),
-            receiver: Arc::new(TransferReceiver::new(screening, store, guard)),
+            receiver: Arc::new(TransferReceiver::new(
+                screening,
+                store,
+                guard,
+                transfer_failures,
+            )),
         };
 
         let stop = CancellationToken::new();
@@ -513,7 +519,7 @@ impl RaftNode {
             lease,
             submitter: self.submitter.clone(),
             leaderless: self.leaderless.clone(),
-            no_space_for_snapshot: self.handlers.receiver.no_space(),
+            transfer_failures: self.handlers.receiver.failures.clone(),
         }
     }
 

@@ -23,6 +23,7 @@ use tokio::task::spawn_blocking;
 use crate::disk::{AppliedState, CorruptionError};
 use crate::guard::{Installation, SnapshotGuard};
 use crate::observer::Observer;
+use crate::snapshot_transfer::TransferFailures;
 use crate::types::Types;
 
 /// The data of a snapshot, in the form that openraft receives.
@@ -55,6 +56,7 @@ pub(crate) struct Snapshots {
     /// The last file that this process has written for followers, unless one of them has refused it. Other files, such
     /// as those for operators' backups, are from positions for which no node has a digest.
     pub(crate) confirmable: Arc<Mutex<Option<Digest>>>,
+    pub(crate) failures: TransferFailures,
 }
 
 impl Snapshots {
@@ -71,6 +73,7 @@ impl Snapshots {
             guard,
             compared: broadcast::Sender::new(1),
             confirmable: Arc::default(),
+            failures: TransferFailures::default(),
         }
     }
 
@@ -146,9 +149,11 @@ impl Snapshots {
             SnapshotData::File(file) | SnapshotData::Received(file, _) => return Ok(file),
             SnapshotData::View(view) => view,
         };
-        let _writing = self.writing.lock().await;
+        let writing = Arc::clone(&self.writing).lock_owned().await;
         let (store, observer) = (self.store.clone(), Arc::clone(&self.observer));
         let written = spawn_blocking(move || {
+            // The thread goes on if the caller gives up, and the next attempt must not start another one beside it.
+            let _writing = writing;
             let index = view.applied()?.ok_or(SaveError::NothingApplied)?.index;
             let files = store.snapshots().list()?;
             if let Some(file) = files.into_iter().find(|file| file.index == index) {

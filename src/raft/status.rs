@@ -11,6 +11,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::members::{RaftMember, RaftMemberState, members};
+use crate::snapshot_transfer::{SnapshotRefusal, TransferFailures, UnwrittenSnapshot};
 use crate::types::{Metrics, Types, node_id};
 
 /// A read waits for a leader at least this long, even if the cluster has been without a leader for a long time.
@@ -70,8 +71,10 @@ pub struct RaftStatus {
     pub quorum_silent_for: Option<Duration>,
     /// The members of the cluster.
     pub members: Vec<RaftMember>,
-    /// The reason why the leader's snapshot does not fit on this node's disk; `None` if it fits.
-    pub no_space_for_snapshot: Option<String>,
+    /// The reason why this node has refused a snapshot that it still needs.
+    pub snapshot_refusal: Option<SnapshotRefusal>,
+    /// On a leader, the last snapshot for a follower if it could not be written.
+    pub unwritten_snapshot: Option<UnwrittenSnapshot>,
     /// The number of submitted commands for which this node has no result yet.
     pub proposals_pending: usize,
     /// The failure that stopped the node, if there was one.
@@ -86,6 +89,9 @@ impl RaftStatus {
         if let Some(leaderless) = &leaderless {
             leaderless.correct(&mut members);
         }
+        let unwritten_snapshot = watch.transfer_failures.unwritten().filter(|unwritten| {
+            metrics.state.is_leader() && members.iter().any(|it| it.id == unwritten.follower)
+        });
         Self {
             id: node_id(metrics.id),
             role: metrics.state.into(),
@@ -99,7 +105,10 @@ impl RaftStatus {
             purged_index: index(&metrics.purged),
             quorum_silent_for: metrics.last_quorum_acked.map(|acked| acked.elapsed()),
             members,
-            no_space_for_snapshot: watch.no_space_for_snapshot.borrow().clone(),
+            snapshot_refusal: watch
+                .transfer_failures
+                .refusal(index(&metrics.last_applied)),
+            unwritten_snapshot,
             proposals_pending: watch.submitter.pending(),
             fatal: fatal(metrics),
         }
@@ -122,7 +131,7 @@ pub struct StatusWatch {
     pub(crate) lease: Duration,
     pub(crate) submitter: crate::submit::Submitter,
     pub(crate) leaderless: watch::Receiver<Option<Leaderless>>,
-    pub(crate) no_space_for_snapshot: watch::Receiver<Option<String>>,
+    pub(crate) transfer_failures: TransferFailures,
 }
 
 impl StatusWatch {

@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use aegis_crypto::Digest;
@@ -38,12 +39,12 @@ pub fn save_atomic(view: &StoreView, path: &Path) -> Result<SnapshotInfo, SaveEr
     Ok(info)
 }
 
-/// Writes and syncs a temporary file in `dir`. With `space`, this fails if the free space falls below the configured
-/// minimum.
+/// Writes and syncs a temporary file in `dir`. In a node's `folder`, this counts the bytes, and fails if the free space
+/// falls below the configured minimum.
 fn save_beside(
     view: &StoreView,
     dir: &Path,
-    space: Option<&SpaceMonitor>,
+    folder: Option<&DirInner>,
 ) -> Result<(tempfile::NamedTempFile, SnapshotInfo), SaveError> {
     let temporary = tempfile::Builder::new()
         .prefix(".")
@@ -52,7 +53,7 @@ fn save_beside(
     let sink = SteppedSync {
         file: temporary.as_file(),
         unsynced: 0,
-        space,
+        folder,
     };
     sink.check_space()?;
     let mut buffered = BufWriter::with_capacity(WRITE_BUFFER_BYTES, sink);
@@ -67,13 +68,13 @@ fn save_beside(
 struct SteppedSync<'a> {
     file: &'a File,
     unsynced: usize,
-    space: Option<&'a SpaceMonitor>,
+    folder: Option<&'a DirInner>,
 }
 
 impl SteppedSync<'_> {
     fn check_space(&self) -> io::Result<()> {
-        match self.space {
-            Some(space) if space.space()?.below_floor => Err(io::Error::new(
+        match self.folder {
+            Some(folder) if folder.space.space()?.below_floor => Err(io::Error::new(
                 io::ErrorKind::StorageFull,
                 "the free disk space is below the configured minimum",
             )),
@@ -85,6 +86,11 @@ impl SteppedSync<'_> {
 impl Write for SteppedSync<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let written = self.file.write(bytes)?;
+        if let Some(folder) = self.folder {
+            folder
+                .bytes_saved
+                .fetch_add(written as u64, Ordering::Relaxed);
+        }
         self.unsynced += written;
         if self.unsynced >= SYNC_STEP_BYTES {
             self.file.sync_data()?;
@@ -158,7 +164,8 @@ pub struct SnapshotDir {
 pub(super) struct DirInner {
     pub(super) path: PathBuf,
     kept: usize,
-    pub(super) bytes_max: u64,
+    pub(super) bytes_max: Option<u64>,
+    bytes_saved: AtomicU64,
     pub(super) space: Arc<SpaceMonitor>,
     /// True while a snapshot is being received.
     pub(super) receiving: Mutex<bool>,
@@ -183,6 +190,7 @@ impl SnapshotDir {
                 path: path.to_owned(),
                 kept: options.snapshots_kept.max(1),
                 bytes_max: options.snapshot_bytes_max,
+                bytes_saved: AtomicU64::new(0),
                 space,
                 receiving: Mutex::new(false),
             }),
@@ -192,11 +200,17 @@ impl SnapshotDir {
     /// Saves the snapshot of a view, and removes the oldest snapshots. Fails if the free space falls below the
     /// configured minimum.
     pub fn save(&self, view: &StoreView) -> Result<(SnapshotFile, SnapshotInfo), SaveError> {
-        let (temporary, info) = save_beside(view, &self.inner.path, Some(&self.inner.space))?;
+        let (temporary, info) = save_beside(view, &self.inner.path, Some(&self.inner))?;
         let file = self.file_of(&info);
         temporary.persist(&file.path).map_err(|error| error.error)?;
         self.added(&file)?;
         Ok((file, info))
+    }
+
+    /// Returns the number of bytes that all calls of [`Self::save`] have written so far.
+    #[must_use]
+    pub fn bytes_saved(&self) -> u64 {
+        self.inner.bytes_saved.load(Ordering::Relaxed)
     }
 
     /// Returns the complete snapshots, oldest first.

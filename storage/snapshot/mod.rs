@@ -39,6 +39,7 @@
 mod decode;
 mod digest;
 mod encode;
+pub(crate) mod estimate;
 mod files;
 pub(crate) mod install;
 mod receive;

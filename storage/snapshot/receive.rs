@@ -71,12 +71,26 @@ impl SnapshotDir {
     pub fn receive(&self, digest: Digest, bytes: u64) -> Result<SnapshotReceiver, ReceiveError> {
         SnapshotReceiver::begin(self.clone(), digest, bytes)
     }
+
+    /// Returns the size of the largest snapshot that is accepted, if one is configured.
+    #[must_use]
+    pub fn bytes_max(&self) -> Option<u64> {
+        self.inner.bytes_max
+    }
+
+    /// Returns the free space that is needed to receive and install a snapshot of this size.
+    #[must_use]
+    pub fn space_to_receive(&self, bytes: u64) -> u64 {
+        let floor = self.inner.space.floor_bytes();
+        bytes
+            .saturating_add(tables_bytes(bytes))
+            .saturating_add(floor)
+    }
 }
 
 impl SnapshotReceiver {
     fn begin(dir: SnapshotDir, digest: Digest, bytes: u64) -> Result<Self, ReceiveError> {
-        let max = dir.inner.bytes_max;
-        if bytes > max {
+        if let Some(max) = dir.inner.bytes_max.filter(|max| bytes > *max) {
             return Err(ReceiveError::TooLarge { found: bytes, max });
         }
         claim(&dir)?;

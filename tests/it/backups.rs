@@ -2,6 +2,7 @@
 
 mod freshness;
 mod proxy;
+mod sizes;
 mod upload;
 
 use std::fs;

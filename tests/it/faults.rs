@@ -8,13 +8,14 @@ use tempfile::TempDir;
 
 use crate::cluster::Cluster;
 
-/// Replaces the functions that sync a file. Files in the folder `DISK_FAULTS` select the faults.
+/// Replaces the functions that sync or write a file. Files in the folder `DISK_FAULTS` select the faults.
 const SHIM: &str = r#"
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 static int has(const char *fault) {
     char path[4096];
@@ -29,6 +30,20 @@ static int call(const char *name, int fd) {
 }
 int fdatasync(int fd) { return call("fdatasync", fd); }
 int fsync(int fd) { return call("fsync", fd); }
+static int is_snapshot(int fd) {
+    char link[64], path[4096] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    return readlink(link, path, sizeof path - 1) > 0 && strstr(path, ".saving");
+}
+ssize_t write(int fd, const void *bytes, size_t count) {
+    static ssize_t (*next)(int, const void *, size_t);
+    if (!next) next = dlsym(RTLD_NEXT, "write");
+    if (count > 16 && is_snapshot(fd)) {
+        while (has("SnapshotsStall")) usleep(20000);
+        if (has("SnapshotsCrawl")) { usleep(100000); count = 16; }
+    }
+    return next(fd, bytes, count);
+}
 "#;
 
 #[derive(Clone, Copy, Debug)]
@@ -37,6 +52,10 @@ pub enum SyncFault {
     /// A sync does not return until the fault ends.
     Stalls,
     IsSlow,
+    /// Snapshot files grow by 160 bytes a second. Other files are not affected.
+    SnapshotsCrawl,
+    /// Snapshot files do not grow until the fault ends.
+    SnapshotsStall,
 }
 
 /// A disk whose syncs a test can disturb, for the processes that use it.

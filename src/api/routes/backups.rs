@@ -20,7 +20,8 @@ use crate::server::reply::{HandlerResult, Reply};
 /// Take a snapshot
 ///
 /// Works on every node, without interrupting writes. The header `Repr-Digest` has the SHA-256 of the whole file. If the
-/// answer is shorter than its `Content-Length`, it was cut short.
+/// answer is shorter than its `Content-Length`, it was cut short. The node writes the whole file to its disk before it
+/// answers, which takes minutes for a large cluster. `GET /cluster/snapshot/stream` answers at once.
 ///
 /// With `consistency=linearizable`, the snapshot has every write that was acknowledged before the request, or the request
 /// fails. Report the backup with `POST /cluster/backups` once you have stored it. Without `consistency`, the node also
@@ -67,6 +68,33 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
     Ok(reply
         .header(HeaderName::from_static("repr-digest"), digest)
         .at(snapshot.index))
+}
+
+/// Stream a snapshot
+///
+/// Sends the same bytes as `GET /cluster/snapshot` while the node makes them, so the answer begins at once and needs no
+/// space on the node's disk. It has no `Content-Length`. A complete snapshot ends with the SHA-256 of everything before.
+///
+/// The download does not count as a backup. Report it with `POST /cluster/backups` once you have stored it.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::LIVE_SNAPSHOT.template(),
+    operation_id = "stream_snapshot",
+    tag = "cluster",
+    params((
+        "consistency" = inline(Option<schema::Consistency>), Query,
+        description = "`linearizable`, the default, fails without a leader; `stale` does not ask for one",
+    )),
+    responses(
+        (status = 200, description = "The snapshot", body = Vec<u8>, content_type = "application/octet-stream"),
+    ),
+    security(("token" = [])),
+)]
+pub(crate) async fn live_snapshot(call: &Call) -> HandlerResult {
+    let consistency = call.query()?.finish_or(Consistency::Linearizable)?;
+    call.backend().view(consistency).await?;
+    let snapshot = call.backend().live_snapshot()?;
+    Ok(Reply::stream("application/octet-stream", None, snapshot.stream).at(snapshot.index))
 }
 
 /// Download the drafts

@@ -222,6 +222,7 @@ struct PublicDocument;
     cluster::autopilot,
     node::settings,
     backups::snapshot,
+    backups::live_snapshot,
     backups::drafts,
     backups::draft_deletions,
     backups::report,

@@ -136,6 +136,7 @@ async fn run(
     let time_limit = match route.time_limit {
         RouteTimeout::Request => limits.request_timeout,
         RouteTimeout::WholeState => limits.request_timeout.max(WHOLE_STATE_TIMEOUT),
+        RouteTimeout::Unlimited => Duration::MAX,
     };
     let call = Call::new(
         Arc::clone(edge),

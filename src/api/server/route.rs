@@ -50,6 +50,8 @@ pub(crate) enum RouteTimeout {
     Request,
     /// A longer timeout, for operations that may read the whole state.
     WholeState,
+    /// No timeout, for a handler that fails by itself if it makes no progress.
+    Unlimited,
 }
 
 /// The beginning of a route's path.
@@ -77,6 +79,14 @@ pub(crate) fn get<A>(path: ApiPath<A>, handler: Handler) -> Route {
 pub(crate) fn get_all<A>(path: ApiPath<A>, handler: Handler) -> Route {
     Route {
         time_limit: RouteTimeout::WholeState,
+        ..get(path, handler)
+    }
+}
+
+/// A GET request that may take as long as it makes progress.
+pub(crate) fn get_unlimited<A>(path: ApiPath<A>, handler: Handler) -> Route {
+    Route {
+        time_limit: RouteTimeout::Unlimited,
         ..get(path, handler)
     }
 }

@@ -441,6 +441,7 @@ async fn administrator_operations_refuse_other_callers() {
         ("GET", "/audit/export"),
         ("GET", "/cluster/settings"),
         ("GET", "/cluster/snapshot"),
+        ("GET", "/cluster/snapshot/stream"),
         ("GET", "/cluster/drafts"),
         ("GET", "/cluster/drafts/deletions"),
         ("POST", "/cluster/backups"),

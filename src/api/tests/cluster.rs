@@ -561,6 +561,19 @@ async fn membership_changes_that_risk_the_quorum_need_force() {
 }
 
 #[tokio::test]
+async fn writing_a_snapshot_may_take_longer_than_every_timeout() {
+    let world = ApiWorld::with_agents(1).await;
+    let day = Duration::from_secs(86_400);
+    world.node.set_faults(|faults| faults.snapshot_delay = day);
+    tokio::time::pause();
+    for path in ["/cluster/snapshot", "/cluster/snapshot/stream"] {
+        let reply = world.get(path).token(ADMIN).send().await;
+        assert_eq!(reply.body, SNAPSHOT, "{path}");
+        assert_eq!(reply.index(), 1, "{path}");
+    }
+}
+
+#[tokio::test]
 async fn a_snapshot_is_streamed_with_its_digest() {
     let world = ApiWorld::with_agents(1).await;
     let reply = world.get("/cluster/snapshot").token(ADMIN).send().await;

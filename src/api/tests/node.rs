@@ -88,6 +88,8 @@ pub struct SimulatedErrors {
     pub read: Option<fn() -> ReadError>,
     pub change: Option<fn() -> ChangeError>,
     pub snapshot: Option<fn() -> SnapshotError>,
+    /// The time that writing a snapshot takes.
+    pub snapshot_delay: std::time::Duration,
     pub unready: bool,
     pub panic: bool,
     pub unreadable: bool,
@@ -522,6 +524,8 @@ impl Backend for TestNode {
             if let Some(fault) = self.faults.lock().unwrap().snapshot {
                 return Err(fault());
             }
+            let delay = self.faults.lock().unwrap().snapshot_delay;
+            tokio::time::sleep(delay).await;
             let pieces = SNAPSHOT.chunks(5).map(Bytes::from_static).map(Ok);
             let pieces: Vec<std::io::Result<Bytes>> = pieces.collect();
             Ok(SnapshotStream {
@@ -530,6 +534,13 @@ impl Backend for TestNode {
                 index: LogIndex(self.index()),
                 stream: futures::stream::iter(pieces).boxed(),
             })
+        })
+    }
+
+    fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError> {
+        Ok(LiveSnapshot {
+            index: LogIndex(self.index()),
+            stream: futures::stream::iter([Ok(Bytes::from_static(SNAPSHOT))]).boxed(),
         })
     }
 

@@ -2,6 +2,7 @@
 
 use std::fmt;
 use std::io::{self, BufRead as _, IsTerminal as _, Write};
+use std::time::{Duration, Instant};
 
 pub(crate) use aegis_answers::plain;
 use serde::Serialize;
@@ -14,6 +15,9 @@ const REDRAW: &str = "\x1b[H\x1b[2J";
 const REWRITE: &str = "\r\x1b[2K";
 /// The width of a progress bar, in characters.
 const PROGRESS_CHARS: usize = 30;
+/// The time between two updates of a [`ByteCount`] on a terminal, and elsewhere.
+const COUNT_INTERVAL: Duration = Duration::from_millis(500);
+const COUNT_LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Prints a note of a running service.
 pub(crate) fn note_for_operator(note: String) {
@@ -136,6 +140,46 @@ impl Console {
             total,
             shown: None,
         }
+    }
+
+    /// Shows the progress of a download whose length is unknown. A short one shows nothing.
+    pub(crate) fn byte_count<'c>(&'c mut self, label: &'c str) -> ByteCount<'c> {
+        ByteCount {
+            console: self,
+            label,
+            updated: Instant::now(),
+            is_shown: false,
+        }
+    }
+}
+
+pub(crate) struct ByteCount<'c> {
+    console: &'c mut Console,
+    label: &'c str,
+    updated: Instant,
+    is_shown: bool,
+}
+
+impl ByteCount<'_> {
+    pub(crate) fn at(&mut self, bytes: u64) -> Result<(), Failure> {
+        let (interval, start, end) = match self.console.err_is_terminal {
+            true => (COUNT_INTERVAL, REWRITE, ""),
+            false => (COUNT_LOG_INTERVAL, "", "\n"),
+        };
+        if self.updated.elapsed() < interval {
+            return Ok(());
+        }
+        (self.updated, self.is_shown) = (Instant::now(), true);
+        write!(self.console.err, "{start}{} {bytes} bytes{end}", self.label)?;
+        Ok(self.console.err.flush()?)
+    }
+
+    /// Ends the line on a terminal. Returns true if the download was long enough to be shown.
+    pub(crate) fn finish(self) -> Result<bool, Failure> {
+        if self.is_shown && self.console.err_is_terminal {
+            self.console.note("")?;
+        }
+        Ok(self.is_shown)
     }
 }
 
@@ -265,6 +309,18 @@ pub(crate) mod tests {
         let (mut console, _, err) = console(false);
         console.progress("nothing", 0).at(0).unwrap();
         assert_eq!(err.text(), "nothing 0/0\n");
+    }
+
+    #[test]
+    fn only_a_long_download_shows_its_bytes() {
+        let (mut console, _, err) = console(false);
+        let mut count = console.byte_count("snapshot");
+        count.at(1).unwrap();
+        count.updated -= COUNT_LOG_INTERVAL;
+        count.at(2).unwrap();
+        count.at(3).unwrap();
+        assert!(count.finish().unwrap());
+        assert_eq!(err.text(), "snapshot 2 bytes\n");
     }
 
     #[test]

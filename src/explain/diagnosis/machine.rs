@@ -8,7 +8,7 @@ use super::{DAY_S, Finding, metrics};
 
 /// The certificate for other nodes should be renewed this many days before it expires. The one for clients has an alarm.
 const CERTIFICATE_DAYS: f64 = 30.0;
-const MIB: f64 = 1_048_576.0;
+pub(super) const MIB: f64 = 1_048_576.0;
 const FREE_BYTES_MIN: f64 = 1_024.0 * MIB;
 /// A disk should not become full within this many days.
 const DISK_FULL_DAYS: f64 = 7.0;
@@ -17,7 +17,7 @@ const MEMORY_MIN: f64 = 128.0 * MIB;
 const OPEN_FILES_MIN: f64 = 8_192.0;
 /// Synced writes should not regularly take longer than this many seconds.
 const SYNC_S: f64 = 0.1;
-const MORE_SPACE: &str = "enlarge the disk, or remove other files from it";
+pub(super) const MORE_SPACE: &str = "enlarge the disk, or remove other files from it";
 
 pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
     // A missing leader is reported once for the cluster, or as a node that is cut off.

@@ -5,6 +5,7 @@ use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use jiff::SignedDuration;
 
+use super::limits::refuses_snapshot;
 use super::machine::has_alarm;
 use super::readiness::{behind_s, excessive_lag, is_distrusted};
 use super::{ApiFault, Examination, Finding};
@@ -26,7 +27,10 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
                 reading
                     .filter(|_| unreachable.is_none())
                     .and_then(|node| cut_off(examined, node)),
-                behind(member, reading).or_else(|| not_ready(examined, reading?)),
+                behind(member, reading)
+                    .or_else(|| not_ready(examined, reading?))
+                    // The alarm is reported, and is the reason for the lag.
+                    .filter(|_| !reading.is_some_and(refuses_snapshot)),
             ],
         };
         let found = found.into_iter().flatten();

@@ -14,6 +14,8 @@ pub(super) const COMMITTEE_EVIDENCE: &str = "aegis_committee_evidence_total";
 pub(super) const COMMITTEE_WAITING: &str = "aegis_committee_waiting_seconds";
 pub(super) const DISK_FREE: &str = "aegis_disk_free_bytes";
 pub(super) const DISK_FULL: &str = "aegis_disk_full_timestamp_seconds";
+pub(super) const LIMIT: &str = "aegis_limit_bytes";
+pub(super) const LIMIT_USED: &str = "aegis_limit_used_bytes";
 pub(super) const MEMORY_AVAILABLE: &str = "aegis_memory_available_bytes";
 pub(super) const OPEN_FILES_MAX: &str = "aegis_open_files_max";
 pub(super) const RECENT_SYNC: &str = "aegis_fsync_recent_seconds";
@@ -21,7 +23,7 @@ pub(super) const ROUND_TRIP: &str = "aegis_peer_round_trip_seconds";
 pub(super) const SETTING: &str = "aegis_setting";
 pub(super) const STARTED: &str = "aegis_start_timestamp_seconds";
 
-const ALL: [&str; 16] = [
+const ALL: [&str; 18] = [
     BACKUP_SAVED,
     BEHIND,
     CERTIFICATE_ENDS,
@@ -32,6 +34,8 @@ const ALL: [&str; 16] = [
     COMMITTEE_WAITING,
     DISK_FREE,
     DISK_FULL,
+    LIMIT,
+    LIMIT_USED,
     MEMORY_AVAILABLE,
     OPEN_FILES_MAX,
     RECENT_SYNC,

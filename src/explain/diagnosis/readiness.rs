@@ -5,6 +5,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::Member;
 use aegis_answers::node::NodeReading;
 
+use super::limits::refuses_snapshot;
 use super::machine::has_alarm;
 use super::{Examination, metrics};
 use crate::cluster::Unreliable;
@@ -19,8 +20,11 @@ pub(super) fn unreliable(examined: &Examination<'_>) -> Unreliable {
     for member in examined.status.members.iter().filter(|it| !it.is_silent()) {
         let reading = examined.reading(member);
         let is_out_of_date = excessive_lag(member, reading).is_some()
-            || reading
-                .is_some_and(|node| behind_s(node).is_some() || has_alarm(node, "history_forked"));
+            || reading.is_some_and(|node| {
+                behind_s(node).is_some()
+                    || has_alarm(node, "history_forked")
+                    || refuses_snapshot(node)
+            });
         let misses_leader = examined.status.leader.is_some()
             && reading.is_some_and(|node| has_alarm(node, "no_leader"));
         if member.votes() && (is_out_of_date || misses_leader) {

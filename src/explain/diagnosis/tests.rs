@@ -99,6 +99,52 @@ fn a_disk_that_is_full_within_a_week_is_found() {
 }
 
 #[test]
+fn a_limit_is_found_when_four_fifths_of_it_are_used() {
+    let codes = |name: &str, used: u32| {
+        let metrics = format!(
+            "aegis_limit_bytes{{limit=\"{name}\"}} 100\naegis_limit_used_bytes{{limit=\"{name}\"}} {used}"
+        );
+        let found = findings(|_, nodes| nodes[0].metrics.extend(diagnosed_metrics(&metrics)));
+        Vec::from_iter(found.into_iter().map(|finding| finding.code))
+    };
+    for name in [
+        "snapshot_size",
+        "snapshot_space",
+        "drafts",
+        "of_a_later_version",
+    ] {
+        assert!(codes(name, 79).is_empty(), "{name}");
+        assert_eq!(codes(name, 80), ["limit_near"], "{name}");
+    }
+    assert_eq!(codes("snapshot_space", 101), ["no_room_for_snapshot"]);
+}
+
+#[test]
+fn a_node_that_refuses_a_snapshot_counts_as_lost_and_its_lag_is_not_reported_again() {
+    for code in [
+        "no_space_for_snapshot",
+        "snapshot_too_large",
+        "snapshot_refused",
+    ] {
+        for lag in [250, 5_000] {
+            let found = diagnosis(None, |status, nodes| {
+                status.members[2].lag = Some(lag);
+                nodes[2].alarms = vec![Alarm::new(code, "it refuses")];
+            });
+            assert_eq!(
+                Vec::from_iter(found.findings.iter().map(|it| &it.code)),
+                [code]
+            );
+            let headline = found.health.headline;
+            assert!(
+                headline.ends_with("stops if another voting node fails."),
+                "{headline}"
+            );
+        }
+    }
+}
+
+#[test]
 fn only_round_trips_between_voting_nodes_need_a_longer_election_timeout() {
     assert_eq!(
         with_metrics("aegis_peer_round_trip_seconds{peer=\"2\"} 0.08"),

@@ -2,6 +2,7 @@
 
 mod raised;
 mod set_back;
+mod snapshots;
 mod undecrypted;
 
 use std::sync::{Arc, Mutex, PoisonError};
@@ -80,6 +81,7 @@ impl NodeAlarms {
         alarms.extend(self.ledger_time_ahead());
         alarms.extend(founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
+        alarms.extend(snapshots::alarms(self.raft.status()));
         alarms.extend(self.comparisons.alarms());
         alarms.extend(drafts::alarms(&self.drafting));
         let now = LedgerTime(SystemClock.now_ms());
@@ -140,12 +142,6 @@ Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
             let remedy = "free some space or enlarge the disk, or this node may stop; meanwhile a node with more \
                           space leads, if there is one";
             alarms.push(Alarm::new("low_space", problem).with_remedy(remedy));
-        }
-        if let Some(detail) = self.raft.status().no_space_for_snapshot {
-            let problem = format!(
-                "this node is too far behind the leader's log and has no space for a snapshot: {detail}"
-            );
-            alarms.push(Alarm::new("no_space_for_snapshot", problem));
         }
         if let Some(bytes) = self.store.space_awaited_by_cleaning() {
             let problem = format!(

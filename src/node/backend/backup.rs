@@ -1,68 +1,127 @@
-//! Saves a snapshot, and streams it to an operator.
+//! Sends a snapshot to an operator: directly from a view of the tables, or from a file if its length is needed first.
 
-use std::io::{self, Read};
+use std::io::{self, BufWriter, Read, Write};
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
-use aegis_api::{SnapshotError, SnapshotStream};
+use aegis_api::{LiveSnapshot, SnapshotError, SnapshotStream};
 use aegis_ledger::LogIndex;
-use aegis_storage::Store;
+use aegis_peers::ErrorChain;
+use aegis_raft::while_snapshot_grows;
+use aegis_storage::{SaveError, Store, StoreView, write_snapshot};
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::{self, BoxStream};
-use tokio::sync::Semaphore;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
 use super::retry::BUSY_RETRY;
 use crate::observe::metrics::snapshot_written;
+use crate::observe::targets;
 
 /// The most bytes that are read from the file at once.
 const PIECE_BYTES_MAX: u64 = 256 << 10;
+/// The most snapshots that are sent from views at the same time. Each goes at the pace of its client, so one slow client
+/// must not block the next backup.
+const LIVE_MAX: usize = 2;
+/// The most pieces of a snapshot that wait for the client.
+const PIECES_WAITING_MAX: usize = 4;
+/// A request fails if the file of its snapshot does not grow for this long.
+const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) struct Backups {
     store: Store,
-    /// Allows one snapshot at a time, since each reads the whole state.
-    permits: Arc<Semaphore>,
+    /// Allows one file at a time, since each reads the whole state.
+    files: Arc<Semaphore>,
+    live: Arc<Semaphore>,
 }
 
 impl Backups {
     pub(super) fn new(store: Store) -> Self {
-        let permits = Arc::new(Semaphore::new(1));
-        Self { store, permits }
+        Self {
+            store,
+            files: Arc::new(Semaphore::new(1)),
+            live: Arc::new(Semaphore::new(LIVE_MAX)),
+        }
     }
 
     pub(super) async fn snapshot(&self) -> Result<SnapshotStream, SnapshotError> {
-        let permit =
-            Arc::clone(&self.permits)
-                .try_acquire_owned()
-                .map_err(|_| SnapshotError::Busy {
-                    retry_after: BUSY_RETRY,
-                })?;
+        let permit = permit(&self.files)?;
         let store = self.store.clone();
-        let saved = tokio::task::spawn_blocking(move || {
+        let saving = tokio::task::spawn_blocking(move || {
             // Hold the permit until the file is written, even if the client disconnects.
             let _permit = permit;
             let began = Instant::now();
-            let view = store.view();
-            let (file, _) = store
-                .snapshots()
-                .save(&view)
-                .map_err(|error| error.to_string())?;
-            let open = file.open().map_err(|error| error.to_string())?;
+            let (file, _) = store.snapshots().save(&store.view())?;
+            let open = file.open()?;
             snapshot_written(began.elapsed());
-            Ok::<_, String>((file, open))
+            Ok::<_, SaveError>((file, open))
         });
-        let (file, open) = saved
-            .await
-            .map_err(|error| SnapshotError::Failed {
-                reason: error.to_string(),
-            })?
-            .map_err(|reason| SnapshotError::Failed { reason })?;
+        let saved = while_snapshot_grows(self.store.snapshots(), STALL_TIMEOUT, saving).await;
+        let (file, open) = saved.map_err(failed)?.map_err(failed)?.map_err(failed)?;
         Ok(SnapshotStream {
             len: file.bytes,
             digest: file.digest,
             index: LogIndex(file.index),
             stream: pieces(open, file.bytes),
         })
+    }
+
+    pub(super) fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError> {
+        let permit = permit(&self.live)?;
+        let view = self.store.view();
+        let applied = view.applied().map_err(failed)?;
+        let applied = applied.ok_or(SaveError::NothingApplied).map_err(failed)?;
+        let (sender, mut receiver) = mpsc::channel(PIECES_WAITING_MAX);
+        tokio::task::spawn_blocking(move || {
+            send_view(&view, &sender);
+            // The client sees the end only after this, so its next request is not refused.
+            drop(permit);
+        });
+        Ok(LiveSnapshot {
+            index: LogIndex(applied.index),
+            stream: stream::poll_fn(move |context| receiver.poll_recv(context)).boxed(),
+        })
+    }
+}
+
+fn permit(permits: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, SnapshotError> {
+    let permit = Arc::clone(permits).try_acquire_owned();
+    permit.map_err(|_| SnapshotError::Busy {
+        retry_after: BUSY_RETRY,
+    })
+}
+
+fn failed(error: impl std::error::Error + 'static) -> SnapshotError {
+    SnapshotError::Failed {
+        reason: ErrorChain(&error).to_string(),
+    }
+}
+
+/// Blocks until the snapshot is sent, or the connection has ended. The server ends one whose client stops reading.
+fn send_view(view: &StoreView, client: &mpsc::Sender<io::Result<Bytes>>) {
+    let began = Instant::now();
+    match write_snapshot(view, BufWriter::new(PieceSender(client))) {
+        Ok(_) => snapshot_written(began.elapsed()),
+        Err(error) => {
+            let error = ErrorChain(&error).to_string();
+            tracing::warn!(target: targets::BACKEND, error, "could not send a whole snapshot to an operator");
+            // Sending fails if the client has gone.
+            client.blocking_send(Err(io::Error::other(error))).ok();
+        }
+    }
+}
+
+struct PieceSender<'a>(&'a mpsc::Sender<io::Result<Bytes>>);
+
+impl Write for PieceSender<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let sent = self.0.blocking_send(Ok(Bytes::copy_from_slice(bytes)));
+        sent.map_err(|_| io::Error::other("the connection to the client has ended"))?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
     }
 }
 

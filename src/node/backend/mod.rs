@@ -17,8 +17,8 @@ use aegis_answers::cluster::{
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    AgentChanges, Backend, ChangeError, Consistency, Contradiction, LedgerView, NodeStatus,
-    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    AgentChanges, Backend, ChangeError, Consistency, Contradiction, LedgerView, LiveSnapshot,
+    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
@@ -382,6 +382,10 @@ impl Backend for NodeBackend {
 
     fn snapshot(&self) -> BoxFuture<'_, Result<SnapshotStream, SnapshotError>> {
         self.backups.snapshot().boxed()
+    }
+
+    fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError> {
+        self.backups.live_snapshot()
     }
 
     fn liveness(&self) -> Vec<HealthPart> {

@@ -25,12 +25,17 @@ const WAITING_MAX: usize = 8;
 const PAUSE_FACTOR: u32 = 31;
 /// The longest pause. On a busy machine, most of a piece's time is spent waiting for a processor.
 const PAUSE_MAX: Duration = Duration::from_millis(40);
+/// Hashing does not pause for this long after a question of a node that waits for the digest. Such a node asks again
+/// sooner, even if another node does not answer it.
+const AWAITED_FOR: Duration = Duration::from_secs(5);
 
 /// The views that have no digest yet, by their index.
 #[derive(Default)]
 pub(super) struct HashQueue {
     views: Mutex<BTreeMap<u64, StoreView>>,
     added: Notify,
+    /// The time at which a node last said that it waits for one of the digests.
+    awaited: Mutex<Option<Instant>>,
 }
 
 impl HashQueue {
@@ -46,6 +51,23 @@ impl HashQueue {
             self.added.notify_one();
         }
         views.contains_key(&index)
+    }
+
+    fn awaited(&self) -> MutexGuard<'_, Option<Instant>> {
+        self.awaited.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Suspends the pauses, also for the views before the one that a node waits for.
+    pub(super) fn hurry(&self, now: Instant) {
+        *self.awaited() = Some(now);
+    }
+
+    /// Returns the pause after a piece of the tables that took this long.
+    fn pause(&self, took: Duration, now: Instant) -> Duration {
+        match *self.awaited() {
+            Some(asked) if now.duration_since(asked) < AWAITED_FOR => Duration::ZERO,
+            _ => (took * PAUSE_FACTOR).min(PAUSE_MAX),
+        }
     }
 
     pub(super) fn is_busy(&self) -> bool {
@@ -87,7 +109,10 @@ impl Comparisons {
         let began = Instant::now();
         let mut resumed = began;
         let digest = tables_digest(view, || {
-            thread::sleep((resumed.elapsed() * PAUSE_FACTOR).min(PAUSE_MAX));
+            // A node that doubts its tables waits for its own digest.
+            if self.record.borrow().doubt.is_none() {
+                thread::sleep(self.queue.pause(resumed.elapsed(), Instant::now()));
+            }
             resumed = Instant::now();
             match stop.is_cancelled() {
                 true => ControlFlow::Break(()),
@@ -107,5 +132,20 @@ impl Comparisons {
         catalogue::TABLES_HASH_DURATION.with([]).set(took);
         tracing::debug!(target: targets::COMPARISON_HASHING, index, %digest, ?took, "hashed the tables");
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hashing_pauses_only_while_no_node_waits() {
+        let (queue, now) = (HashQueue::default(), Instant::now());
+        let pause = |at| queue.pause(Duration::from_millis(1), at);
+        assert_eq!(pause(now), Duration::from_millis(31));
+        queue.hurry(now);
+        assert_eq!(pause(now + AWAITED_FOR / 2), Duration::ZERO);
+        assert_eq!(pause(now + AWAITED_FOR), Duration::from_millis(31));
     }
 }

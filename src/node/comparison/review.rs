@@ -14,7 +14,7 @@ use tokio::time::{sleep, timeout};
 
 use super::findings::Silence;
 use super::record::{Doubt, DoubtCause, TrustRecord, TrustedFacts};
-use super::survey::Survey;
+use super::survey::{Survey, Urgency};
 use super::{Comparisons, comparison_entry};
 use crate::observe::targets;
 
@@ -133,8 +133,12 @@ impl Reviewer {
         }
         let members: Vec<_> = self.raft.members().iter().map(|it| it.id).collect();
         let index = newest.map(|newest| newest.index);
+        let urgency = match record.doubt {
+            Some(_) => Urgency::Awaited,
+            None => Urgency::Routine,
+        };
         let survey = comparisons
-            .survey(&comparisons.others(&members), index)
+            .survey(&comparisons.others(&members), index, urgency)
             .await?;
         let committee = survey.committee();
         let confirmations = committee.as_ref().zip(newest).map(|(committee, newest)| {

@@ -20,6 +20,7 @@ use tokio::sync::OwnedMutexGuard;
 use tokio::time::sleep;
 
 use super::record::{Doubt, DoubtCause, TablesDigest, TrustedFacts};
+use super::survey::Urgency;
 use super::{Comparisons, comparison_entry};
 use crate::observe::targets;
 
@@ -130,7 +131,9 @@ impl Comparisons {
         let mut progress = Progress::default();
         let mut missing_since = None;
         loop {
-            let survey = self.survey(&self.peers.nodes(), Some(index)).await?;
+            let survey = self
+                .survey(&self.peers.nodes(), Some(index), Urgency::Awaited)
+                .await?;
             let needs_confirmation = survey.facts.compares && survey.facts.tolerates_liar();
             let verdict = match survey.committee().filter(|_| needs_confirmation) {
                 Some(committee) => {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::{ComparedNode, ComparisonState, TablesComparison};
 use aegis_crypto::claims::TablesClaims;
@@ -32,6 +32,18 @@ struct Question {
     index: Option<u64>,
     /// The newest epoch whose committee the asking node knows.
     epoch: u64,
+    /// Older nodes neither send nor read it.
+    #[serde(default)]
+    urgency: Urgency,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Urgency {
+    #[default]
+    Routine,
+    /// The asking node cannot install a snapshot or trust its tables without the digest.
+    Awaited,
 }
 
 /// What a node says about itself.
@@ -171,6 +183,9 @@ impl Comparisons {
             }
             None => TablesState::Skipped,
         });
+        if question.urgency == Urgency::Awaited && matches!(tables, Some(TablesState::Hashing)) {
+            self.queue.hurry(Instant::now());
+        }
         Ok(Report {
             is_trusted: is_trusted && applied.is_some(),
             compares: compares || record.doubt.is_some_and(|doubt| doubt.facts.compares),
@@ -181,11 +196,25 @@ impl Comparisons {
     }
 
     /// Asks other nodes for the digest of their tables at an index.
-    pub(super) async fn survey(&self, nodes: &[NodeId], index: Option<u64>) -> Result<Survey> {
+    pub(super) async fn survey(
+        &self,
+        nodes: &[NodeId],
+        index: Option<u64>,
+        urgency: Urgency,
+    ) -> Result<Survey> {
         let known = self.trusted_facts()?;
         let epoch = known.epoch();
         let answers = nodes.iter().map(|node| async move {
-            let report = self.ask(*node, Question { index, epoch }).await;
+            let report = self
+                .ask(
+                    *node,
+                    Question {
+                        index,
+                        epoch,
+                        urgency,
+                    },
+                )
+                .await;
             let log = |error: &anyhow::Error| {
                 tracing::debug!(
                     target: targets::COMPARISON_SURVEY, %node, %error,
@@ -238,9 +267,15 @@ impl Comparisons {
         others: &[NodeId],
     ) -> Result<(Option<Committee>, Vec<(PublicKey, u64)>)> {
         // Every node is behind this index, and so answers with the one that it has applied.
-        let (index, epoch) = (Some(u64::MAX), u64::MAX);
-        let survey = self.survey(others, index).await?;
-        let own = self.own_report(Question { index, epoch }).await?;
+        let (index, epoch, urgency) = (Some(u64::MAX), u64::MAX, Urgency::Routine);
+        let survey = self.survey(others, index, urgency).await?;
+        let own = self
+            .own_report(Question {
+                index,
+                epoch,
+                urgency,
+            })
+            .await?;
         let reports = survey.reports.values().chain([&own]);
         let applied = reports.filter_map(|report| match report.tables {
             TablesState::Behind { applied } if report.is_trusted => {
@@ -257,7 +292,9 @@ impl Comparisons {
         members: &[NodeId],
         index: u64,
     ) -> Result<TablesComparison> {
-        let survey = self.survey(&self.others(members), Some(index)).await?;
+        let survey = self
+            .survey(&self.others(members), Some(index), Urgency::Routine)
+            .await?;
         self.describe(members, index, &survey).await
     }
 
@@ -277,6 +314,7 @@ impl Comparisons {
         let question = Question {
             index: Some(index),
             epoch: u64::MAX,
+            urgency: Urgency::Routine,
         };
         let own = self.own_report(question).await?;
         let nodes = members.iter().map(|member| {

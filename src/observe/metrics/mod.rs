@@ -6,6 +6,7 @@ mod forecast;
 pub(crate) mod gauges;
 mod host;
 mod ledger;
+mod limits;
 mod observers;
 mod peers;
 mod raft;

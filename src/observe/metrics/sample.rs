@@ -19,6 +19,7 @@ use super::committee::{CommitteeMetrics, CommitteeReading};
 use super::flagged::FlaggedVoters;
 use super::forecast::DiskForecast;
 use super::host::HostReading;
+use super::limits;
 use super::syncs::{LongestSync, RecentSyncs};
 use super::values::{count, flag, set_time, value};
 use crate::observe::founding::{self, WorkingCommittee};
@@ -139,6 +140,7 @@ impl SampledValues {
         } = sources;
         // Without this call, histograms keep every recorded value in memory until the metrics are scraped.
         metrics.run_upkeep();
+        limits::sample(store, &sources.raft, &sources.drafting)?;
         let (held, now) = (node.held_seats(), LedgerTime(SystemClock.now_ms()));
         Ok(Self {
             working: founding::sample(store, genesis, &held, worked, now)?,

@@ -5,16 +5,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_crypto::Digest;
-use aegis_peers::{NodeId, PeerRefusal, Peers};
+use aegis_peers::{ErrorChain, NodeId, PeerRefusal, Peers};
 use aegis_storage::{ReceiveError, SnapshotHeader, SnapshotReceiver, Store};
 use bytes::Bytes;
 use openraft::Snapshot;
 use openraft::async_runtime::watch::WatchReceiver as _;
-use tokio::sync::{Mutex, watch};
+use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
+use super::failures::{
+    RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
+};
 use crate::fork::ForkWatch;
 use crate::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::members::nodes;
@@ -39,6 +42,56 @@ const MEMBERS_MAX: usize = 64;
 /// The answer to a step of an unknown transfer: the leader must send the file from the start.
 const FROM_THE_START: SnapshotResult = SnapshotResult::SendFrom { offset: 0 };
 
+/// The failure of a step.
+enum StepError {
+    Receive(ReceiveError),
+    /// The step belongs to a transfer that has ended, so the leader must offer the snapshot again.
+    NoTransfer,
+    Other(PeerRefusal),
+}
+
+impl From<PeerRefusal> for StepError {
+    fn from(refusal: PeerRefusal) -> Self {
+        Self::Other(refusal)
+    }
+}
+
+impl From<ReceiveError> for StepError {
+    fn from(error: ReceiveError) -> Self {
+        Self::Receive(error)
+    }
+}
+
+impl From<StepError> for PeerRefusal {
+    fn from(error: StepError) -> Self {
+        match error {
+            StepError::Receive(error) => Self::failed(error),
+            StepError::NoTransfer => {
+                Self::unavailable("no transfer of this snapshot is in progress")
+            }
+            StepError::Other(refusal) => refusal,
+        }
+    }
+}
+
+type StepResult = Result<SnapshotResult, StepError>;
+
+/// Returns the reason if a step has refused the snapshot.
+fn refusal_in(result: &StepResult) -> Option<SnapshotRefusal> {
+    let cause = match result {
+        Err(StepError::Receive(ReceiveError::NoSpace { .. })) => SnapshotRefusalCause::NoSpace,
+        Err(StepError::Receive(ReceiveError::TooLarge { .. })) => SnapshotRefusalCause::TooLarge,
+        _ => SnapshotRefusalCause::Other,
+    };
+    let detail = match result {
+        Err(StepError::Receive(error)) => ErrorChain(error).to_string(),
+        Err(StepError::Other(refusal)) => refusal.to_string(),
+        Ok(SnapshotResult::Refused) => "too few seats confirm it".to_owned(),
+        Ok(_) | Err(StepError::NoTransfer) => return None,
+    };
+    Some(SnapshotRefusal { cause, detail })
+}
+
 /// A transfer in progress, on the receiving follower.
 enum Transfer {
     Receiving {
@@ -49,7 +102,7 @@ enum Transfer {
     Installing {
         digest: Digest,
         leader: RaftVote,
-        task: AbortOnDropHandle<Result<SnapshotResult, PeerRefusal>>,
+        task: AbortOnDropHandle<StepResult>,
     },
 }
 
@@ -65,12 +118,16 @@ pub(crate) struct TransferReceiver {
     screening: Screening,
     store: Store,
     transfer: Mutex<Option<Transfer>>,
-    /// The reason why the last offered snapshot does not fit on the disk; `None` if it fits.
-    no_space: watch::Sender<Option<String>>,
+    pub(crate) failures: TransferFailures,
 }
 
 impl TransferReceiver {
-    pub(crate) fn new(screening: Screening, store: Store, guard: Arc<dyn SnapshotGuard>) -> Self {
+    pub(crate) fn new(
+        screening: Screening,
+        store: Store,
+        guard: Arc<dyn SnapshotGuard>,
+        failures: TransferFailures,
+    ) -> Self {
         Self {
             installer: Installer {
                 core: screening.core.clone(),
@@ -81,22 +138,8 @@ impl TransferReceiver {
             screening,
             store,
             transfer: Mutex::new(None),
-            no_space: watch::Sender::default(),
+            failures,
         }
-    }
-
-    /// Returns a channel with the reason why the last offered snapshot does not fit on the disk; `None` if it fits.
-    pub(crate) fn no_space(&self) -> watch::Receiver<Option<String>> {
-        self.no_space.subscribe()
-    }
-
-    /// Creates the refusal of a snapshot. If the disk lacks space, also records the reason for the node's status.
-    async fn refuse(&self, error: &ReceiveError) -> PeerRefusal {
-        if let ReceiveError::NoSpace { .. } = error {
-            self.no_space.send_replace(Some(error.to_string()));
-            sleep(REFUSAL_PAUSE).await;
-        }
-        refuse(error)
     }
 
     /// Handles one step of a transfer.
@@ -115,17 +158,22 @@ impl TransferReceiver {
         let is_installing = transfer
             .as_ref()
             .is_some_and(|transfer| transfer.installs(digest, leader));
+        let stage = match step {
+            SnapshotStep::Offer { .. } => TransferStage::Offer,
+            SnapshotStep::Chunk { .. } => TransferStage::Chunk,
+            SnapshotStep::Install => TransferStage::Install,
+        };
         let result = match self.newer_vote(&leader) {
-            Some(vote) => SnapshotResult::Outvoted { vote: vote.into() },
+            Some(vote) => Ok(SnapshotResult::Outvoted { vote: vote.into() }),
             None => match step {
-                SnapshotStep::Offer { .. } if self.covers(last.index) => {
-                    self.no_space.send_replace(None);
-                    SnapshotResult::Done {
+                SnapshotStep::Offer { .. } if self.applied() >= Some(last.index) => {
+                    // The snapshot is already installed, and only the answer was lost.
+                    Ok(SnapshotResult::Done {
                         vote: leader.into(),
-                    }
+                    })
                 }
                 SnapshotStep::Offer { bytes } if is_installing => {
-                    SnapshotResult::SendFrom { offset: bytes }
+                    Ok(SnapshotResult::SendFrom { offset: bytes })
                 }
                 SnapshotStep::Offer { bytes } => {
                     tracing::info!(
@@ -135,17 +183,41 @@ impl TransferReceiver {
                         bytes,
                         "the leader offers a snapshot"
                     );
-                    self.start_transfer(&mut transfer, digest, bytes).await?
+                    self.start_transfer(&mut transfer, digest, bytes).await
                 }
                 SnapshotStep::Chunk { offset, data } => {
                     let piece = body.slice_ref(data.0);
-                    receive_chunk(&mut transfer, digest, offset, piece).await?
+                    receive_chunk(&mut transfer, digest, offset, piece).await
                 }
-                SnapshotStep::Install if is_installing => outcome(&mut transfer).await?,
-                SnapshotStep::Install => self.install(&mut transfer, from, leader, digest).await?,
+                SnapshotStep::Install if is_installing => outcome(&mut transfer).await,
+                SnapshotStep::Install => self.install(&mut transfer, from, leader, digest).await,
             },
         };
-        Ok(wire::encode(&SnapshotAnswer::V1(result)))
+        self.record(&result, stage, last.index).await;
+        Ok(wire::encode(&SnapshotAnswer::V1(result?)))
+    }
+
+    /// Records the result of a step for the node's status, and pauses after a refusal.
+    async fn record(&self, result: &StepResult, stage: TransferStage, index: u64) {
+        let Some(refusal) = refusal_in(result) else {
+            let has_passed = match result {
+                Ok(SnapshotResult::Done { .. }) => true,
+                Ok(SnapshotResult::SendFrom { .. }) => stage != TransferStage::Install,
+                _ => false,
+            };
+            if has_passed {
+                self.failures.passed(stage);
+            }
+            return;
+        };
+        tracing::warn!(target: LOG_TARGET, error = refusal.detail, "could not receive a snapshot");
+        self.failures.refused(RefusedStep {
+            refusal,
+            stage,
+            index,
+            applied: self.applied(),
+        });
+        sleep(REFUSAL_PAUSE).await;
     }
 
     /// Returns this node's vote, if it is newer than the sender's.
@@ -154,11 +226,9 @@ impl TransferReceiver {
         (vote > *leader).then_some(vote)
     }
 
-    /// Returns true if this node has applied all entries up to `index`. In that case, the snapshot was already
-    /// installed, and only the answer was lost.
-    fn covers(&self, index: u64) -> bool {
+    fn applied(&self) -> Option<u64> {
         let applied = self.installer.core.metrics().borrow_watched().last_applied;
-        applied.is_some_and(|applied| applied.index >= index)
+        applied.map(|applied| applied.index)
     }
 
     async fn start_transfer(
@@ -166,17 +236,12 @@ impl TransferReceiver {
         transfer: &mut Option<Transfer>,
         digest: Digest,
         bytes: u64,
-    ) -> Result<SnapshotResult, PeerRefusal> {
+    ) -> StepResult {
         // The received part of a file stays on disk, so a transfer of the same file continues. A transfer of another
         // file starts again.
         drop(transfer.take());
         let store = self.store.clone();
-        let receiver = spawn_blocking(move || store.snapshots().receive(digest, bytes)).await;
-        let receiver = match receiver.map_err(PeerRefusal::failed)? {
-            Ok(receiver) => receiver,
-            Err(error) => return Err(self.refuse(&error).await),
-        };
-        self.no_space.send_replace(None);
+        let receiver = on_disk(move || store.snapshots().receive(digest, bytes)).await?;
         let offset = receiver.offset();
         *transfer = Some(Transfer::Receiving { digest, receiver });
         Ok(SnapshotResult::SendFrom { offset })
@@ -188,16 +253,13 @@ impl TransferReceiver {
         from: NodeId,
         leader: RaftVote,
         digest: Digest,
-    ) -> Result<SnapshotResult, PeerRefusal> {
+    ) -> StepResult {
         let Some(receiver) = take_receiver(transfer, digest) else {
             return Ok(FROM_THE_START);
         };
         // If the disk has filled up in the meantime, installing the snapshot would stop this node. So this node
         // refuses, and keeps the received file for later.
-        if let Err(error) = receiver.check_space() {
-            drop(receiver);
-            return Err(self.refuse(&error).await);
-        }
+        receiver.check_space()?;
         let task = tokio::spawn(self.installer.clone().run(receiver, from, leader));
         *transfer = Some(Transfer::Installing {
             digest,
@@ -210,7 +272,7 @@ impl TransferReceiver {
 
 /// Waits a while for the end of an installation. A leader of an older version cannot decode
 /// [`SnapshotResult::Installing`]; it offers the file again, and so gets here again.
-async fn outcome(transfer: &mut Option<Transfer>) -> Result<SnapshotResult, PeerRefusal> {
+async fn outcome(transfer: &mut Option<Transfer>) -> StepResult {
     let Some(Transfer::Installing { task, .. }) = transfer else {
         return Ok(FROM_THE_START);
     };
@@ -231,12 +293,7 @@ struct Installer {
 }
 
 impl Installer {
-    async fn run(
-        self,
-        receiver: SnapshotReceiver,
-        from: NodeId,
-        leader: RaftVote,
-    ) -> Result<SnapshotResult, PeerRefusal> {
+    async fn run(self, receiver: SnapshotReceiver, from: NodeId, leader: RaftVote) -> StepResult {
         let guard = Arc::clone(&self.guard);
         let (verified, anchor, has_anchor) = on_disk(move || {
             let anchor = guard.anchor()?;
@@ -263,7 +320,7 @@ impl Installer {
         if !has_anchor {
             self.forks.record(leader, committed.unwrap_or(0));
             on_disk(move || verified.discard()).await?;
-            return Err(forked(from));
+            return Err(forked(from).into());
         }
 
         let connections = self.connect(&verified.info.header)?;
@@ -278,7 +335,6 @@ impl Installer {
         drop(connections);
         let Some(installation) = installation else {
             on_disk(move || verified.discard()).await?;
-            sleep(REFUSAL_PAUSE).await;
             return Ok(SnapshotResult::Refused);
         };
         let file = on_disk(move || verified.keep()).await?;
@@ -330,9 +386,9 @@ impl Drop for TemporaryConnections {
 
 async fn on_disk<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, ReceiveError> + Send + 'static,
-) -> Result<T, PeerRefusal> {
+) -> Result<T, StepError> {
     let done = spawn_blocking(work).await.map_err(PeerRefusal::failed)?;
-    done.map_err(|error| refuse(&error))
+    Ok(done?)
 }
 
 fn take_receiver(transfer: &mut Option<Transfer>, file: Digest) -> Option<SnapshotReceiver> {
@@ -350,11 +406,9 @@ async fn receive_chunk(
     digest: Digest,
     offset: u64,
     piece: Bytes,
-) -> Result<SnapshotResult, PeerRefusal> {
+) -> StepResult {
     let Some(mut receiver) = take_receiver(transfer, digest) else {
-        return Err(PeerRefusal::unavailable(
-            "no transfer of this snapshot is in progress",
-        ));
+        return Err(StepError::NoTransfer);
     };
     let written = spawn_blocking(move || {
         // If the leader has sent a piece twice, this node does not write it again, and answers with its current offset.
@@ -367,11 +421,5 @@ async fn receive_chunk(
     });
     let (receiver, written) = written.await.map_err(PeerRefusal::failed)?;
     *transfer = Some(Transfer::Receiving { digest, receiver });
-    let offset = written.map_err(|error| refuse(&error))?;
-    Ok(SnapshotResult::SendFrom { offset })
-}
-
-fn refuse(error: &ReceiveError) -> PeerRefusal {
-    tracing::warn!(target: LOG_TARGET, %error, "could not receive a snapshot");
-    PeerRefusal::failed(error)
+    Ok(SnapshotResult::SendFrom { offset: written? })
 }

@@ -6,13 +6,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use aegis_peers::{NodeId, PeerError, Peers};
+use aegis_peers::{ErrorChain, NodeId, PeerError, Peers};
 use aegis_storage::{SaveError, SnapshotFile};
 use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 
+use super::failures::UnwrittenSnapshot;
 use crate::rpc_error::rpc_error;
 use crate::snapshot::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
+use crate::snapshot_progress::{SnapshotStalled, while_snapshot_grows};
 use crate::submit::Submitter;
 use crate::types::{LogId, RaftVote, Types};
 use crate::wire::{
@@ -25,8 +27,10 @@ const LOG_TARGET: &str = "aegis_raft::snapshot::send";
 /// An error while sending a snapshot. openraft retries the transfer.
 #[derive(Debug, thiserror::Error)]
 enum SendError {
-    #[error("cannot write the snapshot")]
+    #[error(transparent)]
     Save(#[from] SaveError),
+    #[error(transparent)]
+    Stalled(#[from] SnapshotStalled),
     #[error("cannot read the snapshot")]
     Read(#[from] io::Error),
     #[error("the snapshot is empty")]
@@ -96,7 +100,7 @@ pub(crate) struct Transmission<'a> {
     pub(crate) submitter: &'a Submitter,
     pub(crate) to: NodeId,
     pub(crate) leader: RaftVote,
-    /// The timeout of each request to the follower.
+    /// The timeout of each request to the follower, and the longest time for which the file may not grow.
     pub(crate) step_timeout: Duration,
 }
 
@@ -132,7 +136,7 @@ impl Transmission<'_> {
     async fn file_to_send(&self, chosen: SnapshotData) -> Result<SnapshotFile, SendError> {
         let snapshots = self.snapshots;
         let Some(comparison) = snapshots.guard.comparison() else {
-            return Ok(snapshots.file(chosen).await?);
+            return self.write(chosen).await;
         };
         let mut confirmable = snapshots.confirmable.lock().await;
         match chosen {
@@ -148,9 +152,23 @@ impl Transmission<'_> {
         let view = compared.try_recv().or_else(|_| compared.try_recv());
         drop(compared);
         let view = view.unwrap_or_else(|_| snapshots.store.view());
-        let file = snapshots.file(SnapshotData::View(view)).await?;
+        let file = self.write(SnapshotData::View(view)).await?;
         *confirmable = Some(file.digest);
         Ok(file)
+    }
+
+    /// Returns the file of a snapshot, and records for the node's status if it cannot be written.
+    async fn write(&self, data: SnapshotData) -> Result<SnapshotFile, SendError> {
+        let snapshots = self.snapshots;
+        let folder = snapshots.store.snapshots();
+        let written = while_snapshot_grows(folder, self.step_timeout, snapshots.file(data)).await;
+        let written = written.map_err(SendError::from).and_then(|file| Ok(file?));
+        let failure = written.as_ref().err().map(|error| UnwrittenSnapshot {
+            follower: self.to,
+            detail: ErrorChain(error).to_string(),
+        });
+        snapshots.failures.wrote(failure);
+        written
     }
 
     async fn send_file(

@@ -132,7 +132,7 @@ fn another_snapshot_replaces_a_partial_one() {
 
 #[test]
 fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
-    let (folder, store, sent, bytes) = source();
+    let (_folder, store, sent, bytes) = source();
     let dir = store.snapshots();
     fs::remove_file(&sent.path).unwrap();
 
@@ -162,11 +162,23 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
     let receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     assert_eq!(receiver.offset(), 0, "the damaged bytes were kept");
     assert_eq!(dir.latest().unwrap(), None);
-    drop(receiver);
+}
 
-    let max = folder.options.snapshot_bytes_max;
+#[test]
+fn only_free_space_limits_a_snapshot_unless_a_limit_is_configured() {
+    let mut folder = DataFolder::new();
+    let receive = |folder: &DataFolder, bytes| {
+        let store = folder.open();
+        store.snapshots().receive(Digest::of("it"), bytes).map(drop)
+    };
     assert!(matches!(
-        dir.receive(sent.digest, max + 1),
+        receive(&folder, 1 << 60),
+        Err(ReceiveError::NoSpace { .. })
+    ));
+    folder.options.snapshot_bytes_max = Some(1_000);
+    receive(&folder, 1_000).unwrap();
+    assert!(matches!(
+        receive(&folder, 1_001),
         Err(ReceiveError::TooLarge { .. })
     ));
 }

@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, copy_bidirectional};
 use tokio::net::{TcpListener, TcpStream};
@@ -17,6 +18,10 @@ pub enum Disturbance {
     EndsAfter(usize),
     /// Nothing more arrives after this many bytes of the answer.
     StallsAfter(usize),
+    /// The answer arrives in ten pieces, with this pause before each.
+    Trickles(Duration),
+    /// The route that streams a snapshot is unknown, as on a released node.
+    OnlyReleasedRoute,
     /// One bit of this byte of the answer is flipped.
     Flips(usize),
 }
@@ -56,6 +61,7 @@ async fn serve(
     let (node, head) = match disturbance {
         Disturbance::Answer(answer) => return client.write_all(answer).await,
         Disturbance::OwnStateOf(other) => (other, head.replace("=linearizable", "=stale")),
+        Disturbance::OnlyReleasedRoute => (node, head.replace("/stream", "/unknown")),
         _ => (node, head),
     };
     let mut node = TcpStream::connect(node).await?;
@@ -75,6 +81,14 @@ async fn serve(
             node.read_to_end(&mut answer).await?;
             client.write_all(&answer[..bytes]).await?;
             std::future::pending().await
+        }
+        Disturbance::Trickles(pause) => {
+            node.read_to_end(&mut answer).await?;
+            for piece in answer.chunks(answer.len().div_ceil(10)) {
+                tokio::time::sleep(pause).await;
+                client.write_all(piece).await?;
+            }
+            Ok(())
         }
         _ => copy_bidirectional(&mut client, &mut node).await.map(drop),
     }

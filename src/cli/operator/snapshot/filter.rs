@@ -25,6 +25,7 @@ struct StreamChecker {
     hasher: Sha256,
     /// The last bytes so far, which may be the digest.
     tail: Vec<u8>,
+    bytes: u64,
 }
 
 impl StreamChecker {
@@ -32,10 +33,12 @@ impl StreamChecker {
         Self {
             hasher: Sha256::new(),
             tail: Vec::new(),
+            bytes: 0,
         }
     }
 
     fn pass(&mut self, piece: &[u8]) {
+        self.bytes += piece.len() as u64;
         self.tail.extend_from_slice(piece);
         let complete = self.tail.len().saturating_sub(DIGEST_BYTES);
         self.hasher
@@ -112,7 +115,6 @@ pub(super) async fn receive(
 ) -> Result<(Digest, u64), Failure> {
     let mut filter = Filter::start(program, file, patience)?;
     let mut checker = StreamChecker::new();
-    let mut received: u64 = 0;
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
         let written = timeout(patience, filter.input.write_all(&piece)).await;
@@ -124,23 +126,25 @@ pub(super) async fn receive(
             let message = format!("{name} has not read the whole backup");
             return Err(Failure::say(Exit::Failed, message));
         }
-        received = received.saturating_add(u64::try_from(piece.len()).unwrap_or(u64::MAX));
-        progress(received)?;
+        progress(checker.bytes)?;
     }
     filter.finish().await?;
-    Ok((checker.finish().ok_or_else(damaged)?, received))
+    let bytes = checker.bytes;
+    Ok((checker.finish().ok_or_else(damaged)?, bytes))
 }
 
 /// Receives a backup of drafts into a file. Like a snapshot, it ends with its digest.
 pub(super) async fn receive_plain(
     stream: &mut AnswerStream,
     mut file: File,
+    mut progress: impl FnMut(u64) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
     let mut checker = StreamChecker::new();
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
         let written = file.write_all(&piece);
         written.map_err(Failure::context("cannot write the drafts"))?;
+        progress(checker.bytes)?;
     }
     checker.finish().map(drop).ok_or_else(damaged)
 }

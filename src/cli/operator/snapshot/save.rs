@@ -46,7 +46,7 @@ pub(crate) struct SaveArgs {
     /// uploaded.
     #[arg(long, value_name = "COMMAND")]
     upload: Option<UploadCommand>,
-    /// Fail if the backup makes no progress for this many seconds
+    /// Fail if the node, the program or the upload makes no progress for this many seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 600, hide_short_help = true,
           value_parser = clap::value_parser!(u32).range(1..))]
     stall_timeout: u32,
@@ -101,7 +101,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     context.global.space = None;
     // `--stale` applies only if no node is up to date.
     let allows_stale = std::mem::take(&mut context.global.stale);
-    let client = context.client()?;
+    let client = context.client()?.with_stall_timeout(args.patience());
     let mut download = Download::begin(&file)?;
     let receiving = async {
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
@@ -235,21 +235,24 @@ async fn receive(
 ) -> Result<SavedContent, Failure> {
     let (program, patience) = (&args.through, args.patience());
     let (mut stream, index) = source.request(context).await?;
-    let len = stream.content_length();
-    let mut bar = context.console.progress("snapshot", len.unwrap_or(0));
-    let progress = |received| match len {
-        Some(_) => bar.at(received),
-        None => Ok(()),
-    };
-    Ok(if program.is_empty() {
-        download.receive(&mut stream, progress).await?;
-        SavedContent::Plain(context.local.snapshot_status(download.path())?)
+    let unsaved = |failure: Failure| failure.noting("nothing was saved");
+    let mut count = context.console.byte_count("snapshot");
+    let progress = |received| count.at(received);
+    let filtered = if program.is_empty() {
+        download.receive(&mut stream, progress).await.map(|_| None)
     } else {
-        let unsaved = |failure: Failure| failure.noting("nothing was saved");
         let passed = filter::receive(&mut stream, program, download.file()?, patience, progress);
-        let (digest, bytes) = passed.await.map_err(unsaved)?;
-        output::check(context.local, download.path(), bytes, program).map_err(unsaved)?;
-        SavedContent::Filtered { digest, index }
+        passed.await.map(Some)
+    };
+    if count.finish()? && filtered.is_ok() {
+        context.console.note("checking the file")?;
+    }
+    Ok(match filtered.map_err(unsaved)? {
+        None => SavedContent::Plain(context.local.snapshot_status(download.path())?),
+        Some((digest, bytes)) => {
+            output::check(context.local, download.path(), bytes, program).map_err(unsaved)?;
+            SavedContent::Filtered { digest, index }
+        }
     })
 }
 
@@ -262,14 +265,17 @@ async fn receive_drafts(
 ) -> Result<Option<Download>, Failure> {
     let (program, patience) = (&args.through, args.patience());
     if let Some(mut stream) = source.request_drafts().await? {
+        let mut count = context.console.byte_count("drafts");
+        let progress = |received| count.at(received);
         if program.is_empty() {
-            filter::receive_plain(&mut stream, download.file()?).await?;
+            filter::receive_plain(&mut stream, download.file()?, progress).await?;
         } else {
             // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's
             // output for the snapshot passes its check.
-            filter::receive(&mut stream, program, download.file()?, patience, |_| Ok(())).await?;
+            filter::receive(&mut stream, program, download.file()?, patience, progress).await?;
             output::check_drafts(download.path(), program)?;
         }
+        count.finish()?;
         return Ok(Some(download));
     }
     context.console.note(format_args!(
