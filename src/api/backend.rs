@@ -78,6 +78,9 @@ pub trait Backend: Send + Sync + 'static {
     /// The state of the node and its cluster, as far as the node knows.
     fn status(&self) -> NodeStatus;
 
+    /// Returns the digests of the authorities' certificates in the node's file.
+    fn authorities(&self) -> BoxFuture<'_, Vec<Digest>>;
+
     /// Returns the health reports of this node and of the members that answer.
     fn readings(&self) -> BoxFuture<'_, ClusterReadings>;
 

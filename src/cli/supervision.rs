@@ -28,7 +28,7 @@ const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
 #[derive(Debug, Args)]
 pub(crate) struct SupervisionArgs {
     /// Serve /livez, /readyz and /metrics on this address, over plain HTTP and without a token
-    #[arg(long, value_name = "ADDRESS")]
+    #[arg(long, value_name = "ADDRESS", hide_short_help = true)]
     metrics_listen: Option<SocketAddr>,
 }
 

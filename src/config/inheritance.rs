@@ -161,6 +161,16 @@ impl Config {
     }
 }
 
+/// Returns the digests of the certificates in a file such as `ca.pem`.
+#[must_use]
+pub fn certificate_digests(pem: &str) -> Vec<Digest> {
+    let certificates = pem.split("-----BEGIN CERTIFICATE-----").skip(1);
+    let certificates = certificates.filter_map(|rest| rest.split_once("-----END"));
+    certificates
+        .map(|(base64, _)| Digest::of(base64.split_whitespace().collect::<String>()))
+        .collect()
+}
+
 /// The settings of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettingsReport {

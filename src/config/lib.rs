@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 
 use toml::{Table, Value};
 
-pub use inheritance::{Inheritance, LeftSetting, Settings, SettingsReport};
+pub use inheritance::{Inheritance, LeftSetting, Settings, SettingsReport, certificate_digests};
 use layers::Layers;
 
 pub use layers::{ConfigFault, Origin};

@@ -73,6 +73,7 @@ pub async fn start(
         writes,
         reading,
         disk_encryption,
+        authority: config.peers.authority.clone(),
     }));
     let client_servers = ClientServers::start(&setup, backend.clone(), edge).await?;
 

@@ -173,7 +173,7 @@ said 'rule deploy, which needs 3 of ops'
 on_node=$(from_manual 'snapshot restore .* --plan')
 for host in "${hosts[@]}"; do
     rm -rf "/disks/$host/store"
-    cp restore.plan "$backup.snapshot" "/disks/$host"
+    cp restore.plan "$backup".* "/disks/$host"
     (on "$host" "$on_node")
     start "$host"
 done
@@ -194,6 +194,7 @@ mkdir cluster
 mv offline-copy cluster/operator
 run "$(from_manual 'restore /backup.* --host') --host 10.0.0.5 --newer /mnt/node-3 $seat_keys"
 said 'api.certificate = "own.pem"'
+said 'node 2 had been removed'
 for host in "${hosts[@]}"; do
     install "$host" "$host"
     start "$host"

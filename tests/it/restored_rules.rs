@@ -61,11 +61,15 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         "-o json agent register bea --space board --type human --key ~/bea.pem --registrar-key ~/c/operator/registrar.pem",
     );
     let registered: Value = serde_json::from_str(&registered).unwrap();
+    aegis_files::secret::create(&cluster.dir.path().join("a1.pem"), &secret(1).to_pem()).unwrap();
     let bea = registered["agent_id"].as_str().unwrap();
     let owner = format!("--agent {bea} --key ~/bea.pem");
     for line in [
         &format!("space role {bea} owner"),
         &format!("space group chairs {bea}"),
+        &format!("space group payers {bea}"),
+        &format!("act set-approval-rule fees chairs,payers 1 --veto {owner}"),
+        "act delegate a2 --agent a1 --key ~/a1.pem",
         &format!("act set-approval-rule pay chairs 1 --overriders chairs {owner}"),
         "act set-approval-rule deploy ops 1",
         "act set-approval-rule read ops 2",
@@ -74,6 +78,9 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         "act set-retention default standard --days 7",
         "snapshot save ~/old.snapshot",
         &format!("act set-approval-rule pay chairs 1 {owner}"),
+        &format!("act set-approval-rule fees chairs,payers 1 {owner}"),
+        &format!("space group payers {bea} --leave {owner}"),
+        "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem",
         "act set-approval-rule deploy ops 3",
         "act set-approval-rule read ops 1 --veto",
         "act end-approval-rule wipe",
@@ -107,6 +114,8 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
     let [repeated, left] = restore(&mut cluster, "~/lost").await;
     for words in [
         "rule pay in the space board",
+        "in the group payers",
+        "delegation (all) of a1 to a2, which ends at 2090",
         "rule deploy, which needs 3 of ops",
         "rule read, which needs 2 of ops",
         "rule wipe, which has ended",
@@ -132,6 +141,7 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         terms,
         [
             r#""deploy" 3 false []"#,
+            r#""fees" 1 true []"#,
             r#""pay" 1 false []"#,
             r#""read" 2 true []"#
         ],
@@ -166,7 +176,11 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         let (_, command) = line_with(&left, words).split_once(": aegis ").unwrap();
         run(&cluster, command);
     }
-    assert_eq!(left.len(), 8, "{left:#?}");
+    let of_owner = "set-approval-rule fees chairs,payers 1 --space board --agent OWNER --key FILE";
+    line_with(&left, of_owner);
+    assert_eq!(left.len(), 9, "{left:#?}");
+    let (_, agent) = cluster.get(1, &format!("/agents/{bea}")).await;
+    assert_eq!(agent["groups"], serde_json::json!(["chairs"]), "{agent}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

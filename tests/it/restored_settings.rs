@@ -57,6 +57,7 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
         (is_closed(&node), told)
     };
     let (closed, told) = restore("~/closed.snapshot");
+    assert!(!told.contains("WARNING"), "{told}");
     assert!(
         closed && told.contains("\n  api.open_reads = false\n"),
         "{told}"
@@ -80,6 +81,13 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
     let (_, told) = restore("~/closed.snapshot");
     assert!(
         told.contains("is the administrator's token on the new nodes, but not on node 1"),
+        "{told}"
+    );
+
+    ok(&cluster, "init --dir ~/c --renew-authority");
+    let (_, told) = restore("~/closed.snapshot");
+    assert!(
+        told.contains("an authority that the old nodes no longer trusted"),
         "{told}"
     );
 

@@ -25,4 +25,7 @@ pub struct NodeSettings {
     pub settings: BTreeMap<String, Value>,
     /// A number that changes with the administrator's token.
     pub admin_token_check: u16,
+    /// SHA-256 of the Base64 text of each certificate in the node's file `peers.authority`.
+    #[schema(value_type = Vec<String>)]
+    pub authorities: Vec<Digest>,
 }

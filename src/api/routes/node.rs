@@ -146,6 +146,7 @@ pub(crate) async fn readings(call: &Call) -> HandlerResult {
 pub(crate) async fn settings(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let (backend, settings) = (call.backend(), &call.edge.settings);
+    let authorities = backend.authorities().await;
     let view = backend.view(Consistency::Stale).await?;
     let status = backend.status();
     Ok(Reply::json(&NodeSettings {
@@ -155,6 +156,7 @@ pub(crate) async fn settings(call: &Call) -> HandlerResult {
         node_id: status.id,
         settings: settings.reported.clone(),
         admin_token_check: settings.admin_token_check,
+        authorities,
     }))
 }
 

@@ -424,6 +424,10 @@ impl Backend for TestNode {
         }
     }
 
+    fn authorities(&self) -> BoxFuture<'_, Vec<aegis_crypto::Digest>> {
+        Box::pin(std::future::ready(Vec::new()))
+    }
+
     fn seat(&self) -> Option<SeatStanding> {
         self.seat.lock().unwrap().clone()
     }

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use aegis_answers::cluster::{Member, NodeNumber, NodeSettings};
+use aegis_answers::cluster::{Hindrance, Member, NodeNumber, NodeSettings};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
 use aegis_config::SettingsReport;
@@ -15,7 +15,8 @@ use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 
 use super::readings::PATIENCE;
-use crate::terminal::failure::Failure;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct ClusterSettings {
@@ -26,6 +27,8 @@ pub(crate) struct ClusterSettings {
     pub(crate) members: Vec<Member>,
     /// The members that have reported their settings.
     pub(crate) nodes: Vec<NodeSettings>,
+    /// Warnings about what the nodes keep in their own folders, which a restore forgets.
+    pub(crate) marks: Vec<String>,
 }
 
 impl ClusterSettings {
@@ -60,6 +63,7 @@ impl ClusterSettings {
             index: status.applied_index,
             members: status.members.clone(),
             nodes: nodes.into_values().collect(),
+            marks: marks(status),
         }
     }
 
@@ -80,6 +84,18 @@ impl ClusterSettings {
             .unwrap_or(0)
     }
 
+    /// Returns the authorities that all nodes trust, or `None` if no node has named any.
+    pub(crate) fn authorities(&self) -> Option<Vec<Digest>> {
+        let mut lists = self
+            .nodes
+            .iter()
+            .map(|node| &node.authorities)
+            .filter(|it| !it.is_empty());
+        let mut common = lists.next()?.clone();
+        common.retain(|authority| lists.clone().all(|list| list.contains(authority)));
+        Some(common)
+    }
+
     /// `origin` follows the name of each node in messages.
     pub(crate) fn reports(&self, origin: &str) -> Vec<SettingsReport> {
         let report = |node: &NodeSettings| SettingsReport {
@@ -95,7 +111,13 @@ impl ClusterSettings {
     pub(crate) fn read(path: &Path) -> Result<Option<Self>, Failure> {
         let what = format!("cannot read the settings in {}", path.display());
         match fs::read(path) {
-            Ok(text) => serde_json::from_slice(&text).map_err(Failure::context(what)),
+            Ok(text) => serde_json::from_slice(&text).map_err(|error| {
+                let advice =
+                    "fetch the file again; or remove it, and name a node.toml with --settings-from";
+                Failure::context(what)(error)
+                    .ending(Exit::Negative)
+                    .advise(advice)
+            }),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(Failure::context(what)(error)),
         }
@@ -105,4 +127,20 @@ impl ClusterSettings {
         let text = serde_json::to_string_pretty(self).map_err(Failure::failed)?;
         secret::replace(path, &format!("{text}\n")).map_err(Failure::failed)
     }
+}
+
+fn marks(status: &ClusterStatus) -> Vec<String> {
+    let mut kept_back = status.level.iter().flat_map(|level| &level.kept_back);
+    let hold = kept_back.any(|it| it.reason == Hindrance::Holds).then(|| {
+"the level was held, but rises again after a restore. Run `aegis cluster level hold` as soon as the nodes run.".to_owned()
+});
+    let distrusted = status
+        .alarms
+        .iter()
+        .filter(|alarm| alarm.code == "distrusted_node");
+    let distrusted = distrusted.map(|alarm| {
+        let (node, problem) = (status.node_id, plain(alarm.problem()));
+        format!("node {node} had reported: {problem}. Restored nodes accept every leader again.")
+    });
+    hold.into_iter().chain(distrusted).collect()
 }

@@ -33,7 +33,7 @@ use aegis_files::secret;
 use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, initial_policies_digest};
 use zeroize::Zeroizing;
 
-use crate::connection::register::{RecordedNode, Register};
+use crate::connection::register::{NodeJob, RecordedNode, Register};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::{Credential, Local, RestoreResult, SavedMember};
 pub(crate) use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
@@ -89,6 +89,13 @@ impl ClusterFolder {
 
     pub(crate) fn authority(&self) -> PathBuf {
         self.0.join(AUTHORITY)
+    }
+
+    /// Returns the certificates of the cluster's authorities, or nothing if the file is missing.
+    pub(crate) fn read_authority(&self) -> Result<String, Failure> {
+        let path = self.authority();
+        let text = path.exists().then(|| read_public(&path)).transpose()?;
+        String::from_utf8(text.unwrap_or_default()).map_err(Failure::context(path.display()))
     }
 
     fn operator(&self) -> PathBuf {
@@ -177,7 +184,7 @@ impl ClusterFolder {
                 peer_address: Some(node.peer_address()),
                 seat_key,
                 zone: node.zone.clone(),
-                standby: node.standby,
+                job_without_vote: Some(node.job).filter(|job| *job != NodeJob::Voter),
                 is_gone: false,
             };
             register.nodes.insert(node.id, made);

@@ -8,6 +8,7 @@ use std::io;
 use std::ops::Not;
 use std::path::Path;
 
+use aegis_answers::cluster::Member;
 use aegis_crypto::Jwk;
 use aegis_files::secret;
 use serde::{Deserialize, Serialize};
@@ -59,11 +60,51 @@ pub(crate) struct RecordedNode {
     pub(crate) seat_key: Option<Jwk>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) zone: Option<String>,
-    #[serde(default, skip_serializing_if = "Not::not")]
-    pub(crate) standby: bool,
+    /// The job for which the node was created, unless it was meant to vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) job_without_vote: Option<NodeJob>,
     /// True if a restore has left the node out. Its number stays taken, but not its addresses.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub(crate) is_gone: bool,
+}
+
+/// The job of a node, in the order in which a restore numbers the nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum NodeJob {
+    Voter,
+    Witness,
+    Standby,
+    ReadReplica,
+}
+
+impl NodeJob {
+    /// Returns the job that a member has while it does not vote.
+    pub(crate) fn without_vote(member: &Member) -> Option<Self> {
+        match (member.votes(), member.standby, member.witness) {
+            (true, ..) => None,
+            (_, true, _) => Some(Self::Standby),
+            (_, _, true) => Some(Self::Witness),
+            _ => Some(Self::ReadReplica),
+        }
+    }
+
+    /// Returns the job of a founding member. The voting ones have the lower numbers.
+    pub(crate) const fn of_founder(id: u64, voters: u64) -> Self {
+        match id > voters {
+            true => Self::Witness,
+            false => Self::Voter,
+        }
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Voter => "voting node",
+            Self::Witness => "witness",
+            Self::Standby => "standby",
+            Self::ReadReplica => "read replica",
+        }
+    }
 }
 
 impl Register {

@@ -13,6 +13,7 @@ use crate::connection::context::Context;
 use crate::connection::folder::{
     ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder,
 };
+use crate::connection::register::NodeJob;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
@@ -73,7 +74,7 @@ pub(crate) struct InitArgs {
     /// The node gets the settings of the running nodes. The command asks them at --endpoint and at the addresses in DIR.
     #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "rebuild"])]
     add_node: bool,
-    /// The number of the added node; by default one more than the highest in DIR
+    /// The number of the added node; by default one more than the highest that the cluster or DIR knows
     #[arg(long, value_name = "ID", requires = "add_node",
           value_parser = clap::value_parser!(u64).range(1..))]
     id: Option<u64>,
@@ -168,7 +169,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
                     "id": node.id,
                     "config": folder.node_config(node.id),
                     "endpoint": node.endpoint(),
-                    "witness": node.witness,
+                    "witness": node.is_witness(),
                     "seat": node.has_seat(),
                 })
             })
@@ -213,7 +214,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let files = files.into_iter();
     let files = files.map(|(path, what)| (path, what.to_owned()));
     let nodes = plan.iter().map(|node| {
-        let part = if node.witness { ", a witness" } else { "" };
+        let part = if node.is_witness() { ", a witness" } else { "" };
         let what = format!("node {}{part}; copy it to {}", node.id, node.host);
         (folder.node(node.id), what)
     });
@@ -310,7 +311,7 @@ impl InitArgs {
 
 /// Warns if the number of voting nodes is even.
 fn warn(context: &mut Context<'_>, plan: &[NodePlan]) -> Result<(), Failure> {
-    let voters = plan.iter().filter(|node| !node.witness).count();
+    let voters = plan.iter().filter(|node| !node.is_witness()).count();
     if voters.is_multiple_of(2) {
         context.console.note(format_args!(
             "note: {voters} voting nodes tolerate no more failures than {} would",
@@ -401,7 +402,7 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         return context.console.json(&made);
     }
     context.console.line(format_args!(
-        "Created the files of {} nodes of cluster {cluster_id} in {}, without data folders.\n\n\
+        "Created the files of the nodes 1 to {} of cluster {cluster_id} in {}, without data folders.\n\n\
          Restore the data folders from a snapshot, all at once:\n  aegis snapshot restore FILE --to {}",
         plan.len(),
         folder.dir().display(),
@@ -458,7 +459,7 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
         let number = u64::try_from(before).unwrap_or(u64::MAX).saturating_add(1);
         let ports = Ports::of(port, number).ok_or_else(|| no_ports(port))?;
         plan.push(NodePlan {
-            witness: id > size.voters,
+            job: NodeJob::of_founder(id, size.voters),
             ..NodePlan::new(id, host, ports)
         });
     }
@@ -491,7 +492,7 @@ mod tests {
             witnesses: 1,
         };
         let plan = plan(size, &hosts(&["a", "a", "a", "b"]), 8003).unwrap();
-        let witnesses: Vec<_> = plan.iter().map(|node| node.witness).collect();
+        let witnesses: Vec<_> = plan.iter().map(|node| node.is_witness()).collect();
         assert_eq!(witnesses, [false, false, false, true]);
         assert_eq!(plan[3].api_address(), "b:8003");
     }

@@ -10,40 +10,10 @@ use aegis_crypto::Digest;
 use aegis_files::secret;
 
 use crate::connection::cluster_settings::ClusterSettings;
+use crate::connection::register::{NodeJob, Register};
 use crate::operator::restore::{SETTINGS_ENDING, settings_file};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
-
-/// The job of a node, in the order in which a restore numbers the nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum NodeJob {
-    Voter,
-    Witness,
-    Standby,
-    ReadReplica,
-}
-
-impl NodeJob {
-    /// Returns the job that a member has while it does not vote.
-    fn without_vote(member: &aegis_answers::cluster::Member) -> Option<Self> {
-        match (member.votes(), member.standby, member.witness) {
-            (true, ..) => None,
-            (_, true, _) => Some(Self::Standby),
-            (_, _, true) => Some(Self::Witness),
-            _ => Some(Self::ReadReplica),
-        }
-    }
-
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Voter => "voting node",
-            Self::Witness => "witness",
-            Self::Standby => "standby",
-            Self::ReadReplica => "read replica",
-        }
-    }
-}
 
 /// The facts about a node that a snapshot lacks.
 #[derive(Clone, Debug, Default)]
@@ -61,6 +31,10 @@ pub(crate) struct OldNodes {
     pub(crate) unreported: Vec<NodeNumber>,
     /// How often the cluster was restored, as far as the sources show it.
     pub(crate) restores: u64,
+    /// The digests of the authorities that the nodes of the newest source trusted.
+    authorities: Option<(u64, Vec<Digest>)>,
+    /// Things that the old nodes knew, and that restored ones do not.
+    pub(crate) warnings: Vec<String>,
 }
 
 impl OldNodes {
@@ -69,7 +43,7 @@ impl OldNodes {
         let mut old = Self::default();
         let is_of_backup = |file: &&PathBuf| file.extension().is_some_and(|it| it == "json");
         let (backups, configs): (Vec<_>, Vec<_>) = files.iter().partition(is_of_backup);
-        old.add_configs(configs)?;
+        old.add_configs(configs, cluster)?;
         for file in backups {
             let missing = || {
                 Failure::say(
@@ -85,10 +59,17 @@ impl OldNodes {
     pub(crate) fn add_configs(
         &mut self,
         files: impl IntoIterator<Item = impl AsRef<Path>>,
+        cluster: Digest,
     ) -> Result<(), Failure> {
         let mut reports = Vec::new();
         for file in files {
             let config = Config::load_file(file.as_ref()).map_err(Failure::failed)?;
+            // The file may have been copied without its genesis document.
+            if fs::read(&config.cluster.genesis).is_ok_and(|genesis| Digest::of(genesis) != cluster)
+            {
+                let what = format_args!("{} belongs to another cluster", file.as_ref().display());
+                return Err(Failure::say(Exit::Negative, what));
+            }
             reports.push(SettingsReport {
                 node: config.node.id,
                 source: file.as_ref().display().to_string(),
@@ -125,11 +106,13 @@ impl OldNodes {
         let cluster = snapshot.cluster_id;
         if let Some(own) = of_cluster(&settings_file(file), cluster)? {
             self.add_cluster(&own, "");
+            self.warnings.extend(own.marks);
         }
         match newer {
             Some(folder) if folder.is_dir() => {
-                let configs = [folder.join("node.toml"), folder.join("../node.toml")];
-                self.add_configs(configs.iter().find(|config| config.exists()))?;
+                let node = folder.parent().filter(|_| folder.ends_with("store"));
+                let config = node.unwrap_or(folder).join("node.toml");
+                self.add_configs(config.exists().then_some(config), cluster)?;
             }
             Some(file) => {
                 if let Some(later) = of_cluster(&settings_file(file), cluster)? {
@@ -138,14 +121,75 @@ impl OldNodes {
             }
             None => {}
         }
-        let newest = newest_in(secret::parent(file), cluster)?;
+        let newest = self.newest_in(secret::parent(file), cluster)?;
         if let Some((path, later)) = newest.filter(|(_, later)| later.index > snapshot.index) {
             self.add_settings(&later, &format!(" in {}", path.display()));
         }
         Ok(())
     }
 
+    /// Adds what the operator's folder knows about the nodes at these addresses. A node that has restarted does not know
+    /// the job and the zone of a silent member.
+    pub(crate) fn add_register(
+        &mut self,
+        register: &Register,
+        is_same: impl Fn(u64, &str) -> bool,
+    ) {
+        for (id, node) in &register.nodes {
+            if is_same(*id, &node.api_address)
+                && (node.job_without_vote.is_some() || node.zone.is_some())
+            {
+                self.add_facts(*id, node.job_without_vote, node.zone.clone());
+            }
+        }
+    }
+
+    /// Returns true if these authorities include one that the old nodes no longer trusted.
+    pub(crate) fn distrusts_any(&self, authorities: &[Digest]) -> bool {
+        let trusted = self.authorities.as_ref();
+        trusted.is_some_and(|(_, trusted)| authorities.iter().any(|it| !trusted.contains(it)))
+    }
+
+    fn newest_in(
+        &mut self,
+        folder: &Path,
+        cluster: Digest,
+    ) -> Result<Option<(PathBuf, ClusterSettings)>, Failure> {
+        let paths = fs::read_dir(folder)
+            .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+        let paths: Vec<PathBuf> = paths.map_err(Failure::context(format!(
+            "cannot list {}",
+            folder.display()
+        )))?;
+        let mut found = Vec::new();
+        for path in paths
+            .into_iter()
+            .filter(|path| path.to_string_lossy().ends_with(SETTINGS_ENDING))
+        {
+            match ClusterSettings::read(&path) {
+                Ok(settings) => found.extend(
+                    settings
+                        .filter(|it| it.cluster_id == cluster)
+                        .map(|it| (path, it)),
+                ),
+                // The file may be one of another program or another user, so it must not stop a restore.
+                Err(_) => self.warnings.push(format!(
+                    "{} cannot be read, and may have stricter settings.",
+                    path.display()
+                )),
+            }
+        }
+        Ok(found.into_iter().max_by_key(|(_, settings)| settings.index))
+    }
+
     fn add_settings(&mut self, cluster: &ClusterSettings, origin: &str) {
+        let is_newer = self
+            .authorities
+            .as_ref()
+            .is_none_or(|(index, _)| *index < cluster.index);
+        if let Some(trusted) = cluster.authorities().filter(|_| is_newer) {
+            self.authorities = Some((cluster.index, trusted));
+        }
         if self.settings.deciding().is_empty() && !cluster.nodes.is_empty() {
             self.unreported = cluster.unreported();
         }
@@ -155,7 +199,11 @@ impl OldNodes {
 
     fn add_facts(&mut self, node: u64, job: Option<NodeJob>, zone: Option<String>) {
         let facts = self.facts.entry(node).or_default();
-        facts.job_without_vote = facts.job_without_vote.or(job);
+        // A node also looks like a read replica if nothing is known about it.
+        let known = facts
+            .job_without_vote
+            .filter(|it| *it != NodeJob::ReadReplica);
+        facts.job_without_vote = known.or(job).or(facts.job_without_vote);
         facts.zone = facts.zone.take().or(zone);
     }
 }
@@ -172,22 +220,4 @@ fn of_cluster(file: &Path, cluster: Digest) -> Result<Option<ClusterSettings>, F
         )),
         found => Ok(found),
     }
-}
-
-fn newest_in(
-    folder: &Path,
-    cluster: Digest,
-) -> Result<Option<(PathBuf, ClusterSettings)>, Failure> {
-    let paths =
-        fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let paths: Vec<PathBuf> = paths.map_err(Failure::context(format!(
-        "cannot list {}",
-        folder.display()
-    )))?;
-    let paths = paths
-        .into_iter()
-        .filter(|path| path.to_string_lossy().ends_with(SETTINGS_ENDING));
-    // The folder may have files of other programs and other users, which must not stop a restore.
-    let found = paths.filter_map(|path| Some((path.clone(), of_cluster(&path, cluster).ok()??)));
-    Ok(found.max_by_key(|(_, settings)| settings.index))
 }

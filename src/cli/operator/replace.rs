@@ -86,13 +86,14 @@ enum Seat {
 struct KnownRoles {
     /// True if this run has seen the old node as a voter.
     old_voted: bool,
-    new_is_standby: bool,
+    /// True if the new node was created as a witness, a standby or a read replica.
+    new_is_learner: bool,
 }
 
 /// Returns the next step. An old node that still answers is removed last, so the cluster never has fewer voters than
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
 ///
-/// The successor of a witness or a standby is not promoted. Such a node is removed last, so that a later run still knows
+/// The successor of a witness, a standby or a read replica is not promoted. Such a node is removed last, so that a later run still knows
 /// what it was.
 fn next(
     members: &[Member],
@@ -109,15 +110,11 @@ fn next(
     if !votes && !has_caught_up {
         return Task::CatchUp(coming.lag.filter(|_| !coming.is_silent()));
     }
-    let is_standby = known.new_is_standby || coming.standby;
-    let lacks_voter = members
-        .iter()
-        .filter(|it| it.votes())
-        .count()
-        .is_multiple_of(2);
+    let is_learner = known.new_is_learner || coming.standby;
+    let lacks_voter = voters(members).is_multiple_of(2);
     let stays_learner = match find(old) {
-        Some(going) => !going.votes() && (*seat != Seat::None || is_standby),
-        None => !known.old_voted && (*seat == Seat::Moved || (is_standby && !lacks_voter)),
+        Some(going) => !going.votes() && (*seat != Seat::None || is_learner),
+        None => !known.old_voted && (*seat == Seat::Moved || (is_learner && !lacks_voter)),
     };
     match find(old) {
         Some(going) if going.is_silent() && !stays_learner => Task::Remove { is_lost: true },
@@ -146,6 +143,7 @@ pub(crate) async fn run(
     let mut recorded = recorded_nodes(context)?;
     let status = status_of_leader(context, client).await?;
     check_known(&status, (old, new), recorded.contains_key(&old.0))?;
+    let voters_before = voters(&status.members);
     let question = format!("Replace node {old} by node {new}? Node {old} cannot come back.");
     if !args.yes && !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
@@ -155,7 +153,9 @@ pub(crate) async fn run(
     let (mut shown, mut risk) = (None, None::<ClientError>);
     let mut known = KnownRoles {
         old_voted: false,
-        new_is_standby: made.as_ref().is_some_and(|made| made.standby),
+        new_is_learner: made
+            .as_ref()
+            .is_some_and(|made| made.job_without_vote.is_some()),
     };
     let mut unchanged_since = Instant::now();
     loop {
@@ -175,7 +175,9 @@ pub(crate) async fn run(
         let is_new = shown.as_ref() != Some(&step);
         // A node can fall silent between reading the members and sending a change. Then another step comes first.
         if let Some(risk) = risk.take().filter(|_| !is_new) {
-            return Err(risk.into());
+            let advice =
+                "to force it, use `aegis cluster promote` and `aegis cluster remove` with --force";
+            return Err(Failure::from(risk).advise(advice));
         }
         if is_new {
             unchanged_since = Instant::now();
@@ -238,6 +240,15 @@ pub(crate) async fn run(
                         ),
                     )?;
                 }
+                let voters = voters(members);
+                if voters != voters_before && voters.is_multiple_of(2) {
+                    note(
+                        context,
+                        format_args!(
+                            "warning: the cluster had {voters_before} voting nodes, and now has {voters}; an odd number is better"
+                        ),
+                    )?;
+                }
                 return context.console.line(format_args!(
                     "Node {new} has replaced node {old}. Stop node {old} and delete its folder."
                 ));
@@ -263,6 +274,10 @@ fn check_known(
     }
     let what = format_args!("the cluster has never had a node {old}; nothing was changed");
     Err(Failure::say(Exit::NotFound, what).advise("`aegis status` lists the nodes"))
+}
+
+fn voters(members: &[Member]) -> usize {
+    members.iter().filter(|member| member.votes()).count()
 }
 
 fn note(context: &mut Context<'_>, words: std::fmt::Arguments<'_>) -> Result<(), Failure> {
@@ -526,7 +541,7 @@ mod tests {
     #[test]
     fn a_standby_is_promoted_only_in_place_of_a_voter() {
         let known = KnownRoles {
-            new_is_standby: true,
+            new_is_learner: true,
             ..KnownRoles::default()
         };
         let rest = [(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)];

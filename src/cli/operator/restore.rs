@@ -136,6 +136,18 @@ impl Preparation {
 
         let mut old = OldNodes::named(&args.new.settings_from, snapshot.cluster_id)?;
         old.add_backup(&args.snapshot, &snapshot, args.newer.as_deref())?;
+        let is_same = |id, address: &str| {
+            snapshot
+                .members
+                .iter()
+                .any(|it| it.id == id && it.api_address == address)
+        };
+        let is_recorded = !old.facts.is_empty();
+        old.add_register(&folder.register()?, is_same);
+        if !is_recorded && snapshot.members.len() > 1 && args.kept.plan.is_none() {
+            let warning = "the backup records no zones and no standbys. If some are missing above, restore with --zone and --standbys.";
+            old.warnings.push(warning.to_owned());
+        }
         Ok(Self {
             administrator: folder.administrator_key()?,
             drafts: drafts_to_restore(&args.snapshot, args.drafts.as_deref()),
@@ -188,14 +200,21 @@ fn create_nodes(
         members: &snapshot.members,
         predecessors: &new.predecessors(),
         unknown_because: &format!(
-            "{} is missing or empty; older versions do not record them",
+            "{} is missing or has none.\nOlder versions record no settings. Otherwise put all files of the backup beside the snapshot, under their names:\nwithout them, erased texts come back too",
             settings_file(&args.snapshot).display()
         ),
     };
     let mut settings = succession.hand_over(folder, &mut new.nodes)?;
-    if old.facts.is_empty() && snapshot.members.len() > 1 {
-        settings.warn("the backup records no zones and no standbys. If the cluster had any, restore with --zone and --standbys.".to_owned());
+    for id in new.nodes.iter().map(|node| node.id) {
+        let old_ids = || snapshot.members.iter().map(|member| member.id);
+        if old_ids().all(|old| old != id) && old_ids().any(|old| old > id) {
+            settings.warn(format!(
+"node {id} had been removed, but its certificate is valid for the new node {id}. If its key may have been \
+                 stolen,\nreplace the authority: aegis init --renew-authority"
+));
+        }
     }
+
     let seats = snapshot.seats.as_deref().unwrap_or(genesis.seats());
     let RestoredSeats { keys, kept, lost } =
         seats::assign(seats, &args.new.seat_keys, &mut new.nodes)?;

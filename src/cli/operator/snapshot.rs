@@ -98,7 +98,7 @@ mod tests {
     use aegis_crypto::Digest;
 
     use super::*;
-    use crate::terminal::local::FormerMember;
+    use crate::terminal::local::SavedMember;
 
     #[test]
     fn a_summary_shows_index_counts_digest_and_size() {
@@ -109,10 +109,12 @@ mod tests {
             bytes: 123_456,
             digest: Digest::of("x"),
             records: BTreeMap::from([("ballots".to_owned(), 6_960), ("appeals".to_owned(), 0)]),
-            members: vec![FormerMember {
+            members: vec![SavedMember {
                 id: 1,
                 name: "node-1".to_owned(),
                 voter: true,
+                peer_address: String::new(),
+                api_address: String::new(),
             }],
             seats: None,
         };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_config::{LeftSetting, Settings};
+use aegis_config::{LeftSetting, Settings, certificate_digests};
 use serde::Serialize;
 
 use crate::connection::context::Context;
@@ -70,18 +70,18 @@ impl Succession<'_> {
                 .map(|it| (it.id, it.settings.clone()))
                 .collect(),
             left_out,
-            warnings: self.warnings(folder, token_check),
+            warnings: self.warnings(folder, token_check)?,
         })
     }
 
-    fn warnings(&self, folder: &ClusterFolder, token_check: u16) -> Vec<String> {
-        let (known, mut warnings) = (&self.old.settings, Vec::new());
+    fn warnings(&self, folder: &ClusterFolder, token_check: u16) -> Result<Vec<String>, Failure> {
+        let (known, mut warnings) = (&self.old.settings, self.old.warnings.clone());
         if known.deciding().is_empty() {
             warnings.push(format!(
                 "the cluster's settings are unknown, because {}.\nEvery setting has its default. So `api.open_reads` is true, \
                  and everybody who reaches a new node can read the\nspace `default` without a token. Before you start a \
                  node, correct its node.toml. Or remove the new folders, and\nrun this command again with --settings-from \
-                 and the node.toml of an old node.",
+                 and an old node.toml, or a backup's .settings.json.",
                 self.unknown_because
             ));
         }
@@ -107,9 +107,19 @@ impl Succession<'_> {
                  was copied, correct `cluster.admin_token_sha256` before you start a node.",
                 folder.admin_token().display(),
                 others.join(", ")
-            ));
+));
         }
-        warnings
+        if self
+            .old
+            .distrusts_any(&certificate_digests(&folder.read_authority()?))
+        {
+            warnings.push(format!(
+"{} has an authority that the old nodes no longer trusted, so the operator's folder may be outdated.\nIf that \
+                 authority was replaced after a theft, replace it again: aegis init --renew-authority",
+folder.authority().display()
+));
+        }
+        Ok(warnings)
     }
 }
 
@@ -158,7 +168,7 @@ impl TakenSettings {
             ),
             (
                 false,
-                "Not taken over, because other nodes have other values, or this version does not accept them:",
+                "Not taken over, because other nodes or backups have other values, or this version does not accept them:",
             ),
         ] {
             let left = self
@@ -174,8 +184,10 @@ impl TakenSettings {
             }
         }
         if self.left_out.iter().any(|it| it.key == "storage.dir") {
-            lines
-                .push("If you set `storage.dir`, move the node's folder `store` there.".to_owned());
+            lines.push(
+                "If you set `storage.dir`, rename the node's folder `store` to that path."
+                    .to_owned(),
+            );
         }
         lines
     }

@@ -9,6 +9,7 @@ mod retry;
 mod writes;
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -56,6 +57,7 @@ pub(super) struct NodeBackend {
     genesis: Arc<Genesis>,
     name: String,
     disk_encryption: &'static str,
+    authority: PathBuf,
     store: Store,
     admission: Arc<AdmissionControl>,
     raft: Arc<RaftNode>,
@@ -87,6 +89,8 @@ pub(super) struct BackendParts<'a> {
     pub(super) writes: Writes,
     pub(super) reading: OwnReading,
     pub(super) disk_encryption: &'static str,
+    /// The file `peers.authority`.
+    pub(super) authority: PathBuf,
 }
 
 impl NodeBackend {
@@ -98,6 +102,7 @@ impl NodeBackend {
             genesis: Arc::clone(&setup.genesis),
             name: setup.config.node.name.clone(),
             disk_encryption: parts.disk_encryption,
+            authority: parts.authority,
             store: replica.store.clone(),
             admission: Arc::clone(&replica.admission),
             raft: Arc::clone(&replica.raft),
@@ -230,6 +235,15 @@ impl Backend for NodeBackend {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             level: self.levels.standing(),
         }
+    }
+
+    fn authorities(&self) -> BoxFuture<'_, Vec<aegis_crypto::Digest>> {
+        async move {
+let pem = tokio::fs::read_to_string(&self.authority).await;
+let log = |error: &std::io::Error| tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
+aegis_config::certificate_digests(&pem.inspect_err(log).unwrap_or_default())
+}
+.boxed()
     }
 
     fn readings(&self) -> BoxFuture<'_, ClusterReadings> {

@@ -10,15 +10,15 @@ use aegis_cli::RestoreResult;
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
-    Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime, Level,
-    LogIndex, OrderSeqRecord, Principal, Record as _, query,
+    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime,
+    Level, LogIndex, OrderSeqRecord, Principal, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
 use jiff::Timestamp;
 
 use super::ended::{
-    EndedRight, LaterChanges, NewerData, RepeatedRow, cancellations, order_of, typed,
+    EndedRight, LaterChanges, NewerData, RepeatedRow, cancellations, order_of, typed, without_group,
 };
 use super::proposals;
 
@@ -55,28 +55,41 @@ impl Amendment<'_> {
         let now_us = u64::try_from(Timestamp::now().as_microsecond())?;
         for ((index, seq), ending) in (first..).zip(now_us..).zip(found.endings) {
             let EndedRight { what, command } = ending;
-            let by_hand = typed(&command)
-                .map(|line| format!(": {line}"))
-                .unwrap_or_default();
             let overlay = Overlay {
                 base: archive,
                 pending: &pending,
             };
-            let entry = match self.entry(&ledger, command, seq) {
-                Ok(entry) => entry,
-                Err(reason) => {
-                    left.push(format!("{what} ({reason}){by_hand}"));
-                    continue;
+            let fault = match self.entry(&ledger, command.clone(), seq) {
+                Ok(entry) => {
+                    let time = ledger.core().time;
+                    let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
+                    pending.extend(applied.changes);
+                    applied
+                        .answer
+                        .outcome
+                        .err()
+                        .map(|refusal| refusal.to_string())
                 }
+                Err(reason) => Some(reason.to_string()),
             };
-            let time = ledger.core().time;
-            let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
-            pending.extend(applied.changes);
-            match applied.answer.outcome {
-                Ok(_) => ended.push(what),
-                Err(refusal) => left.push(format!("{what} ({refusal}){by_hand}")),
+            match (fault, &command) {
+                (None, _) => ended.push(what),
+                (Some(_), Command::Act(Act::LeaveGroup(act))) => {
+                    let overlay = Overlay {
+                        base: archive,
+                        pending: &pending,
+                    };
+                    let changes = without_group(&overlay, act)?;
+                    pending.extend(changes);
+                    ended.push(what);
+                }
+                (Some(fault), _) => {
+                    let by_hand = typed(&command).map(|line| format!(": {line}"));
+                    left.push(format!("{what} ({fault}){}", by_hand.unwrap_or_default()));
+                }
             }
         }
+
         for RepeatedRow { what, change } in found.rows {
             pending.extend(vec![change]);
             ended.push(what);

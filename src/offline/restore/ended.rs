@@ -22,6 +22,7 @@ use aegis_ledger::{Act, ArchiveError, Change, Command, Ordered, ProposalNo};
 pub(super) use cancellations::cancellations;
 pub(crate) use newer::members_in;
 pub(super) use newer::{NewerData, store_folder};
+pub(super) use rights::without_group;
 pub(super) use typed::typed;
 
 /// A right that was revoked, or a rule that was made stricter, after the snapshot.

@@ -102,8 +102,11 @@ pub(crate) fn follow_plan(files: &PlannedFiles<'_>, node: &Path) -> Result<Resto
     );
     ensure!(
         incarnation.start.restores > files.restores,
-        "this node has already used this plan or a later one, and could now vote and sign twice.\nReplace the node, or \
-         make a new plan for all nodes. If the node has not run since, remove its file `last-restore`."
+        "this node has already taken part in restore {}, and the plan is for restore {}.\nIf the node has used this plan \
+         before, it could now vote and sign twice: replace it, or remove its file `last-restore`\nif it has not run since. If the \
+         plan is new, the operator's folder was outdated: make another plan for all nodes.",
+        files.restores,
+        incarnation.start.restores
     );
     let drafts = plan.deletions.as_deref().map(|deletions| {
         let file = files.drafts.context(

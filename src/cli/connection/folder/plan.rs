@@ -8,6 +8,7 @@ use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::Level;
 
 use super::SEAT_KEY;
+use crate::connection::register::NodeJob;
 use crate::terminal::local::SavedMember;
 
 /// The number of seats of an `aegis dev` process: the fewest that tolerate a dishonest one.
@@ -87,14 +88,12 @@ pub(crate) struct NodePlan {
     /// The name or address at which other nodes reach this one.
     pub(crate) host: String,
     pub(crate) ports: Ports,
-    /// Whether the node only receives the log and has no vote.
-    pub(crate) witness: bool,
+    pub(crate) job: NodeJob,
     /// The node's seats in the committee.
     pub(crate) seating: NodeSeating,
     /// A file in the node's folder to log to, instead of standard error.
     pub(crate) log_file: Option<&'static str>,
-    /// Whether the node can replace a voting node that fails.
-    pub(crate) standby: bool,
+
     pub(crate) zone: Option<String>,
     /// The settings that the node takes over from other nodes.
     pub(crate) settings: Settings,
@@ -107,10 +106,9 @@ impl NodePlan {
             id,
             host: host.to_owned(),
             ports,
-            witness: false,
+            job: NodeJob::Voter,
             seating: NodeSeating::None,
             log_file: None,
-            standby: false,
             zone: None,
             settings: Settings::new(),
         }
@@ -130,13 +128,21 @@ impl NodePlan {
         SavedMember {
             id: self.id,
             name: self.name(),
-            voter: !self.witness && !self.standby,
+            voter: self.job == NodeJob::Voter,
             peer_address: self.peer_address(),
             api_address: self.api_address(),
         }
     }
     pub(crate) fn name(&self) -> String {
         format!("node-{}", self.id)
+    }
+
+    pub(crate) fn is_witness(&self) -> bool {
+        self.job == NodeJob::Witness
+    }
+
+    pub(crate) fn is_standby(&self) -> bool {
+        self.job == NodeJob::Standby
     }
 
     pub(crate) fn has_seat(&self) -> bool {
@@ -219,7 +225,7 @@ impl NodePlan {
             name: self.name(),
             peer_address: self.peer_address(),
             api_address: self.api_address(),
-            witness: self.witness,
+            witness: self.is_witness(),
         }
     }
 
@@ -252,7 +258,7 @@ impl NodePlan {
             NodeSeating::Trial => config.committee.trial_keys = keys.collect(),
             _ => config.committee.key = keys.next(),
         }
-        config.autopilot.standby = self.standby;
+        config.autopilot.standby = self.is_standby();
         config.autopilot.zone.clone_from(&self.zone);
         config.log.file = self.log_file.map(PathBuf::from);
         let config = config.with_settings(&self.settings);

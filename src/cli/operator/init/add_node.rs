@@ -14,8 +14,8 @@ use crate::connection::context::Context;
 use crate::connection::folder::{
     ClusterFolder, NodePlan, NodeSeating, Ports, SeatKey, StoreFolder,
 };
-use crate::connection::register::Register;
-use crate::operator::old_nodes::{NodeJob, OldNodes};
+use crate::connection::register::{NodeJob, Register};
+use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -43,13 +43,15 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         .or(nodes.unused_id())
         .ok_or_else(|| unknown_numbers(&folder))?;
     let (mut node, skipped) = nodes.place(id, args)?;
-    let job = nodes.job(args, &old);
-    node.standby = job == NodeJob::Standby;
+    old.add_register(&register, |id, address| {
+        nodes.member(id).is_none_or(|it| it.api_address == address)
+    });
+    node.job = nodes.job(args, &old);
     node.zone = args
         .zones
         .first()
         .cloned()
-        .or_else(|| nodes.zone(args.replaces?, &old));
+        .or_else(|| old.facts.get(&args.replaces?)?.zone.clone());
     let mut settings = take_settings(args, &folder, old, &running, &mut node)?;
     if node.zone.is_none() && nodes.has_zones() {
         settings.warn("other nodes have a zone, but this one has none; set `autopilot.zone` in its node.toml.".to_owned());
@@ -107,12 +109,17 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         dir.display()
     ))?;
     settings.show(context)?;
-    let replaced = args
-        .replaces
-        .filter(|old| nodes.may_be_member(*old) || job == NodeJob::Voter);
     context
         .console
-        .line(next_steps(&folder, &node, job, replaced, seat_key))
+        .line(next_steps(&folder, &node, args.replaces, seat_key))?;
+    let replaced = args.replaces.and_then(|old| nodes.member(old));
+    match replaced.filter(|old| !old.is_silent() && old.api_address == node.api_address()) {
+        Some(old) => context.console.line(format_args!(
+            "Stop node {} first. It still answers on these ports.",
+            old.id
+        )),
+        None => Ok(()),
+    }
 }
 
 fn check(args: &InitArgs) -> Result<(), Failure> {
@@ -163,7 +170,8 @@ fn take_settings(
             .node_ids()?
             .into_iter()
             .map(|id| folder.node_config(id));
-        old.add_configs(configs.filter(|config| config.exists()))?;
+        let cluster = folder.read_genesis()?.cluster_id();
+        old.add_configs(configs.filter(|config| config.exists()), cluster)?;
     }
     let members = running
         .iter()
@@ -195,8 +203,8 @@ fn take_settings(
     let mut settings = succession.hand_over(folder, std::slice::from_mut(node))?;
     if is_guessed && !old.settings.deciding().is_empty() {
         settings.warn(format!(
-            "the settings come from files that may be outdated, because {unknown_because}. Compare them with those of \
-             a running node."
+            "the settings come from files that may be outdated, because {unknown_because}. Compare them with\nthose of \
+             a running node. If `api.open_reads` is true, everybody who reaches the new node can read it."
         ));
     }
     if running.is_err() && args.incarnation.is_none() {
@@ -234,10 +242,6 @@ impl<'a> KnownNodes<'a> {
         self.members().find(|member| member.id.0 == id)
     }
 
-    fn may_be_member(&self, id: u64) -> bool {
-        self.members.is_none() || self.member(id).is_some()
-    }
-
     fn unused_id(&self) -> Option<u64> {
         let known = self.members().map(|member| &member.id).chain(self.removed);
         let ids = known
@@ -250,24 +254,14 @@ impl<'a> KnownNodes<'a> {
         self.members().any(|member| member.zone.is_some())
     }
 
-    fn zone(&self, id: u64, old: &OldNodes) -> Option<String> {
-        let reported = old.facts.get(&id).and_then(|facts| facts.zone.clone());
-        reported.or_else(|| self.register.nodes.get(&id)?.zone.clone())
-    }
-
     fn job(&self, args: &InitArgs, old: &OldNodes) -> NodeJob {
         let replaced = args
             .replaces
             .filter(|id| !self.member(*id).is_some_and(Member::votes));
-        let reported = replaced.and_then(|id| old.facts.get(&id)?.job_without_vote);
-        // A node that has restarted does not know that a silent member is a standby.
-        let was_standby = replaced
-            .and_then(|id| self.register.nodes.get(&id))
-            .is_some_and(|node| node.standby);
-        match reported {
-            _ if args.standby => NodeJob::Standby,
-            None | Some(NodeJob::ReadReplica) if was_standby => NodeJob::Standby,
-            job => job.unwrap_or(NodeJob::Voter),
+        let job = replaced.and_then(|id| old.facts.get(&id)?.job_without_vote);
+        match args.standby {
+            true => NodeJob::Standby,
+            false => job.unwrap_or(NodeJob::Voter),
         }
     }
 
@@ -333,7 +327,6 @@ fn first_free(
 fn next_steps(
     folder: &ClusterFolder,
     node: &NodePlan,
-    job: NodeJob,
     replaced: Option<u64>,
     seat_key: Option<Jwk>,
 ) -> String {
@@ -343,8 +336,7 @@ fn next_steps(
         node.peer_address(),
         node.api_address()
     );
-    let join = match (replaced, job) {
-        (Some(old), NodeJob::ReadReplica) => format!("{add}\n  aegis cluster remove {old}"),
+    let join = match (replaced, node.job) {
         (Some(old), _) => RemedyCommand::Replace { old, new: Some(id) }.line(),
         // A standby keeps its key for the seat of a node that it replaces.
         (None, NodeJob::Standby) => format!(

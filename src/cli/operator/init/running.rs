@@ -1,7 +1,6 @@
 //! Finds the running cluster that belongs to an operator's folder.
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use aegis_answers::node::ClusterStatus;
 use aegis_client::{Answer, Client, ClientError};
@@ -46,10 +45,7 @@ pub(super) async fn ask(
     endpoints.extend(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
     let mut authorities = context.authority()?.unwrap_or_default();
     authorities.push(b'\n');
-    if folder.authority().exists() {
-        let unreadable = Failure::context(format!("cannot read {}", folder.authority().display()));
-        authorities.extend(fs::read(folder.authority()).map_err(unreadable)?);
-    }
+    authorities.extend(folder.read_authority()?.into_bytes());
     let client = |endpoint: &String, token| {
         Client::new(
             std::slice::from_ref(endpoint),

@@ -11,7 +11,13 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 /// The alarms of a node that cannot catch up without an operator's help.
-const BLOCKING_ALARMS: [&str; 3] = ["low_space", "snapshot_refused", "history_forked"];
+const BLOCKING_ALARMS: [&str; 5] = [
+    "low_space",
+    "no_space_for_snapshot",
+    "snapshot_too_large",
+    "snapshot_refused",
+    "history_forked",
+];
 
 /// Is called when a step has lasted as long as `--timeout`. Fails with the reason, unless the new node may be receiving a
 /// snapshot, during which its lag stays the same.
@@ -46,8 +52,13 @@ pub(super) async fn explain(
             "node {new} has not answered the leader for {seconds} s: {reason}"
         ));
     }
-    let mut alarms = own.iter().flat_map(|own| &own.alarms);
-    match alarms.find(|alarm| BLOCKING_ALARMS.contains(&alarm.code.as_str())) {
+    let alarms = own.iter().flat_map(|own| &own.alarms);
+    let mut alarms = alarms.filter(|alarm| BLOCKING_ALARMS.contains(&alarm.code.as_str()));
+    let of_leader = cluster
+        .alarms
+        .iter()
+        .find(|it| it.code == "snapshot_not_written");
+    match alarms.next().or(of_leader) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
         None => context.console.note(format_args!(
             "Node {new} answers, but has not caught up yet. It may be receiving a snapshot."

@@ -50,6 +50,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
     let mut old = OldNodes::default();
     old.add_backup(&args.file, &snapshot, args.newer.as_deref())?;
     let mut warnings = weaker_settings(&old, &args.to, &configs);
+    warnings.append(&mut old.warnings);
     let restored = match &args.plan {
         Some(plan) => follow(context, args, &snapshot, plan, &mut warnings)?,
         None => restore_all(
@@ -150,7 +151,8 @@ fn restore_all(
     let known = newer.transpose()?.flatten();
     let known = known.as_ref().unwrap_or(&snapshot.members);
     let members = members(configs, known)?;
-    warnings.extend(other_members(configs, &members, known));
+    warnings.extend(unnamed_members(configs, &members, known));
+    warnings.extend(changed_members(&members, known));
 
     let beside = args
         .to
@@ -203,7 +205,8 @@ fn restore_all(
     Ok(restored)
 }
 
-/// Returns the founding members if all nodes are among them. Otherwise the nodes are the members, with the roles that
+/// Returns the founding members that are left, if all nodes are among them: `aegis init --rebuild` may have changed them.
+/// Otherwise the nodes are the members, with the roles that
 /// they had.
 fn members(configs: &[Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, Failure> {
     if let [first, ..] = configs
@@ -218,7 +221,14 @@ fn members(configs: &[Config], known: &[SavedMember]) -> Result<Vec<SavedMember>
                 "the configurations have different `cluster.members`",
             ));
         }
-        let founders = first.cluster.members.iter().map(|founder| SavedMember {
+        let is_left =
+            |id| configs.iter().any(|it| it.node.id == id) || known.iter().any(|it| it.id == id);
+        let founders = first
+            .cluster
+            .members
+            .iter()
+            .filter(|founder| is_left(founder.id));
+        let founders = founders.map(|founder| SavedMember {
             id: founder.id,
             name: founder.name.clone(),
             voter: !founder.witness,
@@ -241,7 +251,7 @@ fn members(configs: &[Config], known: &[SavedMember]) -> Result<Vec<SavedMember>
 }
 
 /// Warns if not all members get a data folder, or if the cluster had further ones.
-fn other_members(
+fn unnamed_members(
     configs: &[Config],
     members: &[SavedMember],
     known: &[SavedMember],
@@ -262,6 +272,20 @@ fn other_members(
             missing.join(", ")
         )
     })
+}
+
+/// Names the members that `cluster.members` describes in another way than the snapshot.
+fn changed_members(members: &[SavedMember], known: &[SavedMember]) -> Vec<String> {
+    let changed = members.iter().filter(|member| !known.contains(member)).map(|member| {
+let before = known.iter().find(|it| it.id == member.id);
+format!(
+"node {} is now {}, as `cluster.members` says. Before, it was {}. `aegis restore --plan` keeps the members.",
+member.id,
+report::place(member),
+before.map_or("no member".to_owned(), report::place)
+)
+});
+    changed.collect()
 }
 
 fn last_restore(config: &Path) -> Result<u64, Failure> {

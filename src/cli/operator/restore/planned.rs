@@ -5,10 +5,9 @@ use std::path::Path;
 use aegis_answers::quoted;
 use serde_json::json;
 
-use super::{KeptNodes, Preparation, RestoreArgs, report};
+use super::{KeptNodes, Preparation, RestoreArgs, report, settings_file};
 use crate::connection::context::Context;
 use crate::connection::register::Register;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SavedMember;
 
@@ -32,6 +31,9 @@ pub(super) fn run(
     prepared
         .folder
         .remember_restore(&[], &[], &members, &restored)?;
+    for warning in &prepared.old.warnings {
+        context.console.note(format_args!("WARNING: {warning}"))?;
+    }
     if context.wants_json() {
         let mut result = json!(restored);
         result["plan"] = json!(file);
@@ -50,17 +52,13 @@ pub(super) fn run(
         file.display(),
         report::ended_text(&restored, args.newer.is_some()),
     ))?;
-    for member in &members {
-        let role = if member.voter {
-            "votes"
-        } else {
-            "does not vote"
-        };
-        let (id, address) = (member.id, plain(&member.api_address));
-        console.line(format_args!("  node {id} at {address} {role}"))?;
-    }
+    console.line(report::members_text(&members))?;
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());
-    let files = [file, &args.snapshot].into_iter().chain(input.drafts);
+    let settings = Some(settings_file(&args.snapshot)).filter(|it| it.exists());
+    let files = [file, &args.snapshot]
+        .into_iter()
+        .chain(input.drafts)
+        .chain(settings.as_deref());
     console.line(format_args!(
         "\nStop all nodes, and move their data folders away. Copy these files to each node: {}\n\
          Run this there as the node's user, and start the node:\n  \

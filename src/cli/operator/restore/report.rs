@@ -1,7 +1,7 @@
 //! Tells the operator what a restore has changed, and what is left to do.
 
 use crate::terminal::console::plain;
-use crate::terminal::local::RestoreResult;
+use crate::terminal::local::{RestoreResult, SavedMember};
 
 /// The warning of a restore and of a founding in a cluster with signers.
 pub(crate) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
@@ -17,7 +17,7 @@ pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
     );
     if let Some(count) = restored.drafts {
         text.push_str(&format!(
-            "\nDrafts, threads of comments and shared objects restored: {count}."
+            "\nDrafts, threads of comments and shared objects restored: {count}. They have the editors that they had\nin the backup, also those who were removed later."
         ));
     }
     let mut list = |heading: &str, items: &[String]| {
@@ -57,4 +57,16 @@ pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
         );
     }
     text
+}
+
+pub(super) fn members_text(members: &[SavedMember]) -> String {
+    let lines = members
+        .iter()
+        .map(|member| format!("  node {} {}", member.id, place(member)));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+pub(super) fn place(member: &SavedMember) -> String {
+    let role = if member.voter { "with" } else { "without" };
+    format!("at {}, {role} a vote", plain(&member.api_address))
 }

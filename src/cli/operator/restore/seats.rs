@@ -33,7 +33,7 @@ pub(super) fn assign(
         // A standby needs a key for the seat of a node that it replaces.
         for node in nodes
             .iter_mut()
-            .filter(|node| node.standby && !node.has_seat())
+            .filter(|node| node.is_standby() && !node.has_seat())
         {
             let key = SecretKey::generate().map_err(Failure::failed)?;
             node.seating = NodeSeating::One;
@@ -45,7 +45,7 @@ pub(super) fn assign(
 
 /// A restore numbers the nodes anew, so a standby may get the name of a seat that it has never had.
 fn is_home(node: &NodePlan, seat: &str) -> bool {
-    node.name() == seat && !node.standby
+    node.name() == seat && !node.is_standby()
 }
 
 /// A seat whose key is lost, with the new key that its node got.
@@ -85,7 +85,7 @@ fn new_seat_keys(
     if !has_quorum {
         lost = nodes
             .iter()
-            .filter(|node| is_free(node) && !node.standby)
+            .filter(|node| is_free(node) && !node.is_standby())
             .map(NodePlan::name)
             .collect();
     }

@@ -6,8 +6,9 @@ use serde::Serialize;
 
 use super::NewNodes;
 use crate::connection::folder::{NodePlan, split_address};
+use crate::connection::register::NodeJob;
 use crate::operator::init::{Size, plan};
-use crate::operator::old_nodes::{NodeFacts, NodeJob};
+use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SavedMember;
@@ -88,8 +89,7 @@ impl Successors {
         {
             let recorded = || facts.get(&predecessor.as_ref()?.id)?.zone.clone();
             node.zone = args.zones.get(at).cloned().or_else(recorded);
-            node.witness = role == NodeJob::Witness;
-            node.standby = role == NodeJob::Standby;
+            node.job = role;
             places.push(Successor {
                 id: node.id,
                 role,
@@ -107,21 +107,15 @@ impl Successors {
 
     /// Returns the nodes that `cluster.members` names. A node without a vote that is named there is a witness.
     pub(super) fn founders(&self) -> Vec<NodePlan> {
-        let nodes = self.nodes.iter().zip(&self.places);
-        let founders = nodes.filter(|(_, place)| place.role <= NodeJob::Witness);
-        founders.map(|(node, _)| node.clone()).collect()
+        let founders = self
+            .nodes
+            .iter()
+            .filter(|node| node.job <= NodeJob::Witness);
+        founders.cloned().collect()
     }
 
     pub(super) fn members(&self) -> Vec<SavedMember> {
-        let members = self
-            .nodes
-            .iter()
-            .zip(&self.places)
-            .map(|(node, place)| SavedMember {
-                voter: place.role == NodeJob::Voter,
-                ..node.saved_member()
-            });
-        members.collect()
+        self.nodes.iter().map(NodePlan::saved_member).collect()
     }
 
     pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {

@@ -14,6 +14,7 @@ use tokio::time::{Instant, sleep};
 use super::report::{self, BallotRun};
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
+use crate::connection::register::NodeJob;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::Local;
 use crate::tools::demo::nodes::DemoNodes;
@@ -141,7 +142,7 @@ fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
             events: port()?,
         };
         Ok(NodePlan {
-            witness: id > VOTERS,
+            job: NodeJob::of_founder(id, VOTERS),
             seating: match has_committee {
                 true => NodeSeating::One,
                 false => NodeSeating::None,

@@ -35,6 +35,7 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
+use crate::connection::register::NodeJob;
 use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -171,7 +172,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
         .map(|id| {
             let ports = Ports::of(args.port, id)?;
             Some(NodePlan {
-                witness: id > VOTERS,
+                job: NodeJob::of_founder(id, VOTERS),
                 seating: NodeSeating::One,
                 ..NodePlan::new(id, &args.host.to_string(), ports)
             })

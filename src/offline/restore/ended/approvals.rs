@@ -84,12 +84,12 @@ fn compare_rule(
             true => String::new(),
             false => format!(" --overriders {}", list(&after.overriders)),
         };
-        found.left.push(format!(
-            "{name} was set to allow more; an owner repeats it: aegis act set-approval-rule {} {} {}{veto}{overriders}",
-            after.rule,
-            list(&after.groups),
-            after.need
+        let (rule, groups, need) = (&after.rule, list(&after.groups), after.need);
+        let advice = space.by_owner(&format!(
+            "set-approval-rule {rule} {groups} {need}{veto}{overriders}"
         ));
+        let done = before.map_or("created", |_| "set to allow more");
+        found.left.push(format!("{name} was {done}; {advice}"));
     }
 }
 
@@ -135,7 +135,10 @@ fn compare_requirement(
         space.suffix()
     );
     let is_known = Act::from(RequireApprovalRules {}).declared().level <= level;
-    match (query::requires_rules(states.before, id)?, query::requires_rules(states.after, id)?) {
+    match (
+        query::requires_rules(states.before, id)?,
+        query::requires_rules(states.after, id)?,
+    ) {
         (false, true) if is_known => {
             let change = Change {
                 table: Table::RuledSpaces,
@@ -144,10 +147,16 @@ fn compare_requirement(
             };
             found.rows.push(RepeatedRow { what, change });
         }
-        (false, true) => found.left.push(format!(
-            "{what} needs a higher level; then an owner repeats it: aegis act require-approval-rules"
-        )),
-        (true, false) => found.left.push(format!("{what} was lifted; an owner repeats it: aegis act allow-any-approvers")),
+        (false, true) => {
+            let advice = space.by_owner("require-approval-rules");
+            found
+                .left
+                .push(format!("{what} needs a higher level; then {advice}"));
+        }
+        (true, false) => {
+            let advice = space.by_owner("allow-any-approvers");
+            found.left.push(format!("{what} was lifted; {advice}"));
+        }
         (true, true) | (false, false) => {}
     }
     Ok(())
@@ -169,11 +178,10 @@ fn compare_tiers(
         .iter()
         .filter(|set| after.iter().all(|it| it.name != set.name))
     {
-        let command = format!("aegis act end-tiers {}", ended.name);
-        found.left.push(format!(
-            "{} have ended; an owner repeats it: {command}",
-            what(ended)
-        ));
+        let advice = space.by_owner(&format!("end-tiers {}", ended.name));
+        found
+            .left
+            .push(format!("{} have ended; {advice}", what(ended)));
     }
     for later in after {
         let place = sets.binary_search_by(|set| set.name.cmp(&later.name));
@@ -190,8 +198,8 @@ fn compare_tiers(
             <= level;
         if !is_known || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
             found.left.push(format!(
-                "{what} were changed; an owner repeats it: {}",
-                set_tiers(&later)
+                "{what} were changed; {}",
+                space.by_owner(&set_tiers(&later))
             ));
             continue;
         }
@@ -232,7 +240,7 @@ fn set_tiers(set: &TierSet) -> String {
     let rule = set.rule.iter().map(|rule| format!(" --rule {rule}"));
     let window = set.window_s.map(|seconds| format!(" --window {seconds}"));
     format!(
-        "aegis act set-tiers {} {} --over {}{}",
+        "set-tiers {} {} --over {}{}",
         set.name,
         quoted(&set.field.to_string()),
         list(&tiers.collect::<Vec<_>>()),

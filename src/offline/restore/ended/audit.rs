@@ -18,7 +18,7 @@ use super::rights::{
 use crate::offline::restore::proposals::cancel;
 
 /// The kinds of commands whose loss gives nobody a right. All others are listed, also those of later versions.
-const HISTORY: [&str; 31] = [
+const HISTORY: [&str; 33] = [
     "tick",
     "restored",
     "raise_level",
@@ -34,6 +34,8 @@ const HISTORY: [&str; 31] = [
     "cast",
     "tally",
     "execute",
+    "execution",
+    "compensation",
     "closing",
     "report_effect",
     "verify_outcome",

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_cli::SavedMember;
+use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_ledger::{
     Archive, ArchiveError, AuditEntry, CoreRecord, ErasureNo, ErasureRecord, Genesis, ProposalNo,
@@ -87,8 +88,12 @@ impl LaterState {
 
 /// Returns the data folder, whether the operator has named it or the node's folder around it.
 pub(in crate::offline::restore) fn store_folder(path: &Path) -> PathBuf {
-    let inner = path.join("store");
-    if inner.is_dir() { inner } else { path.into() }
+    // A configuration that cannot be read only means that the folder is taken for the data folder itself.
+    let configured = Config::load_file(&path.join("node.toml")).map(|config| config.storage.dir);
+    let mut inner = std::iter::once(path.join("store")).chain(configured);
+    inner
+        .find(|dir| dir.is_dir())
+        .unwrap_or_else(|| path.into())
 }
 
 fn open_folder(dir: &Path) -> Result<Store> {

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use aegis_crypto::Kid;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
-    AgentId, AgentRecord, Archive, ArchiveError, Change, Command, CoreRecord, DelegationRecord,
-    InvitationsRecord, Name, OrderSeqRecord, Record, Role, Standing, TokenNo, TokenRecord, key,
-    query,
+    AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord,
+    DelegationRecord, InvitationsRecord, Name, OrderSeqRecord, Record, Role, Standing, TokenNo,
+    TokenRecord, key, query,
 };
 
 use super::invitations::compare_invitations;
@@ -27,11 +27,30 @@ pub(super) fn compare(
         }
     }
     for RowPair { key, before, after } in states.changed::<DelegationRecord>()? {
-        let revoked = before.filter(|before| after.is_none_or(|after| after.to != before.to));
-        found
-            .rows
-            .extend(revoked.map(|it| revoke_delegation(key, &it)));
+        let Some(before) = before else { continue };
+        match after.filter(|after| after.to == before.to) {
+            None => found.rows.push(revoke_delegation(key, &before)),
+            Some(after) => {
+                if let Some(end) = after
+                    .until
+                    .filter(|end| before.until.is_none_or(|old| *end < old))
+                {
+                    let what = format!(
+                        "{}, which ends at {}",
+                        delegation_name(&before),
+                        end.rfc3339()
+                    );
+                    let change = DelegationRecord {
+                        until: Some(end),
+                        ..before
+                    }
+                    .put(key);
+                    found.rows.push(RepeatedRow { what, change });
+                }
+            }
+        }
     }
+
     InvitationsRecord::each(after, &[], None, |_, later| {
         let agent = query::agent(after, &later.agent)?;
         let is_removed = agent.is_some_and(|agent| agent.standing.is_final());
@@ -66,12 +85,17 @@ pub(super) fn compare(
     Ok(())
 }
 
-pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> RepeatedRow {
-    let DelegationRecord {
+fn delegation_name(
+    DelegationRecord {
         from, scope, to, ..
-    } = delegation;
+    }: &DelegationRecord,
+) -> String {
+    format!("delegation ({scope}) of {from} to {to}")
+}
+
+pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> RepeatedRow {
     RepeatedRow {
-        what: format!("delegation ({scope}) of {from} to {to}"),
+        what: delegation_name(delegation),
         change: Change {
             table: DelegationRecord::TABLE,
             key,
@@ -143,6 +167,23 @@ pub(super) fn leave(agent: &AgentId, group: &Name) -> EndedRight {
     }
 }
 
+/// Returns the rows with which an agent is no longer in a group. Only an owner can give this command if a rule for
+/// approvals names the group.
+pub(in crate::offline::restore) fn without_group(
+    archive: &dyn Archive,
+    act: &LeaveGroup,
+) -> Result<Vec<Change>, ArchiveError> {
+    let (key, mut changes) = (key::agent(&act.agent), Vec::new());
+    if let Some(mut agent) = AgentRecord::read(archive, &key)? {
+        agent.groups.remove(&act.group);
+        if archive.get(AgentSummary::TABLE, &key)?.is_some() {
+            changes.push(AgentSummary::from(&agent).put(key.clone()));
+        }
+        changes.push(agent.put(key));
+    }
+    Ok(changes)
+}
+
 pub(super) fn valid_tokens(
     archive: &dyn Archive,
     core: &CoreRecord,
@@ -166,7 +207,7 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
     name_grants(before, after, found);
     if is_limited(after.standing) && before.standing != after.standing {
         found.left.push(format!(
-            "{id} was {} by a decision: propose that again",
+            "{id} was {} by a decision: aegis propose --type emergency_action --help",
             after.standing.as_str()
         ));
     }
@@ -220,7 +261,7 @@ fn name_grants(before: &AgentRecord, after: &AgentRecord, found: &mut LaterChang
     }
     if is_limited(before.standing) && !is_limited(after.standing) {
         found.left.push(format!(
-            "{id} was released by a decision: propose that again"
+            "{id} was released by a decision: aegis propose --type emergency_action --help"
         ));
     }
     let is_known =

@@ -22,6 +22,18 @@ impl SpaceName {
         name.map(|name| format!(" in the space {name}")).collect()
     }
 
+    /// Returns the advice to repeat an act of an owner. Without the options, it would change the space `default`.
+    pub(super) fn by_owner(&self, act: &str) -> String {
+        let options = self
+            .0
+            .iter()
+            .map(|name| format!(" --space {name} --agent OWNER --key FILE"));
+        format!(
+            "an owner repeats it: aegis act {act}{}",
+            options.collect::<String>()
+        )
+    }
+
     fn name(&self) -> Name {
         let default = || DEFAULT_SPACE.parse().expect("`default` is a name");
         self.0.clone().unwrap_or_else(default)
