@@ -57,7 +57,7 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
         (is_closed(&node), told)
     };
     let (closed, told) = restore("~/closed.snapshot");
-    assert!(!told.contains("WARNING"), "{told}");
+    assert_eq!(told.matches("WARNING").count(), 1, "{told}");
     assert!(
         closed && told.contains("\n  api.open_reads = false\n"),
         "{told}"

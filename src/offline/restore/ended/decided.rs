@@ -45,6 +45,7 @@ pub(super) fn is_as_strict(one: &Policy, other: &Policy) -> bool {
         quorum_minimum: other.quorum_minimum,
         quorum_heads_min: other.quorum_heads_min,
         min_participants: other.min_participants,
+        awareness_floor: other.awareness_floor,
         appeal_window_s: other.appeal_window_s,
         implementation_delay_s: other.implementation_delay_s,
         voting_period_min_s: other.voting_period_min_s,
@@ -58,6 +59,7 @@ pub(super) fn is_as_strict(one: &Policy, other: &Policy) -> bool {
         && one.quorum_minimum >= other.quorum_minimum
         && one.quorum_heads_min >= other.quorum_heads_min
         && one.min_participants >= other.min_participants
+        && one.awareness_floor >= other.awareness_floor
         && one.appeal_window_s >= other.appeal_window_s
         && one.implementation_delay_s >= other.implementation_delay_s
         && one.voting_period_min_s >= other.voting_period_min_s
