@@ -3,8 +3,8 @@
 
     benches/vote_cpu.py --beside OTHER_BINARY [--ballots 2000] [--rounds 3]
 
-Run `make release` first. Both clusters run at the same time, and each client sends its ballots to them in turn. So a
-machine whose speed changes from second to second slows both alike.
+Run `make release` first. Both clusters run at the same time, and each client sends its ballots to them in turn.
+So a machine whose speed changes from second to second slows both alike.
 """
 
 import argparse

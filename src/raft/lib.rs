@@ -30,7 +30,7 @@
 //! | `set_back`, `backlog` | followers that have lost entries, and for how long this node has lacked some |
 //! | `stall` | whether the disk has stopped finishing writes |
 //! | `state`, `overlay`, `machine` | the thread that applies |
-//! | `snapshot`, `snapshot_transfer`, `guard` | building, sending, receiving, checking, installing |
+//! | `snapshot`, `snapshot_transfer`, `snapshot_failures`, `guard` | building, sending, receiving, checking, installing |
 //! | `network`, `server`, `wire` | client, server and messages of the protocol |
 //! | `screening`, `fork` | which leaders, histories and entries a follower refuses |
 //! | `commits` | when followers learn that entries are committed |
@@ -78,6 +78,7 @@ mod server;
 mod set_back;
 mod settings;
 mod snapshot;
+mod snapshot_failures;
 mod snapshot_progress;
 mod snapshot_transfer;
 mod stall;
@@ -113,8 +114,8 @@ pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, me
 pub use retention::{LogRetention, NoRetention};
 pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
+pub use snapshot_failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
 pub use snapshot_progress::{SnapshotStalled, while_snapshot_grows};
-pub use snapshot_transfer::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
 pub use transfer::StopResult;

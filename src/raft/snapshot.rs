@@ -23,7 +23,7 @@ use tokio::task::spawn_blocking;
 use crate::disk::{AppliedState, CorruptionError};
 use crate::guard::{Installation, SnapshotGuard};
 use crate::observer::Observer;
-use crate::snapshot_transfer::TransferFailures;
+use crate::snapshot_failures::TransferFailures;
 use crate::types::Types;
 
 /// The data of a snapshot, in the form that openraft receives.

@@ -70,8 +70,13 @@ async fn ledger_time_can_be_corrected_after_all_clocks_were_ahead() {
     .await;
 
     clock.set("+0");
-    let shown = four.ok(&["status"]);
-    assert!(shown.contains("aegis cluster correct-time"), "{shown}");
+    // For a moment, a node compares its corrected clock with what the others have reported before.
+    eventually("the status advises to correct the time", async || {
+        four.ok(&["status"])
+            .contains("aegis cluster correct-time")
+            .then_some(())
+    })
+    .await;
     let output = four.ok(&["cluster", "correct-time", "--yes"]);
     assert!(output.starts_with("ledger time is "), "{output}");
     for touched in [&before, &closed] {

@@ -288,7 +288,7 @@ async fn a_seat_that_finds_another_ledger_later_stays_silent() {
         let remedy = finding(&cluster, "history_forked").await["remedy"].to_string();
         assert!(
             remedy.contains("keep the history of node-1, node-2, node-3")
-                && remedy.contains("cluster remove 4"),
+                && remedy.contains("cluster replace 4 --with 5"),
             "{remedy}"
         );
         cluster.kill(4);

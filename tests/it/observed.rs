@@ -50,7 +50,10 @@ impl Prometheus {
                     &format!("ca_file: {}", authority.display()),
                 );
             let nodes = cluster.ids().len();
-            let lines = job.lines().filter_map(|line| {
+            let lines = job
+                .lines()
+                .filter(|line| !line.trim_start().starts_with('#'));
+            let lines = lines.filter_map(|line| {
                 let Some((indent, id)) = line.split_once("- 10.0.0.") else {
                     return Some(format!("{line}\n"));
                 };

@@ -108,7 +108,8 @@ def start_service(name: str, user: str, files: dict[str, str], variables: str = 
 
 def until_answer(port: int, path: str, text: str) -> None:
     command = ["curl", "--silent", f"http://127.0.0.1:{port}{path}"]
-    until(f"{port}{path} says {text}", lambda: text in subprocess.run(command, capture_output=True, text=True).stdout)
+    until(f"{port}{path} says {text}",
+          lambda: text in subprocess.run(command, capture_output=True, text=True).stdout)
 
 
 def check() -> None:
@@ -146,7 +147,8 @@ def check() -> None:
     run("systemctl", "stop", "aegis.service")
     # This cluster has no body, so the relay gets only as far as waiting for the stopped node.
     parent = json.dumps({"signer": "north", "agent_id": "north", "access": {"endpoints": [endpoint]}})
-    start_service("relay", "aegis-relay", {"relay.pem": key, "federation/north.parent.json": parent}, "AEGIS_AGENT=a\n")
+    start_service("relay", "aegis-relay", {"relay.pem": key, "federation/north.parent.json": parent},
+                  "AEGIS_AGENT=a\n")
     for port, name in enumerate(["registrar", "notifier", "relay"], 8040):
         until_answer(port, "/readyz", "cluster is")
         until_answer(port, "/metrics", f'service="{name}"')

@@ -69,16 +69,18 @@ pub(crate) struct InitArgs {
     /// 8016.
     #[arg(long, value_name = "PORT", default_value_t = 8003)]
     port: u16,
-    /// Create the files of another node for the cluster in DIR
+    /// Create the files of another node of the cluster
     ///
     /// The node gets the settings of the running nodes. The command asks them at --endpoint and at the addresses in DIR.
     #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "rebuild"])]
     add_node: bool,
-    /// The number of the added node; by default one more than the highest that the cluster or DIR knows
+    /// The number of the added node; by default one that no node has had
     #[arg(long, value_name = "ID", requires = "add_node",
           value_parser = clap::value_parser!(u64).range(1..))]
     id: Option<u64>,
-    /// Give the added node the host, the ports, the zone and the role of this node, which it will replace
+    /// The node that the added one replaces
+    ///
+    /// The added node gets its host, its ports, its zone and its role.
     #[arg(long, value_name = "ID", requires = "add_node", conflicts_with = "port",
         value_parser = clap::value_parser!(u64).range(1..))]
     replaces: Option<u64>,
@@ -100,7 +102,7 @@ pub(crate) struct InitArgs {
     /// The incarnation number that `aegis status` shows; needed only after a restore, if no node answers
     #[arg(long, value_name = "N", requires = "add_node", hide_short_help = true)]
     incarnation: Option<u64>,
-    /// Create new certificates for this node of the cluster in DIR
+    /// Create new certificates for this node
     #[arg(long, value_name = "ID", conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild"],
           value_parser = clap::value_parser!(u64).range(1..))]
     renew: Option<u64>,

@@ -5,11 +5,8 @@
 //! only one piece of the file in memory. The follower verifies the digest of the whole file before it installs the
 //! snapshot, and asks its [guard](crate::guard).
 
-mod failures;
 mod receive;
 mod send;
 
-pub(crate) use self::failures::TransferFailures;
-pub use self::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
 pub(crate) use self::receive::TransferReceiver;
 pub(crate) use self::send::Transmission;

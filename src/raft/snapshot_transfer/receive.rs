@@ -15,15 +15,15 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
-use super::failures::{
-    RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
-};
 use crate::fork::ForkWatch;
 use crate::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::members::nodes;
 use crate::restore::members_at;
 use crate::screening::{INQUIRY_TIMEOUT, Screening, forked};
 use crate::snapshot::{SnapshotData, meta_of};
+use crate::snapshot_failures::{
+    RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
+};
 use crate::state::Core;
 use crate::types::RaftVote;
 use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};

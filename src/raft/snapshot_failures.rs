@@ -32,19 +32,19 @@ pub struct UnwrittenSnapshot {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TransferStage {
+pub(crate) enum TransferStage {
     Offer,
     Chunk,
     Install,
 }
 
-pub(super) struct RefusedStep {
-    pub(super) refusal: SnapshotRefusal,
-    pub(super) stage: TransferStage,
+pub(crate) struct RefusedStep {
+    pub(crate) refusal: SnapshotRefusal,
+    pub(crate) stage: TransferStage,
     /// The last index in the snapshot.
-    pub(super) index: u64,
+    pub(crate) index: u64,
     /// The last index that the node had applied.
-    pub(super) applied: Option<u64>,
+    pub(crate) applied: Option<u64>,
 }
 
 #[derive(Default)]
@@ -62,13 +62,13 @@ impl TransferFailures {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn refused(&self, step: RefusedStep) {
+    pub(crate) fn refused(&self, step: RefusedStep) {
         self.last().refused = Some(step);
     }
 
     /// Ends a refusal at this stage. Earlier stages succeed again in each attempt, and must not hide it. A lack of space
     /// ends with any success, since each stage checks the space.
-    pub(super) fn passed(&self, stage: TransferStage) {
+    pub(crate) fn passed(&self, stage: TransferStage) {
         self.last().refused.take_if(|step| {
             step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace
         });
@@ -82,7 +82,7 @@ impl TransferFailures {
     }
 
     /// Records the outcome of writing a snapshot for a follower.
-    pub(super) fn wrote(&self, failure: Option<UnwrittenSnapshot>) {
+    pub(crate) fn wrote(&self, failure: Option<UnwrittenSnapshot>) {
         self.last().unwritten = failure.map(|failure| (failure, Instant::now()));
     }
 
