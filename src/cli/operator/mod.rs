@@ -2,6 +2,7 @@
 
 pub(crate) mod agent;
 pub(crate) mod autopilot;
+mod backup_paths;
 pub(crate) mod cluster;
 pub(crate) mod committee;
 pub(crate) mod compare;

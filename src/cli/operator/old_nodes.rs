@@ -11,7 +11,7 @@ use aegis_files::secret;
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::register::{NodeJob, Register};
-use crate::operator::restore::{SETTINGS_ENDING, settings_file};
+use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
 

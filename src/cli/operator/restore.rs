@@ -18,6 +18,7 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::folder::{ClusterFolder, SeatKey, StoreFolder};
+use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::operator::init::show_start;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::Succession;
@@ -26,8 +27,6 @@ use crate::terminal::local::{RestoreInput, SavedMember, SnapshotSummary};
 pub(super) use report::LOST_KEYS;
 use seats::RestoredSeats;
 use successors::Successors;
-
-pub(super) const SETTINGS_ENDING: &str = "settings.json";
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
@@ -284,42 +283,8 @@ fn create_nodes(
     show_start(context, folder, nodes)
 }
 
-/// Returns the path of the file with the drafts that are saved together with a snapshot.
-pub(super) fn drafts_file(snapshot: &Path) -> PathBuf {
-    beside(snapshot, "drafts")
-}
-
-/// Returns the path of the file with the settings that the nodes had when a snapshot was saved.
-pub(super) fn settings_file(snapshot: &Path) -> PathBuf {
-    beside(snapshot, SETTINGS_ENDING)
-}
-
-/// Only the ending `.snapshot` is replaced, so `backup.1` and `backup.2` do not share a file.
-fn beside(snapshot: &Path, ending: &str) -> PathBuf {
-    match snapshot.extension().is_some_and(|it| it == "snapshot") {
-        true => snapshot.with_extension(ending),
-        false => snapshot.with_added_extension(ending),
-    }
-}
-
 /// Returns the file that the user has named, or else the one beside the snapshot, if there is one.
 fn drafts_to_restore(snapshot: &Path, named: Option<&Path>) -> Option<PathBuf> {
     let beside = || Some(drafts_file(snapshot)).filter(|file| file.exists());
     named.map(Path::to_owned).or_else(beside)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn snapshots_with_other_endings_do_not_share_their_drafts() {
-        for (snapshot, drafts) in [
-            ("a/backup.snapshot", "a/backup.drafts"),
-            ("backup.2027-01-31", "backup.2027-01-31.drafts"),
-            ("backup.drafts", "backup.drafts.drafts"),
-        ] {
-            assert_eq!(drafts_file(Path::new(snapshot)), Path::new(drafts));
-        }
-    }
 }

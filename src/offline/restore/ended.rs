@@ -12,6 +12,7 @@ mod invitations;
 mod newer;
 mod rights;
 mod spaces;
+mod strictness;
 mod tables;
 mod typed;
 

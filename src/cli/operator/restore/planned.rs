@@ -5,9 +5,10 @@ use std::path::Path;
 use aegis_answers::quoted;
 use serde_json::json;
 
-use super::{KeptNodes, Preparation, RestoreArgs, report, settings_file};
+use super::{KeptNodes, Preparation, RestoreArgs, report};
 use crate::connection::context::Context;
 use crate::connection::register::Register;
+use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SavedMember;
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::Digest;
 
 use super::{deleted_drafts, erased_texts};
-use crate::operator::restore::{drafts_file, settings_file};
+use crate::operator::backup_paths::{drafts_file, settings_file};
 
 pub(super) struct BackupFile {
     pub(super) path: PathBuf,

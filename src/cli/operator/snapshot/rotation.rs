@@ -111,7 +111,7 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::operator::restore::drafts_file;
+    use crate::operator::backup_paths::drafts_file;
     use crate::operator::snapshot::erased_texts;
 
     const OURS: BackupOrigin = BackupOrigin {

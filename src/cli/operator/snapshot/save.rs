@@ -19,7 +19,7 @@ use super::{deletions, erased_texts, files, filter, output};
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
 use crate::connection::download::Download;
-use crate::operator::restore;
+use crate::operator::backup_paths;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
 use crate::terminal::stop::unless_stopped;
@@ -109,7 +109,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         let drafts = match args.drafts || source.status.has_drafts {
             true => {
                 // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
-                let download = Download::begin_replacing(&restore::drafts_file(&file))?;
+                let download = Download::begin_replacing(&backup_paths::drafts_file(&file))?;
                 receive_drafts(context, &source, download, args).await
             }
             false => Ok(None),
@@ -132,7 +132,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             return Ok(None);
         };
         drafts.keep(secret::FILE_MODE)?;
-        Ok(Some(restore::drafts_file(&file)))
+        Ok(Some(backup_paths::drafts_file(&file)))
     });
     // The list comes after the snapshot, so it names the draft of every proposal in the snapshot.
     let listed = deletions::save(&source, &file).await;
@@ -293,7 +293,7 @@ async fn save_settings(
     snapshot: &Path,
 ) -> Result<(), Failure> {
     let settings = ClusterSettings::ask(&client.preferring(&source.endpoint), &source.status).await;
-    settings.write(&restore::settings_file(snapshot))?;
+    settings.write(&backup_paths::settings_file(snapshot))?;
     match settings.nodes.is_empty() {
 true => context.console.note(
 "warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",

@@ -5,7 +5,7 @@
 use aegis_answers::quoted;
 use aegis_ledger::acts::InstallPolicy;
 use aegis_ledger::{
-    ArchiveError, Genesis, Method, Policies, Policy, Record, Scalar, SeatRecord, SettingRecord,
+    ArchiveError, Genesis, Policies, Policy, Record, Scalar, SeatRecord, SettingRecord,
     SignerRecord, query,
 };
 use serde::Serialize;
@@ -13,6 +13,7 @@ use serde_json::json;
 
 use super::LaterChanges;
 use super::spaces::names_of_spaces;
+use super::strictness::is_as_strict;
 use super::tables::{RowPair, States};
 use super::typed::list;
 
@@ -33,38 +34,6 @@ pub(super) fn compare(
     let [before, after] = [before?, after?].map(|it| it.map(|it| it.seats).unwrap_or_default());
     found.left.extend(changed_seats(&before, &after));
     Ok(())
-}
-
-/// Returns true if `one` needs at least the majority, the quorum and the delays of `other`, and has the same other rules.
-pub(super) fn is_as_strict(one: &Policy, other: &Policy) -> bool {
-    let rest = Policy {
-        name: other.name.clone(),
-        version: other.version,
-        method: other.method,
-        threshold: other.threshold,
-        quorum_minimum: other.quorum_minimum,
-        quorum_heads_min: other.quorum_heads_min,
-        min_participants: other.min_participants,
-        awareness_floor: other.awareness_floor,
-        appeal_window_s: other.appeal_window_s,
-        implementation_delay_s: other.implementation_delay_s,
-        voting_period_min_s: other.voting_period_min_s,
-        voting_period_s: other.voting_period_s,
-        ..one.clone()
-    };
-    let is_majority =
-        |it: &Policy| matches!(it.method, Method::SimpleMajority | Method::SuperMajority);
-    let is_comparable = one.method == other.method || (is_majority(one) && is_majority(other));
-    (one.method == Method::Unanimous || (is_comparable && one.threshold >= other.threshold))
-        && one.quorum_minimum >= other.quorum_minimum
-        && one.quorum_heads_min >= other.quorum_heads_min
-        && one.min_participants >= other.min_participants
-        && one.awareness_floor >= other.awareness_floor
-        && one.appeal_window_s >= other.appeal_window_s
-        && one.implementation_delay_s >= other.implementation_delay_s
-        && one.voting_period_min_s >= other.voting_period_min_s
-        && one.voting_period_s >= other.voting_period_s
-        && rest == *other
 }
 
 fn compare_policies(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
@@ -219,27 +188,4 @@ fn changed_seats(before: &[SeatRecord], after: &[SeatRecord]) -> Vec<String> {
         }
     });
     removed.chain(changed).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use aegis_ledger::Category;
-
-    use super::*;
-
-    #[test]
-    fn a_policy_that_is_looser_in_any_way_is_not_as_strict() {
-        let standard = Policy::initial(Category::Standard);
-        let significant = Policy::initial(Category::Significant);
-        assert!(is_as_strict(&significant, &standard) && !is_as_strict(&standard, &significant));
-        let hasty = Policy {
-            appeal_window_s: 0,
-            ..significant.clone()
-        };
-        let trusting = Policy {
-            open_proposals_per_author: 1_000,
-            ..significant
-        };
-        assert!(!is_as_strict(&hasty, &standard) && !is_as_strict(&trusting, &standard));
-    }
 }

@@ -9,7 +9,7 @@ use aegis_ledger::{
 };
 
 use super::LaterChanges;
-use super::decided::is_as_strict;
+use super::strictness::is_as_strict;
 use super::tables::{RowPair, States};
 
 /// The name of a space in the snapshot, or `None` for `default`.
