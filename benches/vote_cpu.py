@@ -61,7 +61,8 @@ def main() -> None:
             for turn, clients in enumerate(turns):
                 other, own = measure(clusters, ballots[turn * args.ballots:(turn + 1) * args.ballots], clients)
                 rows.append([committee, str(clients), f"{other:,.0f}", f"{own:,.0f}", f"{own / other:.2f}"])
-    table(["committee", "clients", "CPU us each, other", "now", "ratio"], sorted(rows, key=lambda row: row[:2]))
+    rows.sort(key=lambda row: row[:2])
+    table(["committee", "clients", "CPU us each, other", "now", "ratio"], rows)
 
 
 if __name__ == "__main__":
