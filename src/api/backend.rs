@@ -149,7 +149,7 @@ pub trait Backend: Send + Sync + 'static {
     /// file, and fails if that makes no progress.
     fn snapshot(&self) -> BoxFuture<'_, Result<SnapshotStream, SnapshotError>>;
 
-    /// The same bytes as [`Self::snapshot`], sent while they are made.
+    /// Streams a snapshot while the node encodes it, without writing a file first.
     fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError>;
 
     /// The checks of `/livez`, which show whether the process works.

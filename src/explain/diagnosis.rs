@@ -23,6 +23,7 @@ use serde::Serialize;
 use crate::cluster::{ClusterHealth, health_without};
 pub use committee::lost_quorum_remedy;
 pub use fork::{OwnStatus, diagnose_fork};
+pub use limits::SNAPSHOT_REFUSALS;
 pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
 

@@ -34,8 +34,8 @@ pub use cluster::{ClusterHealth, cluster_health};
 pub use comparison::{named_nodes, tables_differ};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
-    ApiFault, Diagnosis, Examination, Finding, OwnStatus, diagnose_fork, diagnosed_metrics,
-    lost_quorum_remedy, new_node, read_metrics,
+    ApiFault, Diagnosis, Examination, Finding, OwnStatus, SNAPSHOT_REFUSALS, diagnose_fork,
+    diagnosed_metrics, lost_quorum_remedy, new_node, read_metrics,
 };
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;

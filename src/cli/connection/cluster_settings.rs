@@ -132,8 +132,10 @@ impl ClusterSettings {
 fn marks(status: &ClusterStatus) -> Vec<String> {
     let mut kept_back = status.level.iter().flat_map(|level| &level.kept_back);
     let hold = kept_back.any(|it| it.reason == Hindrance::Holds).then(|| {
-"the level was held, but rises again after a restore. Run `aegis cluster level hold` as soon as the nodes run.".to_owned()
-});
+        "the level was held, but rises again after a restore. Run `aegis cluster level hold` as soon as the nodes run."
+            .to_owned()
+    });
+
     let distrusted = status
         .alarms
         .iter()

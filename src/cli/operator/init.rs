@@ -138,20 +138,14 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         witnesses: args.witnesses_of_new(),
     };
     let mut plan = plan(size, &args.hosts(), args.port)?;
-    for (given, what, option) in [
-        (args.zones.len(), "zones", "--zone"),
-        (args.seat_public_keys.len(), "keys", "--seat-public-key"),
-    ] {
-        if given != 0 && given != plan.len() {
-            return Err(Failure::say(
-                Exit::Usage,
-                format_args!(
-                    "there are {} nodes and {given} {what}; give one {option} for each node",
-                    plan.len()
-                ),
-            ));
-        }
-    }
+    check_one_for_each(&plan, args.zones.len(), "zones", "--zone")?;
+    check_one_for_each(
+        &plan,
+        args.seat_public_keys.len(),
+        "keys",
+        "--seat-public-key",
+    )?;
+
     for (at, node) in plan.iter_mut().enumerate() {
         if args.committee {
             let key = args.seat_public_keys.get(at).copied();
@@ -435,6 +429,22 @@ fn find(dir: &Path) -> Result<ClusterFolder, Failure> {
 pub(crate) struct Size {
     pub(crate) voters: u64,
     pub(crate) witnesses: u64,
+}
+
+/// Refuses an option that is given for only some of the nodes, or too often.
+pub(crate) fn check_one_for_each(
+    nodes: &[NodePlan],
+    given: usize,
+    what: &str,
+    option: &str,
+) -> Result<(), Failure> {
+    let nodes = nodes.len();
+    if given == 0 || given == nodes {
+        return Ok(());
+    }
+    let what =
+        format_args!("there are {nodes} nodes and {given} {what}; give one {option} for each node");
+    Err(Failure::say(Exit::Usage, what))
 }
 
 /// Plans the nodes of a cluster. `hosts` has one host for all nodes, or one for each.

@@ -12,6 +12,7 @@ use aegis_files::secret;
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::register::{NodeJob, Register};
 use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};
+use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::local::SnapshotSummary;
 
@@ -29,7 +30,7 @@ pub(crate) struct OldNodes {
     pub(crate) facts: BTreeMap<u64, NodeFacts>,
     /// The members that had not reported their settings, although others had.
     pub(crate) unreported: Vec<NodeNumber>,
-    /// How often the cluster was restored, as far as the sources show it.
+    /// The highest number of restores that a source reports.
     pub(crate) restores: u64,
     /// The digests of the authorities that the nodes of the newest source trusted.
     authorities: Option<(u64, Vec<Digest>)>,
@@ -51,7 +52,7 @@ impl OldNodes {
                     format_args!("there is no {}", file.display()),
                 )
             };
-            old.add_cluster(&of_cluster(file, cluster)?.ok_or_else(missing)?, "");
+            old.add_cluster(&of_cluster(file, cluster)?.ok_or_else(missing)?);
         }
         Ok(old)
     }
@@ -83,8 +84,7 @@ impl OldNodes {
         Ok(())
     }
 
-    /// `origin` follows the name of each node in messages.
-    pub(crate) fn add_cluster(&mut self, cluster: &ClusterSettings, origin: &str) {
+    pub(crate) fn add_cluster(&mut self, cluster: &ClusterSettings) {
         for member in &cluster.members {
             self.add_facts(
                 member.id.0,
@@ -92,7 +92,7 @@ impl OldNodes {
                 member.zone.clone(),
             );
         }
-        self.add_settings(cluster, origin);
+        self.add_settings(cluster, "");
     }
 
     /// Adds the settings of a backup, and the later ones that can be found: those of `newer`, and of the newest backup in
@@ -105,8 +105,8 @@ impl OldNodes {
     ) -> Result<(), Failure> {
         let cluster = snapshot.cluster_id;
         if let Some(own) = of_cluster(&settings_file(file), cluster)? {
-            self.add_cluster(&own, "");
-            self.warnings.extend(own.marks);
+            self.add_cluster(&own);
+            self.warnings.extend(own.marks.iter().map(|it| plain(it)));
         }
         match newer {
             Some(folder) if folder.is_dir() => {
@@ -136,9 +136,7 @@ impl OldNodes {
         is_same: impl Fn(u64, &str) -> bool,
     ) {
         for (id, node) in &register.nodes {
-            if is_same(*id, &node.api_address)
-                && (node.job_without_vote.is_some() || node.zone.is_some())
-            {
+            if is_same(*id, &node.api_address) {
                 self.add_facts(*id, node.job_without_vote, node.zone.clone());
             }
         }
@@ -182,6 +180,7 @@ impl OldNodes {
         Ok(found.into_iter().max_by_key(|(_, settings)| settings.index))
     }
 
+    /// `origin` follows the name of each node in messages.
     fn add_settings(&mut self, cluster: &ClusterSettings, origin: &str) {
         let is_newer = self
             .authorities

@@ -93,8 +93,8 @@ struct KnownRoles {
 /// Returns the next step. An old node that still answers is removed last, so the cluster never has fewer voters than
 /// before. One that does not answer is removed first: as long as it counts as a voter, more of the others must answer.
 ///
-/// The successor of a witness, a standby or a read replica is not promoted. Such a node is removed last, so that a later run still knows
-/// what it was.
+/// The successor of a witness, a standby or a read replica is not promoted. Such a node is removed last, so that a
+/// later run still knows what it was.
 fn next(
     members: &[Member],
     (old, new): (NodeNumber, NodeNumber),

@@ -208,9 +208,9 @@ fn create_nodes(
         let old_ids = || snapshot.members.iter().map(|member| member.id);
         if old_ids().all(|old| old != id) && old_ids().any(|old| old > id) {
             settings.warn(format!(
-"node {id} had been removed, but its certificate is valid for the new node {id}. If its key may have been \
+                "node {id} had been removed, but its certificate is valid for the new node {id}. If its key may have been \
                  stolen,\nreplace the authority: aegis init --renew-authority"
-));
+            ));
         }
     }
 
@@ -281,6 +281,18 @@ fn create_nodes(
     console.line(new.text())?;
     settings.show(context)?;
     show_start(context, folder, nodes)
+}
+
+/// Returns the members that the newer data shows, or else those of the snapshot.
+fn newest_members(
+    context: &Context<'_>,
+    snapshot: &SnapshotSummary,
+    newer: Option<&Path>,
+) -> Result<Vec<SavedMember>, Failure> {
+    let newer = newer
+        .map(|path| context.local.members_in(path))
+        .transpose()?;
+    Ok(newer.flatten().unwrap_or_else(|| snapshot.members.clone()))
 }
 
 /// Returns the file that the user has named, or else the one beside the snapshot, if there is one.

@@ -107,17 +107,17 @@ impl Succession<'_> {
                  was copied, correct `cluster.admin_token_sha256` before you start a node.",
                 folder.admin_token().display(),
                 others.join(", ")
-));
+            ));
         }
         if self
             .old
             .distrusts_any(&certificate_digests(&folder.read_authority()?))
         {
             warnings.push(format!(
-"{} has an authority that the old nodes no longer trusted, so the operator's folder may be outdated.\nIf that \
+                "{} has an authority that the old nodes no longer trusted, so the operator's folder may be outdated.\nIf that \
                  authority was replaced after a theft, replace it again: aegis init --renew-authority",
-folder.authority().display()
-));
+                folder.authority().display()
+            ));
         }
         Ok(warnings)
     }

@@ -199,7 +199,7 @@ pub struct RestoreInput<'a> {
     pub drafts: Option<&'a Path>,
     /// An administrator's key. It signs the repeated commands if the cluster has a committee.
     pub administrator: Option<&'a SecretKey>,
-    /// How often the cluster was restored before, as far as is known.
+    /// The number of earlier restores that are known.
     pub restores: u64,
 }
 
@@ -236,7 +236,7 @@ pub struct RestoreResult {
     pub has_signers: bool,
     /// The first number of new proposals and tokens.
     pub numbers_from: u64,
-    /// How often the cluster was restored, including this time.
+    /// The number of restores, including this one.
     pub restores: u64,
     /// The number of restored drafts, threads and shared objects, or `None` without a file of drafts.
     pub drafts: Option<usize>,

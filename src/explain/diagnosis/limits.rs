@@ -8,14 +8,14 @@ use super::{Finding, metrics};
 /// A limit is reported once this share of it is used. The alert `AegisLimitNear` has the same threshold.
 const WARNING_SHARE: f64 = 0.8;
 /// The alarms of a node that refuses the snapshot which it needs.
-const REFUSALS: [&str; 3] = [
+pub const SNAPSHOT_REFUSALS: [&str; 3] = [
     "no_space_for_snapshot",
     "snapshot_too_large",
     "snapshot_refused",
 ];
 
 pub(super) fn refuses_snapshot(node: &NodeReading) -> bool {
-    REFUSALS.iter().any(|code| has_alarm(node, code))
+    SNAPSHOT_REFUSALS.iter().any(|code| has_alarm(node, code))
 }
 
 pub(super) fn findings(node: &NodeReading) -> impl Iterator<Item = Finding> {

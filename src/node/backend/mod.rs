@@ -239,11 +239,15 @@ impl Backend for NodeBackend {
 
     fn authorities(&self) -> BoxFuture<'_, Vec<aegis_crypto::Digest>> {
         async move {
-let pem = tokio::fs::read_to_string(&self.authority).await;
-let log = |error: &std::io::Error| tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
-aegis_config::certificate_digests(&pem.inspect_err(log).unwrap_or_default())
-}
-.boxed()
+match tokio::fs::read_to_string(&self.authority).await {
+                Ok(pem) => aegis_config::certificate_digests(&pem),
+                Err(error) => {
+                    tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
+                    Vec::new()
+                }
+            }
+        }
+        .boxed()
     }
 
     fn readings(&self) -> BoxFuture<'_, ClusterReadings> {

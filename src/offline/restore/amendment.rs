@@ -1,10 +1,9 @@
 //! Makes the changes in which a restored state differs from its snapshot.
 //!
 //! Revocations and stricter rules from after the snapshot are repeated, so the old rights do not work even for a moment.
-//! Numbers that proposals, tokens and ballots may have got
-//! after the snapshot are skipped, so `prop_7` never names two proposals. Texts that were erased after the snapshot are
-//! erased again, and orders to erase texts that still waited are kept. Proposals that were cancelled or erased after the
-//! snapshot are cancelled.
+//! Numbers that proposals, tokens and ballots may have got after the snapshot are skipped, so `prop_7` never names two
+//! proposals. Texts that were erased after the snapshot are erased again, and orders to erase texts that still waited are
+//! kept. Proposals that were cancelled or erased after the snapshot are cancelled.
 
 use aegis_cli::RestoreResult;
 use aegis_crypto::claims::CommandClaims;
@@ -37,7 +36,7 @@ pub(super) struct Amendment<'a> {
     pub(super) administrator: Option<&'a SecretKey>,
     /// The log index at which the new incarnation begins. The commands get the indexes right before it.
     pub(super) index: LogIndex,
-    /// How often the cluster was restored, including this time.
+    /// The number of restores, including this one.
     pub(super) restores: u64,
 }
 
@@ -94,8 +93,8 @@ impl Amendment<'_> {
             pending.extend(vec![change]);
             ended.push(what);
         }
-        // Otherwise anybody could send a lost command again, such as one that gave a role which was taken away later. A `seq`
-        // from the future would lock its key.
+        // Otherwise anybody could send a lost command again, such as one that gave a role which was taken away later.
+        // A `seq` from the future would lock its key.
         for (key, seq) in found.used_seqs {
             let overlay = Overlay {
                 base: archive,

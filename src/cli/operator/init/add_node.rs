@@ -34,7 +34,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         genesis.cluster_id(),
     ))?;
     if let Ok(running) = &running {
-        old.add_cluster(&running.settings, "");
+        old.add_cluster(&running.settings);
     }
     let status = running.as_ref().ok().map(|running| &running.status);
     let nodes = KnownNodes::new(&register, status);
@@ -52,7 +52,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         .first()
         .cloned()
         .or_else(|| old.facts.get(&args.replaces?)?.zone.clone());
-    let mut settings = take_settings(args, &folder, old, &running, &mut node)?;
+    let mut settings = take_settings(args, &folder, &register, old, &running, &mut node)?;
     if node.zone.is_none() && nodes.has_zones() {
         settings.warn("other nodes have a zone, but this one has none; set `autopilot.zone` in its node.toml.".to_owned());
     }
@@ -153,6 +153,7 @@ fn unknown_numbers(folder: &ClusterFolder) -> Failure {
 fn take_settings(
     args: &InitArgs,
     folder: &ClusterFolder,
+    register: &Register,
     mut old: OldNodes,
     running: &Result<RunningCluster, NotAsked>,
     node: &mut NodePlan,
@@ -183,9 +184,10 @@ fn take_settings(
             peer_address: member.peer_address.clone(),
             api_address: member.api_address.clone(),
         });
-    let recorded = folder.register()?.nodes.into_iter();
-    let recorded = recorded
-        .filter_map(|(id, it)| NodePlan::at(id, &it.api_address, it.peer_address.as_deref()));
+    let recorded = register
+        .nodes
+        .iter()
+        .filter_map(|(id, it)| NodePlan::at(*id, &it.api_address, it.peer_address.as_deref()));
     // The node that is replaced is expected to be silent.
     old.unreported.retain(|id| Some(id.0) != args.replaces);
     let succession = Succession {
@@ -220,7 +222,7 @@ fn take_settings(
 /// The nodes that the running cluster and the operator's folder know.
 struct KnownNodes<'a> {
     register: &'a Register,
-    members: Option<&'a [Member]>,
+    members: &'a [Member],
     removed: &'a [NodeNumber],
 }
 
@@ -229,21 +231,21 @@ impl<'a> KnownNodes<'a> {
         let removed = status.and_then(|status| status.removed_members.as_deref());
         Self {
             register,
-            members: status.map(|status| &*status.members),
+            members: status.map_or(&[], |status| &status.members),
             removed: removed.unwrap_or_default(),
         }
     }
 
-    fn members(&self) -> impl Iterator<Item = &'a Member> {
-        self.members.into_iter().flatten()
-    }
-
     fn member(&self, id: u64) -> Option<&'a Member> {
-        self.members().find(|member| member.id.0 == id)
+        self.members.iter().find(|member| member.id.0 == id)
     }
 
     fn unused_id(&self) -> Option<u64> {
-        let known = self.members().map(|member| &member.id).chain(self.removed);
+        let known = self
+            .members
+            .iter()
+            .map(|member| &member.id)
+            .chain(self.removed);
         let ids = known
             .map(|id| id.0)
             .chain(self.register.nodes.keys().copied());
@@ -251,7 +253,7 @@ impl<'a> KnownNodes<'a> {
     }
 
     fn has_zones(&self) -> bool {
-        self.members().any(|member| member.zone.is_some())
+        self.members.iter().any(|member| member.zone.is_some())
     }
 
     fn job(&self, args: &InitArgs, old: &OldNodes) -> NodeJob {
@@ -275,7 +277,10 @@ impl<'a> KnownNodes<'a> {
                 && !self.removed.contains(&NodeNumber(**id))
         });
         let waiting = waiting.map(|(id, node)| (node.api_address.clone(), *id));
-        let members = self.members().map(|it| (it.api_address.clone(), it.id.0));
+        let members = self
+            .members
+            .iter()
+            .map(|it| (it.api_address.clone(), it.id.0));
         waiting.chain(members).collect()
     }
 
@@ -399,7 +404,7 @@ mod tests {
         let members: Vec<Member> = serde_json::from_value(moved).unwrap();
         let nodes = KnownNodes {
             register: &register,
-            members: Some(&members),
+            members: &members,
             removed: &[NodeNumber(2), NodeNumber(7)],
         };
         assert_eq!(

@@ -46,18 +46,16 @@ pub(super) async fn ask(
     let mut authorities = context.authority()?.unwrap_or_default();
     authorities.push(b'\n');
     authorities.extend(folder.read_authority()?.into_bytes());
-    let client = |endpoint: &String, token| {
-        Client::new(
-            std::slice::from_ref(endpoint),
-            token,
-            Some(&authorities),
-            PATIENCE,
-        )
-    };
 
     // The shell's variables may name another cluster, which must not see this cluster's token.
     let found = endpoints.into_iter().map(|endpoint| async {
-        let found = client(&endpoint, None).ok()?.cluster_id().await.ok()?;
+        let client = Client::new(
+            std::slice::from_ref(&endpoint),
+            None,
+            Some(&authorities),
+            PATIENCE,
+        );
+        let found = client.ok()?.cluster_id().await.ok()?;
         (found == cluster).then_some(endpoint)
     });
     let endpoints: Vec<_> = join_all(found).await.into_iter().flatten().collect();

@@ -3,6 +3,7 @@
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
+use aegis_explain::SNAPSHOT_REFUSALS;
 
 use super::Task;
 use crate::connection::context::Context;
@@ -10,17 +11,13 @@ use crate::connection::readings::PATIENCE;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
-/// The alarms of a node that cannot catch up without an operator's help.
-const BLOCKING_ALARMS: [&str; 5] = [
-    "low_space",
-    "no_space_for_snapshot",
-    "snapshot_too_large",
-    "snapshot_refused",
-    "history_forked",
-];
+/// Returns true if a node with this alarm cannot catch up without an operator's help.
+fn is_blocking(alarm: &str) -> bool {
+    SNAPSHOT_REFUSALS.contains(&alarm) || matches!(alarm, "low_space" | "history_forked")
+}
 
-/// Is called when a step has lasted as long as `--timeout`. Fails with the reason, unless the new node may be receiving a
-/// snapshot, during which its lag stays the same.
+/// Fails with the reason why a step has lasted as long as `--timeout`. Only prints a note if the new node may be receiving
+/// a snapshot, since its lag stays the same meanwhile.
 pub(super) async fn explain(
     context: &mut Context<'_>,
     client: &Client,
@@ -53,7 +50,7 @@ pub(super) async fn explain(
         ));
     }
     let alarms = own.iter().flat_map(|own| &own.alarms);
-    let mut alarms = alarms.filter(|alarm| BLOCKING_ALARMS.contains(&alarm.code.as_str()));
+    let mut alarms = alarms.filter(|alarm| is_blocking(&alarm.code));
     let of_leader = cluster
         .alarms
         .iter()

@@ -10,7 +10,7 @@ use aegis_files::secret;
 use clap::Args;
 use serde_json::json;
 
-use super::{drafts_to_restore, report};
+use super::{drafts_to_restore, newest_members, report};
 use crate::connection::context::Context;
 use crate::connection::folder::ClusterFolder;
 use crate::operator::old_nodes::OldNodes;
@@ -144,15 +144,10 @@ fn restore_all(
     mut restores: u64,
     warnings: &mut Vec<String>,
 ) -> Result<RestoreResult, Failure> {
-    let newer = args
-        .newer
-        .as_deref()
-        .map(|path| context.local.members_in(path));
-    let known = newer.transpose()?.flatten();
-    let known = known.as_ref().unwrap_or(&snapshot.members);
-    let members = members(configs, known)?;
-    warnings.extend(unnamed_members(configs, &members, known));
-    warnings.extend(changed_members(&members, known));
+    let known = newest_members(context, snapshot, args.newer.as_deref())?;
+    let members = members(configs, &known)?;
+    warnings.extend(unnamed_members(configs, &members, &known));
+    warnings.extend(changed_members(&members, &known));
 
     let beside = args
         .to
@@ -205,9 +200,8 @@ fn restore_all(
     Ok(restored)
 }
 
-/// Returns the founding members that are left, if all nodes are among them: `aegis init --rebuild` may have changed them.
-/// Otherwise the nodes are the members, with the roles that
-/// they had.
+/// If all nodes are founding members, returns the founding members that are left, since `aegis init --rebuild` may have
+/// changed them. Otherwise returns the named nodes, with the roles that they had.
 fn members(configs: &[Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, Failure> {
     if let [first, ..] = configs
         && configs.iter().all(Config::is_founding_member)
@@ -276,15 +270,16 @@ fn unnamed_members(
 
 /// Names the members that `cluster.members` describes in another way than the snapshot.
 fn changed_members(members: &[SavedMember], known: &[SavedMember]) -> Vec<String> {
-    let changed = members.iter().filter(|member| !known.contains(member)).map(|member| {
-let before = known.iter().find(|it| it.id == member.id);
-format!(
-"node {} is now {}, as `cluster.members` says. Before, it was {}. `aegis restore --plan` keeps the members.",
-member.id,
-report::place(member),
-before.map_or("no member".to_owned(), report::place)
-)
-});
+    let changed = members.iter().filter(|member| !known.contains(member));
+    let changed = changed.map(|member| {
+        let before = known.iter().find(|it| it.id == member.id);
+        format!(
+            "node {} is now {}, as `cluster.members` says. Before, it was {}. `aegis restore --plan` keeps the members.",
+            member.id,
+            report::place(member),
+            before.map_or("no member".to_owned(), report::place)
+        )
+    });
     changed.collect()
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use aegis_answers::quoted;
 use serde_json::json;
 
-use super::{KeptNodes, Preparation, RestoreArgs, report};
+use super::{KeptNodes, Preparation, RestoreArgs, newest_members, report};
 use crate::connection::context::Context;
 use crate::connection::register::Register;
 use crate::operator::backup_paths::settings_file;
@@ -18,13 +18,8 @@ pub(super) fn run(
     prepared: &Preparation,
     file: &Path,
 ) -> Result<(), Failure> {
-    let newer = args
-        .newer
-        .as_deref()
-        .map(|path| context.local.members_in(path));
-    let known = newer.transpose()?.flatten();
-    let known = known.as_ref().unwrap_or(&prepared.snapshot.members);
-    let members = members(&args.kept, known, &prepared.folder.register()?)?;
+    let known = newest_members(context, &prepared.snapshot, args.newer.as_deref())?;
+    let members = members(&args.kept, &known, &prepared.folder.register()?)?;
     let input = prepared.input(args, &members)?;
     let restored = context
         .local

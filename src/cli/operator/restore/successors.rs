@@ -7,10 +7,10 @@ use serde::Serialize;
 use super::NewNodes;
 use crate::connection::folder::{NodePlan, split_address};
 use crate::connection::register::NodeJob;
-use crate::operator::init::{Size, plan};
+use crate::operator::init::{Size, check_one_for_each, plan};
 use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 use crate::terminal::local::SavedMember;
 
 /// A node of the restored cluster.
@@ -60,13 +60,7 @@ impl Successors {
         let [(_, voters), ..] = counts;
         let witnesses = jobs.len() as u64 - voters;
         let mut nodes = plan(Size { voters, witnesses }, &args.hosts, args.port)?;
-        if !args.zones.is_empty() && args.zones.len() != nodes.len() {
-            let (nodes, zones) = (nodes.len(), args.zones.len());
-            let what = format_args!(
-                "there are {nodes} nodes and {zones} zones; give one --zone for each node"
-            );
-            return Err(Failure::say(Exit::Usage, what));
-        }
+        check_one_for_each(&nodes, args.zones.len(), "zones", "--zone")?;
 
         let mut predecessors = vec![None; nodes.len()];
         // A node on the host of an old one takes its place, so that the zone stays with the machine.

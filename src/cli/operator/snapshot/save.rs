@@ -294,12 +294,12 @@ async fn save_settings(
 ) -> Result<(), Failure> {
     let settings = ClusterSettings::ask(&client.preferring(&source.endpoint), &source.status).await;
     settings.write(&backup_paths::settings_file(snapshot))?;
-    match settings.nodes.is_empty() {
-true => context.console.note(
-"warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
-),
-false => Ok(()),
-}
+    if settings.nodes.is_empty() {
+        context.console.note(
+            "warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
+        )?;
+    }
+    Ok(())
 }
 
 /// Saves the orders to erase texts beside a snapshot, if there are any.

@@ -5,10 +5,9 @@
 use std::collections::BTreeMap;
 
 use aegis_answers::quoted;
-use aegis_ledger::acts::{EndTiers, RequireApprovalRules};
 use aegis_ledger::{
-    Act, ApprovalRuleRecord, Archive, ArchiveError, Change, Level, Name, Record as _, SpaceId,
-    Table, Tier, TierSet, TiersRecord, key, query,
+    ApprovalRuleRecord, Archive, ArchiveError, Change, Level, Name, Record as _, SpaceId, Table,
+    Tier, TierSet, TiersRecord, key, query,
 };
 
 use super::spaces::{SpaceName, names_of_spaces};
@@ -134,12 +133,11 @@ fn compare_requirement(
         "the requirement that approvals{} follow a rule",
         space.suffix()
     );
-    let is_known = Act::from(RequireApprovalRules {}).declared().level <= level;
     match (
         query::requires_rules(states.before, id)?,
         query::requires_rules(states.after, id)?,
     ) {
-        (false, true) if is_known => {
+        (false, true) if level >= Level::Six => {
             let change = Change {
                 table: Table::RuledSpaces,
                 key: key::of_space(id),
@@ -190,13 +188,7 @@ fn compare_tiers(
             continue;
         }
         let what = what(&later);
-        let is_known = Act::from(EndTiers {
-            name: later.name.clone(),
-        })
-        .declared()
-        .level
-            <= level;
-        if !is_known || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
+        if level < Level::Six || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
             found.left.push(format!(
                 "{what} were changed; {}",
                 space.by_owner(&set_tiers(&later))

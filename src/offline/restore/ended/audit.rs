@@ -142,9 +142,9 @@ pub(super) fn look_up(
         .count();
     if approved > 0 {
         found.left.push(format!(
-"votes approved {approved} proposals: the audit log does not say if they changed policies, deciders, signers \
+            "votes approved {approved} proposals: the audit log does not say if they changed policies, deciders, signers \
              or the committee"
-));
+        ));
     }
     Ok(())
 }

@@ -193,7 +193,7 @@ impl NewerData {
         }
     }
 
-    /// How often the cluster was restored, as far as this data shows it.
+    /// Returns the number of restores that this data records. An export of the audit log records none.
     pub(in crate::offline::restore) fn restores(&self) -> u64 {
         match self {
             Self::State(state) => state.core.restores.into(),
