@@ -38,15 +38,22 @@ impl RunningDemo {
         Self(child)
     }
 
-    /// Waits until the cluster is running, and returns the output.
+    /// Waits until the cluster is running, and returns the output. The whole replay can take minutes on a busy machine, so
+    /// only the time between two lines of output is limited.
     async fn is_up(&mut self, folder: &Path) -> String {
-        eventually("the demonstration is up", || {
-            let ended = self.0.try_wait().unwrap();
-            assert!(ended.is_none(), "it ended: {}", read(&folder.join("err")));
-            let out = read(&folder.join("out"));
-            std::future::ready(out.contains("Press Ctrl-C to stop").then_some(out))
-        })
-        .await
+        let mut seen = [String::new(), String::new()];
+        while !seen[0].contains("Press Ctrl-C to stop") {
+            let what = format!("the demonstration goes on after:\n{}", seen[1]);
+            seen = eventually(&what, || {
+                let ended = self.0.try_wait().unwrap();
+                let now = ["out", "err"].map(|name| read(&folder.join(name)));
+                assert!(ended.is_none(), "it ended: {}", now[1]);
+                std::future::ready((now != seen).then_some(now))
+            })
+            .await;
+        }
+        let [out, _] = seen;
+        out
     }
 
     async fn interrupt(&mut self) {
