@@ -6,7 +6,8 @@ use aegis_crypto::Jwk;
 use serde_json::Value;
 
 use crate::ballot::secret;
-use crate::cluster::{Cluster, aegis_ok};
+use crate::cluster::{Cluster, aegis_ok, eventually};
+use crate::false_times::at_level;
 
 /// One node with a seat, and the group `ops` of three agents.
 async fn cluster_with_group() -> Cluster {
@@ -33,9 +34,12 @@ async fn restore(cluster: &mut Cluster, newer: &str) -> [Vec<String>; 2] {
     cluster.kill(1);
     fs::rename(cluster.node_dir(1), cluster.dir.path().join("lost")).unwrap();
     let host = cluster.ip(1);
-    let line = format!(
-        "-o json restore ~/old.snapshot --operator ~/c/operator --host {host} --seat-key ~/lost/seat-key.pem --newer {newer}"
+    let mut line = format!(
+        "-o json restore ~/old.snapshot --operator ~/c/operator --host {host} --newer {newer}"
     );
+    if cluster.dir.path().join("lost/seat-key.pem").exists() {
+        line += " --seat-key ~/lost/seat-key.pem";
+    }
     let result: Value = serde_json::from_str(&run(cluster, &line)).unwrap();
     cluster.start_node(1);
     cluster.ready().await;
@@ -211,4 +215,52 @@ async fn an_export_of_the_audit_log_names_the_commands_that_changed_rules() {
             "create_space"
         ]
     );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_export_of_the_audit_log_repeats_the_lowest_role_and_names_the_others() {
+    let mut cluster = Cluster::start(1).await;
+    cluster.register(1, 2).await;
+    for line in [
+        "space role a1 manager",
+        "snapshot save ~/old.snapshot",
+        "space role a1 member",
+        "space role a1 reader",
+        "space role a2 manager",
+        "audit export --out ~/audit.ndjson",
+    ] {
+        run(&cluster, line);
+    }
+    let [repeated, left] = restore(&mut cluster, "~/audit.ndjson").await;
+    assert_eq!(repeated, ["role manager of a1, who is reader now"]);
+    assert_eq!(left.len(), 2, "{left:#?}");
+    assert!(
+        left.iter().all(|it| it.starts_with("grant_role by")),
+        "{left:#?}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_delegation_is_revoked_if_the_level_of_the_snapshot_cannot_store_its_end() {
+    let mut cluster = Cluster::init(1);
+    cluster.start_all_with(at_level(2));
+    cluster.ready().await;
+    cluster.register(1, 2).await;
+    aegis_files::secret::create(&cluster.dir.path().join("a1.pem"), &secret(1).to_pem()).unwrap();
+    run(&cluster, "act delegate a2 --agent a1 --key ~/a1.pem");
+    run(&cluster, "snapshot save ~/old.snapshot");
+    cluster.stop(1).await;
+    cluster.start_node(1);
+    cluster.ready().await;
+    eventually("the level rises", || async {
+        cluster.cli(&["cluster", "level", "raise"]);
+        (cluster.status(1).await?["level"]["number"].as_u64()? >= 3).then_some(())
+    })
+    .await;
+    run(
+        &cluster,
+        "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem",
+    );
+    let [repeated, _] = restore(&mut cluster, "~/lost").await;
+    assert_eq!(repeated, ["delegation (all) of a1 to a2"]);
 }

@@ -2,7 +2,8 @@
 //!
 //! A restored cluster does not know these changes. So a revoked token would be valid again, and a rule of three approvers
 //! would be a rule of one again. A change that took something away is repeated, and every other one is named. So the
-//! newer data, which may come from a dishonest node, can give nobody a right.
+//! newer data, which may come from a dishonest node, can give nobody a right, with one exception: an agent needs a key, so
+//! one that has replaced all its keys gets the new key from that data.
 
 mod approvals;
 mod audit;

@@ -115,12 +115,13 @@ pub(super) fn look_up(
         candidates.extend(agent.groups.iter().map(|group| leave(id, group)));
         candidates.retain(|ending| was_carried_out(&ending.command));
         endings.append(&mut candidates);
-        for role in [Role::Reader, Role::Member, Role::Manager, Role::Owner] {
-            let change = lower_role(id, agent.role, role);
-            if was_carried_out(&change.command) && role < agent.role {
-                endings.push(change);
-            }
-        }
+        // The order of the changes is not known here, so the lowest role counts. The other changes are listed.
+        let lowest = [Role::Reader, Role::Member, Role::Manager]
+            .into_iter()
+            .filter(|role| *role < agent.role)
+            .map(|role| lower_role(id, agent.role, role))
+            .find(|change| was_carried_out(&change.command));
+        endings.extend(lowest);
         Ok(())
     })?;
     found.endings.extend(endings);

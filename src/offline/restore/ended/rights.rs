@@ -6,8 +6,8 @@ use aegis_crypto::Kid;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
     AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord,
-    DelegationRecord, InvitationsRecord, Name, OrderSeqRecord, Record, Role, Standing, TokenNo,
-    TokenRecord, key, query,
+    DelegationRecord, InvitationsRecord, LedgerTime, Level, Name, OrderSeqRecord, Record, Role,
+    Standing, TokenNo, TokenRecord, key, query,
 };
 
 use super::invitations::compare_invitations;
@@ -28,26 +28,15 @@ pub(super) fn compare(
     }
     for RowPair { key, before, after } in states.changed::<DelegationRecord>()? {
         let Some(before) = before else { continue };
-        match after.filter(|after| after.to == before.to) {
-            None => found.rows.push(revoke_delegation(key, &before)),
-            Some(after) => {
-                if let Some(end) = after
-                    .until
-                    .filter(|end| before.until.is_none_or(|old| *end < old))
-                {
-                    let what = format!(
-                        "{}, which ends at {}",
-                        delegation_name(&before),
-                        end.rfc3339()
-                    );
-                    let change = DelegationRecord {
-                        until: Some(end),
-                        ..before
-                    }
-                    .put(key);
-                    found.rows.push(RepeatedRow { what, change });
-                }
-            }
+        let Some(after) = after.filter(|after| after.to == before.to) else {
+            found.rows.push(revoke_delegation(key, &before));
+            continue;
+        };
+        let is_earlier = |end: &_| before.until.is_none_or(|old| *end < old);
+        if let Some(end) = after.until.filter(is_earlier) {
+            found
+                .rows
+                .push(end_delegation(key, before, end, core.level));
         }
     }
 
@@ -101,6 +90,24 @@ pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> 
             key,
             value: None,
         },
+    }
+}
+
+/// Lets a delegation end at the given time, or revokes it if the level cannot store an end.
+fn end_delegation(
+    key: Vec<u8>,
+    mut delegation: DelegationRecord,
+    end: LedgerTime,
+    level: Level,
+) -> RepeatedRow {
+    if level < Level::Three {
+        return revoke_delegation(key, &delegation);
+    }
+    delegation.until = Some(end);
+    let name = delegation_name(&delegation);
+    RepeatedRow {
+        what: format!("{name}, which ends at {}", end.rfc3339()),
+        change: delegation.put(key),
     }
 }
 
