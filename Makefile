@@ -35,6 +35,10 @@ run: ports steps build ## Build, start four nodes in ./data and certify 16 votes
 test: deps test-deps ## Run all tests
 	cargo test $(DEV)
 
+.PHONY: test-levels
+test-levels: deps ## Run the tests of the ledger and the API at each released level
+	for level in 1 2 5 6; do AEGIS_TEST_LEVEL=$$level cargo test $(DEV) --test it; done
+
 .PHONY: drill
 drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack
 	cargo test $(DEV) --test cluster -- drill:: --nocapture --test-threads 1
@@ -56,11 +60,11 @@ clean-data: ## Remove ./data, so that `make run` starts over
 ##@ Develop
 .PHONY: build
 build: deps ## Build the binary, mostly without optimisation
-	cargo build $(DEV) --exclude aegis-sim
+	cargo build $(DEV) --exclude aegis-sim --exclude aegis-testkit
 
 .PHONY: release
 release: deps ## Build the optimised binary that the benchmarks measure
-	cargo build --release --workspace --exclude aegis-sim
+	cargo build --release --workspace --exclude aegis-sim --exclude aegis-testkit
 
 .PHONY: test-release
 test-release: release ## Run all tests, and start the optimised binary in them

@@ -3,87 +3,27 @@
 
 #![allow(clippy::unwrap_used)]
 
-use std::collections::BTreeMap;
 use std::hint::black_box;
 use std::num::NonZeroUsize;
-use std::ops::{Bound, ControlFlow};
 
-use aegis_crypto::claims::{AgentType, VoteClaims};
-use aegis_crypto::{Digest, Jws, SecretKey, Typ, jws};
+use aegis_crypto::claims::VoteClaims;
+use aegis_crypto::{Jws, Typ};
 use aegis_ledger::analysis::{PanelCriteria, VOTERS_MAX};
 use aegis_ledger::count::{self, OptionNo, Weight};
 use aegis_ledger::*;
+use aegis_testkit::{Tables, genesis_with, secret, sign_vote, unattested};
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-
-/// The ledger's tables, in memory.
-#[derive(Clone, Default)]
-struct MemoryTables(BTreeMap<(u8, Vec<u8>), Vec<u8>>);
-
-impl MemoryTables {
-    fn write(&mut self, changes: Vec<Change>) {
-        for change in changes {
-            let key = (change.table.id(), change.key);
-            match change.value {
-                Some(value) => self.0.insert(key, value),
-                None => self.0.remove(&key),
-            };
-        }
-    }
-}
-
-impl Archive for MemoryTables {
-    fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        Ok(self.0.get(&(table.id(), key.to_vec())).cloned())
-    }
-
-    fn scan(
-        &self,
-        table: Table,
-        from: &[u8],
-        to: Option<&[u8]>,
-        order: ScanOrder,
-        visit: Visitor<'_>,
-    ) -> Result<(), ArchiveError> {
-        let end = to.map_or((table.id() + 1, Vec::new()), |to| (table.id(), to.to_vec()));
-        let range = (
-            Bound::Included((table.id(), from.to_vec())),
-            Bound::Excluded(end),
-        );
-        let mut rows = self.0.range(range);
-        let mut visit = |((_, key), value): (&(u8, Vec<u8>), &Vec<u8>)| visit(key, value);
-        let _: ControlFlow<()> = match order {
-            ScanOrder::Ascending => rows.try_for_each(&mut visit),
-            ScanOrder::Descending => rows.rev().try_for_each(&mut visit),
-        };
-        Ok(())
-    }
-}
-
-fn secret(n: u32) -> SecretKey {
-    let mut seed = [1; 32];
-    seed[..4].copy_from_slice(&n.to_be_bytes());
-    SecretKey::from_seed(&seed)
-}
-
-fn genesis() -> Genesis {
-    let jwk = serde_json::to_value(aegis_crypto::Jwk::from(secret(0).public())).unwrap();
-    let document = serde_json::json!({
-        "version": 1, "name": "bench", "created_at": "2026-01-01T00:00:00Z", "nonce": Digest::of("n"),
-        "registrar": jwk, "administrators": [], "policies": initial_policies_digest(), "committee": [],
-    });
-    Genesis::parse(serde_json::to_vec(&document).unwrap()).unwrap()
-}
 
 const VOTERS: u32 = 1_000;
 const NOW_S: u64 = 1_780_000_000;
 
 /// Creates an open proposal with this many voters, and a ballot from each of them.
-fn prepared(voters: u32) -> (Genesis, MemoryTables, Vec<Ballot>) {
-    let genesis = genesis();
-    let mut tables = MemoryTables::default();
+fn prepared(voters: u32) -> (Genesis, Tables, Vec<Ballot>) {
+    let genesis = genesis_with(0);
+    let mut tables = Tables::default();
     let mut ledger = Ledger::load(&tables, &genesis).unwrap();
     let mut index = 0;
-    let mut apply = |tables: &mut MemoryTables, command| {
+    let mut apply = |tables: &mut Tables, command| {
         index += 1;
         let entry = Entry {
             principal: Principal::Administrator,
@@ -96,17 +36,7 @@ fn prepared(voters: u32) -> (Genesis, MemoryTables, Vec<Ballot>) {
         applied.answer.outcome.as_ref().unwrap();
         tables.write(applied.changes);
     };
-    let agents: Vec<_> = (1..=voters)
-        .map(|n| Registration {
-            id: Some(format!("a{n}").parse().unwrap()),
-            name: format!("Agent {n}"),
-            agent_type: AgentType::Llm,
-            key: secret(n).public().into(),
-            weight: 1,
-            attestation: None,
-            proof: None,
-        })
-        .collect();
+    let agents: Vec<_> = (1..=voters).map(unattested).collect();
     for batch in agents.chunks(BATCH_MAX) {
         apply(&mut tables, Command::RegisterAgents(batch.to_vec()));
     }
@@ -143,12 +73,12 @@ fn ballot(genesis: &Genesis, record: &ProposalRecord, n: u32) -> Ballot {
         seq: None,
     };
     Ballot {
-        jws: jws::sign(Typ::VOTE, &secret(n), &claims).unwrap(),
+        jws: sign_vote(n, &claims),
         justification: None,
     }
 }
 
-fn cast(ledger: &mut Ledger, tables: &MemoryTables, index: u64, command: Command) -> AppliedEntry {
+fn cast(ledger: &mut Ledger, tables: &Tables, index: u64, command: Command) -> AppliedEntry {
     let entry = Entry {
         principal: Principal::Voters,
         request: None,
@@ -328,7 +258,7 @@ fn seats(criterion: &mut Criterion) {
 }
 
 /// Creates a hundred decisions of voters in two parties. Nine of ten voters follow their party.
-fn decided(voters: u32) -> MemoryTables {
+fn decided(voters: u32) -> Tables {
     const DECISIONS: u64 = 100;
     let (genesis, mut tables, ballots) = prepared(1);
     let mut ledger = Ledger::load(&tables, &genesis).unwrap();

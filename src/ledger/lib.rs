@@ -159,8 +159,9 @@ pub use signers::sessions::REJOIN_MS;
 pub use signers::ssh::{SshRequest, SshSettings};
 pub use signers::subject::{SignerProposal, SignerSubject};
 pub use signers::submission::SIGNERS_MAX;
-pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
+pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
 pub use tables::ballot_form::BallotForm;
+pub use tables::duties;
 pub use tables::epochs::Epoch;
 pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
@@ -182,6 +183,7 @@ pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,
     objections_digest,
 };
+pub use tables::table::Table;
 pub use tables::terms::{OptionTerms, Terms};
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks, Ranking};

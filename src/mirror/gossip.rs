@@ -7,9 +7,6 @@ mod addresses;
 mod calls;
 mod exchange;
 mod files;
-#[cfg(test)]
-#[path = "../verify/fork/made_log.rs"]
-pub(crate) mod made_log;
 mod message;
 mod task;
 #[cfg(test)]

@@ -83,9 +83,9 @@ fn time_of(line: &SignatureLine) -> Option<Timestamp> {
 mod tests {
     use aegis_crypto::SecretKey;
     use aegis_crypto::note::cosigned_text;
+    use aegis_testkit::MadeLog;
 
     use super::*;
-    use crate::fork::made_log::MadeLog;
 
     /// A checkpoint of incarnation 7 that each of these seats has cosigned at a time. Seat 9 is a stranger.
     fn signed_at(signers: &[(u8, u64)], incarnation: u64) -> Result<(i64, usize), CheckpointFault> {

@@ -9,8 +9,6 @@
 
 mod history;
 #[cfg(test)]
-pub(crate) mod made_log;
-#[cfg(test)]
 mod tests;
 
 use std::collections::BTreeSet;

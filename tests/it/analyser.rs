@@ -4,10 +4,11 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
+use aegis_testkit::secret;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cli::write_secret;
 use crate::cluster::{Cluster, eventually};
 use crate::server::{PreparedAnswer, serve};

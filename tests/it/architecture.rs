@@ -25,6 +25,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("aegis-pbft", &["aegis-crypto"]),
     ("aegis-sim", &["aegis-crypto", "aegis-ledger", "aegis-pbft"]),
+    ("aegis-testkit", &["aegis-crypto", "aegis-ledger"]),
     ("aegis-gossip", &["aegis-crypto"]),
     ("aegis-drafts", &["aegis-crypto", "aegis-ledger"]),
     (

@@ -7,10 +7,11 @@ use std::process::Command;
 use aegis_crypto::claims::{BallotAnswer, Rank};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::Policy;
+use aegis_testkit::secret;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, aegis_ok};
 use crate::committee::certificate;
 use crate::monitoring::{project, read};

@@ -13,6 +13,7 @@ use std::process::{Command, Output, Stdio};
 use std::sync::atomic::{AtomicU8, Ordering};
 
 use aegis_crypto::Digest;
+use aegis_testkit::rights;
 use reqwest::StatusCode;
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -20,7 +21,6 @@ use tokio::net::TcpSocket;
 
 use self::proxy::Disturbance;
 use crate::cluster::{Cluster, bin, eventually};
-use crate::rights;
 
 const BACKUP: &str = "aegis_backup_last_success_timestamp_seconds";
 

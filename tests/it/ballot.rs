@@ -1,15 +1,9 @@
 //! The ballots that voters sign.
 
+use aegis_crypto::Digest;
 use aegis_crypto::claims::VoteClaims;
-use aegis_crypto::{Digest, SecretKey, Typ, jws};
+use aegis_testkit::sign_vote;
 use serde_json::{Value, json};
-
-/// The key of agent `a<n>`.
-pub fn secret(n: u32) -> SecretKey {
-    let mut seed = [9; 32];
-    seed[..4].copy_from_slice(&n.to_be_bytes());
-    SecretKey::from_seed(&seed)
-}
 
 /// Everything that the voters of a proposal sign.
 #[derive(Clone)]
@@ -47,7 +41,7 @@ impl BallotTerms {
 
     /// The body of `POST /votes` for modified claims.
     pub fn signed(voter: u32, claims: &VoteClaims) -> Value {
-        let signature = jws::sign(Typ::VOTE, &secret(voter), claims).unwrap();
+        let signature = sign_vote(voter, claims);
         json!({"proposal_id": claims.proposal, "vote": claims.said.choice(), "signature": signature})
     }
 }

@@ -88,7 +88,7 @@ async fn proposals_are_made_voted_on_and_listed() {
     let cluster = Cluster::start(1).await;
     cluster.register(1, 1).await;
     let key = cluster.dir.path().join("voter.pem");
-    let pem = crate::ballot::secret(1).to_pem();
+    let pem = aegis_testkit::secret(1).to_pem();
     write_secret(&key, &pem);
     let decided = json_of(&cluster, &["propose", "--title", "Lunch", "--open"]);
     assert_eq!(decided["status"], "voting");

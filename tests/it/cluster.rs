@@ -11,13 +11,13 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::{Digest, Jwk, SecretKey, Typ, jws};
+use aegis_testkit::{rights, secret};
 use reqwest::header::HeaderMap;
 use reqwest::{Client, Method, RequestBuilder, StatusCode};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::ballot::{BallotTerms, secret};
-use crate::rights;
+use crate::ballot::BallotTerms;
 
 /// Returns the path of the binary under test. `AEGIS_TEST_BINARY` can name another one than cargo has built.
 pub fn bin() -> &'static str {

@@ -3,9 +3,10 @@
 
 use std::process::Command;
 
+use aegis_testkit::rights;
+
 use crate::cluster::bin;
 use crate::monitoring::project;
-use crate::rights;
 
 #[test]
 fn the_cluster_in_compose_yaml_certifies_decisions_and_restarts() {

@@ -2,9 +2,10 @@
 
 use std::process::Command;
 
+use aegis_testkit::rights;
+
 use crate::cluster::bin;
 use crate::monitoring::project;
-use crate::rights;
 
 #[test]
 fn the_cluster_is_what_it_was_after_the_loss_of_one_disk_and_of_all() {

@@ -6,6 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use aegis_storage::{LogRecord, Store, StoreOptions};
+use aegis_testkit::rights;
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -15,7 +16,6 @@ use crate::cluster::{Cluster, HttpAnswer, eventually, read};
 use crate::doctor::finding;
 use crate::faults::{FaultyDisk, SyncFault};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
-use crate::rights;
 
 async fn prepared(cluster: &mut Cluster, voters: u32) -> BallotTerms {
     cluster.start_all();

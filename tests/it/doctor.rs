@@ -4,13 +4,13 @@ use std::fs;
 use std::net::TcpListener;
 use std::process::{Command, Output};
 
+use aegis_testkit::rights;
 use serde_json::Value;
 
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, aegis, bin, eventually, read};
 use crate::disk::SmallDisk;
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
-use crate::rights;
 
 /// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
 pub fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {

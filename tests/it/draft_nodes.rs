@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use aegis_crypto::{Typ, jws};
+use aegis_testkit::secret;
 use reqwest::{Client, Method};
 use serde_json::{Value, json};
 
-use crate::ballot::secret;
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
 use crate::erasures::files_with;

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use std::process::Output;
 use std::time::{Duration, Instant};
 
+use aegis_testkit::rights;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, eventually, read};
 use crate::disk::SmallDisk;
-use crate::rights;
 
 /// The time limit for commands that need only one node.
 const AT_ONCE: Duration = Duration::from_secs(5);

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use aegis_crypto::Digest;
+use aegis_testkit::rights;
 use serde_json::{Value, json};
 
 use crate::approvals::script;
@@ -13,7 +14,6 @@ use crate::cluster::{Cluster, bin, eventually};
 use crate::disk::SmallDisk;
 use crate::four::Four;
 use crate::monitoring::project;
-use crate::rights;
 
 const CANARY: &str = "canary-5f0e27c9d1";
 

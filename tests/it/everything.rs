@@ -3,11 +3,12 @@
 use std::fs;
 use std::time::Duration;
 
+use aegis_testkit::rights;
+
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, aegis_ok, eventually};
 use crate::disk::SmallDisk;
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
-use crate::rights;
 
 const VOTERS: u32 = 100;
 /// More proposals than can be voted on in the meantime.

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::Step;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::*;
+use aegis_testkit::secret;
 use reqwest::StatusCode;
 use serde_json::json;
 
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, eventually};
 use crate::committee::{AGENTS, certificate, verify};
 use crate::false_times::{HOUR_MS, at_level, vote_of_an_hour};

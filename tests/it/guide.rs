@@ -2,9 +2,10 @@
 
 use std::process::Command;
 
+use aegis_testkit::rights;
+
 use crate::cluster::bin;
 use crate::monitoring::project;
-use crate::rights;
 
 /// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
 const PAGES: [&str; 14] = [

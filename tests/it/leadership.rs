@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use aegis_testkit::rights;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
@@ -15,7 +16,6 @@ use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
 use crate::faults::Partition;
 use crate::load::{LoadResults, OnFailure, VoteLoad, assert_nothing_lost};
-use crate::rights;
 
 async fn prepared(voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
     let cluster = Cluster::start(3).await;

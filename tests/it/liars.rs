@@ -19,6 +19,7 @@ use aegis_peers::{
 };
 use aegis_raft::{Admission, Decline};
 use aegis_storage::{Store, StoreOptions};
+use aegis_testkit::secret;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
@@ -27,7 +28,7 @@ use serde_json::json;
 use tokio::runtime::Handle;
 
 use crate::auditors::other_verifier;
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, eventually};
 use crate::committee::{AGENTS, certificate, decide, verify};
 

@@ -21,7 +21,7 @@ mod words;
 
 use std::time::{Duration, Instant};
 
-use crate::rights;
+use aegis_testkit::rights;
 use driver::{Driver, Fault};
 use group::Group;
 use proofs::Auditor;

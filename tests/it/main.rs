@@ -91,7 +91,6 @@ mod replay;
 mod restored_rules;
 mod restored_settings;
 mod restores;
-mod rights;
 mod rulebook;
 mod running;
 mod safe;

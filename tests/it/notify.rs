@@ -9,10 +9,10 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use aegis_mailing::{MailFolder, MailSubscription};
+use aegis_testkit::secret;
 use serde_json::{Value, json};
 
 use crate::approvals::{Gate, ended};
-use crate::ballot::secret;
 use crate::cli::write_secret;
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually};

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
+use aegis_testkit::rights;
+
 use crate::cluster::bin;
 use crate::monitoring::{items, project, read, yaml};
-use crate::rights;
 
 #[test]
 fn the_image_is_built_with_a_toolchain_that_is_new_enough() {

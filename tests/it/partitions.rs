@@ -1,11 +1,11 @@
 //! Tests the status and the errors on each side of a network partition, and after it has healed.
 
+use aegis_testkit::rights;
 use reqwest::StatusCode;
 
 use crate::cluster::{Cluster, eventually};
 use crate::doctor::finding;
 use crate::faults::Partition;
-use crate::rights;
 
 /// Waits until `aegis status`, with only this node as its endpoint, prints all these texts.
 async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {

@@ -3,9 +3,10 @@
 use std::path::Path;
 use std::process::Output;
 
+use aegis_testkit::secret;
 use serde_json::Value;
 
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cli::write_secret;
 use crate::cluster::{Cluster, aegis, eventually};
 

@@ -8,10 +8,11 @@ use std::sync::atomic::Ordering;
 
 use aegis_answers::RemedyCommand;
 use aegis_crypto::{Digest, Jwk};
+use aegis_testkit::secret;
 use serde_json::{Value, json};
 
 use crate::autopilot::add_learner;
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually, read};
 use crate::committee::certificate;

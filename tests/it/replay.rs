@@ -1,10 +1,11 @@
 //! A request that is sent twice takes effect once, on every node, no matter which one fails in
 //! between.
 
+use aegis_testkit::secret;
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 
-use crate::ballot::{BallotTerms, secret};
+use crate::ballot::BallotTerms;
 use crate::cluster::Cluster;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

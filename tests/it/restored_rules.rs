@@ -3,9 +3,9 @@
 use std::fs;
 
 use aegis_crypto::Jwk;
+use aegis_testkit::secret;
 use serde_json::Value;
 
-use crate::ballot::secret;
 use crate::cluster::{Cluster, aegis_ok, eventually};
 use crate::false_times::at_level;
 

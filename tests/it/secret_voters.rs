@@ -4,9 +4,9 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use aegis_testkit::secret;
 use serde_json::json;
 
-use crate::ballot::secret;
 use crate::cli::write_secret;
 use crate::cluster::{Cluster, bin, eventually};
 use crate::monitoring::project;

@@ -4,13 +4,13 @@
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use aegis_testkit::rights;
 use tempfile::TempDir;
 
 use crate::authors::Authors;
 use crate::ballot::BallotTerms;
 use crate::cluster::{Cluster, eventually};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
-use crate::rights;
 
 async fn prepared(nodes: u8, voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
     let cluster = Cluster::start(nodes).await;

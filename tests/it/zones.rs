@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 use std::time::Duration;
 
+use aegis_testkit::rights;
+
 use crate::autopilot::{add_learner, autopilot, standby_is_ready, voters};
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, eventually, read};
 use crate::faults::{FaultyDisk, SyncFault, wrapped_binary};
 use crate::load::{OnFailure, VoteLoad, assert_nothing_lost};
-use crate::rights;
 
 /// The zones of the voting nodes 1 to 3 and of the standbys 4 and 5.
 const ZONES: [(u64, &str); 5] = [(1, "a"), (2, "b"), (3, "c"), (4, "a"), (5, "c")];

@@ -10,7 +10,7 @@ const DAY_MS: u64 = 86_400_000;
 
 async fn world(agents: u32) -> ApiWorld {
     let world = ApiWorld::with_agents(agents).await;
-    world.raise_level();
+    world.at_least(needed());
     world
 }
 
@@ -227,7 +227,7 @@ async fn advice_beside(answer: &str, erased: &str, elsewhere: &str) -> Vec<Strin
         proposal: to_erase.parse().unwrap(),
         ground: None,
     });
-    let signature = command(
+    let signature = sign_command(
         ADMINISTRATOR,
         &world.order("administrator", &Ordered::Act(erasure)),
     );
@@ -264,7 +264,7 @@ async fn hidden_answers_erased_texts_and_other_spaces_make_no_difference() {
 #[tokio::test]
 async fn a_hidden_result_is_no_precedent_until_it_is_certified() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.raise_level();
+    world.at_least(needed());
     let hidden = json!({"open": true, "metadata": {"aegis": {"results": "at_end"}}});
     let hidden = world.propose_with(hidden).await;
     world.cast(1, &hidden, "against").await;

@@ -1,6 +1,7 @@
 //! Agents, their keys, their tokens and their rights.
 
 use aegis_crypto::{Typ, jws};
+use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::votes::walk;
@@ -71,7 +72,6 @@ async fn invalid_registrations_are_refused_with_codes() {
         (409, "agent_exists", attested(&world, 1)),
         (409, "key_in_use", plain(1)),
         (422, "invalid_field", with(2, "name", json!(""))),
-        (422, "invalid_field", with(2, "weight", json!(0))),
         (401, "bad_signature", with(2, "proof", json!(""))),
         (422, "statement_mismatch", with(2, "agent_id", json!("a3"))),
         (422, "statement_mismatch", with(2, "weight", json!(2))),
@@ -97,7 +97,7 @@ async fn invalid_registrations_are_refused_with_codes() {
 
 #[tokio::test]
 async fn level_2_accepts_attestations_with_an_audience_list() {
-    let world = ApiWorld::new().await;
+    let world = ApiWorld::at(Level::One).await;
     let mut body = attested(&world, 1);
     let mut claims = serde_json::to_value(world.registration_claims(1)).unwrap();
     claims["aud"] = json!([claims["aud"]]);
@@ -106,7 +106,7 @@ async fn level_2_accepts_attestations_with_an_audience_list() {
     body["proof"] = sign(1).into();
     let reply = world.admin("/agents", &body).await;
     reply.problem(401, "bad_signature");
-    world.raise_level();
+    world.at_least(Level::Two);
     let reply = world.admin("/agents", &body).await;
     assert_eq!(reply.ok(201)["attested"], true);
 }
@@ -481,7 +481,7 @@ async fn administrator_operations_refuse_other_callers() {
 async fn an_agent_can_sign_with_any_of_its_valid_keys() {
     const PHONE: u32 = 50;
     let world = ApiWorld::with_agents(2).await;
-    world.raise_level();
+    world.at_least(needed());
     let proposal = world.propose().await;
     let vote = async |choice| {
         let vote = ballot(PHONE, &world.vote(1, &proposal, choice).await);

@@ -10,7 +10,7 @@ use crate::world::*;
 /// rule.
 async fn with_a_rule() -> ApiWorld {
     let world = ApiWorld::with_agents(6).await;
-    world.raise_level();
+    world.at_least(needed());
     for (n, group) in [(2, "ops"), (3, "ops"), (4, "ops"), (5, "managers")] {
         let path = format!("/agents/a{n}/groups");
         world.admin(&path, &json!({"group": group})).await.done();

@@ -5,6 +5,7 @@ use aegis_crypto::merkle::{leaf_hash, verify_consistency, verify_inclusion};
 use aegis_ledger::Table;
 use serde_json::{Value, json};
 
+use crate::node::TestNode;
 use crate::votes::walk;
 use crate::world::*;
 
@@ -23,16 +24,16 @@ async fn audit_entries_are_paged_by_cursor_or_number() {
     let world = world_with_history().await;
     let walked = walk(&world, "/audit?limit=4", "entries", 4).await;
     // There is one entry for each command and one for each closing.
-    assert_eq!(walked.len(), 1 + 3 * 4);
+    assert_eq!(walked.len(), 2 + 3 * 4);
     for (seq, pair) in walked.windows(2).enumerate() {
         assert_eq!(pair[0]["seq"], seq);
         assert_eq!(pair[1]["previous"], pair[0]["hash"]);
     }
-    let first = &walked[0];
-    assert_eq!(first["kind"], "register_agents");
-    assert_eq!(first["principal"], "administrator");
-    assert_eq!(first["outcome"], "ok");
-    assert_eq!(first["previous"], "0".repeat(64));
+    assert_eq!(walked[0]["previous"], "0".repeat(64));
+    let command = &walked[1];
+    assert_eq!(command["kind"], "register_agents");
+    assert_eq!(command["principal"], "administrator");
+    assert_eq!(command["outcome"], "ok");
     let from = world.read("/audit?from=5&limit=2").await;
     assert_eq!(from["entries"], json!(walked[5..7]));
     let rest = world.read("/audit?from=5").await;
@@ -52,8 +53,8 @@ async fn audit_entries_are_paged_by_cursor_or_number() {
 async fn verification_finds_a_changed_entry() {
     let world = world_with_history().await;
     let verdict = world.read("/audit/verify").await;
-    let head = world.read("/audit?from=12").await["entries"][0]["hash"].clone();
-    assert_eq!(verdict, json!({"valid": true, "entries": 13, "head": head}));
+    let head = world.read("/audit?from=13").await["entries"][0]["hash"].clone();
+    assert_eq!(verdict, json!({"valid": true, "entries": 14, "head": head}));
     world
         .node
         .state
@@ -93,9 +94,9 @@ async fn an_export_has_one_line_for_each_entry() {
         .lines()
         .map(|line| serde_json::from_str(line).unwrap())
         .collect();
-    assert_eq!(entries.len(), 1_204);
+    assert_eq!(entries.len(), 1_205);
     assert_eq!(
-        entries[1_203]["hash"],
+        entries[1_204]["hash"],
         world.read("/audit/verify").await["head"]
     );
     let walked = walk(&world, "/audit?limit=1000", "entries", 1_000).await;
@@ -104,7 +105,7 @@ async fn an_export_has_one_line_for_each_entry() {
 
 #[tokio::test]
 async fn an_empty_chain_is_valid() {
-    let world = ApiWorld::new().await;
+    let world = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
     let verdict = world.read("/audit/verify").await;
     assert_eq!(
         verdict,
@@ -129,7 +130,7 @@ async fn inclusion_and_consistency_proofs_are_valid() {
     let world = world_with_history().await;
     let entries = walk(&world, "/audit?limit=1000", "entries", 1_000).await;
     let mut roots = vec![Digest::of([])];
-    for size in 1..=13 {
+    for size in 1..=14 {
         for entry in 0..size {
             let path = format!("/audit/proof?entry={entry}&size={size}");
             let proof = world.read(&path).await;
@@ -160,9 +161,9 @@ async fn inclusion_and_consistency_proofs_are_valid() {
         }
     }
     // Without `size`, the tree of all entries is used.
-    let newest = world.read("/audit/proof?entry=4&size=13").await;
+    let newest = world.read("/audit/proof?entry=4&size=14").await;
     assert_eq!(world.read("/audit/proof?entry=4").await, newest);
-    let newest = world.read("/audit/consistency?from=5&to=13").await;
+    let newest = world.read("/audit/consistency?from=5&to=14").await;
     assert_eq!(world.read("/audit/consistency?from=5").await, newest);
 }
 
@@ -170,15 +171,15 @@ async fn inclusion_and_consistency_proofs_are_valid() {
 async fn proofs_outside_the_tree_are_refused() {
     let world = world_with_history().await;
     for (path, expected) in [
-        ("/audit/proof?entry=13", "0 to 12"),
+        ("/audit/proof?entry=14", "0 to 13"),
         ("/audit/proof?entry=5&size=5", "0 to 4"),
-        ("/audit/proof?entry=0&size=14", "0 to 13"),
+        ("/audit/proof?entry=0&size=15", "0 to 14"),
         ("/audit/proof?entry=0&size=0", "a log with 0 entries"),
-        ("/audit/proof?entry=18446744073709551615", "0 to 12"),
-        ("/audit/proof?entry=0&size=18446744073709551615", "0 to 13"),
-        ("/audit/consistency?from=14", "0 to 13"),
+        ("/audit/proof?entry=18446744073709551615", "0 to 13"),
+        ("/audit/proof?entry=0&size=18446744073709551615", "0 to 14"),
+        ("/audit/consistency?from=15", "0 to 14"),
         ("/audit/consistency?from=6&to=5", "0 to 5"),
-        ("/audit/consistency?from=0&to=14", "0 to 13"),
+        ("/audit/consistency?from=0&to=15", "0 to 14"),
     ] {
         let refused = world.get(path).send().await;
         let detail = refused.problem(422, "out_of_range");
@@ -201,7 +202,7 @@ async fn proofs_outside_the_tree_are_refused() {
         let detail = world.get(path).send().await.problem(400, "invalid_query");
         assert!(detail.contains(expected), "{path}: {detail}");
     }
-    let empty = ApiWorld::new().await;
+    let empty = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
     let detail = empty
         .get("/audit/proof?entry=0")
         .send()

@@ -189,8 +189,8 @@ async fn a_bundle_is_enough_to_recompute_its_decision() {
     let mut body = ballot(1, &justified);
     body["justification"] = json!("Because.");
     world.post("/votes").json(&body).send().await.ok(201);
-    world.cast(2, &proposal, "against").await;
-    let other = ballot(2, &world.vote(2, &proposal, "for").await);
+    let [first, other] = contradicting(&world, 2, &proposal, ["against", "for"]).await;
+    world.post("/votes").json(&first).send().await.ok(201);
     world
         .post("/votes")
         .json(&other)
@@ -299,11 +299,11 @@ async fn a_bundle_says_why_it_has_no_checkpoint() {
         (Some(early), "after the next checkpoint"),
         (Some("no note".to_owned()), "signed no checkpoint yet"),
         (
-            Some(fits.replace("\n5\n", "\n999\n")),
+            Some(fits.replace("\n6\n", "\n999\n")),
             "more than this node has applied",
         ),
         (
-            Some(fits.replace("\n5\n", "\n4\n")),
+            Some(fits.replace("\n6\n", "\n4\n")),
             "the nodes' ledgers differ",
         ),
         (

@@ -215,7 +215,7 @@ async fn a_decision_is_not_executed_before_its_certificate() {
 /// A world in which `a1` asks `a2` for the approval `prop_1`.
 pub async fn with_an_approval() -> ApiWorld {
     let world = ApiWorld::with_committee(4, 2).await;
-    world.raise_level();
+    world.at_least(needed());
     let mut document = json!({
         "type": "approval", "title": "Deploy", "description": "", "electorate": ["a2"], "quorum": "1/1",
         "content": {"requester": "a1", "run_sha256": Digest::of("drawn"), "action": {}},
@@ -236,7 +236,7 @@ async fn an_approval_is_used_only_if_this_nodes_ledger_says_so() {
     let (proposal, step) = (ProposalNo(1), Step::Execute);
     let used = async || {
         let order = world.order("a1", &Ordered::Step { proposal, step });
-        let body = json!({"signature": command(1, &order)});
+        let body = json!({"signature": sign_command(1, &order)});
         let request = world.post("/approvals/prop_1/use").json(&body);
         request.send().await
     };

@@ -29,7 +29,7 @@ async fn status_describes_the_node_and_the_cluster() {
         ("role", json!("leader")),
         ("leader", json!(1)),
         ("term", json!(3)),
-        ("applied_index", json!(3)),
+        ("applied_index", json!(world.node.index())),
         ("version", json!("0.0.0")),
         (
             "alarms",
@@ -569,7 +569,7 @@ async fn writing_a_snapshot_may_take_longer_than_every_timeout() {
     for path in ["/cluster/snapshot", "/cluster/snapshot/stream"] {
         let reply = world.get(path).token(ADMIN).send().await;
         assert_eq!(reply.body, SNAPSHOT, "{path}");
-        assert_eq!(reply.index(), 1, "{path}");
+        assert_eq!(reply.index(), world.node.index(), "{path}");
     }
 }
 
@@ -581,7 +581,7 @@ async fn a_snapshot_is_streamed_with_its_digest() {
     assert_eq!(reply.header("content-length"), SNAPSHOT.len().to_string());
     let digest = STANDARD.encode(Digest::of(SNAPSHOT).as_bytes());
     assert_eq!(reply.header("repr-digest"), format!("sha-256=:{digest}:"));
-    assert_eq!(reply.index(), 1);
+    assert_eq!(reply.index(), world.node.index());
     let faults: [(MakeError<SnapshotError>, u16, &str); 3] = [
         (
             || SnapshotError::Busy {

@@ -325,13 +325,13 @@ async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
     let proposal = open.propose_with(change).await;
     open.approve(&proposal, 1).await;
     let certificate = open.certify(1);
-    open.raise_level();
+    open.at_least(needed());
     let create = acts::CreateSpace {
         space: "board".parse().unwrap(),
         public: false,
     };
     let order = open.order("administrator", &Ordered::Act(create.into()));
-    let signature = command(ADMINISTRATOR, &order);
+    let signature = sign_command(ADMINISTRATOR, &order);
     let space = json!({"space": "board", "public": false, "signature": signature});
     open.admin("/spaces", &space).await.done();
     let spaces = open.get("/spaces").token(ADMIN).send().await.ok(200);

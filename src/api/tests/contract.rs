@@ -44,7 +44,7 @@ fn operations(document: &Value) -> Vec<CheckedOperation<'_>> {
 /// A node with one object of each kind that a path can name.
 async fn world_with_data() -> ApiWorld {
     let world = ApiWorld::with_agents(3).await;
-    world.raise_level();
+    world.at_least(needed());
     let space = json!({"space": "board", "public": true});
     world.admin("/spaces", &space).await.done();
     world.token("a1").await;

@@ -202,7 +202,7 @@ async fn events_arrive_in_log_order_with_all_members() {
             )
         })
         .collect();
-    assert_eq!(places, [(2, 0), (3, 0), (4, 0), (5, 0), (5, 1), (5, 2)]);
+    assert_eq!(places, [(3, 0), (4, 0), (5, 0), (6, 0), (6, 1), (6, 2)]);
     let created = &events[0]["proposal"];
     assert_eq!(created["proposal_id"], "prop_1");
     assert_eq!(created["status"], "draft");
@@ -385,7 +385,7 @@ async fn invalid_event_requests_are_refused_with_a_reason() {
     forget(&world, 5);
     let gone = ask("?from=2.0").send().await;
     let detail = gone.problem(410, "history_gone");
-    assert!(detail.contains("the oldest is 7.0"), "{detail}");
+    assert!(detail.contains("the oldest is 8.0"), "{detail}");
 }
 
 /// A subscription ends when its token is revoked.
@@ -450,15 +450,15 @@ async fn deleted_events_close_the_subscription_with_4410() {
     forget(&world, 5);
     let close = TestSubscriber::new(&world, "?from=2.0").await.close().await;
     assert_eq!(u16::from(close.code), 4410);
-    // The first proposal was entry 2 of the log, so event 5 came from entry 7.
+    // The first proposal was entry 3 of the log, so event 5 came from entry 8.
     assert!(
-        close.reason.contains("the oldest is 7.0"),
+        close.reason.contains("the oldest is 8.0"),
         "{}",
         close.reason
     );
     let mut live = TestSubscriber::new(&world, "").await;
     world.propose_with(json!({})).await;
-    assert_eq!(live.event().await["index"], 12);
+    assert_eq!(live.event().await["index"], 13);
 }
 
 #[tokio::test]
@@ -631,7 +631,7 @@ async fn the_number_of_subscribers_is_limited() {
     match TestSubscriber::try_new(&world, "").await {
         Err(Error::Http(reply)) => {
             assert_eq!(reply.status(), StatusCode::SERVICE_UNAVAILABLE);
-            assert_eq!(reply.headers()["aegis-index"], "0");
+            assert_eq!(reply.headers()["aegis-index"], "1");
         }
         Err(other) => panic!("{other:?}"),
         Ok(_) => panic!("admitted"),
@@ -684,7 +684,7 @@ async fn events_need_a_token_if_reads_do() {
 #[tokio::test]
 async fn only_members_get_events_of_a_private_space() {
     let world = ApiWorld::with_agents(2).await;
-    world.raise_level();
+    world.at_least(needed());
     let create = json!({"space": "board", "public": false});
     world.admin("/spaces", &create).await.done();
     let agent = json!({"space": "board", "name": "B", "type": "human", "public_key": jwk(11)});

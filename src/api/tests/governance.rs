@@ -8,6 +8,7 @@ use crate::world::*;
 #[tokio::test]
 async fn the_default_policies_are_listed_with_all_rules() {
     let world = ApiWorld::with_agents(1).await;
+    world.at_least(Level::Two);
     let all = world.read("/policies").await["policies"].clone();
     let names: Vec<_> = all
         .as_array()
@@ -28,7 +29,7 @@ async fn the_default_policies_are_listed_with_all_rules() {
     );
     let standard = world.read("/policies/standard").await;
     assert_eq!(standard["categories"], json!(["standard"]));
-    assert_eq!(standard["threshold"], json!(0.501));
+    assert_eq!(standard["threshold"], json!(0.5));
     assert_eq!(standard["proposal_id"], json!(null));
     world
         .get("/policies/none")
@@ -206,7 +207,7 @@ async fn acts_need_a_signature_in_clusters_with_a_committee() {
         .await;
     unsigned.problem(401, "signature_required");
     let mut signed = body.clone();
-    signed["signature"] = command(1, &world.order("a1", &act)).into();
+    signed["signature"] = sign_command(1, &world.order("a1", &act)).into();
     let other = json!({"to": "a2", "scope": "type:decision", "signature": signed["signature"]});
     let altered = world.post("/delegations").json(&other).send().await;
     altered.problem(422, "statement_mismatch");

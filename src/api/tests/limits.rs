@@ -347,7 +347,7 @@ async fn connections_over_the_limit_get_an_error() {
     assert_eq!(lines.next(), Some("HTTP/1.1 503 Service Unavailable"));
     let headers: BTreeMap<_, _> = lines.map(|line| line.split_once(": ").unwrap()).collect();
     for (name, value) in [
-        ("aegis-index", "1"),
+        ("aegis-index", "2"),
         ("connection", "close"),
         ("content-length", &body.len().to_string()),
         ("content-type", "application/problem+json"),

@@ -19,6 +19,7 @@ mod committee;
 mod contract;
 mod drafts;
 mod events;
+mod exports;
 mod governance;
 mod graphql;
 mod hostile;

@@ -1,7 +1,5 @@
 //! A node in memory. It applies entries one by one, and tests can make it fail.
 
-use std::collections::BTreeMap;
-use std::ops::{Bound, ControlFlow};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -10,72 +8,16 @@ use aegis_api::*;
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::{CallFailure, DraftCluster, Drafting};
 use aegis_ledger::*;
+use aegis_testkit::Tables;
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
 use tempfile::TempDir;
 use tokio::sync::{Semaphore, watch};
 
-/// The tables, as they were at one index.
-#[derive(Clone, Default)]
-pub struct IndexedTables(Arc<BTreeMap<TableRow, Vec<u8>>>);
-
-/// A table and a key in it.
-type TableRow = (u8, Vec<u8>);
-
-impl IndexedTables {
-    pub fn write(&mut self, changes: Vec<Change>) {
-        let rows = Arc::make_mut(&mut self.0);
-        for change in changes {
-            let key = (change.table.id(), change.key);
-            match change.value {
-                Some(value) => rows.insert(key, value),
-                None => rows.remove(&key),
-            };
-        }
-    }
-
-    /// Changes a row without the ledger's knowledge.
-    pub fn alter(&mut self, table: Table, key: &[u8], alter: impl FnOnce(&mut Vec<u8>)) {
-        let rows = Arc::make_mut(&mut self.0);
-        alter(rows.get_mut(&(table.id(), key.to_vec())).unwrap());
-    }
-}
-
-impl Archive for IndexedTables {
-    fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        Ok(self.0.get(&(table.id(), key.to_vec())).cloned())
-    }
-
-    fn scan(
-        &self,
-        table: Table,
-        from: &[u8],
-        to: Option<&[u8]>,
-        order: ScanOrder,
-        visit: &mut dyn FnMut(&[u8], &[u8]) -> ControlFlow<()>,
-    ) -> Result<(), ArchiveError> {
-        let end = match to {
-            Some(to) => (table.id(), to.to_vec()),
-            None => (table.id() + 1, Vec::new()),
-        };
-        let start = (table.id(), from.to_vec());
-        if start >= end {
-            return Ok(());
-        }
-        let range = self.0.range((Bound::Included(start), Bound::Excluded(end)));
-        let mut rows: Box<dyn Iterator<Item = _>> = match order {
-            ScanOrder::Ascending => Box::new(range),
-            ScanOrder::Descending => Box::new(range.rev()),
-        };
-        let _ = rows.try_for_each(|((_, key), value)| visit(key, value));
-        Ok(())
-    }
-}
-
 pub struct TestNodeState {
     pub ledger: Ledger,
-    pub tables: IndexedTables,
+    pub tables: Tables,
     pub index: u64,
 }
 
@@ -94,7 +36,7 @@ pub struct SimulatedErrors {
     pub panic: bool,
     pub unreadable: bool,
     /// An older state that stale views return.
-    pub behind: Option<(IndexedTables, u64)>,
+    pub behind: Option<(Tables, u64)>,
 }
 
 pub struct TestNode {
@@ -143,7 +85,7 @@ impl DraftCluster for LoneNode {
     }
 
     fn tables(&self) -> Box<dyn Archive> {
-        Box::new(IndexedTables::default())
+        Box::new(Tables::default())
     }
 
     fn erasures_changed(&self) -> BoxFuture<'_, ()> {
@@ -173,7 +115,7 @@ impl DraftCluster for LoneNode {
 
 impl TestNode {
     pub fn new(genesis: Genesis) -> Arc<Self> {
-        let ledger = Ledger::load(&IndexedTables::default(), &genesis).unwrap();
+        let ledger = Ledger::load(&Tables::default(), &genesis).unwrap();
         let now = std::time::SystemTime::now()
             .duration_since(std::time::UNIX_EPOCH)
             .unwrap();
@@ -189,7 +131,7 @@ impl TestNode {
             genesis,
             state: Mutex::new(TestNodeState {
                 ledger,
-                tables: IndexedTables::default(),
+                tables: Tables::default(),
                 index: 0,
             }),
             faults: Mutex::default(),
@@ -238,7 +180,7 @@ impl TestNode {
         i64::try_from(self.now.load(Ordering::SeqCst) / 1_000).unwrap()
     }
 
-    pub fn tables(&self) -> IndexedTables {
+    pub fn tables(&self) -> Tables {
         self.state.lock().unwrap().tables.clone()
     }
 

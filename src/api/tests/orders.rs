@@ -105,7 +105,7 @@ impl TestOrder {
 
     async fn by(&self, world: &ApiWorld, sub: &str, signer: u32) -> ServerReply {
         let claims = world.order(sub, &self.ordered);
-        self.send(world, &command(signer, &claims)).await
+        self.send(world, &sign_command(signer, &claims)).await
     }
 
     /// Sends the request with a token instead of the signature.
@@ -211,7 +211,7 @@ async fn a_repeated_statement_gets_the_first_answer() {
     let world = world().await;
     let given = TestOrder::removal();
     let claims = world.order("registrar", &given.ordered);
-    let signature = command(REGISTRAR, &claims);
+    let signature = sign_command(REGISTRAR, &claims);
     let first = given.send(&world, &signature).await;
     assert_eq!(first.status, 204);
     world.node.advance(60_000);
@@ -237,7 +237,7 @@ async fn a_repeated_statement_gets_the_first_answer() {
     for seq in [claims.seq.unwrap(), 0] {
         let mut claims = world.order("registrar", &given.ordered);
         claims.seq = Some(seq);
-        let reply = given.send(&world, &command(REGISTRAR, &claims)).await;
+        let reply = given.send(&world, &sign_command(REGISTRAR, &claims)).await;
         match seq {
             0 => {
                 let detail = reply.problem(409, "stale_seq");
@@ -275,7 +275,9 @@ async fn invalid_orders_are_refused_before_the_log() {
         for (status, code, alter) in cases {
             let mut claims = world.order("administrator", &given.ordered);
             alter(&mut claims);
-            let reply = given.send(&world, &command(ADMINISTRATOR, &claims)).await;
+            let reply = given
+                .send(&world, &sign_command(ADMINISTRATOR, &claims))
+                .await;
             reply.problem(status, code);
         }
         for stranger in [1, REGISTRAR, VALIDATOR] {
@@ -355,7 +357,7 @@ async fn orders_by_the_wrong_signer_are_refused() {
     // A signed request may also have the signer's token, but not another agent's.
     let token = world.token("a2").await;
     let send = |token: String, sub: &str, signer| {
-        let signature = command(signer, &world.order(sub, &remove.ordered));
+        let signature = sign_command(signer, &world.order(sub, &remove.ordered));
         let ask = remove.ask(&world).token(&token);
         ask.json(&json!({"signature": signature})).send()
     };
@@ -375,7 +377,7 @@ async fn a_new_key_needs_an_attestation_or_an_order() {
         agent: id(1),
         key: secret(11).public().into(),
     };
-    let signature = command(1, &world.order("a1", &ordered));
+    let signature = sign_command(1, &world.order("a1", &ordered));
     let replace = |body: &Value| world.post("/agents/a1/keys").token(ADMIN).json(body).send();
     // An attested agent needs an attestation of its new key. A signed command is not enough.
     let body = json!({"public_key": jwk(11), "signature": signature});
@@ -405,7 +407,7 @@ async fn a_report_must_match_its_statement() {
             "phi" => report.phi = value.into(),
             _ => report.measured_at = value.into(),
         }
-        let reply = given.send(&world, &command(3, &claims)).await;
+        let reply = given.send(&world, &sign_command(3, &claims)).await;
         let detail = reply.problem(422, "statement_mismatch");
         assert!(detail.contains(&format!("`report.{member}`")), "{detail}");
     }

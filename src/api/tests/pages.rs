@@ -251,7 +251,7 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 #[tokio::test]
 async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let world = ApiWorld::with_agents(3).await;
-    world.raise_level();
+    world.at_least(needed());
     let delegation = world.post("/delegations").token(&world.token("a1").await);
     delegation.json(&json!({"to": "a2"})).send().await.done();
     let proposal = world.propose_with(json!({
@@ -282,7 +282,7 @@ async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
 #[tokio::test]
 async fn a_result_says_what_was_erased() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.raise_level();
+    world.at_least(needed());
     let proposal = world.propose().await;
     let mut claims = world.vote(1, &proposal, "against").await;
     claims.justification_sha256 = Some(Digest::of("Too far"));
@@ -298,7 +298,7 @@ async fn a_result_says_what_was_erased() {
         proposal: proposal.parse().unwrap(),
         ground: None,
     }));
-    let signature = command(ADMINISTRATOR, &world.order("administrator", &act));
+    let signature = sign_command(ADMINISTRATOR, &world.order("administrator", &act));
     let order = world.post(&erasures).json(&json!({"signature": signature}));
     order.send().await.ok(200);
     // The order waits for seven days, and then each tick does a part of it.

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use aegis_crypto::Digest;
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
-use aegis_ledger::{Ordered, Step, Terms};
+use aegis_ledger::{Level, Ordered, Step, Terms};
 use serde_json::{Value, json};
 
 use crate::client::ServerReply;
@@ -16,6 +16,7 @@ use crate::world::*;
 #[tokio::test]
 async fn a_proposal_is_submitted_and_read() {
     let world = ApiWorld::with_agents(3).await;
+    world.at_least(Level::Two);
     let token = world.token("a1").await;
     let raw = r#" {"type":"decision", "title":"Where to meet", "content":{"budget":1e3,"a":1.50},
         "description":"In spring.", "voting_deadline":null, "metadata":{"ref":"x"}} "#;
@@ -56,7 +57,7 @@ async fn a_proposal_is_submitted_and_read() {
         ("type", json!("decision")),
         ("category", json!("standard")),
         ("method", json!("simple_majority")),
-        ("policy", json!({"name": "standard", "version": 1})),
+        ("policy", json!({"name": "standard", "version": 2})),
         ("metadata", json!({"ref": "x"})),
         ("round", json!(1)),
         ("status", json!("draft")),
@@ -115,6 +116,7 @@ async fn the_ballot_claims_come_from_the_nodes_own_state() {
 #[tokio::test]
 async fn results_show_how_a_vote_was_decided() {
     let world = ApiWorld::with_agents(4).await;
+    world.at_least(Level::Two);
     let body =
         document(json!({"open": true, "electorate": ["a1", "a2", "a3"], "voting_period_s": 3600}));
     let submitted = world.admin("/proposals", &body).await.ok(201);
@@ -150,7 +152,7 @@ async fn results_show_how_a_vote_was_decided() {
             },
             "hidden": false,
             "secret": false,
-            "participation": 0.333333333, "threshold": 0.501, "abstain_in_threshold": false,
+            "participation": 0.333333333, "threshold": 0.5, "abstain_in_threshold": false,
             "method": "simple_majority",
             "electorate_size": 3, "author_chose_electors": true, "certified": false,
         })
@@ -290,7 +292,7 @@ fn step_claims(step: Step, proposal: &str) -> OrderClaims {
 }
 
 async fn give(world: &ApiWorld, signer: u32, claims: &CommandClaims, path: &str) -> ServerReply {
-    let signature = command(signer, claims);
+    let signature = sign_command(signer, claims);
     let request = world.post(path).json(&json!({"signature": signature}));
     request.send().await
 }
@@ -724,7 +726,7 @@ async fn unknown_proposals_are_not_found() {
 #[tokio::test]
 async fn a_large_refused_proposal_leaves_a_small_log_entry() {
     let world = ApiWorld::with_agents(3).await;
-    world.raise_level();
+    world.at_least(needed());
     let body = json!({
         "title": "Refused", "description": "", "type": "decision", "open": true,
         "content": {"text": "x".repeat(50_000)}, "electorate": ["nobody"],

@@ -1,6 +1,7 @@
 //! Search over HTTP.
 
 use aegis_crypto::Digest;
+use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::spaces::BoardClient;
@@ -33,7 +34,8 @@ fn place(found_in: &str, passage: &str) -> (String, String) {
 
 #[tokio::test]
 async fn titles_texts_reasons_and_agents_are_found() {
-    let world = ApiWorld::with_agents(3).await;
+    let world = ApiWorld::at(Level::Three).await;
+    world.register(3);
     let benches = json!({"title": "New benches", "description": "In the park", "open": true});
     let first = world.propose_with(benches.clone()).await;
     // Below level 4, only reasons cannot be searched.
@@ -41,7 +43,7 @@ async fn titles_texts_reasons_and_agents_are_found() {
     assert_eq!(places(&found), [place("title", "New benches")]);
     let refused = world.get("/search?q=bench&in=reasons").send().await;
     refused.problem(409, "level_too_low");
-    world.raise_level();
+    world.at_least(needed());
 
     vote_because(&world, 1, &first, "A bench in the shade").await;
     vote_because(&world, 2, &first, "Too many Bänche?").await;
@@ -99,7 +101,7 @@ async fn titles_texts_reasons_and_agents_are_found() {
 async fn strangers_find_nothing_of_a_private_space() {
     let board = BoardClient::new().await;
     let (world, plain) = (&board.world, ApiWorld::with_agents(2).await);
-    plain.raise_level();
+    plain.at_least(needed());
     for world in [world, &plain] {
         world.propose_with(json!({"title": "Where?"})).await;
     }

@@ -85,7 +85,7 @@ impl ApiWorld {
     /// A cluster that allows secret votes and has joint keys.
     async fn with_secret_votes() -> (Self, SeatSecrets) {
         let world = Self::with_committee(SEATS, VOTERS).await;
-        world.raise_level();
+        world.at_least(needed());
         let change = json!({
             "type": "configuration_change", "content": {"experiments.secret_ballots": true}, "open": true,
         });
@@ -343,7 +343,8 @@ async fn the_committee_has_signed_the_key_of_a_secret_vote() {
 
 #[tokio::test]
 async fn a_vote_is_secret_only_where_that_is_possible() {
-    let world = ApiWorld::with_agents(1).await;
+    let world = ApiWorld::at(Level::One).await;
+    world.register(1);
     let secret = document(json!({"secret": true}));
     let reply = world.admin("/proposals", &secret).await;
     reply.problem(409, "level_too_low");
@@ -352,7 +353,7 @@ async fn a_vote_is_secret_only_where_that_is_possible() {
     let reply = world.admin("/proposals", &setting).await;
     reply.problem(409, "level_too_low");
 
-    world.raise_level();
+    world.at_least(needed());
     let reply = world.admin("/proposals", &secret).await;
     let detail = reply.problem(422, "invalid_field");
     assert!(detail.contains("experiments.secret_ballots"), "{detail}");

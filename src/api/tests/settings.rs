@@ -14,7 +14,7 @@ fn opens_in(world: &ApiWorld, ms: u64) -> Value {
 #[tokio::test]
 async fn requests_before_the_opening_get_its_time() {
     let world = ApiWorld::with_agents(2).await;
-    world.raise_level();
+    world.at_least(needed());
     let metadata = opens_in(&world, 60_000);
     let opens_at = metadata["aegis"]["opens_at"].clone();
     let id = world.propose_with(json!({"metadata": metadata})).await;
@@ -43,7 +43,7 @@ async fn requests_before_the_opening_get_its_time() {
 #[tokio::test]
 async fn a_proposal_says_why_voting_did_not_open() {
     let world = ApiWorld::with_agents(1).await;
-    world.raise_level();
+    world.at_least(needed());
     let metadata = opens_in(&world, 60_000);
     let id = world.propose_with(json!({"metadata": metadata})).await;
     world.delete("/agents/a1").token(ADMIN).send().await.done();
@@ -74,12 +74,14 @@ fn without_digests(text: &str) -> String {
 /// All answers of a node during a hidden vote in which the agents have made these choices.
 async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
     let public_url = Some("https://aegis".to_owned());
-    let world = ApiWorld::with_settings(|settings| settings.public_url = public_url).await;
+    let node = crate::node::TestNode::new(genesis_with(0));
     // All compared worlds have the same time.
-    let now = &world.node.now;
+    let now = &node.now;
     now.store(1_800_000_000_000, std::sync::atomic::Ordering::SeqCst);
+    let world = ApiWorld::over(node, |settings| settings.public_url = public_url).await;
+    world.at_least(level_under_test());
     world.register(5);
-    world.raise_level();
+    world.at_least(needed());
     let metadata = json!({"aegis": {"results": "at_end"}});
     let document = json!({"open": true, "metadata": metadata});
     let id = world.propose_with(document).await;
@@ -193,7 +195,7 @@ async fn answers_do_not_reveal_hidden_votes() {
 #[tokio::test]
 async fn voters_can_read_their_own_hidden_vote() {
     let world = ApiWorld::with_agents(3).await;
-    world.raise_level();
+    world.at_least(needed());
     let metadata = json!({"aegis": {"results": "at_end"}});
     let document = json!({"open": true, "metadata": metadata});
     let id = world.propose_with(document).await;
@@ -226,7 +228,7 @@ async fn voters_can_read_their_own_hidden_vote() {
 #[tokio::test]
 async fn a_recurring_vote_links_to_the_next_one() {
     let world = ApiWorld::with_agents(1).await;
-    world.raise_level();
+    world.at_least(needed());
     let repeats = json!({"every": {"days": 1}, "times": 2});
     let document = json!({
         "open": true, "voting_period_s": 60, "metadata": {"aegis": {"repeats": repeats}},
@@ -243,7 +245,7 @@ async fn a_recurring_vote_links_to_the_next_one() {
 #[tokio::test]
 async fn a_delegation_shows_its_end() {
     let world = ApiWorld::with_agents(2).await;
-    world.raise_level();
+    world.at_least(needed());
     let token = world.token("a1").await;
     let until = |ms: u64| {
         let now = world.node.now.load(std::sync::atomic::Ordering::SeqCst);

@@ -21,7 +21,7 @@ impl BoardClient {
     /// A node with the agents `a1` and `a2`, and a private space with three members.
     pub async fn new() -> Self {
         let world = ApiWorld::with_agents(2).await;
-        world.raise_level();
+        world.at_least(needed());
         let create = json!({"space": "board", "public": false});
         world.admin("/spaces", &create).await.done();
         let spaces = world.get("/spaces").token(ADMIN).send().await.ok(200);

@@ -68,7 +68,7 @@ async fn equivalent_json_is_the_same_request() {
 #[tokio::test]
 async fn equivalent_json_registers_a_member_once() {
     let world = ApiWorld::new().await;
-    world.raise_level();
+    world.at_least(needed());
     let space = json!({"space": "board", "public": true});
     world.admin("/spaces", &space).await.done();
     let agent = |n| json!({"space": "board", "name": "Ann", "type": "human", "public_key": jwk(n)});

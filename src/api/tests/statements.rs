@@ -291,7 +291,7 @@ async fn weak_keys_are_refused() {
             .await
             .problem(422, "invalid_key");
     }
-    assert_eq!(world.node.index(), 0);
+    assert_eq!(world.read("/agents").await["agents"], json!([]));
 }
 
 fn hex(text: &str) -> [u8; 32] {

@@ -20,7 +20,7 @@ async fn items(world: &ApiWorld, path: &str, name: &str) -> Vec<Value> {
 #[tokio::test]
 async fn a_changed_vote_is_listed_once() {
     let world = ApiWorld::with_agents(3).await;
-    world.raise_level();
+    world.at_least(needed());
     let proposal = world.propose().await;
     for (voter, choice) in [(1, "for"), (2, "for"), (1, "against")] {
         world.node.advance(1_000);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Jwk, Jws, Typ};
-use aegis_ledger::{AgentId, Command, Entry, Principal, VOTING_PERIOD_MIN_S};
+use aegis_ledger::{AgentId, Command, Entry, Level, Principal, VOTING_PERIOD_MIN_S};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use serde_json::{Value, json};
@@ -176,7 +176,8 @@ async fn confidences_are_compared_exactly() {
 /// the first release accept neither.
 #[tokio::test]
 async fn level_2_accepts_long_decimals_and_audience_lists() {
-    let world = ApiWorld::with_agents(5).await;
+    let world = ApiWorld::at(Level::One).await;
+    world.register(5);
     let proposal = world.propose().await;
     let mut claims = world.vote(1, &proposal, "for").await;
     claims.confidence = "0.8333333333333334".to_owned();
@@ -199,7 +200,7 @@ async fn level_2_accepts_long_decimals_and_audience_lists() {
     assert_eq!(reply["results"][0]["status"], 201);
     assert_eq!(reply["results"][1]["code"], "level_too_low");
 
-    world.raise_level();
+    world.at_least(Level::Two);
     let cast = async |body: &Value| {
         let vote = world.post("/votes").json(body).send().await.ok(201);
         let vote = vote["vote_id"].as_str().unwrap().to_owned();
@@ -264,7 +265,7 @@ async fn refused_votes_have_a_status_and_a_code() {
     let world = ApiWorld::with_agents(4).await;
     let proposal = world.propose().await;
     type Alter = fn(&mut VoteClaims);
-    let signed: [(u16, &str, Alter); 14] = [
+    let signed: [(u16, &str, Alter); 13] = [
         (404, "unknown_proposal", |c| c.proposal = "prop_99".into()),
         (404, "unknown_proposal", |c| c.proposal = "prop_01".into()),
         (403, "unknown_voter", |c| c.sub = "nobody".into()),
@@ -281,7 +282,6 @@ async fn refused_votes_have_a_status_and_a_code() {
         (422, "invalid_choice", |c| c.said = "maybe".into()),
         (422, "invalid_confidence", |c| c.confidence = "1.5".into()),
         (422, "invalid_confidence", |c| c.confidence = "-0.1".into()),
-        (409, "level_too_low", |c| c.confidence = "1e-1".into()),
         (422, "invalid_field", |c| c.jti = String::new()),
     ];
     for (status, code, alter) in signed {
@@ -447,8 +447,9 @@ async fn keys_are_cached() {
 async fn results_of_a_batch_are_in_order() {
     let world = ApiWorld::with_agents(5).await;
     let proposal = world.propose().await;
-    let mut votes = Vec::new();
-    for n in 1..=3 {
+    let [first, other] = contradicting(&world, 1, &proposal, ["for", "against"]).await;
+    let mut votes = vec![first];
+    for n in 2..=3 {
         votes.push(ballot(n, &world.vote(n, &proposal, "for").await));
     }
     votes.push(votes[0].clone());
@@ -456,7 +457,7 @@ async fn results_of_a_batch_are_in_order() {
     let mut unknown = world.vote(4, &proposal, "for").await;
     unknown.sub = "nobody".into();
     votes.push(ballot(4, &unknown));
-    votes.push(ballot(1, &world.vote(1, &proposal, "against").await));
+    votes.push(other);
     let reply = world
         .post("/votes/batch")
         .json(&json!({"votes": votes}))

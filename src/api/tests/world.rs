@@ -5,11 +5,11 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use aegis_api::*;
-use aegis_crypto::certificate::signed_bytes;
 use aegis_crypto::claims::{CommandClaims, ProposalClaims, RegistrationClaims, VoteClaims};
 use aegis_crypto::note::{CheckpointBody, Note, NoteKey};
-use aegis_crypto::{Certificate, Committee, Digest, Jwk, PublicKey, SeatNo, SecretKey, Typ, jws};
+use aegis_crypto::{Committee, Digest, SeatNo, SecretKey, Typ, jws};
 use aegis_ledger::*;
+pub use aegis_testkit::*;
 use bytes::Bytes;
 use http::Method;
 use serde_json::{Value, json};
@@ -21,45 +21,9 @@ use crate::client::{ServerReply, TestRequest};
 use crate::node::TestNode;
 
 pub const ADMIN: &str = "the administrator's token";
-pub const REGISTRAR: u32 = 1_000_000;
-pub const ADMINISTRATOR: u32 = 1_000_001;
-/// The number of validator 0's key. The keys of the other validators follow.
-pub const VALIDATOR: u32 = 2_000_000;
-const VALIDATORS: u32 = 8;
 
 /// The metrics of the process. All tests add to them.
 pub static METRICS: LazyLock<metrics::Exporter> = LazyLock::new(|| metrics::install().unwrap());
-
-pub fn seed(seed: u32) -> [u8; 32] {
-    let mut bytes = [7; 32];
-    bytes[..4].copy_from_slice(&seed.to_be_bytes());
-    bytes
-}
-
-pub fn secret(n: u32) -> SecretKey {
-    SecretKey::from_seed(&seed(n))
-}
-
-pub fn jwk(seed: u32) -> Value {
-    serde_json::to_value(Jwk::from(secret(seed).public())).unwrap()
-}
-
-/// The key of a validator.
-fn validator(key: &PublicKey) -> SecretKey {
-    let mut all = (VALIDATOR..VALIDATOR + VALIDATORS).map(secret);
-    all.find(|secret| secret.public() == *key).unwrap()
-}
-
-fn genesis(seats: u32) -> Genesis {
-    let seat = |n| json!({"seat": n, "name": format!("v{n}"), "public_key": jwk(VALIDATOR + n)});
-    let document = json!({
-        "version": 1, "name": "test", "created_at": "2026-01-01T00:00:00Z",
-        "nonce": Digest::of("nonce"), "registrar": jwk(REGISTRAR),
-        "administrators": [jwk(ADMINISTRATOR)], "policies": initial_policies_digest(),
-        "committee": (0..seats).map(seat).collect::<Vec<_>>(),
-    });
-    Genesis::parse(serde_json::to_vec(&document).unwrap()).unwrap()
-}
 
 /// A node with its listeners, which the tests call over the network.
 pub struct ApiWorld {
@@ -84,13 +48,24 @@ impl ApiWorld {
     }
 
     pub async fn with_settings(set: impl FnOnce(&mut ApiSettings)) -> Self {
-        Self::over(TestNode::new(genesis(0)), set).await
+        Self::begin(level_under_test(), 0, set).await
+    }
+
+    /// A world for the test of a rule that only some levels have.
+    pub async fn at(level: Level) -> Self {
+        Self::begin(level, 0, |_| ()).await
     }
 
     /// A world with a committee of this many seats, and with this many agents.
     pub async fn with_committee(seats: u32, agents: u32) -> Self {
-        let world = Self::over(TestNode::new(genesis(seats)), |_| ()).await;
+        let world = Self::begin(level_under_test(), seats, |_| ()).await;
         world.register(agents);
+        world
+    }
+
+    pub async fn begin(level: Level, seats: u32, set: impl FnOnce(&mut ApiSettings)) -> Self {
+        let world = Self::over(TestNode::new(genesis_with(seats)), set).await;
+        world.at_least(level);
         world
     }
 
@@ -140,14 +115,9 @@ impl ApiWorld {
         assert!(receipts.iter().all(Result::is_ok), "{receipts:?}");
     }
 
-    /// Raises the cluster to the newest level.
-    pub fn raise_level(&self) {
-        let answer = self.node.apply(Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::RaiseLevel { to: Level::LATEST },
-        });
-        assert_eq!(answer.outcome, Ok(Receipt::Done));
+    /// Raises the cluster to this level, unless it has a higher one.
+    pub fn at_least(&self, level: Level) {
+        assert_eq!(self.node.apply(raising(level)).outcome, Ok(Receipt::Done));
     }
 
     pub fn get(&self, path: &str) -> TestRequest {
@@ -192,30 +162,15 @@ impl ApiWorld {
     }
 
     pub fn attested_as(&self, id: AgentId, n: u32) -> Registration {
-        let claims = RegistrationClaims {
-            agent_id: id.clone().into(),
-            ..self.registration_claims(n)
-        };
-        Registration {
+        let registration = Registration {
             id: Some(id),
-            name: format!("Agent {n}"),
-            agent_type: AgentType::Human,
-            key: secret(n).public().into(),
-            weight: 1,
-            attestation: Some(jws::sign(Typ::REGISTRATION, &secret(REGISTRAR), &claims).unwrap()),
-            proof: Some(jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap()),
-        }
+            ..unattested(n)
+        };
+        attest(&self.node.genesis, registration, n)
     }
 
     pub fn registration_claims(&self, n: u32) -> RegistrationClaims {
-        RegistrationClaims {
-            aud: self.cluster_id(),
-            agent_id: id(n).into(),
-            agent_type: AgentType::Human,
-            weight: 1.into(),
-            jwk: secret(n).public().into(),
-            iat: None,
-        }
+        registration_claims(&self.node.genesis, &unattested(n))
     }
 
     /// Issues a token for an agent.
@@ -273,11 +228,7 @@ impl ApiWorld {
     }
 
     fn committee_of(&self, ordinal: u64) -> Committee {
-        let tables = self.node.tables();
-        match query::epoch_of(&tables, &self.node.genesis, Ordinal(ordinal)).unwrap() {
-            Some(Epoch::Decided(record)) => record.committee().unwrap(),
-            other => panic!("{other:?}"),
-        }
+        committee_of(&self.node.tables(), &self.node.genesis, ordinal)
     }
 
     fn statement(&self, ordinal: u64) -> Statement {
@@ -300,13 +251,7 @@ impl ApiWorld {
 
     fn record(&self, ordinal: u64, statement: &Statement, omitted: Vec<OmittedBallot>) -> String {
         let committee = self.committee_of(ordinal);
-        let statement = statement.to_canonical();
-        let signed = signed_bytes(committee.epoch(), 7, ordinal, &statement);
-        let signatures = quorum(&committee).map(|(seat, secret)| (seat, secret.sign(&signed)));
-        let signatures = signatures.collect();
-        let envelope = Certificate::assemble(&committee, 7, ordinal, statement, signatures)
-            .unwrap()
-            .to_envelope(&committee);
+        let envelope = certificate(&committee, 0, 7, ordinal, &statement.to_canonical());
         let answer = self.node.apply(Entry {
             principal: Principal::System,
             request: None,
@@ -380,7 +325,7 @@ impl ApiWorld {
             proposal: proposal.parse().unwrap(),
             step,
         };
-        let signature = command(ADMINISTRATOR, &self.order("administrator", &ordered));
+        let signature = sign_command(ADMINISTRATOR, &self.order("administrator", &ordered));
         let path = format!("/proposals/{proposal}/{}", step.kind());
         let ask = self.post(&path).json(&json!({"signature": signature}));
         ask.send().await
@@ -401,14 +346,9 @@ impl ApiWorld {
     }
 }
 
-/// A signed command.
-pub fn command(signer: u32, claims: &CommandClaims) -> String {
-    jws::sign(Typ::COMMAND, &secret(signer), claims).unwrap()
-}
-
 /// The request body for a vote with these claims.
 pub fn ballot(signer: u32, claims: &VoteClaims) -> Value {
-    let signature = jws::sign(Typ::VOTE, &secret(signer), claims).unwrap();
+    let signature = sign_vote(signer, claims);
     let confidence: Value = serde_json::from_str(&claims.confidence).unwrap_or(json!(1));
     json!({
         "proposal_id": claims.proposal, "vote": claims.said.choice(), "confidence": confidence,
@@ -428,10 +368,6 @@ pub fn document(extra: Value) -> Value {
     document
 }
 
-pub fn id(n: u32) -> AgentId {
-    format!("a{n}").parse().unwrap()
-}
-
 /// The first seats that form a quorum, with their keys.
 fn quorum(committee: &Committee) -> impl Iterator<Item = (SeatNo, SecretKey)> {
     let seats = committee.seats();
@@ -443,4 +379,24 @@ fn quorum(committee: &Committee) -> impl Iterator<Item = (SeatNo, SecretKey)> {
 pub fn note_key(cluster: &Digest, committee: &Committee, seat: SeatNo) -> NoteKey {
     let name = format!("aegis/{cluster}/v{seat}");
     NoteKey::new(name, *committee.key(seat).unwrap()).unwrap()
+}
+
+/// Returns two ballots of a voter that contradict each other, also where votes may change.
+pub async fn contradicting(
+    world: &ApiWorld,
+    voter: u32,
+    proposal: &str,
+    choices: [&str; 2],
+) -> [Value; 2] {
+    let one = world.vote(voter, proposal, choices[0]).await;
+    let other = world.vote(voter, proposal, choices[1]).await;
+    [one, other].map(|claims| {
+        ballot(
+            voter,
+            &VoteClaims {
+                seq: Some(1),
+                ..claims
+            },
+        )
+    })
 }

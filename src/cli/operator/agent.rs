@@ -1,7 +1,5 @@
 //! `aegis agent`: registers, lists and removes agents.
 
-mod export;
-
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -241,9 +239,16 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         }
         AgentCommand::Export { id, out } => {
             let id = home::agent(&client, id).await?;
-            let records = export::records(&client, &id).await?;
-            secret::create(out, &(records.join("\n") + "\n")).map_err(Failure::failed)?;
-            let count = records.len();
+            let export = client.export_agent(&id).await?;
+            let lines: String = export.records.iter().map(|it| format!("{it}\n")).collect();
+            secret::create(out, &lines).map_err(Failure::failed)?;
+            if !export.withheld.is_empty() {
+                context.console.note(format_args!(
+                    "The export lacks the records that you may not read: {}. An administrator's token can read them.",
+                    export.withheld.join(", ")
+                ))?;
+            }
+            let count = export.records.len();
             context.console.line(format_args!(
                 "wrote {count} records about {id} to {}",
                 out.display()

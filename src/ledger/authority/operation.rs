@@ -13,6 +13,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::condition::Field;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, ProposalNo};
@@ -48,6 +49,7 @@ pub struct OperationSpec {
     pub role: Option<Role>,
     /// The first level at which all nodes know the operation.
     pub level: Level,
+    pub after_restore: AfterRestore,
     pub arguments: &'static [Argument],
 }
 
@@ -158,6 +160,10 @@ const fn step(
         by: AuthorizedGroup::Author,
         role: Some(Role::Manager),
         level: Level::One,
+        after_restore: match step {
+            Step::Cancel => AfterRestore::Repeated,
+            Step::Open | Step::Review | Step::Tally | Step::Execute => AfterRestore::Harmless,
+        },
         arguments: &[Argument {
             name: "proposal",
             about: &["The proposal."],
@@ -339,6 +345,12 @@ impl From<&OperationSpec> for Permission {
 }
 
 impl OperationSpec {
+    /// Returns all operations.
+    pub fn all() -> impl Iterator<Item = &'static Self> {
+        let steps = STEPS.iter().map(|(_, step)| step);
+        crate::OPERATIONS.iter().chain(steps).chain(crate::Act::ALL)
+    }
+
     /// Returns the description of a step.
     pub(crate) fn of_step(step: Step) -> &'static Self {
         let found = STEPS.iter().find(|(known, _)| *known == step);
@@ -350,6 +362,7 @@ impl OperationSpec {
         name: &'static str,
         route: &'static str,
         by: AuthorizedGroup,
+        after_restore: AfterRestore,
     ) -> Self {
         Self {
             name,
@@ -359,6 +372,7 @@ impl OperationSpec {
             by,
             role: None,
             level: Level::One,
+            after_restore,
             arguments: I::ARGUMENTS,
         }
     }
@@ -368,6 +382,7 @@ impl OperationSpec {
         kind: &'static str,
         route: &'static str,
         by: AuthorizedGroup,
+        after_restore: AfterRestore,
         about: &'static [&'static str],
     ) -> Self {
         Self {
@@ -378,6 +393,7 @@ impl OperationSpec {
             by,
             role: None,
             level: Level::One,
+            after_restore,
             arguments: &[],
         }
     }

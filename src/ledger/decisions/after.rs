@@ -19,11 +19,13 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
     ClosingRecord, CommitteeChange, Effect, ElectorateRecord, GivenKeyBallots, ProposalRecord,
     Record, SignerUse, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::choice::Choice;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
@@ -116,6 +118,7 @@ impl Operation for Rule {
         "rule",
         "POST /proposals/{id}/ruling",
         AuthorizedGroup::Arbiter,
+        AfterRestore::Reported,
     );
 
     fn carry_out(
@@ -182,6 +185,7 @@ impl Operation for Resume {
         "resume",
         "POST /proposals/{id}/resume",
         AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
     );
 
     fn carry_out(
@@ -234,6 +238,7 @@ impl Operation for ReportEffect {
         "report_effect",
         "POST /proposals/{id}/effectiveness",
         AuthorizedGroup::AuthorOrOracle,
+        AfterRestore::Harmless,
     );
 
     fn carry_out(
@@ -295,6 +300,7 @@ impl Operation for VerifyOutcome {
         "verify_outcome",
         "POST /proposals/{id}/verification",
         AuthorizedGroup::Oracle,
+        AfterRestore::Harmless,
     );
 
     fn carry_out(

@@ -11,6 +11,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ProposalRecord, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
@@ -40,6 +41,7 @@ impl Operation for Appeal {
         "appeal",
         "POST /proposals/{id}/appeals",
         AuthorizedGroup::Elector,
+        AfterRestore::Reported,
     );
 
     fn carry_out(
@@ -126,6 +128,7 @@ impl Operation for ReviewAppeal {
         "review_appeal",
         "POST /appeals/{id}/review",
         AuthorizedGroup::Reviewer,
+        AfterRestore::Reported,
     );
 
     fn carry_out(
@@ -158,6 +161,7 @@ impl Operation for HearAppeal {
         "hear_appeal",
         "POST /appeals/{id}/hearing",
         AuthorizedGroup::Reviewer,
+        AfterRestore::Reported,
     );
 
     fn carry_out(
@@ -192,6 +196,7 @@ impl Operation for DecideAppeal {
         "decide_appeal",
         "POST /appeals/{id}/decision",
         AuthorizedGroup::Reviewer,
+        AfterRestore::Reported,
     );
 
     fn carry_out(

@@ -19,6 +19,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::choice::Choice;
@@ -57,6 +58,7 @@ impl Operation for SetApprovalRule {
             "set_approval_rule",
             "POST /approval-rules",
             AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
         )
     };
 
@@ -118,6 +120,7 @@ impl Operation for EndApprovalRule {
             "end_approval_rule",
             "POST /approval-rules/end",
             AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
         )
     };
 

@@ -21,10 +21,12 @@ use crate::memory::state::voting::{StatementId, Voting};
 use crate::memory::state::{self, Ledger};
 use crate::refusals::answer::{CastReceipt, Receipt};
 use crate::refusals::refusal::{Ineligibility, Refusal};
-use crate::tables::archive::{ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
     AgentSummary, BallotRecord, ElectorIndex, FrozenTerms, ProposalRecord, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::choice::Marks;
 use crate::types::event::EventKind;
@@ -37,6 +39,7 @@ pub(crate) const CAST: OperationSpec = OperationSpec::without_input(
     "cast",
     "POST /votes",
     AuthorizedGroup::Voter,
+    AfterRestore::Harmless,
     &["Cast a vote"],
 );
 

@@ -8,13 +8,14 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::record::{
     ClosingRecord, CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record,
     UncertifiedRecord, key,
 };
 use crate::tables::statement::{self, Statement, objections_digest};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::Ordinal;
 use crate::types::kinds::{Outcome, ProposalType, RoundCause};

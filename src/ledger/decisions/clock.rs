@@ -15,6 +15,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentRecord, AgentSummary, AppealRecord, ProposalRecord, Record, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{LedgerTime, ProposalNo};
@@ -41,6 +42,7 @@ impl Operation for CorrectTime {
             "correct_time",
             "POST /cluster/time",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 

@@ -34,12 +34,14 @@ use crate::people::deciders::is_decided_by_deciders;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::duties::AfterRestore;
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{
     Answered, BallotRecord, Chore, ClosingRecord, EvidenceRecord, FrozenTerms, Justification,
     ProposalRecord, Record, SuspiciousPattern, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, AgentNo, ProposalNo, VoteId};
@@ -213,8 +215,12 @@ input! {
 }
 
 impl Operation for Judge {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("judge", "POST /judgements", AuthorizedGroup::Administrator);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        "judge",
+        "POST /judgements",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(
         self,
@@ -283,8 +289,12 @@ input! {
 }
 
 impl Operation for Analyse {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("analyse", "POST /detections", AuthorizedGroup::Analyser);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        "analyse",
+        "POST /detections",
+        AuthorizedGroup::Analyser,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(
         self,

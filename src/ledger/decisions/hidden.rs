@@ -16,10 +16,12 @@ use std::borrow::Cow;
 use crate::count::Weight;
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::memory::state::Ledger;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::Answers;
 use crate::tables::record::{
     BallotRecord, ClosingRecord, EvidenceRecord, ProposalRecord, Record, RoundRecord, Tally, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
@@ -118,24 +120,12 @@ impl<'a> HiddenAnswerFilter<'a> {
     ) -> Result<Option<Cow<'v, [u8]>>, ArchiveError> {
         let number = key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
         let number = number.unwrap_or_default();
-        match table {
-            Table::Proposals
-            | Table::Tallies
-            | Table::Ballots
-            | Table::Evidence
-            | Table::Rounds
-            | Table::Texts
-            | Table::Answers => match self.hidden(ProposalNo(number))? {
+        match table.answers() {
+            Answers::OfProposal => match self.hidden(ProposalNo(number))? {
                 Some(hidden) => self.show_part(hidden, table, key, value),
                 None => Ok(Some(value.into())),
             },
-            Table::Closings
-            | Table::Certificates
-            | Table::Uncertified
-            | Table::Omissions
-            | Table::Results
-            | Table::PartialDecryptions
-            | Table::Rulings => {
+            Answers::OfClosing => {
                 let closing = ClosingRecord::read(self.archive, &key::number(number))?;
                 let is_hidden = match closing {
                     Some(closing) => {
@@ -146,7 +136,7 @@ impl<'a> HiddenAnswerFilter<'a> {
                 };
                 Ok((!is_hidden).then(|| value.into()))
             }
-            _ => Ok(Some(value.into())),
+            Answers::None | Answers::Shown(_) => Ok(Some(value.into())),
         }
     }
 
@@ -209,7 +199,8 @@ impl<'a> HiddenAnswerFilter<'a> {
                 let round = key.last_chunk().map(|bytes| u32::from_be_bytes(*bytes));
                 round.is_some_and(|round| round < hidden.from_round)
             }
-            _ => !hidden.has_closed,
+            Table::Answers => !hidden.has_closed,
+            _ => false,
         };
         Ok(is_shown.then(|| value.into()))
     }

@@ -19,8 +19,10 @@ use crate::memory::state::approval_rules::ApprovalRuleRecord;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentSummary, Record, RetiredKeyRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime, Name};
@@ -139,6 +141,7 @@ impl Operation for RecordOverride {
             "record_override",
             "POST /approval-overrides",
             AuthorizedGroup::Proposer,
+            AfterRestore::Reported,
         )
     };
 

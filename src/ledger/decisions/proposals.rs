@@ -24,10 +24,12 @@ use crate::refusals::refusal::Refusal;
 use crate::rules::ethics::RuleInput;
 use crate::rules::policy::{Policy, VOTING_PERIOD_MAX_S};
 use crate::rules::secret::SECRET_BALLOTS_MIN;
-use crate::tables::archive::{ArchiveError, Change, Table};
+use crate::tables::archive::{ArchiveError, Change};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
     AgentSummary, Elector, ElectorateRecord, FrozenTerms, ProposalRecord, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
@@ -47,6 +49,7 @@ pub(crate) const PROPOSE: OperationSpec = OperationSpec::without_input(
     "propose",
     "POST /proposals",
     AuthorizedGroup::Proposer,
+    AfterRestore::Harmless,
     &["Submit a proposal"],
 );
 

@@ -14,8 +14,10 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::tier::{TierDemand, TierFault};
 use crate::rules::tiers::TierSet;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{ProposalRecord, Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::condition::Field;
 use crate::types::ids::{Name, SpaceId};
@@ -65,7 +67,12 @@ input! {
 impl Operation for SetTiers {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Six,
-        ..OperationSpec::new::<Self>("set_tiers", "POST /tiers", AuthorizedGroup::Owner)
+        ..OperationSpec::new::<Self>(
+            "set_tiers",
+            "POST /tiers",
+            AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
+        )
     };
 
     fn carry_out(
@@ -118,7 +125,12 @@ input! {
 impl Operation for EndTiers {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Six,
-        ..OperationSpec::new::<Self>("end_tiers", "POST /tiers/end", AuthorizedGroup::Owner)
+        ..OperationSpec::new::<Self>(
+            "end_tiers",
+            "POST /tiers/end",
+            AuthorizedGroup::Owner,
+            AfterRestore::Reported,
+        )
     };
 
     fn carry_out(

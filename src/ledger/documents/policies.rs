@@ -8,6 +8,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name, ProposalNo};
@@ -31,6 +32,7 @@ impl Operation for InstallPolicy {
         "install_policy",
         "POST /policies",
         AuthorizedGroup::Administrator,
+        AfterRestore::Repeated,
     );
 
     fn carry_out(

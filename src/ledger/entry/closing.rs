@@ -8,12 +8,13 @@ use crate::decisions::result::{FullResult, RoundResult};
 use crate::entry::apply::{CLOSINGS_PER_ENTRY_MAX, closing_digest};
 use crate::memory::state::Ledger;
 use crate::memory::state::agenda::OpenProposal;
-use crate::tables::archive::{ArchiveError, Change, Table};
+use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::record::{
     AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord,
     Tally, UncertifiedRecord, key,
 };
 use crate::tables::statement::evidence_digest;
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::event::EventKind;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};

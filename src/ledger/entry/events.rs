@@ -1,8 +1,8 @@
 //! Numbers and stores the events of a log entry.
 
 use crate::memory::state::Ledger;
-use crate::tables::archive::Table;
 use crate::tables::record::{EventRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::event::{Event, EventKind, EventPosition};
 

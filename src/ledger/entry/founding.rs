@@ -23,11 +23,13 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
+use crate::tables::duties::AfterRestore;
 use crate::tables::genesis::{Genesis, TrustRoot};
 use crate::tables::record::{
     CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::Ordinal;
@@ -210,6 +212,7 @@ pub(crate) const FOUND: OperationSpec = OperationSpec {
         "found_committee",
         "POST /committee/founding",
         AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
         &["Appoint a committee"],
     )
 };

@@ -13,8 +13,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{CommitteeRecord, Record, SeatRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::joint_key::SeatSignature;
 

@@ -8,7 +8,8 @@ use crate::people::spaces::unknown;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::Table;
+use crate::tables::duties::AfterRestore;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::Name;
 use crate::types::level::Level;
@@ -38,6 +39,7 @@ impl Operation for SetHostName {
             "set_host_name",
             "POST /spaces/{id}/host-name",
             AuthorizedGroup::Operator,
+            AfterRestore::Reported,
         )
     };
 

@@ -17,7 +17,9 @@ use crate::people::spaces::{DEFAULT_SPACE, unknown};
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::colour::Colour;
 use crate::types::ids::{Name, SpaceId};
@@ -56,6 +58,7 @@ impl Operation for SetLook {
             "set_look",
             "POST /spaces/{id}/look",
             AuthorizedGroup::Operator,
+            AfterRestore::Reported,
         )
     };
 
@@ -131,6 +134,7 @@ impl Operation for SetLogo {
             "set_logo",
             "POST /spaces/{id}/logo",
             AuthorizedGroup::Operator,
+            AfterRestore::Reported,
         )
     };
 

@@ -4,8 +4,9 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::memory::state::spaces::SpaceRecord;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
+use crate::tables::table::Table;
 use crate::types::colour::Colour;
 use crate::types::ids::SpaceId;
 use crate::types::image::Image;

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::secret::JointKey;
 
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::condition::Scalar;
 use crate::types::ids::{Name, ProposalNo};

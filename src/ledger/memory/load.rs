@@ -18,11 +18,12 @@ use crate::memory::state::erasures::Erasures;
 use crate::memory::state::policies::Policies;
 use crate::memory::state::spaces::Spaces;
 use crate::memory::state::voting::{RecordedBallot, StatementId, Voting, half};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
     BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, ProposalRecord, Record, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{ProposalNo, VoteId};
 use crate::types::lifecycle::Status;

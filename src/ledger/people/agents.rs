@@ -16,6 +16,7 @@ use crate::refusals::answer::{AgentReceipt, Receipt};
 use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, Stake, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
@@ -40,6 +41,7 @@ pub(crate) const REGISTER: OperationSpec = OperationSpec {
         "register_agents",
         "POST /agents",
         AuthorizedGroup::Administrator,
+        AfterRestore::Harmless,
         &["Register an agent"],
     )
 };
@@ -49,6 +51,7 @@ pub(crate) const REMOVE: OperationSpec = OperationSpec {
         "remove_agent",
         "DELETE /agents/{id}",
         AuthorizedGroup::RegistrarOrAgent,
+        AfterRestore::Repeated,
         &["Remove an agent"],
     )
 };
@@ -56,12 +59,14 @@ pub(crate) const REPLACE_KEY: OperationSpec = OperationSpec::without_input(
     "replace_key",
     "POST /agents/{id}/keys",
     AuthorizedGroup::PresentKey,
+    AfterRestore::Repeated,
     &["Replace an agent's key"],
 );
 pub(crate) const REPORT: OperationSpec = OperationSpec::without_input(
     "report",
     "POST /agents/{id}/reports",
     AuthorizedGroup::Oracle,
+    AfterRestore::Reported,
     &["Report on an agent"],
 );
 /// The claims that the registrar's statement and the agent's proof must both contain.
@@ -105,6 +110,7 @@ impl Operation for ReportStake {
         "report_stake",
         "POST /agents/{id}/stake",
         AuthorizedGroup::Oracle,
+        AfterRestore::Reported,
     );
 
     fn carry_out(

@@ -5,6 +5,7 @@ use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo};
 use crate::types::number::Ppb;
@@ -23,6 +24,7 @@ impl Operation for ResetReputations {
         "reset_reputations",
         "POST /reputations/reset",
         AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
     );
 
     fn carry_out(

@@ -15,6 +15,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentRecord, Record, RetiredKeyRecord, TimedKey, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, LedgerTime};
@@ -41,6 +42,7 @@ impl Operation for RefuseKey {
             "refuse_key",
             "POST /agents/{id}/keys/refuse",
             AuthorizedGroup::Itself,
+            AfterRestore::Repeated,
         )
     };
 

@@ -26,8 +26,10 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{Effect, ElectorateRecord, ProposalRecord, Tally, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
 use crate::types::kinds::{PowerSource, Role};
@@ -66,6 +68,7 @@ impl Operation for NameDeciders {
             "name_deciders",
             "POST /deciders",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 
@@ -134,6 +137,7 @@ impl Operation for RefuseDeciders {
             "refuse_deciders",
             "POST /deciders/refusal",
             AuthorizedGroup::Decider,
+            AfterRestore::Reported,
         )
     };
 

@@ -16,6 +16,7 @@ use crate::memory::state::delegations::DelegationRecord;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::DelegationScope;
@@ -37,8 +38,12 @@ input! {
 }
 
 impl Operation for Delegate {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("delegate", "POST /delegations", AuthorizedGroup::Delegator);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        "delegate",
+        "POST /delegations",
+        AuthorizedGroup::Delegator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(
         self,
@@ -75,6 +80,7 @@ impl Operation for DelegateUntil {
             "delegate_until",
             "POST /delegations/until",
             AuthorizedGroup::Delegator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -106,7 +112,12 @@ input! {
 impl Operation for Revoke {
     const DECLARED: OperationSpec = OperationSpec {
         kind: "revoke_delegation",
-        ..OperationSpec::new::<Self>("revoke", "DELETE /delegations", AuthorizedGroup::Delegator)
+        ..OperationSpec::new::<Self>(
+            "revoke",
+            "DELETE /delegations",
+            AuthorizedGroup::Delegator,
+            AfterRestore::Repeated,
+        )
     };
 
     fn carry_out(
@@ -136,6 +147,7 @@ impl Operation for RevokeAll {
             "revoke_all",
             "DELETE /delegations/all",
             AuthorizedGroup::Delegator,
+            AfterRestore::Repeated,
         )
     };
 

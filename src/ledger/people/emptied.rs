@@ -10,8 +10,10 @@ use crate::people::spaces::unknown;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::Record as _;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{Name, SpaceId};
 use crate::types::level::Level;
@@ -35,6 +37,7 @@ impl Operation for RemoveSpace {
             "remove_space",
             "DELETE /spaces/{id}",
             AuthorizedGroup::Operator,
+            AfterRestore::Repeated,
         )
     };
 

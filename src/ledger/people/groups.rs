@@ -6,6 +6,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::AgentRecord;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name};
@@ -37,6 +38,7 @@ impl Operation for JoinGroup {
             "join_group",
             "POST /agents/{id}/groups",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 
@@ -86,6 +88,7 @@ impl Operation for LeaveGroup {
             "leave_group",
             "POST /agents/{id}/groups/leave",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 

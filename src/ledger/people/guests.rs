@@ -18,8 +18,9 @@ use serde::{Deserialize, Serialize};
 use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::memory::state::Ledger;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::record::{AgentKey, AgentRecord, Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::AgentId;
 

@@ -21,6 +21,7 @@ use crate::refusals::invitation::{INVITATION_RULE, InvitationFault};
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
@@ -93,6 +94,7 @@ impl Operation for RecordInvitations {
             "record_invitations",
             "POST /invitations",
             AuthorizedGroup::Registrar,
+            AfterRestore::Harmless,
         )
     };
 
@@ -176,6 +178,7 @@ impl Operation for RevokeInvitation {
             "revoke_invitation",
             "POST /invitations/{id}/revoke",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Repeated,
         )
     };
 
@@ -237,6 +240,7 @@ impl Operation for UseInvitation {
             "use_invitation",
             "POST /invitations/{id}/use",
             AuthorizedGroup::Registrar,
+            AfterRestore::Harmless,
         )
     };
 

@@ -10,6 +10,7 @@ use crate::people::agents::{ExpectedClaims, check_retired};
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentKey, AgentRecord, RetiredKeyRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::AgentId;
@@ -43,6 +44,7 @@ impl Operation for AddKey {
             "add_key",
             "POST /agents/{id}/keys/more",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Harmless,
         )
     };
 
@@ -104,6 +106,7 @@ impl Operation for EndKey {
             "end_key",
             "POST /agents/{id}/keys/end",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Repeated,
         )
     };
 

@@ -8,6 +8,7 @@ use crate::people::spaces::{DEFAULT_SPACE, unknown};
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name};
 use crate::types::kinds::Role;
@@ -34,6 +35,7 @@ impl Operation for RenameAgent {
             "rename_agent",
             "POST /agents/{id}/name",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Reported,
         )
     };
 
@@ -74,6 +76,7 @@ impl Operation for RenameSpace {
             "rename_space",
             "POST /spaces/{id}/name",
             AuthorizedGroup::Operator,
+            AfterRestore::Reported,
         )
     };
 

@@ -8,6 +8,7 @@ use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::AgentId;
 use crate::types::level::Level;
@@ -30,6 +31,7 @@ impl Operation for AppointOperator {
             "appoint_operator",
             "POST /agents/{id}/operator",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 
@@ -65,6 +67,7 @@ impl Operation for DismissOperator {
             "dismiss_operator",
             "DELETE /agents/{id}/operator",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 

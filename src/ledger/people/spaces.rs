@@ -17,6 +17,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::{Limit, Reason};
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentSummary, Effect};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{AgentId, LedgerTime, Name, SpaceId};
@@ -51,7 +52,12 @@ input! {
 impl Operation for CreateSpace {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Two,
-        ..OperationSpec::new::<Self>("create_space", "POST /spaces", AuthorizedGroup::Operator)
+        ..OperationSpec::new::<Self>(
+            "create_space",
+            "POST /spaces",
+            AuthorizedGroup::Operator,
+            AfterRestore::Reported,
+        )
     };
 
     fn carry_out(
@@ -130,6 +136,7 @@ impl Operation for LimitSpace {
             "limit_space",
             "POST /spaces/{id}/quota",
             AuthorizedGroup::Operator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -181,6 +188,7 @@ impl Operation for ChoosePolicy {
             "choose_policy",
             "POST /spaces/{id}/policies",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -235,6 +243,7 @@ impl Operation for GrantRole {
             "grant_role",
             "POST /agents/{id}/role",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -443,6 +452,7 @@ impl Ledger {
         let reason = ballot.justification.as_ref();
         let reason = reason.filter(|_| self.core.level.counts_justification_sizes());
         let reason_len = reason.map_or(0, String::len);
+        let reason_len = self.core.level.size_of_reason(reason_len, hides_answers);
         let statement_len = match hides_answers {
             true => HIDDEN_BALLOT_BYTES,
             false => ballot.jws.len(),

@@ -9,6 +9,7 @@ use crate::people::agents::check_name;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{Record, TokenGrant, TokenHolder, TokenRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::TokenNo;
@@ -21,6 +22,7 @@ pub(crate) const ISSUE: OperationSpec = OperationSpec {
         "issue_token",
         "POST /tokens",
         AuthorizedGroup::Administrator,
+        AfterRestore::Harmless,
         &["Issue a token"],
     )
 };
@@ -30,6 +32,7 @@ pub(crate) const REVOKE: OperationSpec = OperationSpec {
         "revoke_token",
         "DELETE /tokens/{id}",
         AuthorizedGroup::Administrator,
+        AfterRestore::Repeated,
         &["Revoke a token"],
     )
 };

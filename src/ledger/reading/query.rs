@@ -47,7 +47,7 @@ use crate::memory::state::conduct::ConductRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
 use crate::memory::state::policies::Policies;
 use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::record::AgentRecord;
 use crate::tables::record::BallotRecord;
 use crate::tables::record::ClosingRecord;
@@ -59,6 +59,7 @@ use crate::tables::record::RoundRecord;
 use crate::tables::record::Tally;
 use crate::tables::record::TokenRecord;
 use crate::tables::record::key;
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::counting::CountingSettings;
 use crate::types::ids::{

@@ -3,8 +3,9 @@
 use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::reading::query::{self, ProposalFilter, ROWS_SCANNED_MAX};
 use crate::signers::lifecycle::signer_defined_by;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AppealRecord, BallotRecord, ProposalRecord, Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::texts::erasing::{
     can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals,

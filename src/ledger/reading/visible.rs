@@ -15,8 +15,9 @@ use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};
 use crate::memory::state::spaces::SpaceRecord;
 use crate::reading::query;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table, Visitor};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
 use crate::tables::record::{ClosingRecord, Record, key};
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo, SpaceId};
 
 /// The access rights of a reader.

@@ -7,8 +7,8 @@ use aegis_crypto::secret::KeyRecord;
 use aegis_crypto::{Committee, Digest, Signatures};
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::Table;
 use crate::tables::record::Record;
+use crate::tables::table::Table;
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 
 /// The joint key of a secret round, confirmed by a quorum of the committee.

@@ -11,6 +11,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
 use crate::rules::secret::KEY_SEATS_MIN;
+use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::kinds::{Category, Method, PowerSource};
 use crate::types::level::Level;
@@ -38,6 +39,7 @@ impl Operation for AllowSecretVotes {
             "allow_secret_votes",
             "POST /experiments/secret-ballots",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 

@@ -9,11 +9,12 @@ use aegis_crypto::{Digest, PublicKey};
 use super::verified::KeyVerifier;
 use crate::memory::state::Ledger;
 use crate::secret::counting::SealedSum;
-use crate::tables::archive::{Archive, ArchiveError, Change, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::epochs;
 use crate::tables::genesis::{Genesis, TrustRoot};
 use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
 use crate::tables::record::{ProposalRecord, Record, key};
+use crate::tables::table::Table;
 use crate::types::ids::ProposalNo;
 use crate::types::joint_key::JointKeyId;
 

@@ -14,13 +14,14 @@ use aegis_crypto::{Certificate, Committee, Digest, Signatures};
 use crate::documents::ballot::CheckedBallot;
 use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::secret::counting::SealedSum;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{
     BallotRecord, CommitteeRecord, FrozenTerms, JointKeyRecord, ProposalRecord, Record, key,
 };
 use crate::tables::statement::Statement;
+use crate::tables::table::Table;
 use crate::types::ids::{Ordinal, VoteId};
 use crate::types::joint_key::JointKeyStep;
 use crate::types::kinds::Outcome;

@@ -15,12 +15,13 @@ use crate::documents::settings::NamedSigner;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
     ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, SignerRecord,
     ThresholdSignature, key,
 };
 use crate::tables::statement::{self, Statement};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{Name, Ordinal, ProposalNo, SpaceId};
 use crate::types::signing::SignatureId;

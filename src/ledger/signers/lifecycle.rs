@@ -18,11 +18,13 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
     ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord,
     SigningSessions, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{Name, Ordinal, ProposalNo};
 use crate::types::level::Level;
@@ -53,6 +55,7 @@ impl Operation for RequestSignature {
             "request_signature",
             "POST /proposals/{id}/signature",
             AuthorizedGroup::Proposer,
+            AfterRestore::Harmless,
         )
     };
 

@@ -16,8 +16,10 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
 use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentSummary, Record, SignerRecord, SignerUse, SlotRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
 use crate::types::level::Level;
@@ -42,6 +44,7 @@ impl Operation for AllowSigners {
             "allow_signers",
             "POST /experiments/signers",
             AuthorizedGroup::Administrator,
+            AfterRestore::Reported,
         )
     };
 

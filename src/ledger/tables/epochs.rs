@@ -24,11 +24,12 @@ use serde_json::value::RawValue;
 
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{
     CommitteeChange, CommitteeRecord, CoreRecord, Record, SeatRecord, UncertifiedRecord, key,
 };
+use crate::tables::table::Table;
 use crate::types::ids::{Ordinal, SeatName};
 
 impl CommitteeRecord {

@@ -2,11 +2,13 @@
 
 pub(crate) mod archive;
 pub(crate) mod ballot_form;
+pub mod duties;
 pub(crate) mod epochs;
 pub(crate) mod genesis;
 pub(crate) mod lists;
 pub(crate) mod record;
 pub(crate) mod statement;
+pub(crate) mod table;
 pub(crate) mod terms;
 pub(crate) mod transaction;
 pub(crate) mod tree;

@@ -25,7 +25,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::answer::Answer;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
+use crate::tables::table::Table;
 use crate::types::codec;
 
 pub use agent::{AgentKey, AgentRecord, OrderSeqRecord, Report, RetiredKeyRecord, Stake, TimedKey};

@@ -52,12 +52,13 @@ use aegis_crypto::{Certificate, Digest, Hasher, JsonError, JsonLimits, SeatNo, f
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{
     ClosingRecord, CoreRecord, EvidenceRecord, ProposalRecord, Record, SeatRecord, key,
 };
+use crate::tables::table::Table;
 use crate::types::audit::AuditEntry;
 use crate::types::ids::{AgentId, LedgerTime, LogIndex, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;

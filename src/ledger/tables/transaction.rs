@@ -2,8 +2,9 @@
 
 use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table, Visitor};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
 use crate::tables::record::Record;
+use crate::tables::table::Table;
 use crate::types::event::Event;
 use crate::types::ids::{LedgerTime, LogIndex, SpaceId};
 

@@ -10,8 +10,9 @@ use std::ops::ControlFlow;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::{self, Frontier, ProveError, SubtreeHashes};
 
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
 use crate::tables::record::{Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::audit::AuditEntry;
 

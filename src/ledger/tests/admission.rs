@@ -2,8 +2,7 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
-
-use crate::world::*;
+use aegis_testkit::*;
 
 /// Casts a ballot that contradicts a counted one. The counted ballot must then be excluded.
 fn contradicted(
@@ -63,19 +62,7 @@ fn each_refusal_has_its_code() {
         let refusal = refused(&mut world, no, |world| world.cast_altered(1, no, alter));
         assert_eq!(refusal.code(), code, "{refusal}");
     }
-    for confidence in [
-        "",
-        "-1",
-        "NaN",
-        "1e-1",
-        "0.1234567891",
-        ".5",
-        "1.",
-        "+1",
-        " 1",
-        "0x1",
-        "1,0",
-    ] {
+    for confidence in ["", "-1", "NaN", ".5", "1.", "+1", " 1", "0x1", "1,0"] {
         let refusal = refused(&mut world, no, |world| {
             world.cast_altered(1, no, |c| c.confidence = confidence.into())
         });
@@ -148,7 +135,7 @@ fn a_ballot_that_occurs_twice_in_a_batch_counts_once() {
 
 #[test]
 fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
-    let mut world = World::with_agents(3);
+    let mut world = World::with_agents(3).and_equal_seqs();
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     let same = refused(&mut world, no, |w| {
@@ -177,7 +164,7 @@ fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
 
 #[test]
 fn a_voter_cannot_use_a_jti_twice_in_a_round() {
-    let mut world = World::with_agents(3);
+    let mut world = World::with_agents(3).and_equal_seqs();
     let (first, second) = (world.propose(), world.propose());
     world
         .cast_altered(1, first, |c| c.jti = "j".into())
@@ -308,8 +295,8 @@ fn a_replaced_key_cannot_vote_but_its_ballots_still_count() {
 }
 
 #[test]
-fn critical_proposals_require_a_reported_awareness() {
-    let mut world = World::with_agents(2);
+fn at_level_1_critical_proposals_require_a_reported_awareness() {
+    let mut world = World::at(Level::One).and_agents(2);
     let no = world
         .propose_with(serde_json::json!({"category": "critical"}))
         .unwrap();
@@ -347,4 +334,15 @@ fn critical_proposals_require_a_reported_awareness() {
     );
     world.admin(report(6, 700_000_000)).unwrap();
     world.cast(1, no, Choice::For).unwrap();
+}
+
+#[test]
+fn level_1_refuses_a_confidence_that_later_levels_round() {
+    let mut world = World::at(Level::One).and_agents(3);
+    let no = world.propose();
+    for confidence in ["1e-1", "0.1234567891"] {
+        let cast =
+            |world: &mut World| world.cast_altered(1, no, |c| c.confidence = confidence.into());
+        assert_eq!(refused(&mut world, no, cast).code(), "invalid_confidence");
+    }
 }

@@ -1,14 +1,12 @@
 //! Rules for approvals: who can set them, and that a request must ask exactly the agents that its rule determines.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::approvals::document;
 use crate::history::check;
-use crate::requests::{at_level, at_newest_level};
-use crate::tables::Tables;
-use crate::world::*;
 
 const OWNER: u32 = 7;
 const MANAGER: u32 = 8;
@@ -46,7 +44,7 @@ pub fn with_groups(seats: u32) -> World {
 }
 
 fn with_groups_at(level: Level, seats: u32) -> World {
-    let mut world = at_level(level, World::with_committee(seats).and_agents(10));
+    let mut world = World::with_committee_at(level, seats).and_agents(10);
     let joins = [
         (1, "ops"),
         (2, "ops"),
@@ -361,7 +359,7 @@ fn only_requests_that_match_their_rule_are_accepted() {
     check(
         || (members.clone(), 1..4_u32, any::<u8>(), 0..10_u32, 1..5_u32),
         |(members, need, asked, requester, least)| {
-            let mut world = at_newest_level(World::with_agents(10));
+            let mut world = World::with_agents(10).at_least(needed());
             let admin = Principal::Administrator;
             for n in 1..=10 {
                 act(&mut world, admin.clone(), join(n, "ops")).unwrap();
@@ -495,7 +493,7 @@ fn below_level_6_leaving_a_group_does_not_change_open_requests() {
     world.cast(2, no, Choice::For).unwrap();
     use_up(&mut world.again(), no).unwrap();
     assert_eq!(
-        code(use_up(&mut at_newest_level(world), no)),
+        code(use_up(&mut world.at_least(needed()), no)),
         "policy_violation"
     );
 }

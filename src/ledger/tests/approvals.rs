@@ -3,11 +3,10 @@
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
 use crate::contested::contest;
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
 
 /// A request for an approval by agent 1.
 pub fn document(need: &str, asked: &[u32]) -> Value {
@@ -40,7 +39,7 @@ fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
         (&[(2, For), (2, Against), (3, Against)], Status::Rejected),
     ];
     for (said, expected) in cases {
-        let mut world = at_newest_level(World::with_agents(5));
+        let mut world = World::with_agents(5).at_least(needed());
         let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
         assert_eq!(world.status(no), Status::Voting);
         for (voter, choice) in said {
@@ -64,7 +63,7 @@ fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
 
 #[test]
 fn a_refusal_cannot_be_changed() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::Against).unwrap();
     world.now += 1_000;
@@ -74,13 +73,13 @@ fn a_refusal_cannot_be_changed() {
 
 #[test]
 fn delegates_and_weight_do_not_count() {
-    let mut world = at_newest_level(World::new());
-    let weighty = |world: &World, n: u32| {
-        let mut registration = world.unattested(n);
+    let mut world = World::new().at_least(needed());
+    let weighty = |n: u32| {
+        let mut registration = unattested(n);
         registration.weight = 1 + n;
         registration
     };
-    let all = (1..=4).map(|n| weighty(&world, n)).collect();
+    let all = (1..=4).map(weighty).collect();
     world.register(all);
     let (scope, to) = (DelegationScope::All, id(3));
     let act = acts::Delegate { scope, to };
@@ -98,7 +97,7 @@ fn delegates_and_weight_do_not_count() {
 
 #[test]
 fn an_approval_can_be_used_once() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     let proposal = no;
     let step = Step::Execute;
@@ -117,7 +116,7 @@ fn an_approval_can_be_used_once() {
 
 #[test]
 fn an_approval_can_be_used_until_the_time_in_its_settings() {
-    let mut world = at_level(Level::Three, World::with_agents(5));
+    let mut world = World::at(Level::Three).and_agents(5);
     let until = |time_ms| LedgerTime(time_ms).rfc3339();
     let mut request = document("1/3", &[2, 3, 4]);
     for (until, refusal) in [
@@ -132,7 +131,7 @@ fn an_approval_can_be_used_until_the_time_in_its_settings() {
     let in_an_hour = world.now + 3_600_000;
     request["metadata"] = json!({"aegis": {"use_until": until(in_an_hour)}});
     for (level, used_late) in [(Level::Two, Ok(())), (Level::Three, Err("too_late"))] {
-        let mut world = at_level(level, World::with_agents(5));
+        let mut world = World::at(level).and_agents(5);
         let approved = [(); 2].map(|()| {
             let no = ask(&mut world, &request).unwrap();
             world.cast(2, no, Choice::For).unwrap();
@@ -152,7 +151,7 @@ fn an_approval_can_be_used_until_the_time_in_its_settings() {
 /// The approval may have been used after the snapshot from which the cluster was restored.
 #[test]
 fn an_approval_cannot_be_used_after_a_restore() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let before = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     let open = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     world.cast(2, before, Choice::For).unwrap();
@@ -178,7 +177,7 @@ fn an_approval_cannot_be_used_after_a_restore() {
 
 #[test]
 fn invalid_requests_for_approvals_are_refused() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     world.admin(Command::RemoveAgent { agent: id(5) }).unwrap();
     let mut refused = |change: &dyn Fn(&mut Value)| {
         let mut document = document("2/3", &[2, 3, 4]);
@@ -225,7 +224,7 @@ fn invalid_requests_for_approvals_are_refused() {
 
 #[test]
 fn level_1_refuses_approvals() {
-    let mut world = World::with_agents(5);
+    let mut world = World::at(Level::One).and_agents(5);
     let mut document = document("2/3", &[2, 3, 4]);
     document.as_object_mut().unwrap().remove("quorum");
     let refusal = ask(&mut world, &document).unwrap_err();
@@ -236,7 +235,7 @@ fn level_1_refuses_approvals() {
 
 #[test]
 fn a_contested_approval_is_cancelled() {
-    let mut world = at_newest_level(World::with_committee(4).and_agents(5));
+    let mut world = World::with_committee(4).and_agents(5).at_least(needed());
     let mut document = document("2/3", &[2, 3, 4]);
     document["content"]["requester"] = json!("administrator");
     let no = world
@@ -258,7 +257,7 @@ fn a_contested_approval_is_cancelled() {
 
 #[test]
 fn a_pending_request_is_found_behind_many_newer_proposals() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     for _ in 0..=query::ROWS_SCANNED_MAX {
         world.propose();
@@ -276,7 +275,7 @@ fn a_pending_request_is_found_behind_many_newer_proposals() {
 
 /// Creates a cluster in which agent 2 has approved a request of agent 1.
 fn approved(level: Level, seats: u32) -> (World, ProposalNo) {
-    let mut world = at_level(level, World::with_committee(seats).and_agents(3));
+    let mut world = World::with_committee_at(level, seats).and_agents(3);
     let no = ask(&mut world, &document("1/2", &[2, 3])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     (world, no)
@@ -323,7 +322,7 @@ fn below_level_6_an_approval_that_was_given_cannot_be_cancelled() {
     world.recount_and_certify(no);
     let refusal = take(&mut world, 1, no, Step::Cancel).unwrap_err();
     assert_eq!(refusal.code(), "illegal_transition");
-    take(&mut at_newest_level(world), 1, no, Step::Cancel).unwrap();
+    take(&mut world.at_least(needed()), 1, no, Step::Cancel).unwrap();
 }
 
 #[test]
@@ -348,8 +347,8 @@ fn an_approval_whose_texts_were_erased_is_cancelled_without_a_closing() {
 /// The committee could not recount the ballot of an agent who is not attested.
 #[test]
 fn an_approval_from_before_the_first_committee_is_cancelled_without_a_closing() {
-    let mut world = at_newest_level(World::new()).and_agents(1);
-    let unattested = world.unattested(2);
+    let mut world = World::new().at_least(needed()).and_agents(1);
+    let unattested = unattested(2);
     world.register(vec![unattested]).remove(0).unwrap();
     let no = ask(&mut world, &document("1/1", &[2])).unwrap();
     world.cast(2, no, Choice::For).unwrap();

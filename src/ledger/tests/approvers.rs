@@ -5,13 +5,12 @@ use std::collections::BTreeMap;
 use aegis_crypto::Typ;
 use aegis_crypto::jws;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
 use crate::approvals::{ask, document};
 use crate::history::check;
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
 
 /// The agents that agent 1 asks for approval. The others decide who is suspended.
 const ASKED: [u32; 4] = [2, 3, 4, 5];
@@ -97,7 +96,7 @@ fn decide(world: &mut World, action: &str, n: u32) {
 
 #[test]
 fn a_removed_approver_does_not_count() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     remove(&mut world, 2);
@@ -137,7 +136,7 @@ fn a_request_closes_if_too_few_approvers_are_left() {
         ),
     ];
     for (said, expected) in cases {
-        let mut world = at_newest_level(World::with_agents(5));
+        let mut world = World::with_agents(5).at_least(needed());
         let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
         for (voter, choice) in said {
             world.cast(*voter, no, *choice).unwrap();
@@ -150,7 +149,7 @@ fn a_request_closes_if_too_few_approvers_are_left() {
 
 #[test]
 fn an_approval_cannot_be_used_after_its_approver_was_removed() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();
@@ -164,7 +163,7 @@ fn an_approval_cannot_be_used_after_its_approver_was_removed() {
 
 #[test]
 fn an_approver_who_becomes_a_reader_does_not_count() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     let grant = |world: &mut World, role| {
@@ -184,7 +183,7 @@ fn an_approver_who_becomes_a_reader_does_not_count() {
 
 #[test]
 fn ending_a_key_ends_its_approval_but_replacing_it_does_not() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     replace_key(&mut world, 2, 22).unwrap();
@@ -215,7 +214,7 @@ fn ending_a_key_ends_its_approval_but_replacing_it_does_not() {
 /// Level 2 counts all signed approvals, and continues to do so for keys that were revoked at that level.
 #[test]
 fn level_2_counts_all_signed_approvals() {
-    let mut world = at_level(Level::Two, World::with_agents(5));
+    let mut world = World::at(Level::Two).and_agents(5);
     add_key(&mut world, 2, 22).unwrap();
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     answer(&mut world, 2, 22, no, Choice::For).unwrap();
@@ -234,7 +233,7 @@ fn recounts_accept_closings_with_lapsed_approvals() {
         (Choice::For, Status::Approved),
         (Choice::Against, Status::Cancelled),
     ] {
-        let mut world = at_newest_level(World::with_committee(4).and_agents(5));
+        let mut world = World::with_committee(4).and_agents(5).at_least(needed());
         let mut document = document("2/3", &[2, 3, 4]);
         document["content"]["requester"] = json!("administrator");
         let text = document.to_string();
@@ -337,7 +336,7 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
     check(
         || (1..=4_usize, events()),
         |(need, events)| {
-            let mut world = at_newest_level(World::with_agents(12));
+            let mut world = World::with_agents(12).at_least(needed());
             let mut request = document(&format!("{need}/4"), &ASKED);
             request["voting_period_s"] = json!(MONTH_S);
             let no = ask(&mut world, &request).unwrap();

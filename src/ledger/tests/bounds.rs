@@ -1,9 +1,8 @@
 //! Tests of limits. A record that is too long for storage would stop every node at the log entry that writes it.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::world::*;
 
 /// The longest value that storage accepts.
 const VALUE_BYTES_MAX: usize = 16 << 20;
@@ -84,7 +83,7 @@ fn the_number_of_former_keys_is_limited() {
     for seed in [1, 1_001, 1_000 + 64] {
         let registration = Registration {
             key: secret(seed).public().into(),
-            ..world.unattested(9)
+            ..unattested(9)
         };
         let refusal = world.register(vec![registration]).remove(0).unwrap_err();
         assert_eq!(refusal.code(), "key_in_use");
@@ -134,7 +133,7 @@ fn the_ledger_checks_the_limits_of_the_http_api_again() {
         request: None,
         command,
     };
-    let too_many = vec![world.unattested(2); BATCH_MAX + 1];
+    let too_many = vec![unattested(2); BATCH_MAX + 1];
     assert_eq!(
         refused(
             &mut world,

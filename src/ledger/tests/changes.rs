@@ -4,15 +4,14 @@ use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Jwk, Typ, jws};
 use aegis_ledger::query::{BallotVerifier, Inclusion, inclusion};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
 use crate::history::*;
-use crate::requests::at_newest_level;
-use crate::world::*;
 
 fn world() -> World {
-    at_newest_level(World::with_committee(4)).and_agents(3)
+    World::with_committee(4).at_least(needed()).and_agents(3)
 }
 
 /// Casts a ballot with or without a `seq`.
@@ -154,10 +153,17 @@ const RECORD_OF_REQUESTS: [Table; 6] = [
 #[test]
 fn a_refused_request_changes_only_the_record_of_requests() {
     check(
-        || (seats(), prop_oneof![acts(1..80), conflicting_votes()]),
-        |(seats, acts)| {
-            let mut world = World::with_committee(seats);
-            for (now, entry) in play_raising(seats, &acts, Some(0)).log {
+        || {
+            (
+                seats(),
+                levels(),
+                prop_oneof![acts(1..80), conflicting_votes()],
+            )
+        },
+        |(seats, level, acts)| {
+            let mut world = World::empty(genesis_with(seats));
+            let level = level.max(Level::Two);
+            for (now, entry) in play(Beginning { seats, level }, &acts).log {
                 // Carry out everything that is due first, so it is not attributed to the request.
                 world.tick_at(now);
                 while world.ledger.next_due().is_some_and(|due| due.0 < now) {

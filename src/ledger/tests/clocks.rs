@@ -3,19 +3,20 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::{ActWithKey, PlayedHistory, acts, check, play_with, seats};
+use crate::history::{ActWithKey, Beginning, PlayedHistory, acts, beginnings, check, play_with};
 use crate::replay::{ReplayInterruption, replay};
-use crate::requests::at_newest_level;
 use crate::walk::recount_every_closing;
-use crate::world::*;
 
 const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 fn world(seats: u32) -> World {
-    at_newest_level(World::with_committee(seats)).and_agents(3)
+    World::with_committee(seats)
+        .at_least(needed())
+        .and_agents(3)
 }
 
 fn correct(world: &mut World, ledger_time: LedgerTime) -> Result<Receipt, Refusal> {
@@ -155,14 +156,14 @@ fn a_correction_does_not_allow_replays_of_statements() {
 
 /// Plays a history in which the clocks are a year ahead between two acts.
 pub fn play_with_wrong_clocks(
-    seats: u32,
+    beginning: Beginning,
     acts: &[ActWithKey],
     from: usize,
     until: usize,
 ) -> PlayedHistory {
-    play_with(seats, acts, |played, position| {
+    play_with(beginning, acts, |played, position| {
         if position == from {
-            played.raise();
+            played.enter(raising(Level::Two));
             played.world.now += YEAR_MS;
         }
         if position == until {
@@ -182,11 +183,19 @@ pub fn play_with_wrong_clocks(
 fn replicas_agree_whenever_time_is_corrected() {
     let position = any::<prop::sample::Index>;
     check(
-        || (seats(), acts(1..80), position(), position(), 2..9_usize),
-        |(seats, acts, ahead_from, corrected_at, batch)| {
+        || {
+            (
+                beginnings(),
+                acts(1..80),
+                position(),
+                position(),
+                2..9_usize,
+            )
+        },
+        |(beginning, acts, ahead_from, corrected_at, batch)| {
             let from = ahead_from.index(acts.len());
             let until = from + corrected_at.index(acts.len() - from);
-            let played = play_with_wrong_clocks(seats, &acts, from, until);
+            let played = play_with_wrong_clocks(beginning, &acts, from, until);
             let world = &played.world;
             let now = ledger_time(world);
             let page = query::proposals(&world.tables, &Default::default(), None, 1_000);
@@ -198,7 +207,7 @@ fn replicas_agree_whenever_time_is_corrected() {
                 let month = now.plus_s(31 * 86_400);
                 prop_assert!(record.next_at <= Some(month), "{:?}", record);
             }
-            recount_every_closing(seats, played.log.clone())?;
+            recount_every_closing(beginning.seats, played.log.clone())?;
             let first = replay(&world.genesis, &played.log, 1, ReplayInterruption::Nothing);
             prop_assert_eq!(&first.tables, &world.tables);
             for between in [

@@ -5,10 +5,10 @@ use std::sync::{Arc, Mutex};
 
 use aegis_crypto::{Digest, Fingerprint, Jwk, Signatures, VerifiedSignatures};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
 use crate::history::forge;
-use crate::world::*;
 
 fn jwk(n: u32) -> Value {
     serde_json::to_value(Jwk::from(secret(n).public())).unwrap()
@@ -323,7 +323,7 @@ fn a_forged_proposal_is_refused() {
 #[test]
 fn only_attested_agents_can_vote() {
     let mut world = World::with_committee(4).and_agents(2);
-    world.register(vec![world.unattested(3)]).remove(0).unwrap();
+    world.register(vec![unattested(3)]).remove(0).unwrap();
     let no = world.propose();
     assert_eq!(world.view(no).record.frozen.unwrap().electorate_size, 2);
     let named = json!({"electorate": ["a1", "a3"]});

@@ -4,9 +4,8 @@ use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::world::*;
 
 fn vote_for(world: &mut World, no: ProposalNo, voters: std::ops::RangeInclusive<u32>) {
     for voter in voters {
@@ -190,9 +189,9 @@ fn closed_rounds_keep_their_own_terms() {
 }
 
 #[test]
-fn only_closings_at_a_deadline_can_be_contested() {
+fn where_votes_are_final_only_closings_at_a_deadline_can_be_contested() {
     // Voting closed because all electors had voted.
-    let mut world = World::with_committee(4).and_agents(2);
+    let mut world = World::with_policy(4, 2, standard(|policy| policy.vote_change = false));
     let no = world.propose();
     world.approve(no, 1..=2);
     // The proposal was cancelled.

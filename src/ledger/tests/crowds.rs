@@ -4,19 +4,17 @@
 use std::collections::BTreeSet;
 
 use aegis_ledger::*;
-
-use crate::requests::at_newest_level;
-use crate::world::*;
+use aegis_testkit::*;
 
 /// Enough agents for three parts of a list.
 const CROWD: u32 = 2_500;
 
 /// Creates a cluster at the newest level with `count` agents.
 fn crowd(count: u32) -> World {
-    let mut world = at_newest_level(World::new());
+    let mut world = World::new().at_least(needed());
     let all: Vec<u32> = (1..=count).collect();
     for some in all.chunks(BATCH_MAX) {
-        let registrations = some.iter().map(|n| world.unattested(*n)).collect();
+        let registrations = some.iter().map(|n| unattested(*n)).collect();
         for receipt in world.register(registrations) {
             receipt.unwrap();
         }
@@ -202,12 +200,12 @@ fn present_and_former_keys_cannot_be_used_again() {
 
 #[test]
 fn raising_the_level_creates_summaries_of_all_agents() {
-    let mut world = World::with_agents(4);
+    let mut world = World::at(Level::One).and_agents(4);
     world.admin(Command::RemoveAgent { agent: id(4) }).unwrap();
     assert_eq!(world.tables.rows(Table::AgentSummaries), 0);
     world.restart();
     let no = world.propose();
-    let mut world = at_newest_level(world);
+    let mut world = world.at_least(needed());
     assert_eq!(world.tables.rows(Table::AgentSummaries), 4);
     world.restart();
     // This proposal opened before the level rose, and closes after it.

@@ -3,11 +3,10 @@
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Jwk, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::requests::at_newest_level;
 use crate::restores::restored;
-use crate::world::*;
 
 const WEEK_MS: u64 = 7 * 86_400_000;
 /// The distance between the numbers of an agent's first key and its later one.
@@ -30,7 +29,9 @@ fn create_space(world: &mut World, name: &str) -> SpaceId {
 /// A cluster with a committee at the newest level. `agents` is the number of agents in `default`. Then another space is
 /// created.
 fn cluster(agents: u32) -> (World, SpaceId) {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(agents);
+    let mut world = World::with_committee(4)
+        .at_least(needed())
+        .and_agents(agents);
     let space = create_space(&mut world, "board");
     (world, space)
 }
@@ -67,7 +68,7 @@ fn replace_key(world: &mut World, n: u32) {
     let claims = world.claims(&Registration {
         agent_type: AgentType::Human,
         key,
-        ..world.unattested(n)
+        ..unattested(n)
     });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
     let replace = Command::ReplaceKey {
@@ -81,7 +82,7 @@ fn replace_key(world: &mut World, n: u32) {
 
 #[test]
 fn without_other_spaces_a_single_agent_can_decide() {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(1);
+    let mut world = World::with_committee(4).at_least(needed()).and_agents(1);
     let no = propose_parameter(&mut world).unwrap();
     world.approve(no, 1..=1);
     check_restart(&world);
@@ -194,7 +195,7 @@ fn only_deciders_vote_on_actions_against_agents_of_other_spaces() {
     let member: AgentId = format!("{board}.a9").parse().unwrap();
     let registration = Registration {
         id: Some(member.clone()),
-        ..world.unattested(9)
+        ..unattested(9)
     };
     world.register(vec![registration]).remove(0).unwrap();
     name(&mut world, &[1, 2]).unwrap();
@@ -239,7 +240,7 @@ fn deciders_can_refuse_a_new_list_for_seven_days() {
 /// Until deciders are named, all agents decide, so more than half of them can refuse the first list.
 #[test]
 fn the_first_list_of_deciders_can_be_refused() {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(3);
+    let mut world = World::with_committee(4).at_least(needed()).and_agents(3);
     world.propose();
     name(&mut world, &[3]).unwrap();
     refuse(&mut world, 1).unwrap();
@@ -348,7 +349,7 @@ fn a_key_that_the_agent_adds_itself_counts_at_once() {
     let key: Jwk = secret(NEW_KEYS).public().into();
     let claims = world.claims(&Registration {
         key,
-        ..world.unattested(1)
+        ..unattested(1)
     });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
     let add = acts::AddKey {
@@ -372,16 +373,8 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
     let jwk = |key| serde_json::to_value(Jwk::from(secret(key).public())).unwrap();
     document["administrators"] = keys.map(jwk).into_iter().collect();
     let genesis = Genesis::parse(serde_json::to_vec(&document).unwrap()).unwrap();
-    let world = World {
-        ledger: Ledger::load(&Tables::default(), &genesis).unwrap(),
-        genesis,
-        tables: Tables::default(),
-        index: 0,
-        now: START_MS,
-        events: Vec::new(),
-        log: None,
-    };
-    let mut world = at_newest_level(world).and_agents(3);
+    let world = World::empty(genesis);
+    let mut world = world.at_least(needed()).and_agents(3);
     let list = |agents: &[u32]| -> Act {
         let deciders = agents.iter().map(|n| id(*n)).collect();
         acts::NameDeciders { deciders }.into()
@@ -427,7 +420,7 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
 /// later.
 #[test]
 fn open_votes_of_others_have_no_effect_once_deciders_are_named() {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(3);
+    let mut world = World::with_committee(4).at_least(needed()).and_agents(3);
     let opened = [(); 2].map(|()| propose_parameter(&mut world).unwrap());
     name(&mut world, &[3]).unwrap();
     world.approve(opened[0], 1..=3);
@@ -443,7 +436,7 @@ fn open_votes_of_others_have_no_effect_once_deciders_are_named() {
 #[test]
 fn a_vote_that_opened_before_level_3_needs_two_voters() {
     for (voters, expected) in [(1, Status::Cancelled), (2, Status::Approved)] {
-        let mut world = World::with_committee(4).and_agents(3);
+        let mut world = World::with_committee_at(Level::One, 4).and_agents(3);
         let raise_to = |to| Command::RaiseLevel { to };
         world.run(Principal::System, raise_to(Level::Two)).unwrap();
         create_space(&mut world, "board");
@@ -480,10 +473,10 @@ fn deciders_who_were_made_readers_can_refuse_a_list() {
 
 #[test]
 fn guests_and_a_few_former_members_cannot_refuse_a_list() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let guests = [6, 7].map(|n| Registration {
         weight: 0,
-        ..world.unattested(n)
+        ..unattested(n)
     });
     for receipt in world.register(guests.into()) {
         receipt.unwrap();
@@ -547,7 +540,7 @@ fn reputations_and_evidence_do_not_affect_votes_of_deciders() {
 /// A policy may require more voters than there are deciders. They could then never change the policy.
 #[test]
 fn minimum_numbers_of_voters_do_not_apply_to_deciders() {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(7);
+    let mut world = World::with_committee(4).at_least(needed()).and_agents(7);
     create_space(&mut world, "board");
     let policy = Policy {
         name: "many".parse().unwrap(),

@@ -1,11 +1,8 @@
 //! What follows a decision: appeals, the delay, changes of the ledger, and how these are undone.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::requests::at_newest_level;
-use crate::rules::*;
-use crate::world::*;
 
 const DAY_S: u64 = 86_400;
 
@@ -117,7 +114,7 @@ fn a_decision_goes_through_all_steps_up_to_its_report() {
 /// Auditors want to know when something was changed, and by which decision.
 #[test]
 fn automatic_changes_have_their_own_audit_entry() {
-    let mut world = at_newest_level(World::with_committee(4).and_agents(3));
+    let mut world = World::with_committee(4).and_agents(3).at_least(needed());
     let no = approve(&mut world, configuration(&json!({"mode": "calm"})));
     world.wait_s(5 * DAY_S);
     assert_eq!(parameter(&world, "mode").as_deref(), Some("\"calm\""));

@@ -2,13 +2,10 @@
 
 use aegis_crypto::claims::BallotAnswer;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
-
-use crate::requests::{at_level, at_newest_level};
-use crate::rules::*;
-use crate::world::*;
 
 fn delegate(scope: &str, to: u32) -> Act {
     Act::Delegate(acts::Delegate {
@@ -74,8 +71,8 @@ fn the_narrowest_delegation_applies() {
 fn from_level_2_delegates_without_a_vote_pass_votes_on() {
     let without_the_second = json!({"electorate": ["a1", "a3"]});
     for (mut world, expected) in [
-        (World::with_agents(3), None),
-        (at_newest_level(World::with_agents(3)), Some(1)),
+        (World::at(Level::One).and_agents(3), None),
+        (World::with_agents(3).at_least(needed()), Some(1)),
     ] {
         chain(&mut world, 1..3);
         let no = world.propose_with(without_the_second.clone()).unwrap();
@@ -139,8 +136,8 @@ fn an_electors_own_ballot_replaces_its_delegates() {
 }
 
 #[test]
-fn a_chain_has_at_most_16_delegations() {
-    let mut world = World::with_committee(4).and_agents(18);
+fn at_level_1_a_ballot_counts_along_at_most_16_delegations() {
+    let mut world = World::with_committee_at(Level::One, 4).and_agents(18);
     chain(&mut world, 1..18);
     let no = world.propose();
     world.cast(18, no, Choice::For).unwrap();
@@ -156,7 +153,7 @@ fn a_chain_has_at_most_16_delegations() {
     world.end_round(no);
     world.recount_and_certify(no);
 
-    let mut world = World::with_agents(18);
+    let mut world = World::at(Level::One).and_agents(18);
     for n in (2..18).rev() {
         world.act(agent(n), delegate("all", n + 1)).unwrap();
     }
@@ -169,7 +166,7 @@ fn a_chain_has_at_most_16_delegations() {
 #[test]
 fn the_maximum_length_applies_to_both_ends_of_a_chain() {
     for from_its_end in [true, false] {
-        let mut world = at_newest_level(World::with_agents(20));
+        let mut world = World::with_agents(20).at_least(needed());
         let mut links: Vec<u32> = (1..=16).collect();
         if from_its_end {
             links.reverse();
@@ -228,11 +225,11 @@ fn delegations_that_form_a_cycle_are_refused() {
 
 #[test]
 fn from_level_6_on_a_circle_is_called_a_circle() {
-    let mut world = at_level(Level::Five, World::with_agents(17));
+    let mut world = World::at(Level::Five).and_agents(17);
     chain(&mut world, 1..17);
     let refusal = world.act(agent(2), delegate("all", 1)).unwrap_err();
     assert!(refusal.to_string().contains("more than 16 times"));
-    let mut world = at_newest_level(world);
+    let mut world = world.at_least(needed());
     let circle = |through| {
         format!(
             "{} has delegated to you{through}; this would be a circle",
@@ -257,7 +254,7 @@ fn from_level_6_on_a_circle_is_called_a_circle() {
 #[test]
 fn from_level_6_on_a_round_records_the_electors_who_left_without_a_vote() {
     for (level, expected) in [(Level::Five, 0), (Level::Six, 1)] {
-        let mut world = at_level(level, World::with_agents(5));
+        let mut world = World::at(level).and_agents(5);
         world.act(agent(2), delegate("all", 1)).unwrap();
         let no = world.propose_with(json!({"quorum": 1})).unwrap();
         world.cast(3, no, Choice::For).unwrap();
@@ -301,8 +298,8 @@ fn in_a_cycle_the_nearest_ballot_counts() {
 }
 
 #[test]
-fn a_delegate_outside_the_electorate_is_not_counted() {
-    let mut world = World::with_committee(4).and_agents(4);
+fn at_level_1_a_delegate_outside_the_electorate_is_not_counted() {
+    let mut world = World::with_committee_at(Level::One, 4).and_agents(4);
     chain(&mut world, 1..4);
     // The second agent is in the middle of the chain, but cannot vote on this proposal.
     let no = world
@@ -347,7 +344,7 @@ fn delegations_are_fixed_when_voting_opens() {
 #[test]
 fn square_roots_are_computed_for_each_delegator() {
     let spend_all = || allocation(&[("for", 100)]);
-    let mut world = World::weighing(4, &[1, 1, 4, 1]);
+    let mut world = World::with_committee(4).and_weights(&[1, 1, 4, 1]);
     for n in 1..=3 {
         world.act(agent(n), delegate("all", 4)).unwrap();
     }
@@ -429,7 +426,7 @@ fn every_method_counts_delegators_as_if_they_had_voted() {
 
 #[test]
 fn contradicting_ballots_are_excluded_for_all_delegators() {
-    let mut world = World::with_committee(4).and_agents(4);
+    let mut world = World::with_committee(4).and_agents(4).and_equal_seqs();
     chain(&mut world, 1..3);
     let no = world.propose();
     world.cast(3, no, Choice::For).unwrap();
@@ -599,7 +596,7 @@ proptest! {
     #[test]
     fn delegated_votes_equal_a_naive_count(play in play(6)) {
         let open = standard(|policy| policy.early_close = EarlyClose::Never);
-        let mut world = World::with_policy(0, 6, open);
+        let mut world = World::with_policy(0, 6, open).and_equal_seqs();
         let (no, mut naive) = set_up(&mut world, &play.delegates);
         for (voter, choice) in play.moves {
             let index = voter as usize - 1;
@@ -659,7 +656,7 @@ proptest! {
 
 #[test]
 fn a_delegation_applies_to_votes_that_open_before_its_end() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let until = LedgerTime(world.now + 60_000);
     let ends = |to, until| {
         let scope = "type:decision".parse().unwrap();

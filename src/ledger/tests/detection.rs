@@ -1,10 +1,8 @@
 //! The detection of suspicious ballots, and its consequences.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::rules::*;
-use crate::world::*;
 
 const ONE: u64 = 1_000_000_000;
 const FINE: &str = "A reason of more than fifty characters, which is enough for anything.";
@@ -79,7 +77,7 @@ fn confidence_without_a_justification_is_evidence() {
 
 #[test]
 fn contradicting_ballots_count_only_towards_the_quorum() {
-    let mut world = World::with_committee(4).and_agents(3);
+    let mut world = World::with_committee(4).and_agents(3).and_equal_seqs();
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     // The same vote signed again is not a contradiction.
@@ -120,7 +118,7 @@ fn different_confidence_is_a_contradiction_if_it_is_counted() {
         (json!({}), vec![]),
         (weighted(), vec![(EvidenceKind::Equivocation, true)]),
     ] {
-        let mut world = World::with_agents(3);
+        let mut world = World::with_agents(3).and_equal_seqs();
         let no = world.propose_with(document).unwrap();
         world.reason(1, no, Choice::For, "0.5", FINE).unwrap();
         world.reason(1, no, Choice::For, "0.9", FINE).unwrap_err();
@@ -375,7 +373,7 @@ fn critical_decisions_need_trusted_agents_who_are_never_excluded() {
 
 #[test]
 fn an_agent_is_judged_once_for_a_proposal() {
-    let mut world = World::with_agents(3);
+    let mut world = World::with_agents(3).and_equal_seqs();
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     world.cast(1, no, Choice::Against).unwrap_err();

@@ -1,15 +1,14 @@
 //! Tests the counting settings from the proposal to the certified result: seats, limits, ties and thresholds.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::requests::at_level;
-use crate::rules::*;
-use crate::world::*;
 
 /// Returns a cluster at the newest level, with a committee.
 fn cluster(agents: u32, alter: impl FnOnce(&mut Policy)) -> World {
-    let mut world = at_level(Level::LATEST, World::with_committee(4)).and_agents(agents);
+    let mut world = World::with_committee(4)
+        .at_least(needed())
+        .and_agents(agents);
     world.install(standard(alter)).unwrap();
     world
 }
@@ -30,8 +29,15 @@ fn election(method: &str, settings: &Value) -> Value {
     document
 }
 
-impl World {
+trait ElectionWorld {
     /// Casts a ballot for each agent. Each has the letters of its options.
+    fn mark(&mut self, no: ProposalNo, ballots: &str);
+    /// Returns the letters of the elected and of the tied options.
+    fn winners(&self, no: ProposalNo) -> (String, String);
+    fn outcome(&self, no: ProposalNo) -> Option<Outcome>;
+}
+
+impl ElectionWorld for World {
     fn mark(&mut self, no: ProposalNo, ballots: &str) {
         let method = self.view(no).record.frozen.unwrap().method;
         for (voter, ballot) in (1..).zip(ballots.split(' ')) {
@@ -47,7 +53,6 @@ impl World {
         }
     }
 
-    /// Returns the letters of the elected and of the tied options.
     fn winners(&self, no: ProposalNo) -> (String, String) {
         let Winners { elected, tied } = self.view(no).winners;
         let letters = |ids: Vec<OptionId>| ids.iter().map(OptionId::as_str).collect();
@@ -265,7 +270,7 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
 #[test]
 fn earlier_levels_do_not_know_the_settings() {
     let document = election("approval", &json!({"seats": 2}));
-    let mut world = at_level(Level::Five, World::with_committee(4)).and_agents(2);
+    let mut world = World::with_committee_at(Level::Five, 4).and_agents(2);
     let text = world
         .propose_with(document.clone())
         .unwrap_err()
@@ -274,11 +279,11 @@ fn earlier_levels_do_not_know_the_settings() {
     assert!(text.contains(known) && !text.contains("choose"), "{text}");
 
     // At level 1 the field is free text, and stays so after an upgrade.
-    let mut world = World::with_committee(4).and_agents(2);
+    let mut world = World::with_committee_at(Level::One, 4).and_agents(2);
     let mut draft = document;
     draft["open"] = false.into();
     let no = world.propose_with(draft).unwrap();
-    let mut world = at_level(Level::LATEST, world);
+    let mut world = world.at_least(needed());
     let open = Ordered::Step {
         proposal: no,
         step: Step::Open,

@@ -1,10 +1,8 @@
 //! An agent that cannot vote gets the reason, both when its ballot is refused and when it asks.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::requests::at_newest_level;
-use crate::world::*;
 
 /// Returns the reason why an agent's ballot is refused, and checks that a query gives the same reason.
 fn reason(world: &mut World, voter: u32, no: ProposalNo) -> Ineligibility {
@@ -22,8 +20,8 @@ fn reason(world: &mut World, voter: u32, no: ProposalNo) -> Ineligibility {
 
 #[test]
 fn agents_get_the_reason_why_they_cannot_vote() {
-    let mut world = at_newest_level(World::with_committee(4).and_agents(3));
-    let unattested = world.unattested(4);
+    let mut world = World::with_committee(4).and_agents(3).at_least(needed());
+    let unattested = unattested(4);
     world.register(vec![unattested]).remove(0).unwrap();
     let (oracle, named) = (
         json!({"electorate": {"types": ["oracle", "human"], "attested": true}}),
@@ -63,7 +61,7 @@ fn agents_get_the_reason_why_they_cannot_vote() {
 /// The first release cannot decode the newer reasons.
 #[test]
 fn level_1_gives_only_the_reason_of_the_first_release() {
-    let mut world = World::with_agents(3);
+    let mut world = World::at(Level::One).and_agents(3);
     let no = world.propose_with(json!({"electorate": ["a1"]})).unwrap();
     assert_eq!(reason(&mut world, 2, no), Ineligibility::NotInElectorate);
 }

@@ -2,12 +2,11 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::approval_rules::{act, rule};
 use crate::overrides::{overriding, signed};
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
 
 const DAY_MS: u64 = 86_400_000;
 
@@ -78,7 +77,7 @@ fn decided(world: &mut World, reasons: &[&str]) -> (ProposalNo, Vec<VoteId>) {
 
 #[test]
 fn erasing_one_reason_keeps_the_same_words_of_others() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let salted = salted("because", [7; 16]);
     let (no, votes) = decided(&mut world, &["because", &salted, "because"]);
     after_days(&mut world, 30);
@@ -112,7 +111,7 @@ fn erasing_one_reason_keeps_the_same_words_of_others() {
 
 #[test]
 fn reasons_stay_until_the_decision_is_final() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let erasure = erase(&mut world, agent(1), 1).unwrap();
     world.tick_at(world.now + 6 * DAY_MS);
     let no = world
@@ -139,7 +138,7 @@ fn reasons_stay_until_the_decision_is_final() {
 
 #[test]
 fn an_order_can_be_suspended_resumed_and_withdrawn() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     let (_, votes) = decided(&mut world, &["mine", "yours"]);
     after_days(&mut world, 30);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
@@ -186,7 +185,7 @@ fn an_order_can_be_suspended_resumed_and_withdrawn() {
 
 #[test]
 fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let no = world
         .propose_with(json!({
             "title": "Ann's sick leave", "description": "She has the flu", "justification": "J",
@@ -225,7 +224,7 @@ fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
 
 #[test]
 fn a_rule_erases_old_texts_after_its_period() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     let (first, old) = decided(&mut world, &["old", "old"]);
     after_days(&mut world, 60);
     let (second, new) = decided(&mut world, &["new", "new"]);
@@ -263,14 +262,14 @@ fn a_rule_erases_old_texts_after_its_period() {
 
 #[test]
 fn reasons_from_before_level_4_get_rows_of_their_own() {
-    let mut world = at_level(Level::Three, World::with_agents(4));
+    let mut world = World::at(Level::Three).and_agents(4);
     let mut votes = Vec::new();
     for _ in 0..150 {
         votes.extend(decided(&mut world, &["same", "same", "other"]).1);
     }
     assert_eq!(world.tables.rows(Table::Justifications), 2);
     world.tick_at(world.now + 30 * DAY_MS);
-    let mut world = at_level(Level::Four, world);
+    let mut world = world.at_least(Level::Four);
     // Reasons can be read while they are moved.
     assert_eq!(reason(&world, votes[0]).as_deref(), Some("same"));
     settle(&mut world);
@@ -287,7 +286,7 @@ fn reasons_from_before_level_4_get_rows_of_their_own() {
 
 #[test]
 fn members_of_other_spaces_cannot_see_or_touch_an_order() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     let create = acts::CreateSpace {
         space: "board".parse().unwrap(),
         public: false,
@@ -301,7 +300,7 @@ fn members_of_other_spaces_cannot_see_or_touch_an_order() {
     let member: AgentId = format!("{}.eve", board.id).parse().unwrap();
     let eve = Registration {
         id: Some(member.clone()),
-        ..world.unattested(9)
+        ..unattested(9)
     };
     world.register(vec![eve]).remove(0).unwrap();
     let withdraw = Command::Act(acts::WithdrawErasure { erasure }.into());
@@ -331,7 +330,7 @@ fn members_of_other_spaces_cannot_see_or_touch_an_order() {
 
 #[test]
 fn the_shortest_rule_does_not_keep_the_leader_busy() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     let act = acts::SetRetention {
         space: "default".parse().unwrap(),
         category: Category::Standard,
@@ -351,7 +350,7 @@ fn the_shortest_rule_does_not_keep_the_leader_busy() {
 
 #[test]
 fn all_texts_of_a_proposal_are_erased_also_later_ones() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let no = world
         .propose_with(json!({"title": "(erased)", "description": "secret", "target": "Ann"}))
         .unwrap();
@@ -375,7 +374,7 @@ fn all_texts_of_a_proposal_are_erased_also_later_ones() {
 
 /// Creates a cluster in which the agents 1 and 2 may override a rule.
 fn with_overriders(level: Level) -> World {
-    let mut world = at_level(level, World::with_agents(3));
+    let mut world = World::at(level).and_agents(3);
     for n in [1, 2] {
         let (agent, group) = (id(n), "managers".parse().unwrap());
         let join = acts::JoinGroup { agent, group };
@@ -448,7 +447,7 @@ fn below_level_6_an_order_reports_that_it_leaves_overrides() {
                 .unwrap()
                 .has_overrides
     );
-    let mut world = at_level(Level::Six, world);
+    let mut world = world.at_least(Level::Six);
     erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
     assert!(
@@ -468,7 +467,7 @@ fn erase_proposal(world: &mut World, proposal: ProposalNo) -> ErasureNo {
 
 #[test]
 fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let document = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
     let draft = world.propose_document(agent(1), document).unwrap();
     let long = json!({"voting_period_s": 100 * 86_400});
@@ -525,7 +524,7 @@ pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]
 
 #[test]
 fn a_restore_keeps_orders_that_wait_or_were_suspended_or_withdrawn() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let (_, votes) = decided(&mut world, &["1", "2", "3", "4", "5"]);
     after_days(&mut world, 30);
     let [withdrawn, suspended, done] = [1, 2, 3].map(|n| erase(&mut world, agent(n), n).unwrap());
@@ -561,7 +560,7 @@ fn a_snapshot_of_a_lower_level_does_not_bring_the_reason_for_an_override_back() 
     let mut world = with_overriders(Level::Five);
     override_rule(&mut world, 1, "Ann is ill");
     let mut snapshot = world.again();
-    let mut world = at_level(Level::Six, world);
+    let mut world = world.at_least(Level::Six);
     erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
     restore_orders(&mut snapshot, &all_orders(&world));

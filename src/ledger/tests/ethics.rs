@@ -1,9 +1,8 @@
 //! Ethical rules, from the policy that contains them to the proposal that they refuse.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::world::*;
 
 /// A rule for documents of one type. Documents of other types do not have the fields that it requires.
 fn no_harm() -> Value {

@@ -3,12 +3,11 @@
 use aegis_crypto::secret::{EncryptedBallot, KeySecret};
 use aegis_crypto::{Committee, Jwk, SeatNo};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::rules::*;
-use crate::seats::{Seats, seat_key};
+use crate::seats::{SeatWorld as _, Seats, seat_key};
 use crate::secret::{vote, world, world_with};
-use crate::world::*;
 
 pub fn forge<R: Record>(world: &mut World, row_key: Vec<u8>, alter: impl FnOnce(&mut R)) {
     let mut record = R::read(&world.tables, &row_key).unwrap().unwrap();

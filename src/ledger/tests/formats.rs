@@ -3,9 +3,7 @@
 use aegis_crypto::secret::KeyRecord;
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::*;
-
-use crate::requests::at_level;
-use crate::world::*;
+use aegis_testkit::*;
 
 #[test]
 fn the_encoding_of_entries_has_not_changed() {
@@ -111,7 +109,7 @@ fn invalid_encodings_are_refused() {
 
 #[test]
 fn the_tables_of_a_history_have_not_changed() {
-    let mut world = World::with_agents(4);
+    let mut world = World::empty(genesis_with(0)).and_agents(4);
     let no = world.propose();
     for (voter, choice) in [
         (1, Choice::For),
@@ -137,11 +135,11 @@ const PINNED_STATE: &str = "ce5dcbb279f438f9d85a64f0a78b5d0171f2817bfc128fcbdea2
 /// contradicting ballot, and a signed key replacement.
 #[test]
 fn the_tables_of_a_certified_history_have_not_changed() {
-    let mut world = World::with_committee(4).and_agents(3);
+    let mut world = World::empty(genesis_with(4)).and_agents(3);
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     world.cast(1, no, Choice::Against).unwrap_err();
-    let plain = world.unattested(9);
+    let plain = unattested(9);
     world.register(vec![plain]).remove(0).unwrap();
     let replace = Ordered::ReplaceKey {
         agent: id(9),
@@ -197,13 +195,10 @@ fn refusals_are_stored_in_the_format_of_the_level() {
     };
     let text = hex(b"end tokens");
     assert_eq!(
-        stored(World::new()),
+        stored(World::empty(genesis_with(0))),
         format!("00 ac02ac02 0112026131{:02x}{text}", "end tokens".len())
     );
-    assert_eq!(
-        stored(at_level(Level::Two, World::new())),
-        "01 ac02ac02 01120261315f01"
-    );
+    assert_eq!(stored(World::at(Level::Two)), "01 ac02ac02 01120261315f01");
 }
 
 /// Snapshots identify tables by their number, and scripts by their name.

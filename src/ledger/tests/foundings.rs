@@ -4,14 +4,14 @@
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
-use crate::history::{acts, check, play_with};
+use crate::history::{Beginning, acts, check, levels, play_with};
 use crate::replay::{ReplayInterruption, replay};
-use crate::requests::{at_level, at_newest_level};
+use crate::seats::SeatWorld as _;
 use crate::walk::recount_every_closing;
-use crate::world::*;
 
 /// Returns the valid claims of a founding at this moment. The seats have the keys of new validators.
 pub fn claims(world: &World) -> FoundingClaims {
@@ -105,7 +105,7 @@ fn a_founded_committee_certifies_old_and_new_closings() {
 #[test]
 fn a_founding_produces_an_event_from_level_6_on() {
     for (level, is_announced) in [(Level::Five, false), (Level::Six, true)] {
-        let mut world = at_level(level, World::with_committee(4));
+        let mut world = World::with_committee_at(level, 4);
         let statement = sign(&claims(&world), ADMINISTRATOR);
         found(&mut world, vec![statement]).unwrap();
         let event = EventKind::CommitteeFounded { epoch: 1 };
@@ -201,8 +201,8 @@ fn more_than_half_of_the_administrators_must_sign() {
 
 #[test]
 fn a_first_committee_repeats_open_rounds_with_attested_voters() {
-    let mut world = at_newest_level(World::new()).and_agents(3);
-    let unattested = world.unattested(4);
+    let mut world = World::new().at_least(needed()).and_agents(3);
+    let unattested = unattested(4);
     world.register(vec![unattested]).remove(0).unwrap();
     let decided = world.propose();
     world.approve(decided, 1..=4);
@@ -237,12 +237,12 @@ fn a_first_committee_repeats_open_rounds_with_attested_voters() {
 fn replicas_agree_whenever_the_first_committee_is_founded() {
     let position = any::<prop::sample::Index>;
     check(
-        || (acts(1..100), position(), 2..9_usize),
-        |(acts, founded_at, batch)| {
+        || (levels(), acts(1..100), position(), 2..9_usize),
+        |(level, acts, founded_at, batch)| {
             let at = founded_at.index(acts.len());
-            let played = play_with(0, &acts, |played, position| {
+            let played = play_with(Beginning { seats: 0, level }, &acts, |played, position| {
                 if position == at {
-                    played.raise();
+                    played.enter(raising(Level::Two));
                     let statements = vec![sign(&claims(&played.world), ADMINISTRATOR)];
                     played.enter(Entry {
                         principal: Principal::Administrator,

@@ -5,12 +5,11 @@ use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::{Typ, jws};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::requests::{at_level, at_newest_level};
-use crate::rules::standard;
+use crate::seats::SeatWorld as _;
 use crate::secret::{decrypt, world_with};
-use crate::world::*;
 
 /// The number of a voter's new key is this much higher than the voter's.
 pub const NEW: u32 = 100;
@@ -56,7 +55,7 @@ fn counted(world: &World, no: ProposalNo) -> (u64, u64) {
 }
 
 fn open_world() -> World {
-    at_newest_level(World::with_committee(4).and_agents(3))
+    World::with_committee(4).and_agents(3).at_least(needed())
 }
 
 #[test]
@@ -136,7 +135,7 @@ fn own_keys_and_keys_from_before_the_vote_count_as_usual() {
 
 #[test]
 fn at_level_5_a_given_key_closes_the_vote_and_has_no_event() {
-    let mut world = at_level(Level::Five, World::with_committee(4).and_agents(3));
+    let mut world = World::with_committee_at(Level::Five, 4).and_agents(3);
     let no = world.propose();
     for voter in 1..=2 {
         world.cast(voter, no, Choice::For).unwrap();

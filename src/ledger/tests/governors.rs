@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::claims::OverrideClaims;
 use aegis_crypto::{Digest, Jwk, Kid, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::history::{PlayedHistory, check};
 use crate::replay::{ReplayInterruption, replay};
-use crate::world::*;
 
 const DAY_MS: u64 = 86_400_000;
 const WEEK_MS: u64 = 7 * DAY_MS;
@@ -245,16 +245,7 @@ struct Game {
 
 impl Game {
     fn new(seats: u32) -> Self {
-        let genesis = genesis(seats);
-        let world = World {
-            ledger: Ledger::load(&Tables::default(), &genesis).unwrap(),
-            genesis,
-            tables: Tables::default(),
-            index: 0,
-            now: START_MS,
-            events: Vec::new(),
-            log: None,
-        };
+        let world = World::empty(genesis(seats));
         let mut game = Self {
             played: PlayedHistory {
                 world,
@@ -334,7 +325,7 @@ impl Game {
             id: Some(self.id(agent)),
             key: secret(signer).public().into(),
             weight,
-            ..self.world().unattested(agent)
+            ..unattested(agent)
         };
         let claims = self.world().claims(&plain);
         let sign = |n| Some(jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap());
@@ -410,7 +401,7 @@ impl Game {
             CommandSigner::Agent(giver, with) => giver == agent && self.counts(&kid(giver, with)),
             _ => false,
         };
-        if !is_own && self.level() == Level::Three {
+        if !is_own && self.level() >= Level::Three {
             let from = self.world().now + WEEK_MS;
             self.counts_from.insert(kid(agent, key_no), from);
         }
@@ -426,7 +417,7 @@ impl Game {
                 None
             }
             GovernorStep::Rise => {
-                let to = Level::Three;
+                let to = level_under_test().max(Level::Three);
                 self.run(Principal::System, Command::RaiseLevel { to })
                     .unwrap();
                 None
@@ -651,7 +642,9 @@ impl Game {
             GovernorStep::Restored => {
                 let (incarnation, head) = (7, self.world().ledger.core().audit_head);
                 let restored = Command::Restored { incarnation, head };
-                self.run(Principal::System, restored).unwrap();
+                // From level 7 on, only restored tables accept this entry.
+                let is_accepted = self.world().level() < Level::Seven;
+                assert_eq!(self.run(Principal::System, restored).is_ok(), is_accepted);
                 None
             }
         };
@@ -665,7 +658,7 @@ impl Game {
         let requester = self.id(by);
         let space = self.space.clone().filter(|_| by == OUTSIDER);
         let rule = query::approval_rule(tables, space.as_ref(), &name("deploy"), None).unwrap();
-        let Some(rule) = rule.filter(|_| self.level() == Level::Three) else {
+        let Some(rule) = rule.filter(|_| self.level() >= Level::Three) else {
             return Ok(None);
         };
         let approvers = query::approvers_under(tables, genesis, &rule, &requester).unwrap();

@@ -3,17 +3,15 @@
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Signatures, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
 
 /// Registers an agent with this id and weight, and the key number `n`.
 fn register(world: &mut World, n: u32, id: &str, weight: u32) -> Result<AgentReceipt, Refusal> {
     let registration = Registration {
         id: Some(id.parse().unwrap()),
         weight,
-        ..world.unattested(n)
+        ..unattested(n)
     };
     world.register(vec![registration]).remove(0)
 }
@@ -29,7 +27,7 @@ fn electors(world: &World, no: ProposalNo) -> Vec<String> {
 
 #[test]
 fn a_guest_can_vote_only_if_it_or_its_host_is_named() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     for (n, id, weight) in [
         (10, "fair", 0),
         (11, "fair:1", 0),
@@ -62,7 +60,7 @@ fn a_guest_can_vote_only_if_it_or_its_host_is_named() {
 
 #[test]
 fn level_1_refuses_guests() {
-    let mut world = World::with_agents(1);
+    let mut world = World::at(Level::One).and_agents(1);
     let refusal = register(&mut world, 10, "fair", 0).unwrap_err();
     assert_eq!(refusal.code(), "invalid_field");
 }
@@ -87,12 +85,12 @@ fn guest(n: u32) -> AgentId {
 impl ImportedElection {
     /// Holds an election in which all guests but the last one vote.
     fn held(level: Level, guests: u32) -> Self {
-        let mut world = at_level(level, World::with_committee(4).and_agents(3));
+        let mut world = World::with_committee_at(level, 4).and_agents(3);
         let registrations = (0..guests).map(|n| {
             let registration = Registration {
                 id: Some(guest(n)),
                 weight: 0,
-                ..world.unattested(FIRST + n)
+                ..unattested(FIRST + n)
             };
             let claims = world.claims(&registration);
             let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();
@@ -250,7 +248,7 @@ fn the_delegations_of_a_deleted_guest_are_deleted() {
     let registration = Registration {
         id: Some(guest(3)),
         weight: 0,
-        ..fair.world.unattested(900)
+        ..unattested(900)
     };
     let claims = fair.world.claims(&registration);
     let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();

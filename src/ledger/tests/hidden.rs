@@ -3,19 +3,17 @@
 use std::ops::ControlFlow;
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
-
-use crate::requests::at_newest_level;
-use crate::rules::*;
-use crate::tables::Tables;
-use crate::world::*;
 
 /// Tables in which rows differ only by digests. Nobody can guess the hashed data, since they include signatures.
 const DIGESTS: [Table; 3] = [Table::Core, Table::Audit, Table::Tree];
 
 fn world(seats: u32, voters: u32, policy: Policy) -> World {
-    let mut world = at_newest_level(World::with_committee(seats).and_agents(voters));
+    let mut world = World::with_committee(seats)
+        .and_agents(voters)
+        .at_least(needed());
     world.install(policy).unwrap();
     world
 }

@@ -7,33 +7,33 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::*;
+use aegis_testkit::World;
 use proptest::prelude::*;
 
 use crate::clocks::play_with_wrong_clocks;
 use crate::history::*;
 use crate::naive;
 use crate::replay::*;
-use crate::world::World;
 
 fn histories() -> impl Strategy<Value = Vec<ActWithKey>> {
     acts(1..80)
 }
 
-/// Generates histories for clusters with and without a committee.
-fn all_histories() -> impl Strategy<Value = (u32, Vec<ActWithKey>)> {
-    (seats(), histories())
+/// Generates histories for clusters at every level, with and without a committee.
+fn all_histories() -> impl Strategy<Value = (Beginning, Vec<ActWithKey>)> {
+    (beginnings(), histories())
 }
 
 #[test]
 fn all_replays_produce_the_same_bytes() {
     check(
         || (all_histories(), 2..9_usize),
-        |((seats, acts), batch)| {
+        |((beginning, acts), batch)| {
             let PlayedHistory {
                 world,
                 log,
                 answers,
-            } = play(seats, &acts);
+            } = play(beginning, &acts);
             let first = replay(&world.genesis, &log, 1, ReplayInterruption::Nothing);
             prop_assert_eq!(&first.tables, &world.tables);
             prop_assert_eq!(&first.ledger, &world.ledger);
@@ -60,7 +60,7 @@ fn two_processes_with_different_batches_agree() {
     let replay_all = |batch: usize| -> Vec<String> {
         let some = seeds().into_iter().take(6);
         some.map(|seed| {
-            let PlayedHistory { world, log, .. } = play(seats_of(seed), &drawn(seed, 120));
+            let PlayedHistory { world, log, .. } = play(beginning_of(seed), &drawn(seed, 120));
             let replayed = replay(&world.genesis, &log, batch, ReplayInterruption::Nothing);
             let (state, trace) = (replayed.tables.digest(), replayed.trace);
             format!("replayed seed {seed}: state {state}, trace {trace}")
@@ -100,8 +100,8 @@ fn say(line: &str) {
 
 #[test]
 fn tallies_equal_a_naive_count() {
-    check(all_histories, |(seats, acts)| {
-        let world = play(seats, &acts).world;
+    check(all_histories, |(beginning, acts)| {
+        let world = play(beginning, &acts).world;
         let proposals = query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
         for view in proposals.items {
             let naive = naive::tally(&world, &view.record);
@@ -137,12 +137,15 @@ fn has_sides(record: &ProposalRecord) -> bool {
 #[test]
 fn a_request_with_an_idempotency_key_runs_once_a_day() {
     check(
-        || (seats(), prop_oneof![histories(), requests()]),
-        |(seats, acts)| {
-            let played = play(seats, &acts);
+        || (beginnings(), prop_oneof![histories(), requests()]),
+        |(beginning, acts)| {
+            let played = play(beginning, &acts);
             let mut first: BTreeMap<_, (aegis_crypto::Digest, &Answer)> = BTreeMap::new();
             for ((_, entry), answer) in played.log.iter().zip(&played.answers) {
-                let Some(request) = &entry.request else {
+                let is_ballot_or_own =
+                    matches!(entry.principal, Principal::Voters | Principal::System);
+                let ignores_key = answer.level >= Level::Seven && is_ballot_or_own;
+                let Some(request) = entry.request.as_ref().filter(|_| !ignores_key) else {
                     continue;
                 };
                 let name = (entry.principal.clone(), request.key.clone());
@@ -168,9 +171,9 @@ fn a_request_with_an_idempotency_key_runs_once_a_day() {
 #[test]
 fn contradicting_ballots_leave_evidence() {
     check(
-        || (seats(), prop_oneof![histories(), conflicting_votes()]),
-        |(seats, acts)| {
-            let played = play(seats, &acts);
+        || (beginnings(), prop_oneof![histories(), conflicting_votes()]),
+        |(beginning, acts)| {
+            let played = play(beginning, &acts);
             let tables = &played.world.tables;
             for ((_, entry), answer) in played.log.iter().zip(&played.answers) {
                 let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) =
@@ -226,7 +229,11 @@ fn agrees(world: &World, ballot: &CheckedBallot, counted: &BallotRecord) -> bool
         .unwrap();
     let mut electors = electorate.electors.into_iter();
     let credits = electors.find(|one| one.id == ballot.voter).unwrap().credits;
-    let changes = frozen.policy.vote_change && ballot.seq != counted.seq;
+    let is_numbered_alike = ballot.seq.is_some() && ballot.seq == counted.seq;
+    let changes = match frozen.tally_version {
+        1 => frozen.policy.vote_change && ballot.seq != counted.seq,
+        _ => !is_numbered_alike,
+    };
     changes || Marks::read(&ballot.said, &frozen, credits).unwrap() == counted.marks
 }
 
@@ -240,7 +247,7 @@ fn random_histories_reach_all_important_states() {
     for seed in seeds() {
         // One history is long enough to complete a subtree of the audit entries.
         let count = if seed == 1 { 400 } else { 240 };
-        let played = play(seats_of(seed), &drawn(seed, count));
+        let played = play(beginning_of(seed), &drawn(seed, count));
         let tables = &played.world.tables;
         for entry in query::audit(tables, 0, 10_000).unwrap().items {
             reached.insert(format!("{} {}", entry.kind, entry.outcome));
@@ -289,10 +296,10 @@ fn random_histories_reach_all_important_states() {
     }
     // Histories in which the clocks were ahead.
     for seed in 1..=8 {
-        let corrected = play_with_wrong_clocks(seats_of(seed), &drawn(seed, 90), 30, 60);
+        let corrected = play_with_wrong_clocks(beginning_of(seed), &drawn(seed, 90), 30, 60);
         reached.extend(describe_events(&corrected.world.events));
     }
-    // These histories are played at level 1. Other tests cover the tables of later levels.
+    // These histories have only the commands of level 1. Other tests cover the tables of later levels.
     let tables = Table::ALL.into_iter().filter(|it| it.is_in_all_versions());
     // Other tests also cover approvals.
     let steps = TRANSITIONS

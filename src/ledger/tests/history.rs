@@ -4,12 +4,12 @@ use aegis_crypto::claims::{AgentType, ProposalClaims};
 use aegis_crypto::{Digest, Jwk, SeatNo, Typ, jws};
 use aegis_ledger::Act as LedgerAct;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use serde_json::json;
 
 use crate::random_acts::*;
-use crate::world::*;
 
 /// An act in a random history. Agent 0 is an administrator.
 #[derive(Clone, Debug)]
@@ -170,9 +170,6 @@ pub enum CertificateQuality {
 
 /// An act and the idempotency key of its request.
 pub type ActWithKey = (RandomAct, Option<u8>);
-
-/// A log: the timestamp of each entry, and the entry.
-pub type Log = Vec<(u64, Entry)>;
 
 const STEPS: [Step; 5] = [
     Step::Review,
@@ -483,42 +480,56 @@ pub struct PlayedHistory {
     pub answers: Vec<Answer>,
 }
 
-/// Generates the size of the committee; 0 means that there is none.
+/// How the cluster of a history begins.
+#[derive(Clone, Copy, Debug)]
+pub struct Beginning {
+    /// The size of the committee; 0 means that there is none.
+    pub seats: u32,
+    pub level: Level,
+}
+
+const SEATS: [u32; 3] = [0, 1, 4];
+
+/// Generates the size of the committee.
 pub fn seats() -> impl Strategy<Value = u32> {
-    prop_oneof![Just(0), Just(1), Just(4)]
+    prop::sample::select(&SEATS)
 }
 
-/// Returns the size of the committee for a seed.
-pub fn seats_of(seed: u64) -> u32 {
-    [0, 1, 4][usize::try_from(seed % 3).unwrap()]
+/// Generates the newest level for more than half of the histories.
+pub fn levels() -> impl Strategy<Value = Level> {
+    prop_oneof![Just(Level::LATEST), prop::sample::select(&Level::ALL)]
 }
 
-/// Plays acts in a cluster with a committee of this size, and records the log entries. Statements are signed for the
-/// state at that moment.
-pub fn play(seats: u32, acts: &[ActWithKey]) -> PlayedHistory {
-    play_raising(seats, acts, None)
+pub fn beginnings() -> impl Strategy<Value = Beginning> {
+    (seats(), levels()).prop_map(|(seats, level)| Beginning { seats, level })
 }
 
-/// Like [`play`], but the cluster's level rises before the act with the index `raised_at`.
-pub fn play_raising(seats: u32, acts: &[ActWithKey], raised_at: Option<usize>) -> PlayedHistory {
-    play_with(seats, acts, |played, position| {
-        if raised_at == Some(position) {
-            played.raise();
-        }
-    })
+/// Consecutive seeds go through all combinations of a committee and a level.
+pub fn beginning_of(seed: u64) -> Beginning {
+    let seed = usize::try_from(seed).unwrap();
+    Beginning {
+        seats: SEATS[seed % SEATS.len()],
+        level: Level::ALL[seed % Level::ALL.len()],
+    }
+}
+
+/// Plays acts in a new cluster, and records the log entries. Statements are signed for the state at that moment.
+pub fn play(beginning: Beginning, acts: &[ActWithKey]) -> PlayedHistory {
+    play_with(beginning, acts, |_, _| {})
 }
 
 /// Like [`play`], but calls `before` before each act.
 pub fn play_with(
-    seats: u32,
+    Beginning { seats, level }: Beginning,
     acts: &[ActWithKey],
     mut before: impl FnMut(&mut PlayedHistory, usize),
 ) -> PlayedHistory {
     let mut played = PlayedHistory {
-        world: World::with_committee(seats),
+        world: World::empty(genesis_with(seats)),
         log: Vec::new(),
         answers: Vec::new(),
     };
+    played.enter(raising(level));
     let founders = (1..=FOUNDERS)
         .map(|n| played.registration(n, RegistrationForm::Attested))
         .collect();
@@ -571,15 +582,6 @@ impl PlayedHistory {
     pub fn enter(&mut self, entry: Entry) {
         self.log.push((self.world.now, entry.clone()));
         self.answers.push(self.world.apply(entry));
-    }
-
-    /// Raises the cluster's level.
-    pub fn raise(&mut self) {
-        self.enter(Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::RaiseLevel { to: Level::Two },
-        });
     }
 
     /// Gives a command as an administrator, signed if necessary.
@@ -878,7 +880,7 @@ impl PlayedHistory {
     }
 
     fn registration(&self, n: u32, form: RegistrationForm) -> Registration {
-        let mut registration = self.world.unattested(n);
+        let mut registration = unattested(n);
         if n.is_multiple_of(5) {
             registration.agent_type = AgentType::Oracle;
         }

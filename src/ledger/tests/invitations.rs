@@ -1,14 +1,13 @@
 //! Invitations: each works once, the latest one counts, and none lets an owner or a manager act as somebody else.
 
+use aegis_crypto::Digest;
 use aegis_crypto::claims::VoteClaims;
-use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::InvitationFault::*;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::approvals::document;
-use crate::requests::at_newest_level;
-use crate::world::*;
 
 const OWNER: u32 = 1;
 const MANAGER: u32 = 2;
@@ -23,51 +22,9 @@ struct Club {
     space: SpaceId,
 }
 
-/// Returns the act that uses the invitation with this text, and registers the key with this number.
-pub fn using(world: &World, agent: AgentId, text: &str, key: u32) -> acts::UseInvitation {
-    using_with_weight(world, agent, text, key, 1)
-}
-
-pub fn using_with_weight(
-    world: &World,
-    agent: AgentId,
-    text: &str,
-    key: u32,
-    weight: u32,
-) -> acts::UseInvitation {
-    let claims = world.claims(&Registration {
-        id: Some(agent.clone()),
-        weight,
-        ..world.unattested(key)
-    });
-    let signed_by = |signer| jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap();
-    acts::UseInvitation {
-        agent,
-        digest: Digest::of(text),
-        name: "Ann".to_owned(),
-        attestation: signed_by(REGISTRAR),
-        proof: signed_by(key),
-    }
-}
-
-/// Returns the act that records the operator's invitation with this text for a new member.
-pub fn inviting(world: &World, agent: AgentId, text: &str) -> acts::RecordInvitations {
-    acts::RecordInvitations {
-        invitations: vec![SignedInvitation {
-            agent,
-            digest: Digest::of(text),
-            weight: 1,
-        }],
-        adds_keys: false,
-        asked_by: None,
-        role: Role::Member,
-        expires_at: LedgerTime(world.now + 7 * DAY_MS),
-    }
-}
-
 impl Club {
     fn new() -> Self {
-        let mut world = at_newest_level(World::with_committee(4));
+        let mut world = World::with_committee(4).at_least(needed());
         let (space, public): (Name, _) = ("club".parse().unwrap(), false);
         let create = acts::CreateSpace {
             space: space.clone(),

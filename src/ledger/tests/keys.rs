@@ -3,9 +3,7 @@
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Typ, jws};
 use aegis_ledger::*;
-
-use crate::requests::at_newest_level;
-use crate::world::*;
+use aegis_testkit::*;
 
 /// Returns a command that adds another attested key to agent 1.
 fn another(world: &World, seed: u32) -> Ordered {
@@ -13,7 +11,7 @@ fn another(world: &World, seed: u32) -> Ordered {
     let claims = world.claims(&Registration {
         agent_type: AgentType::Human,
         key,
-        ..world.unattested(1)
+        ..unattested(1)
     });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
     Ordered::Act(
@@ -35,7 +33,7 @@ fn end(seed: u32) -> Ordered {
 const PHONE: u32 = 50;
 
 fn with_a_phone() -> World {
-    let mut world = at_newest_level(World::with_committee(4).and_agents(2));
+    let mut world = World::with_committee(4).and_agents(2).at_least(needed());
     let phone = another(&world, PHONE);
     world.order_by(agent(1), 1, phone).unwrap();
     world
@@ -124,8 +122,8 @@ fn further_keys_must_be_attested_and_their_number_is_limited() {
 
 #[test]
 fn an_agent_can_vote_once_its_only_key_is_attested() {
-    let mut world = at_newest_level(World::with_committee(4));
-    let registrations = vec![world.unattested(1), world.attested(2)];
+    let mut world = World::with_committee(4).at_least(needed());
+    let registrations = vec![unattested(1), world.attested(2)];
     for receipt in world.register(registrations) {
         receipt.unwrap();
     }

@@ -2,15 +2,13 @@
 //! replicas must agree.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde::Deserialize;
 use serde_json::json;
 
 use crate::history::*;
 use crate::replay::*;
-use crate::rules::*;
-use crate::tables::Tables;
-use crate::world::*;
 
 /// A log as (timestamp, entry).
 type EncodedLog = Vec<(u64, Vec<u8>)>;
@@ -103,21 +101,23 @@ fn replicas_agree_whenever_the_level_rises() {
     check(
         || {
             (
-                seats(),
+                (seats(), prop::sample::select(&Level::ALL))
+                    .prop_map(|(seats, level)| Beginning { seats, level }),
                 acts(1..80),
                 any::<prop::sample::Index>(),
                 2..9_usize,
             )
         },
-        |(seats, acts, raised_at, batch)| {
+        |(beginning, acts, raised_at, batch)| {
             let raised_at = raised_at.index(acts.len());
-            let raised = play_raising(seats, &acts, Some(raised_at));
-            let plain = play(seats, &acts);
-            let rises_at = raised
-                .log
-                .iter()
-                .position(|(_, entry)| is_rise(entry))
-                .unwrap();
+            let mut rises_at = 0;
+            let raised = play_with(beginning, &acts, |played, position| {
+                if position == raised_at {
+                    rises_at = played.log.len();
+                    played.enter(raising(Level::LATEST));
+                }
+            });
+            let plain = play(beginning, &acts);
             let genesis = &raised.world.genesis;
             let before = replay(
                 genesis,
@@ -134,7 +134,7 @@ fn replicas_agree_whenever_the_level_rises() {
             prop_assert_eq!(before.trace, same.trace);
             let first = replay(genesis, &raised.log, 1, ReplayInterruption::Nothing);
             prop_assert_eq!(&first.tables, &raised.world.tables);
-            prop_assert_eq!(first.ledger.core().level, Level::Two);
+            prop_assert_eq!(first.ledger.core().level, Level::LATEST);
             for between in [
                 ReplayInterruption::Nothing,
                 ReplayInterruption::Restart,
@@ -148,20 +148,8 @@ fn replicas_agree_whenever_the_level_rises() {
     );
 }
 
-fn is_rise(entry: &Entry) -> bool {
-    matches!(entry.command, Command::RaiseLevel { .. })
-}
-
 fn raise(world: &mut World, by: Principal) -> Result<Receipt, Refusal> {
     world.run(by, Command::RaiseLevel { to: Level::Two })
-}
-
-fn raise_to(world: &mut World, to: Level) {
-    if to > Level::One {
-        world
-            .run(Principal::System, Command::RaiseLevel { to })
-            .unwrap();
-    }
 }
 
 fn thresholds(world: &World) -> [String; 2] {
@@ -172,7 +160,7 @@ fn thresholds(world: &World) -> [String; 2] {
 
 #[test]
 fn a_new_cluster_begins_with_the_first_policies_of_its_level() {
-    let mut world = World::with_agents(3);
+    let mut world = World::at(Level::One).and_agents(3);
     assert_eq!(thresholds(&world), ["0.501", "0.667"]);
     let refused = raise(&mut world, Principal::Administrator).unwrap_err();
     assert_eq!(refused.code(), "forbidden");
@@ -203,12 +191,11 @@ fn more_than_half_is_a_majority_from_level_two_on() {
         (Level::Two, 250, Status::Approved),
         (Level::Two, 251, Status::Rejected),
     ] {
-        let mut world = World::new();
+        let mut world = World::at(level);
         let voters: Vec<_> = (1..=251 + against).map(|n| world.attested(n)).collect();
         for batch in voters.chunks(BATCH_MAX) {
             world.register(batch.to_vec());
         }
-        raise_to(&mut world, level);
         let no = world.propose();
         for voter in 1..=251 {
             world.cast(voter, no, Choice::For).unwrap();
@@ -223,7 +210,7 @@ fn more_than_half_is_a_majority_from_level_two_on() {
 /// If the author requires all nine electors, eight votes are no quorum, however clear the result is.
 #[test]
 fn an_author_may_ask_for_a_greater_quorum_from_level_two_on() {
-    let mut world = World::with_agents(9);
+    let mut world = World::at(Level::One).and_agents(9);
     let all = json!({"quorum": 1, "voting_period_s": 60});
     let refused = world.propose_with(all.clone()).unwrap_err().to_string();
     assert!(refused.contains("unknown field"), "{refused}");
@@ -243,7 +230,7 @@ fn an_author_may_ask_for_a_greater_quorum_from_level_two_on() {
 
 #[test]
 fn one_decision_installs_all_newer_initial_policies() {
-    let mut world = World::with_agents(3);
+    let mut world = World::at(Level::One).and_agents(3);
     let before = world.propose();
     raise(&mut world, Principal::System).unwrap();
     assert_eq!(
@@ -280,8 +267,7 @@ fn one_decision_installs_all_newer_initial_policies() {
 #[test]
 fn orders_that_nobody_can_have_signed_are_refused() {
     for level in Level::ALL {
-        let mut world = World::with_committee(4).and_agents(3);
-        raise_to(&mut world, level);
+        let mut world = World::with_committee_at(level, 4).and_agents(3);
         let report = |phi_ppb| Ordered::Report {
             agent: id(1),
             report: Report {
@@ -314,8 +300,7 @@ fn orders_that_nobody_can_have_signed_are_refused() {
 #[test]
 fn a_result_names_the_winner_from_level_two_on() {
     for level in Level::ALL {
-        let mut world = World::with_agents(3);
-        raise_to(&mut world, level);
+        let mut world = World::at(level).and_agents(3);
         let options = serde_json::json!({"method": "plurality", "options": ["coffee", "tea"]});
         let no = world.propose_with(options).unwrap();
         for voter in 1..=3 {
@@ -338,7 +323,7 @@ fn a_result_names_the_winner_from_level_two_on() {
 /// A version that knows only level 1 cannot load the data of a higher level.
 #[test]
 fn an_older_version_refuses_data_of_a_newer_level() {
-    let mut world = World::new();
+    let mut world = World::at(Level::One);
     let written = |tables: &Tables| tables.get(Table::Core, &[]).unwrap().unwrap()[0];
     world.tick_at(START_MS);
     assert_eq!(written(&world.tables), 0);
@@ -354,8 +339,7 @@ fn an_older_version_refuses_data_of_a_newer_level() {
 #[test]
 fn from_level_2_removed_agents_cannot_take_steps() {
     for level in Level::ALL {
-        let mut world = World::with_agents(3);
-        raise_to(&mut world, level);
+        let mut world = World::at(level).and_agents(3);
         let draft = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
         let proposal = world.propose_document(agent(1), draft).unwrap();
         let agent_1 = id(1);
@@ -375,10 +359,9 @@ fn from_level_2_removed_agents_cannot_take_steps() {
 #[test]
 fn from_level_2_policies_can_name_only_attested_agents() {
     for (level, seats) in [(Level::One, 4), (Level::Two, 4), (Level::Two, 0)] {
-        let mut world = World::with_committee(seats).and_agents(1);
-        let plain = world.unattested(2);
+        let mut world = World::with_committee_at(level, seats).and_agents(1);
+        let plain = unattested(2);
         world.register(vec![plain]).remove(0).unwrap();
-        raise_to(&mut world, level);
         let names = |n| standard(|policy| policy.arbiter = Some(id(n)));
         world.install(names(1)).unwrap();
         let installed = world.install(names(2));
@@ -396,8 +379,7 @@ fn from_level_2_policies_can_name_only_attested_agents() {
 #[test]
 fn from_level_2_ethical_rules_compare_canonical_values() {
     for level in Level::ALL {
-        let mut world = World::with_agents(3);
-        raise_to(&mut world, level);
+        let mut world = World::at(level).and_agents(3);
         let rule = r#"{
             "name": "no-harm", "principle": "justice", "types": [], "actions": [], "requires": [],
             "forbids": [[{"field": "impact.place", "is": "Z\u00fcrich"}]], "evidence_min": 0
@@ -414,8 +396,7 @@ fn from_level_2_ethical_rules_compare_canonical_values() {
 #[test]
 fn the_member_aegis_of_metadata_is_free_text_below_level_three() {
     for level in Level::ALL {
-        let mut world = World::with_agents(3);
-        raise_to(&mut world, level);
+        let mut world = World::at(level).and_agents(3);
         let unknown = json!({"metadata": {"aegis": {"colour": "blue"}}});
         let taken = world.propose_with(unknown);
         let expected = if level < Level::Three {

@@ -1,14 +1,12 @@
 //! The results of open votes, which are read repeatedly.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::requests::at_newest_level;
-use crate::world::*;
 
 #[test]
 fn cached_results_include_new_ballots() {
-    let mut world = at_newest_level(World::with_agents(5));
+    let mut world = World::with_agents(5).at_least(needed());
     let options = json!(["a", "b"]);
     let document = json!({"method": "plurality", "options": options});
     let no = world.propose_with(document).unwrap();

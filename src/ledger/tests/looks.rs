@@ -2,10 +2,8 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
-
-use crate::requests::at_newest_level;
-use crate::world::*;
 
 fn name(text: &str) -> Name {
     text.parse().unwrap()
@@ -23,7 +21,7 @@ fn create(space: &str) -> acts::CreateSpace {
 
 /// A cluster with the private spaces `board` and `club`.
 fn world() -> World {
-    let mut world = at_newest_level(World::with_agents(1));
+    let mut world = World::with_agents(1).at_least(needed());
     admin(&mut world, create("board")).unwrap();
     admin(&mut world, create("club")).unwrap();
     world

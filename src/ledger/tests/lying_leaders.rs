@@ -3,15 +3,14 @@
 use aegis_crypto::Digest;
 use aegis_ledger::query::Anchor;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::approvals::{ask, document};
-use crate::requests::at_level;
 use crate::restores::restored;
-use crate::world::*;
 
 fn world(level: Level) -> (World, ProposalNo) {
-    let mut world = at_level(level, World::with_committee(4)).and_agents(3);
+    let mut world = World::with_committee_at(level, 4).and_agents(3);
     let no = world
         .propose_with(json!({"voting_period_s": 3_600}))
         .unwrap();

@@ -3,13 +3,12 @@
 use aegis_crypto::secret::{Announcement, Complaint, Deal, KeySecret, PartialDecryption};
 use aegis_crypto::{Digest, Hasher, SeatNo};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use curve25519_dalek::{RistrettoPoint, Scalar};
 use serde_json::json;
 use sha2::{Digest as _, Sha512};
 
-use crate::rules::*;
-use crate::seats::{Seats, seat_key, signed_step};
-use crate::world::*;
+use crate::seats::{SeatWorld as _, Seats, seat_key, signed_step};
 
 const LIAR: u8 = 3;
 

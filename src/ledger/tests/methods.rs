@@ -2,10 +2,8 @@
 
 use aegis_crypto::claims::BallotAnswer;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::rules::*;
-use crate::world::*;
 
 /// Votes with two sides. The weights of the voters test thresholds, quorums and ties from both sides.
 #[test]
@@ -55,7 +53,7 @@ fn votes_with_two_sides_are_decided_exactly_at_each_threshold() {
         (unanimous, [1, 1, 1, 1], "fffo", Outcome::Rejected),
         (unanimous, [1, 1, 1, 1], "ffff", Outcome::Approved),
     ] {
-        let mut world = World::weighing(4, &weights);
+        let mut world = World::with_committee(4).and_weights(&weights);
         let policy = standard(|policy| {
             policy.power = PowerSource::Weight;
             alter(policy);

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use aegis_ledger::*;
-
-use crate::world::World;
+use aegis_testkit::World;
 
 /// The greatest number of delegations between an elector and the ballot that counts for it.
 const HOPS: usize = 16;
 
-/// Returns the ballot that counts for each voter in a proposal's present round: the one with the highest `seq`, or the
-/// only one.
+/// Returns the ballot that counts for each voter in a proposal's present round: the last one, or at level 1 the one
+/// with the highest `seq`.
 pub fn counting_ballots(world: &World, record: &ProposalRecord) -> BTreeMap<AgentId, BallotRecord> {
     let earlier = Some(record.earlier_ballots);
     let ballots = query::ballots(&world.tables, record.no, earlier, 1_000).unwrap();
@@ -22,9 +21,11 @@ pub fn counting_ballots(world: &World, record: &ProposalRecord) -> BTreeMap<Agen
                 frozen.policy.vote_change,
                 "a voter has two ballots although votes are final"
             );
-            assert_ne!(before.seq, ballot.seq);
-            if before.seq > ballot.seq {
-                continue;
+            if !frozen.last_counts() {
+                assert_ne!(before.seq, ballot.seq);
+                if before.seq > ballot.seq {
+                    continue;
+                }
             }
         }
         counting.insert(ballot.voter.clone(), ballot);

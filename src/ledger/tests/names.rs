@@ -1,9 +1,7 @@
 //! Renaming agents and spaces. Their ids stay the same.
 
 use aegis_ledger::*;
-
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
+use aegis_testkit::*;
 
 fn name(text: &str) -> Name {
     text.parse().unwrap()
@@ -19,7 +17,7 @@ fn rename(world: &mut World, by: Principal, agent: u32, name: &str) -> Result<Re
 
 #[test]
 fn an_agent_renames_itself() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     rename(&mut world, agent(1), 1, "Ada Lovelace").unwrap();
     let found = query::agent(&world.tables, &id(1)).unwrap().unwrap();
     assert_eq!(found.name, "Ada Lovelace");
@@ -35,7 +33,7 @@ fn an_agent_renames_itself() {
 
 #[test]
 fn a_space_is_found_only_by_its_present_name() {
-    let mut world = at_newest_level(World::with_agents(1));
+    let mut world = World::with_agents(1).at_least(needed());
     for space in ["board", "club"] {
         let (space, public) = (name(space), true);
         let create = acts::CreateSpace { space, public };
@@ -72,7 +70,7 @@ fn a_space_is_found_only_by_its_present_name() {
 /// If nothing was renamed, the counters have the older format, so older nodes can read them.
 #[test]
 fn counters_use_the_newer_format_only_if_necessary() {
-    let mut world = at_level(Level::Three, World::with_agents(1));
+    let mut world = World::at(Level::Three).and_agents(1);
     let written = |world: &World| world.tables.get(Table::Core, &[]).unwrap().unwrap()[0];
     assert_eq!(written(&world), 1);
     let (space, public) = (name("board"), true);

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::claims::VoteClaims;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
-use crate::history::{Log, check};
+use crate::history::check;
 use crate::replay::{ReplayInterruption, replay};
-use crate::world::*;
 
 /// An agent: the number of its space, where 0 is `default`, and its number in that space.
 type SpaceAgent = (usize, u32);
@@ -115,7 +115,7 @@ impl Neighbours {
     /// Creates the spaces, each with an owner.
     fn new() -> Self {
         let mut all = Self {
-            world: World::new(),
+            world: World::empty(genesis_with(0)),
             log: Log::new(),
             spaces: Default::default(),
             proposals: Vec::new(),
@@ -173,7 +173,7 @@ impl Neighbours {
     fn join(&mut self, who: SpaceAgent) -> Result<Receipt, Refusal> {
         let registration = Registration {
             id: Some(self.id(who)),
-            ..self.world.unattested(key(who))
+            ..unattested(key(who))
         };
         let register = Command::RegisterAgents(vec![registration]);
         self.enter(Principal::Administrator, register)

@@ -1,18 +1,11 @@
 //! The terms of a vote at each level: whether anybody can vote, and the thresholds of voting methods.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::requests::at_level;
-use crate::rules::*;
-use crate::world::*;
-
 fn at(level: Level, agents: u32) -> World {
-    let world = World::with_agents(agents);
-    match level {
-        Level::One => world,
-        _ => at_level(level, world),
-    }
+    World::at(level).and_agents(agents)
 }
 
 fn report(world: &mut World, n: u32, level_ppb: u64) {

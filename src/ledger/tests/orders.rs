@@ -4,10 +4,10 @@
 use aegis_crypto::claims::{AgentType, CommandClaims, OrderClaims};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 
 use crate::history::forge;
-use crate::world::*;
 
 /// Creates a cluster with a committee of four, three attested voters, the attested oracle a4, and a5, which is not
 /// attested. a1 has a draft.
@@ -16,7 +16,7 @@ fn world() -> (World, ProposalNo) {
     let oracle = world.attested_as(4, AgentType::Oracle);
     let plain = Registration {
         agent_type: AgentType::Oracle,
-        ..world.unattested(5)
+        ..unattested(5)
     };
     for receipt in world.register(vec![oracle, plain]) {
         receipt.unwrap();
@@ -283,7 +283,7 @@ fn each_order_of_a_key_needs_a_higher_seq() {
         code(world.give(agent(1), open.clone(), 1, &claims)),
         "stale_seq"
     );
-    world.tables = crate::tables::Tables::from_bytes(&world.tables.to_bytes());
+    world.tables = Tables::from_bytes(&world.tables.to_bytes());
     world.restart();
     assert_eq!(
         code(world.give(agent(1), open.clone(), 1, &claims)),

@@ -4,10 +4,9 @@
 use aegis_crypto::claims::OverrideClaims;
 use aegis_crypto::{Digest, Signatures, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 
 use crate::approval_rules::{act, rule, with_groups};
-use crate::tables::Tables;
-use crate::world::*;
 
 const DOCUMENT: &str = r#"{"title":"Restart the database"}"#;
 /// The only agent in `managers`, whose members may override the rule.

@@ -1,10 +1,8 @@
 //! Policies: their initial settings, how they change, and that a change does not affect open or closed votes.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::rules::*;
-use crate::world::*;
 
 const DAY_S: u64 = 86_400;
 
@@ -136,7 +134,8 @@ fn a_document_has_the_category_of_its_action_or_its_type() {
         let record = world.view(no).record;
         assert_eq!(record.category, expected, "{document}");
         let frozen = record.frozen.unwrap();
-        assert_eq!(frozen.policy, Policy::initial(expected));
+        let policies = Policies::read(&world.tables).unwrap();
+        assert_eq!(&frozen.policy, policies.for_category(expected));
         assert_eq!(
             frozen.deadline,
             frozen.opened_at.plus_s(frozen.policy.voting_period_s),
@@ -233,6 +232,8 @@ fn the_voting_period_cannot_be_shorter_than_the_policy_allows() {
     }
     // An author cannot shorten the time by dividing it into rounds either.
     let rounds = |period| json!({"category": "significant", "method": "confidence_weighted", "voting_period_s": period});
+    // From level 6 on, the category does not allow these rounds at all.
+    let mut world = World::at(Level::Five).and_agents(3);
     let refusal = world.propose_with(rounds(5 * 3_600 - 1)).unwrap_err();
     assert_eq!(refusal.code(), "policy_violation", "{refusal}");
     world.propose_with(rounds(5 * 3_600)).unwrap();
@@ -274,7 +275,7 @@ fn a_new_policy_does_not_change_open_or_closed_votes() {
     let policies = Policies::read(&world.tables).unwrap();
     let installed = policies.get(&stricter.name).unwrap();
     let version = Policy {
-        version: 2,
+        version: if world.level() == Level::One { 2 } else { 3 },
         ..stricter
     };
     assert_eq!(
@@ -414,12 +415,13 @@ fn change(world: &mut World, voter: u32, no: ProposalNo, choice: Choice, seq: u6
 }
 
 #[test]
-fn where_votes_may_change_the_highest_seq_counts() {
+fn at_level_1_the_highest_seq_counts_where_votes_may_change() {
     let changing = standard(|policy| {
         policy.vote_change = true;
         policy.early_close = EarlyClose::Never;
     });
-    let mut world = World::with_policy(4, 3, changing);
+    let mut world = World::with_committee_at(Level::One, 4).and_agents(3);
+    world.install(changing).unwrap();
     let no = world.propose();
     let [first, late, early] = [(Choice::For, 5), (Choice::Against, 9), (Choice::Abstain, 7)]
         .map(|(choice, seq)| change(&mut world, 1, no, choice, seq));
@@ -471,7 +473,7 @@ fn an_electorate_may_be_too_small_to_open() {
     let mut world = World::with_policy(0, 2, three);
     let refusal = world.propose_with(json!({})).unwrap_err();
     assert_eq!(refusal.code(), "policy_violation");
-    let plain = world.unattested(3);
+    let plain = unattested(3);
     world.register(vec![plain]).remove(0).unwrap();
     world.propose();
 }

@@ -1,10 +1,8 @@
 //! Voting power: its sources, and that it is fixed when voting opens.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::rules::*;
-use crate::world::*;
 
 const ONE: u64 = 1_000_000_000;
 
@@ -35,7 +33,7 @@ fn stake(n: u32, measured_at: u64, units: u32) -> Act {
 /// Creates three agents: one with a weight of 2, a report of 0.5 and a stake of 7; one with a weight of 3, and a report
 /// and a stake of 0; and one with a weight of 4 and nothing else.
 fn world(power: PowerSource) -> World {
-    let mut world = World::weighing(0, &[2, 3, 4]);
+    let mut world = World::new().and_weights(&[2, 3, 4]);
     world
         .install(standard(|policy| policy.power = power))
         .unwrap();
@@ -129,7 +127,7 @@ fn later_changes_of_agents_do_not_affect_open_votes() {
                 Act::ResetReputations(acts::ResetReputations {}),
             )
             .unwrap();
-        let newcomer = world.unattested(9);
+        let newcomer = unattested(9);
         world.register(vec![newcomer]).remove(0).unwrap();
         assert_eq!(before(&world), frozen, "{power:?}");
         let stranger = world.cast(9, running, Choice::Against).unwrap_err();
@@ -213,7 +211,13 @@ fn awareness_is_checked_when_a_ballot_arrives() {
     tell(&mut world, 1, report(now, 700_000_000)).unwrap();
     tell(&mut world, 2, report(now, 699_999_999)).unwrap();
     world.cast(1, no, Choice::For).unwrap();
-    for unaware in [2, 3] {
+    // From level 2 on, an agent without a report can vote.
+    let unaware = if world.level() == Level::One {
+        2..=3
+    } else {
+        2..=2
+    };
+    for unaware in unaware {
         let refusal = world.cast(unaware, no, Choice::For).unwrap_err();
         assert_eq!(refusal.code(), "not_eligible", "{refusal}");
     }
@@ -227,7 +231,11 @@ fn awareness_is_checked_when_a_ballot_arrives() {
 
 #[test]
 fn voters_without_power_cannot_approve() {
-    let mut world = World::with_policy(4, 3, standard(|policy| policy.power = PowerSource::Stake));
+    // Later levels do not open such a vote.
+    let mut world = World::with_committee_at(Level::One, 4).and_agents(3);
+    world
+        .install(standard(|policy| policy.power = PowerSource::Stake))
+        .unwrap();
     let no = world.propose();
     world.sides(no, "fff");
     let recounted = world.recount_and_certify(no);
@@ -240,7 +248,7 @@ fn voters_without_power_cannot_approve() {
 
 #[test]
 fn shares_include_the_power_of_abstentions() {
-    let mut world = World::weighing(0, &[3, 2, 5]);
+    let mut world = World::new().and_weights(&[3, 2, 5]);
     world
         .install(standard(|policy| policy.power = PowerSource::Weight))
         .unwrap();

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use aegis_crypto::Signatures;
 use aegis_ledger::query::KnownKeys;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::rules::standard;
+use crate::seats::SeatWorld as _;
 use crate::secret::world_with;
-use crate::world::*;
 
 /// Verifies a ballot as the node does that receives it.
 fn received(world: &World, voter: u32, ballot: &Ballot) -> SignedBallot {

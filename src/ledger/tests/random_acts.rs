@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use aegis_crypto::claims::{BallotAnswer, Rank};
 use aegis_ledger::Act as LedgerAct;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::history::RandomAct;
 use crate::history::*;
-use crate::world::*;
 
 /// The change that a document asks for.
 #[derive(Clone, Copy, Debug)]

@@ -2,9 +2,9 @@
 
 use aegis_crypto::{Digest, PublicKey, Signatures};
 use aegis_ledger::*;
+use aegis_testkit::*;
 
 use crate::history::*;
-use crate::world::*;
 
 /// The input of a recount.
 #[derive(Clone)]
@@ -63,9 +63,9 @@ impl RecountInput {
 #[test]
 fn recounts_agree_with_the_ledger() {
     check(
-        || (seats(), acts(1..80)),
-        |(seats, acts)| {
-            let world = play(seats, &acts).world;
+        || (beginnings(), acts(1..80)),
+        |(beginning, acts)| {
+            let world = play(beginning, &acts).world;
             let proposals =
                 query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
             for view in proposals.items {
@@ -107,12 +107,12 @@ fn document(world: &World, no: ProposalNo) -> Document {
 
 /// Creates a proposal with four voters, one of whom had another key before, and a fifth elector who does not vote.
 fn world() -> (World, ProposalNo) {
-    let mut world = World::with_committee(4).and_agents(5);
+    let mut world = World::with_policy(4, 5, standard(|policy| policy.vote_change = false));
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     let registration = Registration {
         key: secret(101).public().into(),
-        ..world.unattested(1)
+        ..unattested(1)
     };
     let claims = world.claims(&registration);
     let sign = |n| {

@@ -4,14 +4,12 @@
 
 use aegis_crypto::{Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
-use crate::requests::at_newest_level;
-use crate::world::*;
-
 /// Creates the same cluster at level 1 and at the newest level.
-fn on_each_level(world: impl Fn() -> World) -> [World; 2] {
-    [world(), at_newest_level(world())]
+fn on_each_level(world: impl Fn(Level) -> World) -> [World; 2] {
+    [Level::One, Level::LATEST].map(world)
 }
 
 /// Sends a request with an idempotency key at both levels, and returns the refusal that level 1 stores. Both texts must
@@ -185,7 +183,7 @@ fn the_refusals_of_documents_have_not_changed() {
              policy standard allows for a round, 2026-05-28T20:26:41.000Z to 2029-05-30T20:26:40.000Z",
         ),
     ];
-    let mut worlds = on_each_level(World::new);
+    let mut worlds = on_each_level(World::at);
     for (document, words) in cases {
         let signature = None;
         let propose = Command::Propose {
@@ -199,8 +197,8 @@ fn the_refusals_of_documents_have_not_changed() {
 
 #[test]
 fn the_refusals_of_attestations_have_not_changed() {
-    let mut worlds = on_each_level(World::new);
-    let registration = worlds[0].unattested(1);
+    let mut worlds = on_each_level(World::at);
+    let registration = unattested(1);
     let claims = serde_json::to_value(worlds[0].claims(&registration)).unwrap();
     let signed = |claims: &Value| jws::sign(Typ::REGISTRATION, &secret(REGISTRAR), claims).unwrap();
     let altered = |field: &str, value: Value| signed(&with(claims.clone(), field, value));
@@ -319,7 +317,7 @@ fn the_refusals_of_attestations_have_not_changed() {
 
 #[test]
 fn the_refusals_of_ballots_and_signed_proposals_have_not_changed() {
-    let mut worlds = on_each_level(|| World::with_agents(1));
+    let mut worlds = on_each_level(|level| World::at(level).and_agents(1));
     let no = worlds[0].propose();
     let claims = serde_json::to_value(worlds[0].vote(1, no, Choice::For)).unwrap();
     let cases = [

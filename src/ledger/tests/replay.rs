@@ -2,9 +2,8 @@
 
 use aegis_crypto::{Digest, Hasher};
 use aegis_ledger::*;
-
-use crate::history::Log;
-use crate::tables::{BatchTables, Tables};
+use aegis_testkit::Log;
+use aegis_testkit::{BatchTables, Tables};
 
 /// What happens between two batches of a replay.
 #[derive(Clone, Copy, Debug)]

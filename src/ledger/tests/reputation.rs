@@ -1,10 +1,8 @@
 //! Reputation: how it falls, rises and recovers.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::rules::*;
-use crate::world::*;
 
 const RESET: Ppb = Ppb(700_000_000);
 const DAY_S: u64 = 86_400;
@@ -85,7 +83,7 @@ fn accuracy_changes_when_the_decision_is_certified() {
 /// An excluded ballot does not change the voter's accuracy score.
 #[test]
 fn excluded_ballots_do_not_change_accuracy() {
-    let mut world = reset(0, Policy::initial(Category::Standard));
+    let mut world = reset(0, Policy::initial(Category::Standard)).and_equal_seqs();
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     world.cast(1, no, Choice::Against).unwrap_err();
@@ -175,7 +173,7 @@ fn only_administrators_can_reset_reputations() {
 
 #[test]
 fn only_severe_cases_lower_scores_below_the_minimum() {
-    let mut world = World::with_agents(2);
+    let mut world = World::with_agents(2).and_equal_seqs();
     let expected = [850, 700, 550, 400, 300, 300];
     for behaviour in expected {
         let no = world.propose();

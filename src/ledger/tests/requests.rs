@@ -2,8 +2,7 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
-
-use crate::world::*;
+use aegis_testkit::*;
 
 /// A request of an administrator that submits a draft.
 fn request(key: &str, body: &str) -> Entry {
@@ -18,21 +17,6 @@ fn request(key: &str, body: &str) -> Entry {
             signature: None,
         },
     }
-}
-
-/// Raises a cluster to the newest level.
-pub fn at_newest_level(world: World) -> World {
-    at_level(Level::LATEST, world)
-}
-
-pub fn at_level(to: Level, mut world: World) -> World {
-    let raise = Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::RaiseLevel { to },
-    };
-    world.apply(raise).outcome.unwrap();
-    world
 }
 
 /// A request that is refused, since its document is invalid.
@@ -108,9 +92,9 @@ fn an_answer_is_stored_for_exactly_one_day() {
 /// holds after a restart, and for nodes that get the answer from another node.
 #[test]
 fn a_refusal_is_repeated_across_levels_and_restarts() {
-    let mut world = World::with_agents(1);
+    let mut world = World::at(Level::One).and_agents(1);
     let before = world.apply(refused("before"));
-    let mut world = at_newest_level(world);
+    let mut world = world.at_least(needed());
     let after = world.apply(refused("after"));
     let message = |answer: &Answer| answer.outcome.as_ref().unwrap_err().to_string();
     assert_eq!(message(&before), message(&after));
@@ -138,7 +122,7 @@ fn judged(world: &World, entry: &Entry) -> Option<Answer> {
 
 #[test]
 fn the_log_contains_only_the_digest_of_a_refused_proposal() {
-    let mut world = at_newest_level(World::with_agents(1));
+    let mut world = World::with_agents(1).at_least(needed());
     let document = serde_json::json!({
         "content": {}, "description": "x".repeat(30_000), "title": "", "type": "decision",
     });
@@ -168,7 +152,7 @@ fn the_log_contains_only_the_digest_of_a_refused_proposal() {
 /// A client that repeats a request gets the first answer, even if the ledger would now refuse the request.
 #[test]
 fn a_request_that_was_carried_out_is_never_refused_later() {
-    let mut world = at_newest_level(World::with_agents(1));
+    let mut world = World::with_agents(1).at_least(needed());
     let document = r#"{"content":{},"description":"","title":"T","type":"decision"}"#;
     let request = |world: &World| Entry {
         principal: agent(1),
@@ -190,7 +174,7 @@ fn a_request_that_was_carried_out_is_never_refused_later() {
 
 #[test]
 fn below_level_3_the_log_contains_refused_proposals() {
-    let world = at_level(Level::Two, World::with_agents(1));
+    let world = World::at(Level::Two).and_agents(1);
     let whole = refused("k");
     let answer = judged(&world, &whole).unwrap();
     assert_eq!(whole.shortened(&answer), None);

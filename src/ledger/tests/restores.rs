@@ -1,14 +1,13 @@
 //! Numbers after a restore from a snapshot: none is used twice, and votes continue.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 
 use crate::replay::restore;
-use crate::requests::at_level;
-use crate::world::*;
 
 /// Creates a cluster at this level whose proposals have two rounds.
 fn begin(level: Level) -> World {
-    let mut world = at_level(level, World::with_agents(5));
+    let mut world = World::at(level).and_agents(5);
     let policy = Policy {
         name: "twice".parse().unwrap(),
         threshold: "0.8".parse().unwrap(),

@@ -1,10 +1,8 @@
 //! Proposals with several rounds, and how they end.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
-
-use crate::rules::*;
-use crate::world::*;
 
 const HOUR_S: u64 = 3_600;
 

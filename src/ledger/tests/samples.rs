@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use aegis_ledger::analysis::{Ending, PairAgreement, Panel, PanelCriteria, VOTERS_MAX};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::{acts, check, play, seats};
-use crate::world::*;
+use crate::history::{acts, beginnings, check, play};
 
 const ALL: PanelCriteria = PanelCriteria {
     answers_min: 1,
@@ -46,9 +46,9 @@ fn decisions_are_last(tables: &Tables) -> bool {
 #[test]
 fn a_sample_has_the_same_agreement_as_in_the_whole_panel() {
     check(
-        || (seats(), acts(1..80), 1..4_usize, 0..5_u32),
-        |(seats, acts, voters_max, seed)| {
-            let tables = play(seats, &acts).world.tables;
+        || (beginnings(), acts(1..80), 1..4_usize, 0..5_u32),
+        |(beginning, acts, voters_max, seed)| {
+            let tables = play(beginning, &acts).world.tables;
             if !decisions_are_last(&tables) {
                 return Ok(());
             }

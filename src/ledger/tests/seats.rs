@@ -8,11 +8,10 @@ use aegis_crypto::secret::{
 };
 use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::requests::at_newest_level;
 use crate::restores::restored;
-use crate::world::*;
 
 /// The seats of all committees. Each is known by the number of its key, which is its seat number in epoch 0.
 #[derive(Clone, Default)]
@@ -123,23 +122,52 @@ impl Seats {
     }
 }
 
-impl World {
-    pub fn seat_tasks(&self, seat: u8) -> Vec<SeatTask> {
+pub trait SeatWorld {
+    fn seat_tasks(&self, seat: u8) -> Vec<SeatTask>;
+    fn seat_task(&self, seat: u8) -> Option<SeatTask>;
+    /// Returns the shares of the key that a proposal uses.
+    fn key_in_use(&self, no: ProposalNo) -> Option<JointKeyRecord>;
+    /// Lets five voters decide that the seat `name` gets the key with this number. The committee certifies nothing yet.
+    fn decide_on_seat_key(&mut self, name: &str, key: u8) -> ProposalNo;
+    /// Returns the cluster after a restore from a snapshot of this moment, in another incarnation.
+    fn restored_as(&self, incarnation: u64) -> Self;
+    /// Creates a cluster that allows secret votes, with this many seats and voters.
+    fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self;
+    /// Lets all voters decide on the value of a parameter.
+    fn set_parameter(&mut self, name: &str, value: serde_json::Value, voters: u32);
+    fn propose_secret(&mut self, extra: serde_json::Value) -> Result<ProposalNo, Refusal>;
+    /// Encrypts a choice, or several in approval voting.
+    fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot;
+    fn cast_encrypted(
+        &mut self,
+        voter: u32,
+        no: ProposalNo,
+        ballot: EncryptedBallot,
+        seq: u64,
+    ) -> Result<CastReceipt, Refusal>;
+    fn cast_secret(
+        &mut self,
+        voter: u32,
+        no: ProposalNo,
+        chosen: &[&str],
+    ) -> Result<CastReceipt, Refusal>;
+}
+
+impl SeatWorld for World {
+    fn seat_tasks(&self, seat: u8) -> Vec<SeatTask> {
         query::seat_tasks(&self.tables, &self.genesis, &seat_key(seat).public(), &[]).unwrap()
     }
 
-    pub fn seat_task(&self, seat: u8) -> Option<SeatTask> {
+    fn seat_task(&self, seat: u8) -> Option<SeatTask> {
         self.seat_tasks(seat).into_iter().next()
     }
 
-    /// Returns the shares of the key that a proposal uses.
-    pub fn key_in_use(&self, no: ProposalNo) -> Option<JointKeyRecord> {
+    fn key_in_use(&self, no: ProposalNo) -> Option<JointKeyRecord> {
         let mut keys = query::joint_keys(&self.tables).unwrap().into_iter();
         keys.find(|key| key.stage == KeyStage::Used(no))
     }
 
-    /// Lets five voters decide that the seat `name` gets the key with this number. The committee certifies nothing yet.
-    pub fn decide_on_seat_key(&mut self, name: &str, key: u8) -> ProposalNo {
+    fn decide_on_seat_key(&mut self, name: &str, key: u8) -> ProposalNo {
         let key = aegis_crypto::Jwk::from(seat_key(key).public());
         let change = self.propose_change(json!({"rotate": {"name": name, "public_key": key}}));
         let change = change.unwrap();
@@ -147,8 +175,7 @@ impl World {
         change
     }
 
-    /// Returns the cluster after a restore from a snapshot of this moment, in another incarnation.
-    pub fn restored_as(&self, incarnation: u64) -> Self {
+    fn restored_as(&self, incarnation: u64) -> Self {
         let mut world = restored(self);
         let head = Digest::ZERO;
         let command = Command::Restored { incarnation, head };
@@ -156,9 +183,10 @@ impl World {
         world
     }
 
-    /// Creates a cluster that allows secret votes, with this many seats and voters.
-    pub fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
-        let mut world = at_newest_level(Self::with_committee(seats).and_agents(voters));
+    fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
+        let mut world = Self::with_committee(seats)
+            .and_agents(voters)
+            .at_least(needed());
         world.install(policy).unwrap();
         let allow = acts::AllowSecretVotes {};
         world.act(Principal::Administrator, allow.into()).unwrap();
@@ -166,8 +194,7 @@ impl World {
         world
     }
 
-    /// Lets all voters decide on the value of a parameter.
-    pub fn set_parameter(&mut self, name: &str, value: serde_json::Value, voters: u32) {
+    fn set_parameter(&mut self, name: &str, value: serde_json::Value, voters: u32) {
         let content = json!({ name: value });
         let change = json!({"type": "configuration_change", "content": content});
         let no = self.propose_with(change).unwrap();
@@ -179,13 +206,12 @@ impl World {
         }
     }
 
-    pub fn propose_secret(&mut self, mut extra: serde_json::Value) -> Result<ProposalNo, Refusal> {
+    fn propose_secret(&mut self, mut extra: serde_json::Value) -> Result<ProposalNo, Refusal> {
         extra["metadata"]["aegis"]["results"] = json!("secret");
         self.propose_with(extra)
     }
 
-    /// Encrypts a choice, or several in approval voting.
-    pub fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot {
+    fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot {
         let record = self.view(no).record;
         let frozen = record.frozen.unwrap();
         let form = frozen.ballot_form().unwrap();
@@ -199,7 +225,7 @@ impl World {
         EncryptedBallot::encrypt(&context.unwrap(), form.rule, &choices).unwrap()
     }
 
-    pub fn cast_encrypted(
+    fn cast_encrypted(
         &mut self,
         voter: u32,
         no: ProposalNo,
@@ -212,7 +238,7 @@ impl World {
         })
     }
 
-    pub fn cast_secret(
+    fn cast_secret(
         &mut self,
         voter: u32,
         no: ProposalNo,

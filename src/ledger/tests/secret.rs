@@ -5,17 +5,15 @@ use aegis_crypto::secret::{EncryptedBallot, JointKey};
 use aegis_crypto::{Digest, Signatures};
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_COMPRESSED;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha512};
 
 use crate::contested::contest;
-use crate::requests::at_level;
 use crate::restores::restored;
-use crate::rules::*;
-use crate::seats::Seats;
-use crate::world::*;
+use crate::seats::{SeatWorld as _, Seats};
 
 /// Creates a cluster with two joint keys.
 pub fn world_with(seats: u32, voters: u32, policy: Policy) -> (World, Seats) {
@@ -420,7 +418,7 @@ fn readable_ballot(world: &World, no: ProposalNo) -> EncryptedBallot {
 
 #[test]
 fn a_ballot_that_everybody_can_read_is_refused_from_level_6_on() {
-    let mut world = at_level(Level::Five, World::with_committee(4).and_agents(5));
+    let mut world = World::with_committee_at(Level::Five, 4).and_agents(5);
     let allow = acts::AllowSecretVotes {};
     world.act(Principal::Administrator, allow.into()).unwrap();
     let mut seats = Seats::default();
@@ -429,7 +427,7 @@ fn a_ballot_that_everybody_can_read_is_refused_from_level_6_on() {
     let readable = readable_ballot(&world, no);
     world.cast_encrypted(1, no, readable.clone(), 1).unwrap();
 
-    let mut world = at_level(Level::Six, world);
+    let mut world = world.at_least(Level::Six);
     let mut claims = world.vote(1, no, Choice::For);
     (claims.said, claims.seq) = (BallotAnswer::Encrypted(readable), Some(2));
     let ballot = world.sign(1, &claims);
@@ -451,9 +449,9 @@ fn a_ballot_that_everybody_can_read_is_refused_from_level_6_on() {
 #[test]
 fn a_new_option_has_no_colon_from_level_6_on() {
     let document = |open| json!({"method": "plurality", "options": ["a:b", "c"], "open": open});
-    let mut world = at_level(Level::Five, World::with_committee(4).and_agents(1));
+    let mut world = World::with_committee_at(Level::Five, 4).and_agents(1);
     let proposal = world.propose_with(document(false)).unwrap();
-    let mut world = at_level(Level::Six, world);
+    let mut world = world.at_least(Level::Six);
     let refusal = world.propose_with(document(true)).unwrap_err().to_string();
     assert!(refusal.contains("a:b contains a colon"), "{refusal}");
     let step = Step::Open;
@@ -564,7 +562,7 @@ fn a_vote_is_secret_only_if_that_is_possible() {
     let mut small = World::with_secret_votes(3, 5, standard(|_| ()));
     let words = refusal(&mut small, json!({}));
     assert!(words.contains("at least 4 seats"), "{words}");
-    let mut old = at_level(Level::Four, World::with_committee(4).and_agents(5));
+    let mut old = World::with_committee_at(Level::Four, 4).and_agents(5);
     let words = refusal(&mut old, json!({}));
     assert!(
         words.contains("expected one of `always`, `at_end`"),

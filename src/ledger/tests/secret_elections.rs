@@ -4,11 +4,11 @@ use aegis_crypto::Signatures;
 use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{ChoiceRule, EncryptedBallot};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
-use crate::seats::Seats;
+use crate::seats::{SeatWorld as _, Seats};
 use crate::secret::world;
-use crate::world::*;
 
 fn election(method: &str, settings: Value) -> Value {
     json!({"method": method, "options": ["a", "b", "c", "d"], "metadata": {"aegis": settings}})

@@ -2,14 +2,13 @@
 
 use aegis_crypto::SeatNo;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::contested::contest;
 use crate::restores::restored;
-use crate::rules::*;
-use crate::seats::Seats;
+use crate::seats::{SeatWorld as _, Seats};
 use crate::secret::{vote, world, world_with};
-use crate::world::*;
 
 fn progress(world: &World, no: ProposalNo) -> Option<(SecretStage, Option<RepeatCause>)> {
     let progress = query::secret_progress(&world.tables, &world.genesis, no).unwrap();

@@ -4,11 +4,10 @@ use std::error::Error as _;
 
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::rules::*;
-use crate::seats::Seats;
-use crate::world::*;
+use crate::seats::{SeatWorld as _, Seats};
 
 /// A decided secret vote: its recount without the decryption, and the decryption.
 struct Decided {

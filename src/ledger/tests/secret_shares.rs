@@ -1,12 +1,11 @@
 //! Seats that join later, or were away, get shares of the joint keys.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
-use crate::rules::*;
-use crate::seats::Seats;
+use crate::seats::{SeatWorld as _, Seats};
 use crate::secret::{decrypt, vote, world};
-use crate::world::*;
 
 #[test]
 fn a_vote_outlives_all_seats_that_have_made_its_key() {

@@ -11,13 +11,12 @@ use std::collections::BTreeMap;
 use aegis_crypto::Digest;
 use aegis_crypto::secret::{Complaint, KeySecret, PartialDecryption};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::contested::contest;
 use crate::lying_seats::LyingDealer;
-use crate::rules::*;
-use crate::seats::{SEAT_KEYS, Seats, seat_key, signed_step};
-use crate::world::*;
+use crate::seats::{SEAT_KEYS, SeatWorld as _, Seats, seat_key, signed_step};
 
 const VOTERS: u32 = 6;
 const SIDES: [&str; 3] = ["for", "against", "abstain"];

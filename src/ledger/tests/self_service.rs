@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::history::{Log, check, seeds};
-use crate::invitations::{inviting, using_with_weight};
+use crate::history::{check, seeds};
 use crate::looks::{set_logo, set_title};
 use crate::replay::{ReplayInterruption, replay};
-use crate::world::*;
 
 /// A person: the index of their space in [`SPACES`], and their number in that space.
 type PersonNo = (usize, u32);
@@ -104,7 +103,7 @@ impl ServiceHistory {
     /// Creates the spaces, each with an owner, a manager and a member.
     fn new() -> Self {
         let mut history = Self {
-            world: World::new(),
+            world: World::empty(genesis_with(0)),
             log: Log::new(),
             people: BTreeMap::new(),
             host: None,

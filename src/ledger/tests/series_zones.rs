@@ -1,11 +1,10 @@
 //! Recurring votes that keep their local time.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
-use crate::requests::{at_level, at_newest_level};
 use crate::restores::restored;
-use crate::world::*;
 
 const HOUR_MS: u64 = 3_600_000;
 const WEEK_MS: u64 = 7 * 24 * HOUR_MS;
@@ -30,7 +29,7 @@ fn propose(world: &mut World, change: impl FnOnce(&mut Value)) -> Result<Proposa
 
 #[test]
 fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     let first = world.now + HOUR_MS;
     let mut next = Some(propose(&mut world, |_| ()).unwrap());
     for expected in [0, WEEK_MS - HOUR_MS, 2 * WEEK_MS - HOUR_MS, 3 * WEEK_MS] {
@@ -50,7 +49,7 @@ fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
 
 #[test]
 fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
-    let mut world = at_newest_level(World::with_agents(2));
+    let mut world = World::with_agents(2).at_least(needed());
     for (pointer, value, expected) in [
         ("/repeats", Value::Null, "days, weeks or months"),
         (
@@ -69,7 +68,7 @@ fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
 
 #[test]
 fn level_5_knows_no_zones() {
-    let mut world = at_level(Level::Five, World::with_agents(2));
+    let mut world = World::at(Level::Five).and_agents(2);
     let refusal = propose(&mut world, |_| ()).unwrap_err().to_string();
     assert!(
         refusal.contains("time_zone") && refusal.contains("unknown"),

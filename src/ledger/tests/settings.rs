@@ -10,13 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::claims::{ProposalClaims, VoteClaims};
 use aegis_crypto::{Digest, Jwk, Signatures, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::history::*;
 use crate::random_acts::{ballot_answer, choices};
 use crate::replay::*;
-use crate::world::*;
 
 const DAY_MS: u64 = 86_400_000;
 const YEAR_MS: u64 = 365 * DAY_MS;
@@ -219,21 +219,28 @@ impl Player {
             is_ahead: false,
             reached: ReachedSituations::new(),
         };
-        let mut played = play_with(script.seats, &script.acts, |played, position| {
-            if position == 0 {
-                player.begin(played);
-            }
-            if position == script.raised_at {
-                rise(played, Level::Three);
-            }
-            // This comes late, since policies can be installed only before the first proposal.
-            if position == 5 {
-                player.hold_election(played);
-            }
-            for (_, new) in script.new_acts.iter().filter(|(at, _)| *at == position) {
-                player.happen(played, new);
-            }
-        });
+        let mut played = play_with(
+            Beginning {
+                seats: script.seats,
+                level: Level::One,
+            },
+            &script.acts,
+            |played, position| {
+                if position == 0 {
+                    player.begin(played);
+                }
+                if position == script.raised_at {
+                    played.enter(raising(Level::Three));
+                }
+                // This comes late, since policies can be installed only before the first proposal.
+                if position == 5 {
+                    player.hold_election(played);
+                }
+                for (_, new) in script.new_acts.iter().filter(|(at, _)| *at == position) {
+                    player.happen(played, new);
+                }
+            },
+        );
         player.happen(&mut played, &New::Correct);
         player.happen(&mut played, &New::Dismiss(0, None));
         player.run_down(&mut played);
@@ -242,7 +249,7 @@ impl Player {
 
     /// Creates a private space with a few members, and the first guests.
     fn begin(&mut self, played: &mut PlayedHistory) {
-        rise(played, Level::Two);
+        played.enter(raising(Level::Two));
         let create = acts::CreateSpace {
             space: board(),
             public: false,
@@ -277,7 +284,7 @@ impl Player {
     }
 
     fn happen(&mut self, played: &mut PlayedHistory, new: &New) {
-        let is_level_three = played.world.ledger.core().level == Level::Three;
+        let is_level_three = played.world.ledger.core().level >= Level::Three;
         match new {
             New::Propose(planned) => self.propose(played, planned),
             New::Vote {
@@ -497,10 +504,6 @@ impl Player {
     }
 }
 
-fn rise(played: &mut PlayedHistory, to: Level) {
-    enter(played, Principal::System, Command::RaiseLevel { to });
-}
-
 fn enter(played: &mut PlayedHistory, principal: Principal, command: Command) -> bool {
     played.enter(Entry {
         principal,
@@ -572,7 +575,7 @@ fn registration(world: &World, person: &AgentKeyNo, weight: u32) -> Registration
         id: Some(person.id.clone()),
         key: Jwk::from(secret(person.key).public()),
         weight,
-        ..world.unattested(person.key)
+        ..unattested(person.key)
     };
     let claims = world.claims(&registration);
     let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();
@@ -762,7 +765,7 @@ fn check_quotas(
                 Ok(_) => {
                     cast.insert(today);
                 }
-                Err(Refusal::PolicyViolation { rule, .. }) if answer.level == Level::Three => {
+                Err(Refusal::PolicyViolation { rule, .. }) if answer.level >= Level::Three => {
                     prop_assert_eq!(rule, "quota");
                     let reason_len = ballot.justification.as_ref().map_or(0, String::len);
                     prop_assert!(reason_len > 1_000 || cast.contains(&today), "{:?}", today);

@@ -6,14 +6,15 @@ use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, canonicalize};
 use aegis_ledger::query::SignatureState;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::erasures::{after_days, all_orders};
 use crate::history::check_first;
 use crate::replay::{ReplayInterruption, incarnation, replay, restore};
+use crate::seats::SeatWorld as _;
 use crate::signing_seats::*;
-use crate::world::*;
 
 const NEED: usize = 2;
 
@@ -76,7 +77,7 @@ impl SignerHistory {
                 secret: false,
             });
         }
-        let mut world = World::with_committee(4);
+        let mut world = World::empty(genesis_with(4));
         world.log = Some(Vec::new());
         let mut history = Self {
             cluster: Signing::in_world(world),

@@ -3,14 +3,14 @@
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::query::SignatureState;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
 use crate::approval_rules::name;
 use crate::erasures::{after_days, all_orders, find, restore_orders};
 use crate::given_keys::give_key;
-use crate::requests::{at_level, at_newest_level};
+use crate::seats::SeatWorld as _;
 use crate::signing_seats::*;
-use crate::world::*;
 
 fn two_of_three() -> SignerDefinition {
     definition(2, &[1, 2, 3], None)
@@ -89,17 +89,17 @@ fn signers_need_level_6_the_experiment_and_four_seats() {
         |world: &mut World| world.propose_document(Principal::Administrator, &document.to_string());
     let world = |seats| World::with_committee(seats).and_agents(3);
     assert_refused(
-        submit(&mut at_level(Level::Five, world(4))),
+        submit(&mut World::with_committee_at(Level::Five, 4).and_agents(3)),
         "unknown field",
     );
 
-    let (mut small, allow) = (at_newest_level(world(3)), acts::AllowSigners {});
+    let (mut small, allow) = (world(3).at_least(needed()), acts::AllowSigners {});
     small
         .act(Principal::Administrator, allow.clone().into())
         .unwrap();
     assert_refused(submit(&mut small), "at least 4 seats");
 
-    let mut world = at_newest_level(world(4));
+    let mut world = world(4).at_least(needed());
     assert_refused(submit(&mut world), "are an experiment");
     world.set_parameter(SIGNERS_PARAMETER, json!(true), 3);
     let late = world.act(Principal::Administrator, allow.into());
@@ -354,7 +354,7 @@ fn a_private_space_has_its_own_signers_and_hides_them() {
         .id;
     let [owner, member] = [11, 12].map(|n| {
         let id: AgentId = format!("{space}.a{n}").parse().unwrap();
-        let mut registration = world.unattested(n);
+        let mut registration = unattested(n);
         registration.id = Some(id.clone());
         let claims = world.claims(&registration);
         let sign = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();

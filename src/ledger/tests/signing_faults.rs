@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::{Committee, Digest, Jwk};
 use aegis_ledger::query::{DecisionVerifier, SignatureState, SigningAction};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::forged_tables::forge;
 use crate::foundings::{claims, found, sign};
-use crate::seats::seat_key;
+use crate::seats::{SeatWorld as _, seat_key};
 use crate::signing_seats::*;
-use crate::world::*;
 
 fn begun() -> (Signing, SignatureId) {
     let mut cluster = Signing::with_signer(definition(2, &[1, 2, 3], None));
@@ -335,7 +335,7 @@ fn a_restore_a_founding_and_the_deciders_replace_the_key_but_keep_the_signer() {
 
 #[test]
 fn a_founding_below_level_6_has_no_proof_and_must_be_known() {
-    let mut world = crate::requests::at_level(Level::Five, World::with_committee(4));
+    let mut world = World::with_committee_at(Level::Five, 4);
     let statement = sign(&claims(&world), ADMINISTRATOR);
     found(&mut world, vec![statement]).unwrap();
     let World {
@@ -356,7 +356,7 @@ fn a_founding_below_level_6_has_no_proof_and_must_be_known() {
 fn a_founding_keeps_a_safe_only_with_a_quorum_of_the_old_seats() {
     // The old seats have the keys 0 to 3.
     let accepts = |foundings: &[&[u8]]| {
-        let mut world = crate::requests::at_newest_level(World::with_committee(4));
+        let mut world = World::with_committee(4).at_least(needed());
         for (epoch, keys) in (1..).zip(foundings) {
             let mut claims = claims(&world);
             let seat = |key: &u8| aegis_crypto::claims::FoundedSeat {

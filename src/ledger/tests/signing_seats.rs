@@ -6,14 +6,13 @@ use aegis_crypto::secret::{SigningNonces, SigningSession};
 use aegis_crypto::{Digest, PublicKey};
 use aegis_ledger::query::{DecisionVerifier, SignatureState, SigningAction, SigningTask};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 
 use crate::approval_rules::name;
-use crate::requests::at_newest_level;
 use crate::seats::{SEAT_KEYS, Seats, seat_key};
-use crate::world::*;
 
 /// The agent that asks for signatures. It is none of the signer's people.
 pub const REQUESTER: u32 = 5;
@@ -69,7 +68,7 @@ impl Signing {
 
     /// Adds five agents to an empty cluster, and allows signers.
     pub fn in_world(world: World) -> Self {
-        let mut world = at_newest_level(world.and_agents(5));
+        let mut world = world.and_agents(5).at_least(needed());
         let allow = acts::AllowSigners {}.into();
         world.act(Principal::Administrator, allow).unwrap();
         Self {

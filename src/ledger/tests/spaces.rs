@@ -5,12 +5,11 @@ use std::ops::ControlFlow;
 use aegis_crypto::Digest;
 use aegis_crypto::claims::{OverrideClaims, VoteClaims};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::approval_rules::rule;
 use crate::overrides::{overriding, signed};
-use crate::requests::{at_level, at_newest_level};
-use crate::world::*;
 
 /// A word that occurs only in the data of the space `board`.
 const SECRET: &str = "xylophone";
@@ -35,7 +34,7 @@ impl Board {
     }
 
     fn at(level: Level) -> Self {
-        let mut world = at_level(level, World::new().and_agents(2));
+        let mut world = World::at(level).and_agents(2);
         let create = acts::CreateSpace {
             space: name("board"),
             public: false,
@@ -63,7 +62,7 @@ impl Board {
         Registration {
             id: Some(self.id(n)),
             name: format!("{SECRET} {n}"),
-            ..self.world.unattested(n)
+            ..unattested(n)
         }
     }
 
@@ -265,7 +264,7 @@ fn roles_determine_the_permissions_in_a_space() {
     // Managers can register members only in their own space, and only with the weight 1.
     assert_eq!(code(board.join(board.agent(11), 14)), "forbidden");
     board.join(board.agent(12), 14).unwrap();
-    let elsewhere = board.world.unattested(15);
+    let elsewhere = unattested(15);
     let refused = board
         .world
         .run(board.agent(12), Command::RegisterAgents(vec![elsewhere]));
@@ -572,7 +571,7 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
         ..rule(&[SECRET], 1)
     };
     board.act(board.agent(12), rule).unwrap();
-    let tiers = crate::tiers::spending(&json!({"name": SECRET, "window_s": 60}));
+    let tiers = spending(&json!({"name": SECRET, "window_s": 60}));
     board.act(board.agent(12), tiers).unwrap();
     let mut large = board.document();
     large["content"] = json!({"amount": 1_001});
@@ -659,7 +658,7 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
 #[test]
 fn a_list_of_delegations_skips_those_of_private_spaces() {
     let mut board = Board::new();
-    let later = board.world.unattested(6);
+    let later = unattested(6);
     board.world.register(vec![later]).remove(0).unwrap();
     let scope = DelegationScope::All;
     let to = board.id(12);
@@ -728,7 +727,7 @@ fn a_proposal_can_ask_only_the_members_of_a_group() {
 /// In a cluster with a committee, operators must sign their commands like everybody else.
 #[test]
 fn operators_manage_spaces_until_they_are_dismissed() {
-    let mut world = at_newest_level(World::with_committee(4)).and_agents(2);
+    let mut world = World::with_committee(4).at_least(needed()).and_agents(2);
     let create = |space: &str| {
         let (space, public) = (name(space), false);
         Act::from(acts::CreateSpace { space, public })

@@ -3,16 +3,13 @@
 use aegis_crypto::Signatures;
 use aegis_ledger::query::Inclusion;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::contested::contest;
 use crate::given_keys::{abstain, give_key};
-use crate::requests::{at_level, at_newest_level};
 use crate::restores::restored;
-use crate::rules::standard;
-use crate::tables::Tables;
-use crate::world::*;
 
 const HOLD_S: u64 = 100;
 const PERIOD_S: u64 = 1_000;
@@ -36,7 +33,7 @@ fn install(world: &mut World, alter: impl FnOnce(&mut Policy)) {
 
 /// Opens a standing vote of five electors, of whom two are a quorum.
 fn standing() -> (World, ProposalNo) {
-    let mut world = at_newest_level(World::with_committee(4).and_agents(5));
+    let mut world = World::with_committee(4).and_agents(5).at_least(needed());
     let period = json!({"voting_period_s": PERIOD_S});
     let no = propose(&mut world, &json!({"hold_s": HOLD_S}), period).unwrap();
     (world, no)
@@ -117,7 +114,7 @@ fn a_low_turnout_needs_a_larger_majority() {
 #[test]
 fn electors_who_have_left_are_absent_but_those_who_abstain_are_not() {
     for (sides, expected) in [("ff", Outcome::Rejected), ("ffo", Outcome::Approved)] {
-        let mut world = at_newest_level(World::with_committee(4).and_agents(6));
+        let mut world = World::with_committee(4).and_agents(6).at_least(needed());
         let no = propose(&mut world, &json!({"absent": 0.5}), json!({})).unwrap();
         world.sides(no, sides);
         world
@@ -141,7 +138,7 @@ proptest! {
         abstain_in_threshold in any::<bool>(),
     ) {
         let weights: Vec<_> = electors.iter().map(|(weight, _)| *weight).collect();
-        let mut world = at_newest_level(World::weighing(0, &weights));
+        let mut world = World::new().and_weights(&weights).at_least(needed());
         install(&mut world, |it| (it.power, it.abstain_in_threshold) = (PowerSource::Weight, abstain_in_threshold));
         for (from, (_, to)) in (1..).zip(&electors) {
             // Only delegations to later agents are made, so there are no circles.
@@ -335,7 +332,7 @@ fn a_restore_and_a_given_key_restart_the_hold() {
 
 #[test]
 fn impossible_settings_are_refused_when_they_are_proposed() {
-    let mut world = at_newest_level(World::with_agents(3));
+    let mut world = World::with_agents(3).at_least(needed());
     let hold = || json!({"hold_s": HOLD_S});
     let options = json!({"method": "plurality", "options": ["tea", "milk"]});
     let refused = |world: &mut World, settings: Value, more: Value, words: &str| {
@@ -400,10 +397,10 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
         (|it| it.tally_closes = true, "a policy with"),
     ];
     for (alter, words) in policies {
-        let mut world = at_newest_level(World::with_agents(3));
+        let mut world = World::with_agents(3).at_least(needed());
         install(&mut world, alter);
         refused(&mut world, hold(), json!({}), words);
     }
-    let mut older = at_level(Level::Five, World::with_agents(3));
+    let mut older = World::at(Level::Five).and_agents(3);
     refused(&mut older, hold(), json!({}), "unknown field");
 }

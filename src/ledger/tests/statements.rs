@@ -2,13 +2,12 @@
 
 use aegis_crypto::{Digest, Jwk, canonicalize, merkle};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
-
-use crate::world::*;
 
 /// Creates an approved proposal with three voters, one of whom has also signed a contradicting ballot.
 fn world() -> World {
-    let mut world = World::with_committee(4).and_agents(3);
+    let mut world = World::with_committee(4).and_agents(3).and_equal_seqs();
     let no = world.propose();
     for (voter, choice) in [(1, Choice::For), (2, Choice::Against)] {
         world.now += 1_000;
@@ -196,6 +195,7 @@ fn a_statement_contains_the_incarnation_that_certifies_it() {
     }
     world.certify(1);
     let certified = world.statement(1).unwrap();
+    let mut world = crate::restores::restored(&world);
     let head = query::core(&world.tables).unwrap().audit_head;
     let restored = Command::Restored {
         incarnation: 7,
@@ -221,7 +221,7 @@ fn a_statement_covers_evidence_from_the_closing_log_entry() {
         ]
     };
     let closed = |together: bool| {
-        let mut world = World::with_agents(2);
+        let mut world = World::with_agents(2).and_equal_seqs();
         let no = world.propose();
         world.cast(1, no, Choice::For).unwrap();
         let ballots = ballots(&world);

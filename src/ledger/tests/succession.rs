@@ -4,14 +4,13 @@ use aegis_crypto::Digest;
 use aegis_crypto::claims::{FoundingClaims, TablesClaims};
 use aegis_ledger::query::{CommitteeProof, ProvenCommittee};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::json;
 
 use crate::foundings::{claims, found, sign};
-use crate::requests::at_level;
-use crate::world::*;
 
 fn world(level: Level) -> World {
-    at_level(level, World::with_committee(4)).and_agents(3)
+    World::with_committee_at(level, 4).and_agents(3)
 }
 
 /// Gives a seat the key with this number, by a certified decision.
@@ -69,7 +68,7 @@ fn the_founding_of_an_older_level_can_be_submitted_again() {
     let statements = vec![sign(&claims(&world), ADMINISTRATOR)];
     found(&mut world, statements.clone()).unwrap();
     assert!(found(&mut world, statements.clone()).is_err());
-    let mut world = at_level(Level::Six, world);
+    let mut world = world.at_least(Level::Six);
     rotate(&mut world, "w1", 20);
     assert_eq!(proven(&world, &[proofs(&world)]).epoch(), 0);
     found(&mut world, statements.clone()).unwrap();

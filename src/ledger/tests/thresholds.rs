@@ -2,14 +2,12 @@
 
 use aegis_crypto::canonicalize;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::{Value, json};
 
 use crate::history::check;
-use crate::requests::{at_level, at_newest_level};
-use crate::rules::{allocation, approvals, policy, ranking};
-use crate::world::*;
 
 const DAY_S: u64 = 86_400;
 const ELECTORS: u32 = 5;
@@ -17,7 +15,7 @@ const ELECTORS: u32 = 5;
 const REASON: &str = "I have read the whole proposal twice, and I have asked two people about it.";
 
 fn cluster(level: Level, weights: &[u32], critical: Policy) -> World {
-    let mut world = at_level(level, World::weighing(0, weights));
+    let mut world = World::at(level).and_weights(weights);
     world.install(critical).unwrap();
     world
 }
@@ -281,7 +279,7 @@ fn drafts_and_series_from_level_5_do_not_open_with_a_lower_threshold() {
     let first = world.propose_with(critical(series)).unwrap();
     let second = world.view(first).schedule.series.unwrap().next.unwrap();
 
-    let mut world = at_newest_level(world);
+    let mut world = world.at_least(needed());
     let step = Step::Open;
     let refusal = world.admin(Command::Step { proposal, step }).unwrap_err();
     world.wait_s(7 * DAY_S + 1);

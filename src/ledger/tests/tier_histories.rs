@@ -2,13 +2,12 @@
 
 use aegis_crypto::canonicalize;
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
-use crate::history::{Log, check};
+use crate::history::check;
 use crate::replay::{ReplayInterruption, replay};
-use crate::tiers::spending;
-use crate::world::*;
 
 const VOTERS: u32 = 3;
 const WINDOW_MS: u64 = 60_000;
@@ -65,13 +64,13 @@ struct SpendingHistory {
 impl SpendingHistory {
     fn new() -> Self {
         let mut history = Self {
-            world: World::new(),
+            world: World::empty(genesis_with(0)),
             log: Log::new(),
             has_tiers: false,
             proposals: Vec::new(),
         };
         assert!(history.enter(Principal::System, Command::RaiseLevel { to: Level::LATEST }));
-        let agents = (1..=VOTERS).map(|n| history.world.unattested(n)).collect();
+        let agents = (1..=VOTERS).map(|n| unattested(n)).collect();
         assert!(history.enter(Principal::Administrator, Command::RegisterAgents(agents)));
         history
     }

@@ -1,36 +1,23 @@
 //! Tiers: which proposals they refuse, and which amounts a window adds up.
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use serde_json::{Value, json};
 
 use crate::approval_rules::{name, rule, with_groups};
 use crate::approvals::document;
-use crate::requests::at_newest_level;
 use crate::restores::restored;
-use crate::rules::policy;
-use crate::tables::Tables;
-use crate::world::*;
 
 const DAY_S: u64 = 86_400;
-
-/// The tiers `spending`, with changes.
-pub fn spending(changes: &Value) -> acts::SetTiers {
-    let mut set = json!({
-        "name": "spending", "field": "content.amount",
-        "over": [{"over": 1_000, "category": "significant"}, {"over": 50_000, "category": "critical"}],
-    });
-    for (field, value) in changes.as_object().unwrap() {
-        set[field] = value.clone();
-    }
-    serde_json::from_str(&set.to_string()).unwrap()
-}
 
 fn set(world: &mut World, changes: &Value) -> Result<Receipt, Refusal> {
     world.act(Principal::Administrator, spending(changes).into())
 }
 
 fn world_with(seats: u32, changes: &Value) -> World {
-    let mut world = at_newest_level(World::with_committee(seats).and_agents(3));
+    let mut world = World::with_committee(seats)
+        .and_agents(3)
+        .at_least(needed());
     set(&mut world, changes).unwrap();
     world
 }

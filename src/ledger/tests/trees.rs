@@ -4,14 +4,12 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use aegis_crypto::{Digest, merkle};
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
-
-use crate::tables::Tables;
-use crate::world::*;
 
 /// Creates a cluster with this many audit entries, and returns their hashes.
 fn grown(entries: usize) -> (World, Vec<Digest>) {
-    let mut world = World::new();
+    let mut world = World::empty(genesis_with(0));
     let mut hashes = Vec::with_capacity(entries);
     for _ in 0..entries {
         world.tick_at(world.now + 1);
@@ -43,7 +41,7 @@ fn check(tables: &Tables, hashes: &[Digest], entry: u64, from: u64, to: u64) {
 /// Tests every size up to three subtrees of 256 entries, with occasional restarts.
 #[test]
 fn roots_and_proofs_are_right_at_every_size() {
-    let mut world = World::new();
+    let mut world = World::empty(genesis_with(0));
     let mut hashes = Vec::new();
     for size in 1..=800_u64 {
         world.tick_at(world.now + 1);

@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::*;
+use aegis_testkit::*;
 use proptest::prelude::*;
 
 use crate::history::*;
-use crate::world::*;
 
 fn every_proposal(world: &World) -> Vec<ProposalRecord> {
     let page = query::proposals(&world.tables, &Default::default(), None, 1_000).unwrap();
@@ -47,7 +47,7 @@ fn walk(
     log: Log,
     mut see: impl FnMut(&[ProposalRecord], &World, &[EventKind]) -> Result<(), TestCaseError>,
 ) -> Result<World, TestCaseError> {
-    let mut world = World::with_committee(seats);
+    let mut world = World::empty(genesis_with(seats));
     for (now, entry) in log {
         let before = every_proposal(&world);
         let events_before = world.events.len();
@@ -61,29 +61,33 @@ fn walk(
 #[test]
 fn status_changes_follow_the_table_of_transitions() {
     check(
-        || (seats(), acts(1..120)),
-        |(seats, acts)| {
+        || (beginnings(), acts(1..120)),
+        |(beginning, acts)| {
             let mut statuses: BTreeMap<ProposalNo, Status> = BTreeMap::new();
-            let world = walk(seats, play(seats, &acts).log, |_, _, events| {
-                for event in events {
-                    match event {
-                        EventKind::ProposalCreated {
-                            proposal, status, ..
-                        } => {
-                            prop_assert_eq!(statuses.insert(*proposal, *status), None);
+            let world = walk(
+                beginning.seats,
+                play(beginning, &acts).log,
+                |_, _, events| {
+                    for event in events {
+                        match event {
+                            EventKind::ProposalCreated {
+                                proposal, status, ..
+                            } => {
+                                prop_assert_eq!(statuses.insert(*proposal, *status), None);
+                            }
+                            EventKind::ProposalUpdated { proposal, status } => {
+                                let from = statuses.insert(*proposal, *status).unwrap();
+                                let step = TRANSITIONS
+                                    .iter()
+                                    .find(|step| (step.from, step.to) == (from, *status));
+                                prop_assert!(step.is_some(), "{:?} to {:?}", from, status);
+                            }
+                            _ => {}
                         }
-                        EventKind::ProposalUpdated { proposal, status } => {
-                            let from = statuses.insert(*proposal, *status).unwrap();
-                            let step = TRANSITIONS
-                                .iter()
-                                .find(|step| (step.from, step.to) == (from, *status));
-                            prop_assert!(step.is_some(), "{:?} to {:?}", from, status);
-                        }
-                        _ => {}
                     }
-                }
-                Ok(())
-            })?;
+                    Ok(())
+                },
+            )?;
             for record in every_proposal(&world) {
                 prop_assert_eq!(statuses.get(&record.no), Some(&record.status));
                 let ends = record.status.is_final();
@@ -97,37 +101,41 @@ fn status_changes_follow_the_table_of_transitions() {
 #[test]
 fn automatic_steps_happen_once_and_in_order() {
     check(
-        || (seats(), acts(1..120)),
-        |(seats, acts)| {
-            let world = walk(seats, play(seats, &acts).log, |before, world, events| {
-                let now = query::core(&world.tables).unwrap().time;
-                let waited: BTreeMap<_, _> = before
-                    .iter()
-                    .filter_map(|record| Some((record.no, due(record)?)))
-                    .filter(|(_, due)| *due < now)
-                    .collect();
-                let mut moved = BTreeSet::new();
-                let mut last = None;
-                for event in events {
-                    let EventKind::ProposalUpdated { proposal, .. } = event else {
-                        continue;
-                    };
-                    if let Some(due) = waited.get(proposal)
-                        && moved.insert(*proposal)
-                    {
-                        let this = Some((*due, *proposal));
-                        prop_assert!(last < this, "{:?} before {:?}", last, this);
-                        last = this;
+        || (beginnings(), acts(1..120)),
+        |(beginning, acts)| {
+            let world = walk(
+                beginning.seats,
+                play(beginning, &acts).log,
+                |before, world, events| {
+                    let now = query::core(&world.tables).unwrap().time;
+                    let waited: BTreeMap<_, _> = before
+                        .iter()
+                        .filter_map(|record| Some((record.no, due(record)?)))
+                        .filter(|(_, due)| *due < now)
+                        .collect();
+                    let mut moved = BTreeSet::new();
+                    let mut last = None;
+                    for event in events {
+                        let EventKind::ProposalUpdated { proposal, .. } = event else {
+                            continue;
+                        };
+                        if let Some(due) = waited.get(proposal)
+                            && moved.insert(*proposal)
+                        {
+                            let this = Some((*due, *proposal));
+                            prop_assert!(last < this, "{:?} before {:?}", last, this);
+                            last = this;
+                        }
                     }
-                }
-                for record in every_proposal(world) {
-                    if let Some(waited) = waited.get(&record.no) {
-                        let again = due(&record);
-                        prop_assert!(again.is_none_or(|due| due > *waited), "{:?}", record);
+                    for record in every_proposal(world) {
+                        if let Some(waited) = waited.get(&record.no) {
+                            let again = due(&record);
+                            prop_assert!(again.is_none_or(|due| due > *waited), "{:?}", record);
+                        }
                     }
-                }
-                Ok(())
-            })?;
+                    Ok(())
+                },
+            )?;
             // A round closes once. Only a ruling, its absence, or a cancellation closes it again.
             let closings = query::closings(&world.tables, None, 1_000).unwrap().items;
             let mut rounds = BTreeMap::new();
@@ -146,8 +154,10 @@ fn automatic_steps_happen_once_and_in_order() {
 #[test]
 fn recounts_agree_with_the_statements_of_random_histories() {
     check(
-        || (prop_oneof![Just(1), Just(4)], acts(1..120)),
-        |(seats, acts)| recount_every_closing(seats, play(seats, &acts).log),
+        || (prop_oneof![Just(1), Just(4)], levels(), acts(1..120)),
+        |(seats, level, acts)| {
+            recount_every_closing(seats, play(Beginning { seats, level }, &acts).log)
+        },
     );
 }
 

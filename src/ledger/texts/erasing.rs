@@ -14,11 +14,12 @@ use crate::memory::state::erasures::{
     ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
 };
 use crate::signers::lifecycle::signer_defined_by;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
 use crate::tables::record::{
     Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord,
     Record as _, RoundRecord, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::{Transaction, outcome_of};
 use crate::texts::overrides::{erase_override, erase_override_event, has_override_to_erase};
 use crate::types::event::EventKind;
@@ -233,8 +234,10 @@ impl Ledger {
             return Ok(0);
         };
         tx.delete(Table::Texts, row_key);
+        let is_hidden = self.hides_answers(tx, vote.proposal)?;
+        let size = self.core.level.size_of_reason(text.len(), is_hidden);
         self.spaces
-            .account(tx, &ballot.voter, |space| space.free_bytes(text.len()));
+            .account(tx, &ballot.voter, |space| space.free_bytes(size));
         Ok(1)
     }
 

@@ -8,8 +8,9 @@ use std::ops::ControlFlow;
 
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::MovedReasons;
-use crate::tables::archive::{ArchiveError, Change, ScanOrder, Table};
+use crate::tables::archive::{ArchiveError, Change, ScanOrder};
 use crate::tables::record::{BallotRecord, Record};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::texts::erasing::rows_after;
 

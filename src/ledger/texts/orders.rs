@@ -10,8 +10,10 @@ use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::texts::erasing::rows_after;
 use crate::types::event::EventKind;
@@ -49,6 +51,7 @@ impl Operation for EraseTexts {
             "erase_texts",
             "POST /agents/{id}/erasures",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Repeated,
         )
     };
 
@@ -99,6 +102,7 @@ impl Operation for EraseProposal {
             "erase_proposal",
             "POST /proposals/{id}/erasures",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -138,6 +142,7 @@ impl Operation for SuspendErasure {
             "suspend_erasure",
             "POST /erasures/{id}/suspend",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -181,6 +186,7 @@ impl Operation for ResumeErasure {
             "resume_erasure",
             "POST /erasures/{id}/resume",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 
@@ -218,6 +224,7 @@ impl Operation for WithdrawErasure {
             "withdraw_erasure",
             "POST /erasures/{id}/withdraw",
             AuthorizedGroup::RegistrarOrAgent,
+            AfterRestore::Repeated,
         )
     };
 

@@ -9,6 +9,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::{ClosedVoting, ClosingRecord, ProposalRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::texts::erasing::is_document_erased;
@@ -47,6 +48,7 @@ impl Operation for SetRetention {
             "set_retention",
             "POST /spaces/{id}/retention",
             AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
         )
     };
 

@@ -117,6 +117,7 @@
 //! | the entry that records a restore | always takes effect | takes effect once, and only in restored tables |
 //! | a closing that comes too early by the seats' clocks | is certified when their clocks get there | is contested |
 //! | a vote whose opening the leader has backdated | is certified | is contested if it runs out |
+//! | the reason of a hidden vote, in the size of a space | counts with its length | counts in whole thousands of bytes |
 
 use std::fmt;
 
@@ -389,6 +390,15 @@ impl Level {
     /// Returns true if the justifications of ballots count towards a space's limit of megabytes.
     pub(crate) fn counts_justification_sizes(self) -> bool {
         self >= Self::Three
+    }
+
+    /// Returns how much a reason of this length adds to the size of its space. Members see that size after each ballot,
+    /// so the exact length of a hidden reason would tell "Yes" from "No".
+    pub(crate) fn size_of_reason(self, len: usize, is_hidden: bool) -> usize {
+        match is_hidden && self >= Self::Seven {
+            true => (len / 1_000).saturating_mul(1_000),
+            false => len,
+        }
     }
 
     /// Returns true if each member of a space can vote once a day on each proposal, even if the space has reached its

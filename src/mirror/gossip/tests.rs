@@ -3,6 +3,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use aegis_gossip::simulation::cost;
 use aegis_gossip::{GossipCall, Offer};
+use aegis_testkit::MadeLog;
 use aegis_verify::CommitteeChain;
 use axum::routing::post;
 use proptest::prelude::*;
@@ -11,7 +12,6 @@ use tempfile::TempDir;
 use tokio::net::TcpListener;
 
 use super::exchange::{CallAnswer, Exchanges};
-use super::made_log::MadeLog;
 use super::message::{FORKS_MAX, GossipMessage};
 use super::*;
 

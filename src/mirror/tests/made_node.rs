@@ -7,13 +7,13 @@ use aegis_answers::bundle::Bundle;
 use aegis_answers::{BASE, Time};
 use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::{Genesis, Statement};
+use aegis_testkit::MadeLog;
 use axum::Router;
 use axum::response::{IntoResponse as _, Response};
 use http::{StatusCode, Uri};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
-use crate::gossip::made_log::MadeLog;
 use crate::problem::problem;
 
 const PAGE_ITEMS: usize = 3;

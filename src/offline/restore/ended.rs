@@ -15,6 +15,8 @@ mod rights;
 mod spaces;
 mod strictness;
 mod tables;
+#[cfg(test)]
+mod tests;
 mod typed;
 
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 use aegis_answers::audit::ConsistencyProof;
 use aegis_crypto::merkle::{SubtreeHashes as _, consistency_proof, inclusion_proof, root_of};
+use aegis_testkit::MadeLog;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::made_log::MadeLog;
 use super::*;
 use crate::Epochs;
 

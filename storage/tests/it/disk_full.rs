@@ -6,9 +6,9 @@ use std::process::Command;
 
 use aegis_crypto::Digest;
 use aegis_storage::{FatalError, ReceiveError, Store};
+use aegis_testkit::rights;
 use tempfile::TempDir;
 
-use crate::rights;
 use crate::support::{
     DataFolder, committee, forget, identity, keep, read_all, record, write_committee,
 };

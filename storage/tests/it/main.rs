@@ -8,9 +8,6 @@ mod disk_full;
 mod log;
 mod model;
 mod refusals;
-#[path = "../../../tests/it/rights.rs"]
-#[expect(unreachable_pub, reason = "the tests of the whole program use it too")]
-mod rights;
 mod snapshots;
 mod support;
 mod tables;

@@ -1,7 +1,8 @@
 //! A browser writes in a draft while the cluster has no majority.
 
 use super::{Steps, journey};
-use crate::ballot::secret;
+use aegis_testkit::secret;
+
 use crate::cli::write_secret;
 use crate::cluster::Cluster;
 

@@ -8,8 +8,10 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
+use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::SpaceId;
 use crate::types::level::Level;
@@ -30,6 +32,7 @@ impl Operation for RequireApprovalRules {
             "require_approval_rules",
             "POST /approval-rules/require",
             AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
         )
     };
 
@@ -61,6 +64,7 @@ impl Operation for AllowAnyApprovers {
             "allow_any_approvers",
             "POST /approval-rules/allow-any",
             AuthorizedGroup::Owner,
+            AfterRestore::Reported,
         )
     };
 

@@ -6,8 +6,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::rules::tiers::TierSet;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ProposalRecord, Record, UncertifiedRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{LedgerTime, ProposalNo, SpaceId};
 use crate::types::kinds::{Outcome, ProposalType};

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Ledger;
 use super::voting::Voting;
-use crate::tables::archive::Table;
 use crate::tables::record::{INCLUSION_GRACE_MS, ProposalRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};
 use crate::types::kinds::Method;

@@ -15,8 +15,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};

@@ -3,8 +3,8 @@
 use aegis_crypto::Kid;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::Table;
 use crate::tables::record::Record;
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
 
 /// The deciders, and lists that may replace them.

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, ProposalNo, SpaceId};
 use crate::types::kinds::{Category, ErasureGround};

@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::memory::state::spaces::SpaceRecord;
 use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
+use crate::tables::table::Table;
 use crate::types::ids::{LedgerTime, Name, ProposalNo};
 use crate::types::kinds::Category;
 use crate::types::level::Level;

@@ -10,8 +10,9 @@ use super::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, Recorde
 use crate::memory::state::Ledger;
 use crate::memory::state::approval_rules::ApprovalRuleRecord;
 use crate::refusals::invitation::InvitationFault;
-use crate::tables::archive::{ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{ArchiveError, ScanOrder};
 use crate::tables::record::{AgentSummary, ProposalRecord, Record as _, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use crate::types::kinds::Role;

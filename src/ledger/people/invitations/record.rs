@@ -3,8 +3,8 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::Table;
 use crate::tables::record::Record;
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, LedgerTime, SpaceId};
 use crate::types::kinds::Role;
 

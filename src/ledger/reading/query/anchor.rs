@@ -4,9 +4,10 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::core;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ClosingRecord, Record, key};
 use crate::tables::statement::Statement;
+use crate::tables::table::Table;
 use crate::types::audit::AuditEntry;
 
 /// The end of an audit log. Its hash covers every earlier entry, so tables continue this log if they have that entry.

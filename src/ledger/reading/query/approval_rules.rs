@@ -11,9 +11,10 @@ use crate::memory::state::erasures::ErasureSubject;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{AgentRecord, AgentSummary, Record, key};
+use crate::tables::table::Table;
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, Name, SpaceId};
 

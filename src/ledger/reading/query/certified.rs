@@ -6,13 +6,14 @@ use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
 use crate::decisions::after::RulingRecord;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
     CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record, UncertifiedRecord, key,
 };
 use crate::tables::statement::{self, Statement};
+use crate::tables::table::Table;
 use crate::types::ids::{Ordinal, ProposalNo};
 
 /// Returns the committee of an epoch. Returns `None` if the epoch has not begun.

@@ -5,11 +5,12 @@ use super::{ProposalView, agent, last_number, newest_committee, with_tally};
 use crate::decisions::eligibility::check_standing;
 use crate::decisions::eligibility::ineligibility_of;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
     AgentRecord, AgentSummary, Elector, ElectorIndex, ElectorateRecord, ProposalRecord, Record, key,
 };
+use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ProposalNo};
 use crate::types::lifecycle::Status;

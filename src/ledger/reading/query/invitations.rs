@@ -2,8 +2,9 @@
 
 use super::rows::{Page, Rows};
 use crate::people::invitations::record::InvitationsRecord;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record as _, key};
+use crate::tables::table::Table;
 use crate::types::ids::AgentId;
 
 /// Returns the invitations of an agent, or `None` if none was recorded.

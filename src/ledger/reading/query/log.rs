@@ -6,8 +6,9 @@ use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
 use super::{ROWS_SCANNED_MAX, core};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::record::{EventRecord, Record, key};
+use crate::tables::table::Table;
 use crate::types::audit::{AuditEntry, ChainError, ChainVerifier};
 use crate::types::event::{Event, EventPosition};
 

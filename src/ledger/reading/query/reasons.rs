@@ -2,8 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::record::key;
+use crate::tables::table::Table;
 use crate::types::ids::{ProposalNo, VoteId};
 use crate::types::salted::without_salt;
 

@@ -19,13 +19,14 @@ use crate::signers::decided::{Signable, SignerDecision, refuse};
 use crate::signers::definition::{decisions_signer_id, signer_id};
 use crate::signers::format::Message;
 use crate::signers::subject::SignerSubject;
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
     CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress, SigningRecord, key,
 };
 use crate::tables::statement::Statement;
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, outcome_of};
 use crate::types::ids::{LogIndex, Ordinal, ProposalNo};
 use crate::types::joint_key::JointKeyId;

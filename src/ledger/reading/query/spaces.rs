@@ -7,8 +7,9 @@ use super::core;
 use super::rows::{Page, Rows};
 use crate::memory::load::open_proposals;
 use crate::memory::state::spaces::{EntrySpace, ProposalSpace, SpaceRecord};
-use crate::tables::archive::{Archive, ArchiveError, Table};
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ProposalRecord, Record, key};
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
 
 /// Lists all spaces except `default`, sorted by id. The list begins after `after`.

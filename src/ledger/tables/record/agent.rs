@@ -10,7 +10,8 @@ use serde::de::Deserializer;
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Table};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
+use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name};
 use crate::types::kinds::{Role, Standing};

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::Table;
 use crate::tables::record::Record;
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, LedgerTime};
 use crate::types::principal::Principal;
 

@@ -4,7 +4,7 @@ use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::Table;
+use crate::tables::table::Table;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, LedgerTime, LogIndex, VoteId};
 use crate::types::kinds::EvidenceKind;

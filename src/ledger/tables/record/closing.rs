@@ -4,8 +4,9 @@ use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
 use crate::tables::record::{CommitteeChange, FrozenTerms, ProposalRecord, Record, Tally};
+use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;

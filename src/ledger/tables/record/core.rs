@@ -4,7 +4,8 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, Ordinal};
 use crate::types::level::Level;

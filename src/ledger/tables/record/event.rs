@@ -3,7 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::{ArchiveError, Table};
+use crate::tables::archive::ArchiveError;
+use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::event::Event;
 

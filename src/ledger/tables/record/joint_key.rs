@@ -9,7 +9,7 @@ use aegis_crypto::secret::{
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::Table;
+use crate::tables::table::Table;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 use crate::types::kinds::RoundCause;

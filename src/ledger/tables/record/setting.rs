@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::Table;
+use crate::tables::table::Table;
 use crate::types::condition::Scalar;
 use crate::types::ids::{LedgerTime, ProposalNo};
 

@@ -10,7 +10,7 @@ use aegis_crypto::{Digest, Jwk, Kid, PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::Record;
-use crate::tables::archive::Table;
+use crate::tables::table::Table;
 use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 use crate::types::signing::SignatureId;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::agent::registered_key;
 use super::{AgentRecord, Record, Report, Stake};
-use crate::tables::archive::Table;
+use crate::tables::table::Table;
 use crate::types::ids::{AgentId, AgentNo, Name};
 use crate::types::kinds::{Role, Standing};
 use crate::types::number::Ppb;

@@ -6,9 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::Digest;
+use aegis_ledger::duties::AfterRestore;
 use aegis_ledger::{
     AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord, DelegationRecord,
-    ProposalNo, Record as _, Role,
+    OperationSpec, ProposalNo, Record as _, Role,
 };
 
 use super::LaterChanges;
@@ -17,8 +18,8 @@ use super::rights::{
 };
 use crate::offline::restore::proposals::cancel;
 
-/// The kinds of commands whose loss gives nobody a right. All others are listed, also those of later versions.
-const HISTORY: [&str; 33] = [
+/// The kinds of the cluster's own entries whose loss gives nobody a right.
+const OWN_HISTORY: [&str; 13] = [
     "tick",
     "restored",
     "raise_level",
@@ -28,29 +29,9 @@ const HISTORY: [&str; 33] = [
     "joint_key",
     "decrypt",
     "sign",
-    "propose",
-    "review",
-    "open",
-    "cast",
-    "tally",
-    "execute",
     "execution",
     "compensation",
     "closing",
-    "report_effect",
-    "verify_outcome",
-    "analyse",
-    "request_signature",
-    "register_agents",
-    "issue_token",
-    "add_key",
-    "record_invitations",
-    "use_invitation",
-    "rename_agent",
-    "set_look",
-    "set_logo",
-    "report",
-    "report_stake",
     "post_quantum",
 ];
 
@@ -61,6 +42,41 @@ const DELEGATING: [&str; 4] = [
     "revoke_delegation",
     "revoke_all",
 ];
+
+/// Kinds of later versions are not harmless.
+fn is_harmless(kind: &str) -> bool {
+    OWN_HISTORY.contains(&kind)
+        || OperationSpec::all()
+            .any(|it| it.kind == kind && it.after_restore == AfterRestore::Harmless)
+}
+
+/// Describes commands of which only the kind is known, with one line for each kind and sender.
+pub(super) fn listed<'a>(entries: impl Iterator<Item = &'a AuditEntry>) -> Vec<String> {
+    let mut groups = BTreeMap::new();
+    for entry in entries {
+        let group = groups.entry((&entry.kind, &entry.principal));
+        let (first, count) = group.or_insert((entry, 0_u64));
+        *count += 1;
+        if entry.seq < first.seq {
+            *first = entry;
+        }
+    }
+    let mut groups: Vec<_> = groups.into_values().collect();
+    groups.sort_by_key(|(first, _)| first.seq);
+    let lines = groups.into_iter().map(|(first, count)| {
+        let when = match count {
+            1 => "at".to_owned(),
+            _ => format!("{count} times since"),
+        };
+        format!(
+            "{} by {} {when} {}: the audit log does not say what it changed",
+            first.kind,
+            first.principal,
+            first.time.rfc3339()
+        )
+    });
+    lines.collect()
+}
 
 /// Finds the commands in an export of the audit log that revoked or removed something in the snapshot. The digest of a
 /// signed command also covers its signature, so it cannot be computed from the snapshot, and the export does not show
@@ -75,10 +91,8 @@ pub(super) fn look_up(
     let later = entries.iter().filter(|entry| {
         entry.seq >= core.audit_entries
             && entry.outcome == "ok"
-            && !HISTORY
-                .iter()
-                .chain(&DELEGATING)
-                .any(|kind| entry.kind == *kind)
+            && !is_harmless(&entry.kind)
+            && !DELEGATING.contains(&entry.kind.as_str())
     });
     let mut unknown: BTreeMap<Digest, &AuditEntry> =
         later.map(|entry| (entry.payload, entry)).collect();
@@ -125,16 +139,7 @@ pub(super) fn look_up(
         Ok(())
     })?;
     found.endings.extend(endings);
-    let mut unknown: Vec<_> = unknown.into_values().collect();
-    unknown.sort_by_key(|entry| entry.seq);
-    found.left.extend(unknown.into_iter().map(|entry| {
-        format!(
-            "{} by {} at {}: the audit log does not say what it changed",
-            entry.kind,
-            entry.principal,
-            entry.time.rfc3339()
-        )
-    }));
+    found.left.extend(listed(unknown.into_values()));
     let later = entries
         .iter()
         .filter(|entry| entry.seq >= core.audit_entries);
@@ -148,32 +153,4 @@ pub(super) fn look_up(
         ));
     }
     Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use aegis_ledger::Act;
-
-    use super::*;
-
-    #[test]
-    fn the_acts_that_set_rules_are_not_history() {
-        let listed: Vec<_> = Act::ALL
-            .iter()
-            .map(|act| act.kind)
-            .filter(|kind| !HISTORY.contains(kind))
-            .collect();
-        for kind in [
-            "set_approval_rule",
-            "set_tiers",
-            "require_approval_rules",
-            "name_deciders",
-            "install_policy",
-            "limit_space",
-            "set_retention",
-        ] {
-            assert!(listed.contains(&kind), "{kind}");
-        }
-        assert!(DELEGATING.iter().all(|kind| listed.contains(kind)));
-    }
 }

@@ -40,7 +40,12 @@ pub(in crate::offline::restore) struct LaterState {
 }
 
 impl LaterState {
-    fn take(&mut self, table: Table, key: &[u8], value: &[u8]) -> Result<(), ArchiveError> {
+    pub(super) fn take(
+        &mut self,
+        table: Table,
+        key: &[u8],
+        value: &[u8],
+    ) -> Result<(), ArchiveError> {
         if matches!(treatment(table), Treatment::Compared | Treatment::Named(_)) {
             self.tables.insert(table, key, value);
         }

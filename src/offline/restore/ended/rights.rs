@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use aegis_answers::quoted;
 use aegis_crypto::Kid;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
@@ -212,6 +213,12 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
         return;
     }
     name_grants(before, after, found);
+    if before.name != after.name {
+        let name = quoted(&after.name);
+        found
+            .left
+            .push(format!("{id} was renamed: aegis agent rename {id} {name}"));
+    }
     if is_limited(after.standing) && before.standing != after.standing {
         found.left.push(format!(
             "{id} was {} by a decision: aegis propose --type emergency_action --help",

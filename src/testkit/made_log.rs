@@ -1,4 +1,4 @@
-//! An audit log with a committee that signs whatever a test wants. The tests of the mirror use this file too.
+//! An audit log with a committee that signs whatever a test wants.
 
 use std::io;
 
@@ -11,7 +11,7 @@ use aegis_ledger::{
 };
 
 fn secret(seed: u8) -> SecretKey {
-    SecretKey::from_seed(&[seed; 32])
+    crate::secret(seed.into())
 }
 
 fn seat_name(seed: u8) -> String {
@@ -19,23 +19,23 @@ fn seat_name(seed: u8) -> String {
 }
 
 #[derive(Clone)]
-pub(crate) struct MadeLog {
-    pub(crate) genesis: Genesis,
-    pub(crate) incarnation: u64,
+pub struct MadeLog {
+    pub genesis: Genesis,
+    pub incarnation: u64,
     /// The certificates that changed the committee.
-    pub(crate) changes: Vec<String>,
+    pub changes: Vec<String>,
     /// The seeds of the committee's keys.
     seats: Vec<u8>,
     /// The seat that signs no checkpoints, counted from 0.
-    pub(crate) absent: usize,
-    pub(crate) chain: Digest,
+    pub absent: usize,
+    pub chain: Digest,
     ordinal: u64,
-    pub(crate) entries: Vec<Digest>,
+    pub entries: Vec<Digest>,
 }
 
 impl MadeLog {
     /// A log with one entry, and with the seats `node-1` to `node-<seats>`.
-    pub(crate) fn new(seats: u8) -> Self {
+    pub fn new(seats: u8) -> Self {
         let seat = |seed: u8| GenesisSeat {
             seat: (seed - 1).into(),
             name: seat_name(seed),
@@ -63,7 +63,7 @@ impl MadeLog {
         }
     }
 
-    pub(crate) fn size(&self) -> u64 {
+    pub fn size(&self) -> u64 {
         self.entries.len().try_into().unwrap()
     }
 
@@ -72,7 +72,7 @@ impl MadeLog {
     }
 
     /// Returns a copy with this many more closings, whose entries depend on `text`.
-    pub(crate) fn grown(&self, text: &str, closings: usize) -> Self {
+    pub fn grown(&self, text: &str, closings: usize) -> Self {
         let mut log = self.clone();
         for _ in 0..closings {
             log.append(text);
@@ -87,7 +87,7 @@ impl MadeLog {
     }
 
     /// Returns a copy in which the last seat has another name and key.
-    pub(crate) fn with_new_seat(&self, seed: u8) -> Self {
+    pub fn with_new_seat(&self, seed: u8) -> Self {
         let mut log = self.grown(&seat_name(seed), 1);
         let mut seats = self.seats.clone();
         *seats.last_mut().unwrap() = seed;
@@ -105,7 +105,7 @@ impl MadeLog {
     }
 
     /// Certifies the last closing.
-    pub(crate) fn certificate(&self, next_committee: Option<NextCommittee>) -> String {
+    pub fn certificate(&self, next_committee: Option<NextCommittee>) -> String {
         let statement = Statement {
             audit_entry: self.size() - 1,
             audit_hash: *self.entries.last().unwrap(),
@@ -143,7 +143,7 @@ impl MadeLog {
     }
 
     /// Signs a checkpoint of all entries.
-    pub(crate) fn note(&self) -> String {
+    pub fn note(&self) -> String {
         let cluster = self.genesis.cluster_id();
         let lines = vec![
             format!("incarnation {}", self.incarnation),

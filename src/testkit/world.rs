@@ -1,70 +1,14 @@
 //! A small cluster for tests: tables in memory, agents with keys, and a clock that tests control.
 
-use aegis_crypto::certificate::{Certificate, signed_bytes};
 use aegis_crypto::claims::{AgentType, CommandClaims, RegistrationClaims, VoteClaims};
-use aegis_crypto::{
-    Committee, Digest, Fingerprint, Jwk, SeatNo, SecretKey, Signatures, Typ, VerifiedSignatures,
-    jws,
-};
+use aegis_crypto::{Committee, Digest, Fingerprint, Signatures, VerifiedSignatures};
 use aegis_ledger::*;
 
-pub use crate::tables::Tables;
-
-pub fn secret(seed: u32) -> SecretKey {
-    let mut bytes = [7; 32];
-    bytes[..4].copy_from_slice(&seed.to_be_bytes());
-    SecretKey::from_seed(&bytes)
-}
-
-pub const REGISTRAR: u32 = 1_000_000;
-pub const ADMINISTRATOR: u32 = REGISTRAR + 1;
-
-/// The number of the key of validator 0. The keys of the other validators have the following numbers.
-pub const VALIDATOR: u32 = 2_000_000;
-const VALIDATORS: u32 = 64;
-
-/// Returns a genesis document with this many seats, named `v0`, `v1` and so on.
-pub fn genesis_document(seats: u32) -> serde_json::Value {
-    let jwk = |seed| serde_json::to_value(Jwk::from(secret(seed).public())).unwrap();
-    let seat = |n| serde_json::json!({"seat": n, "name": format!("v{n}"), "public_key": jwk(VALIDATOR + n)});
-    serde_json::json!({
-        "version": 1, "name": "test", "created_at": "2026-01-01T00:00:00Z",
-        "nonce": Digest::of("nonce"), "registrar": jwk(REGISTRAR), "administrators": [jwk(ADMINISTRATOR)],
-        "policies": initial_policies_digest(), "committee": (0..seats).map(seat).collect::<Vec<_>>(),
-    })
-}
-
-pub fn genesis_with(seats: u32) -> Genesis {
-    Genesis::parse(serde_json::to_vec(&genesis_document(seats)).unwrap()).unwrap()
-}
-
-/// Returns the secret key of the validator with this public key.
-fn validator(key: &aegis_crypto::PublicKey) -> SecretKey {
-    let all = (VALIDATOR..VALIDATOR + VALIDATORS).map(secret);
-    all.into_iter()
-        .find(|secret| secret.public() == *key)
-        .unwrap()
-}
-
-/// Returns a certificate signed by a quorum of seats, beginning with the seat `first` and continuing at seat 0 after
-/// the last.
-pub fn certificate(
-    committee: &Committee,
-    first: u8,
-    view: u64,
-    ordinal: u64,
-    statement: &str,
-) -> String {
-    let signed = signed_bytes(committee.epoch(), view, ordinal, statement);
-    let seats = committee.seats();
-    let signers = (0..seats.quorum()).map(|n| SeatNo((first + n) % seats.count()));
-    let signatures = signers
-        .map(|seat| (seat, validator(committee.key(seat).unwrap()).sign(&signed)))
-        .collect();
-    Certificate::assemble(committee, view, ordinal, statement.to_owned(), signatures)
-        .unwrap()
-        .to_envelope(committee)
-}
+use crate::genesis::genesis_with;
+use crate::keys::*;
+use crate::level::{level_under_test, raising};
+use crate::statements::*;
+use crate::tables::Tables;
 
 /// A ledger with its tables, a clock and a log index.
 pub struct World {
@@ -75,10 +19,21 @@ pub struct World {
     pub now: u64,
     pub events: Vec<EventKind>,
     /// The entries that were applied, if a test records them for a replay.
-    pub log: Option<crate::history::Log>,
+    pub log: Option<Log>,
+    /// The `seq` of all ballots.
+    seq: Option<u64>,
 }
 
+/// Log entries with their times.
+pub type Log = Vec<(u64, Entry)>;
+
 pub const START_MS: u64 = 1_780_000_000_000;
+
+impl Default for World {
+    fn default() -> Self {
+        Self::new()
+    }
+}
 
 impl World {
     pub fn new() -> Self {
@@ -87,17 +42,46 @@ impl World {
 
     /// Creates a cluster with a committee of this size.
     pub fn with_committee(seats: u32) -> Self {
-        let genesis = genesis_with(seats);
-        let ledger = Ledger::load(&Tables::default(), &genesis).unwrap();
+        Self::with_committee_at(level_under_test(), seats)
+    }
+
+    /// Creates a cluster for the test of a rule that only some levels have.
+    pub fn at(level: Level) -> Self {
+        Self::with_committee_at(level, 0)
+    }
+
+    pub fn with_committee_at(level: Level, seats: u32) -> Self {
+        Self::empty(genesis_with(seats)).at_least(level)
+    }
+
+    /// Creates a cluster without a log entry, which is at level 1.
+    pub fn empty(genesis: Genesis) -> Self {
         Self {
+            ledger: Ledger::load(&Tables::default(), &genesis).unwrap(),
             genesis,
-            ledger,
             tables: Tables::default(),
             index: 0,
             now: START_MS,
             events: Vec::new(),
             log: None,
+            seq: None,
         }
+    }
+
+    /// Raises the cluster to this level, unless it has a higher one.
+    pub fn at_least(mut self, level: Level) -> Self {
+        self.apply(raising(level)).outcome.unwrap();
+        self
+    }
+
+    /// Gives all ballots the same `seq`, so that a voter's second answer contradicts the first at every level.
+    pub fn and_equal_seqs(mut self) -> Self {
+        self.seq = Some(1);
+        self
+    }
+
+    pub fn level(&self) -> Level {
+        self.ledger.core().level
     }
 
     /// Creates a cluster with `count` attested agents, `a1` to `a<count>`. Each has the key with its number.
@@ -127,6 +111,10 @@ impl World {
                 entry,
             )
             .unwrap();
+        for Change { table, value, .. } in &applied.changes {
+            let is_known = value.is_none() || table.level() <= self.level();
+            assert!(is_known, "{table:?} has a row at level {}", self.level());
+        }
         self.tables.write(applied.changes);
         self.events
             .extend(applied.events.into_iter().map(|event| event.kind));
@@ -161,43 +149,20 @@ impl World {
         }
     }
 
-    pub fn unattested(&self, n: u32) -> Registration {
-        Registration {
-            id: Some(id(n)),
-            name: format!("Agent {n}"),
-            agent_type: AgentType::Human,
-            key: secret(n).public().into(),
-            weight: 1,
-            attestation: None,
-            proof: None,
-        }
-    }
-
     pub fn attested(&self, n: u32) -> Registration {
         self.attested_as(n, AgentType::Human)
     }
 
     pub fn attested_as(&self, n: u32, agent_type: AgentType) -> Registration {
-        let mut registration = Registration {
+        let registration = Registration {
             agent_type,
-            ..self.unattested(n)
+            ..unattested(n)
         };
-        let claims = self.claims(&registration);
-        registration.attestation =
-            Some(jws::sign(Typ::REGISTRATION, &secret(REGISTRAR), &claims).unwrap());
-        registration.proof = Some(jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap());
-        registration
+        attest(&self.genesis, registration, n)
     }
 
     pub fn claims(&self, registration: &Registration) -> RegistrationClaims {
-        RegistrationClaims {
-            aud: self.genesis.cluster_id(),
-            agent_id: registration.id.clone().unwrap().into(),
-            agent_type: registration.agent_type,
-            weight: serde_json::from_str(&registration.weight.to_string()).unwrap(),
-            jwk: registration.key,
-            iat: None,
-        }
+        registration_claims(&self.genesis, registration)
     }
 
     /// Returns the claims of a valid order.
@@ -305,13 +270,13 @@ impl World {
             jti: format!("{voter}-{no}-{choice:?}"),
             iat: (self.now / 1_000) as i64,
             exp: None,
-            seq: None,
+            seq: self.seq,
         }
     }
 
     pub fn sign(&self, voter: u32, claims: &VoteClaims) -> Ballot {
         Ballot {
-            jws: jws::sign(Typ::VOTE, &secret(voter), claims).unwrap(),
+            jws: sign_vote(voter, claims),
             justification: None,
         }
     }
@@ -375,10 +340,7 @@ impl World {
 
     /// Returns the committee that certifies a closing.
     pub fn committee_of(&self, ordinal: u64) -> Committee {
-        match self.epoch_of(ordinal) {
-            Epoch::Decided(record) => record.committee().unwrap(),
-            other => panic!("{other:?}"),
-        }
+        committee_of(&self.tables, &self.genesis, ordinal)
     }
 
     /// Returns a valid certificate of a closing.
@@ -432,19 +394,6 @@ impl World {
     }
 }
 
-pub fn signed(order: Ordered, signer: u32, claims: &CommandClaims) -> Command {
-    let statement = jws::sign(Typ::COMMAND, &secret(signer), claims).unwrap();
-    Command::Signed { order, statement }
-}
-
-pub fn id(n: u32) -> AgentId {
-    format!("a{n}").parse().unwrap()
-}
-
-pub fn agent(n: u32) -> Principal {
-    Principal::Agent(id(n))
-}
-
 /// A signature cache that claims to know every signature. A real node must never use it; tests use it to show that the
 /// ledger asks the cache.
 pub fn accept_all_signatures() -> Signatures {
@@ -457,4 +406,12 @@ pub fn accept_all_signatures() -> Signatures {
         fn remember(&self, _: Fingerprint) {}
     }
     Signatures::of(std::sync::Arc::new(TrustedSignatures))
+}
+
+pub fn needed() -> Level {
+    if std::env::var("NEEDED").is_ok() {
+        level_under_test()
+    } else {
+        Level::LATEST
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::{Bound, ControlFlow};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
@@ -9,18 +10,26 @@ use aegis_ledger::*;
 /// The number of a table, and a key in it.
 type RowKey = (u8, Vec<u8>);
 
+/// A clone is cheap, and keeps the rows as they are now.
 #[derive(Clone, Default, Debug, PartialEq, Eq)]
-pub struct Tables(BTreeMap<RowKey, Vec<u8>>);
+pub struct Tables(Arc<BTreeMap<RowKey, Vec<u8>>>);
 
 impl Tables {
     pub fn write(&mut self, changes: Vec<Change>) {
+        let rows = Arc::make_mut(&mut self.0);
         for change in changes {
             let key = (change.table.id(), change.key);
             match change.value {
-                Some(value) => self.0.insert(key, value),
-                None => self.0.remove(&key),
+                Some(value) => rows.insert(key, value),
+                None => rows.remove(&key),
             };
         }
+    }
+
+    /// Changes a row without the ledger's knowledge.
+    pub fn alter(&mut self, table: Table, key: &[u8], alter: impl FnOnce(&mut Vec<u8>)) {
+        let rows = Arc::make_mut(&mut self.0);
+        alter(rows.get_mut(&(table.id(), key.to_vec())).unwrap());
     }
 
     pub fn digest(&self) -> Digest {
@@ -29,6 +38,14 @@ impl Tables {
 
     pub fn rows(&self, table: Table) -> usize {
         self.0.keys().filter(|(id, _)| *id == table.id()).count()
+    }
+
+    /// Returns the rows that `before` lacks, or has with another value.
+    pub fn written_since(&self, before: &Self) -> Vec<(Table, &[u8], &[u8])> {
+        let rows = self.0.iter();
+        rows.filter(|(row_key, value)| before.0.get(row_key) != Some(value))
+            .map(|((id, key), value)| (Table::from_id(*id).unwrap(), &key[..], &value[..]))
+            .collect()
     }
 
     /// Returns the tables that differ from `before`.

@@ -2,11 +2,12 @@
 //! and waiting.
 
 use aegis_crypto::claims::{BallotAnswer, Rank};
-use aegis_crypto::{Typ, jws};
 use aegis_ledger::*;
 use serde_json::Value;
 
-use crate::world::*;
+use crate::keys::*;
+use crate::statements::*;
+use crate::world::World;
 
 impl World {
     /// Creates a cluster with attested agents. The category with the policy's name uses the policy.
@@ -16,25 +17,20 @@ impl World {
         world
     }
 
-    /// Creates a cluster whose attested agents have these weights.
-    pub fn weighing(seats: u32, weights: &[u32]) -> Self {
-        let mut world = Self::with_committee(seats);
+    /// Registers attested agents with these weights.
+    pub fn and_weights(mut self, weights: &[u32]) -> Self {
         let registrations = (1..).zip(weights).map(|(n, weight)| {
-            let mut registration = Registration {
+            let registration = Registration {
                 weight: *weight,
-                ..world.unattested(n)
+                ..unattested(n)
             };
-            let claims = world.claims(&registration);
-            let sign = |signer| jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap();
-            registration.attestation = Some(sign(REGISTRAR));
-            registration.proof = Some(sign(n));
-            registration
+            attest(&self.genesis, registration, n)
         });
         let registrations = registrations.collect();
-        for receipt in world.register(registrations) {
+        for receipt in self.register(registrations) {
             receipt.unwrap();
         }
-        world
+        self
     }
 
     /// Installs a policy as an administrator. If a category has the policy's name, it uses the policy.

@@ -1,0 +1,48 @@
+//! What each [table](crate::Table) and each [operation](crate::OperationSpec) declares about erasures, hidden votes,
+//! exports and restores. Tests play a sample of every operation, and compare the tables with these declarations.
+
+/// Whether a table has texts that people wrote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Texts {
+    /// The rows have only numbers, ids, keys, digests and the ledger's own words.
+    None,
+    /// Orders to erase texts remove them.
+    Erased,
+    /// They stay, for this reason.
+    Kept(&'static str),
+}
+
+/// Whether a table tells how somebody voted, or what the count is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answers {
+    /// The rows are the same for all answers.
+    None,
+    /// The keys begin with the number of a proposal. Readers get its rows without hidden answers.
+    OfProposal,
+    /// The keys begin with the number of a closing. Readers do not get the rows of a hidden round.
+    OfClosing,
+    /// The rows depend on answers, but tell a reader nothing, for this reason.
+    Shown(&'static str),
+}
+
+/// Whether a table describes agents.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Person {
+    /// No row names an agent.
+    None,
+    /// The export of an agent has its rows as records of this kind.
+    Exported(&'static str),
+    /// The export of an agent leaves its rows out, for this reason.
+    Omitted(&'static str),
+}
+
+/// What `aegis restore --newer` does about an operation that was carried out after the snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AfterRestore {
+    /// The restore repeats what the operation has taken away, and reports the rest.
+    Repeated,
+    /// The restore tells the operator, who can have it repeated.
+    Reported,
+    /// Its loss gives nobody a right, like the loss of a ballot.
+    Harmless,
+}

@@ -1,0 +1,236 @@
+//! The list of tables. Each row states the table's [duties](crate::duties).
+
+use crate::tables::duties::{Answers, Person, Texts};
+use crate::types::level::Level;
+
+macro_rules! tables {
+    ($(
+        #[doc = $about:literal]
+        $table:ident = $id:literal, $name:literal, $level:ident,
+        texts: $texts:ident $(($of_texts:expr))?,
+        answers: $answers:ident $(($of_answers:expr))?,
+        person: $person:ident $(($of_person:expr))?;
+    )+) => {
+        /// A table. The discriminant is part of the disk and snapshot formats, and is the table's index in
+        /// [`Table::ALL`].
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[repr(u8)]
+        pub enum Table {
+            $(#[doc = $about] $table = $id,)+
+        }
+
+        impl Table {
+            /// All tables, in the order of snapshots.
+            pub const ALL: [Self; [$($id),+].len()] = [$(Self::$table),+];
+
+            /// The name in metrics and other output.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self { $(Self::$table => $name,)+ }
+            }
+
+            /// The first level at which the table has rows.
+            #[must_use]
+            pub const fn level(self) -> Level {
+                match self { $(Self::$table => Level::$level,)+ }
+            }
+
+            #[must_use]
+            pub const fn texts(self) -> Texts {
+                match self { $(Self::$table => Texts::$texts $(($of_texts))?,)+ }
+            }
+
+            #[must_use]
+            pub const fn answers(self) -> Answers {
+                match self { $(Self::$table => Answers::$answers $(($of_answers))?,)+ }
+            }
+
+            #[must_use]
+            pub const fn person(self) -> Person {
+                match self { $(Self::$table => Person::$person $(($of_person))?,)+ }
+            }
+        }
+    };
+}
+
+// Append new tables, and never change or reuse a number.
+tables! {
+    /// The counters, the ledger time and the hash of the last audit entry: one record.
+    Core = 0, "core", One, texts: None, answers: Shown("only digests that cover signatures"), person: None;
+    /// Agents by id.
+    Agents = 1, "agents", One, texts: Kept("a name can be changed"), answers: None, person: Exported("agent");
+    /// Proposals by number.
+    Proposals = 2, "proposals", One, texts: Erased, answers: OfProposal, person: Exported("proposal");
+    /// The numbers of proposals that are not closed yet; values are empty.
+    Open = 3, "open_proposals", One, texts: None, answers: None, person: None;
+    /// The exact bytes of documents, by proposal number.
+    Documents = 4, "documents", One, texts: Erased, answers: None, person: Exported("proposal");
+    /// Electorates by proposal number and, from level 2 on, by part.
+    Electorates = 5, "electorates", One, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// Intermediate results of open proposals, by proposal number.
+    Tallies = 6, "tallies", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables");
+    /// Ballots by proposal number and ballot number.
+    Ballots = 7, "ballots", One, texts: None, answers: OfProposal, person: Exported("vote");
+    /// The ids of ballots, by voter.
+    VotesByVoter = 8, "ballots_by_voter", One, texts: None, answers: None, person: Exported("vote");
+    /// Closings by ordinal.
+    Closings = 9, "closings", One, texts: None, answers: OfClosing, person: None;
+    /// Audit entries by sequence number.
+    Audit = 10, "audit_entries", One,
+        texts: None, answers: Shown("only digests that cover signatures"), person: Exported("audit_entry");
+    /// Bearer tokens by id.
+    Tokens = 11, "tokens", One, texts: None, answers: None, person: Exported("token");
+    /// Answers to requests with an idempotency key, by principal and key.
+    Requests = 12, "requests", One,
+        texts: None, answers: Shown("only the sender gets an answer again"), person: Omitted("deleted after a short time");
+    /// When requests with an idempotency key expire.
+    RequestExpiry = 13, "request_expiry", One, texts: None, answers: None, person: Omitted("deleted after a short time");
+    /// Evidence of misbehaviour by agent, proposal, round and kind.
+    Evidence = 14, "evidence", One, texts: None, answers: OfProposal, person: Exported("evidence");
+    /// Events by log index and number.
+    Events = 15, "events", One, texts: Erased, answers: None, person: Omitted("repeats other tables");
+    /// The texts of justifications by digest, up to level 3.
+    Justifications = 16, "justifications", One,
+        texts: Erased, answers: Shown("found only with a digest from a ballot"), person: Exported("vote");
+    /// Committees by epoch, except the first, which the genesis document names.
+    Committees = 17, "committees", One, texts: None, answers: None, person: None;
+    /// The exact bytes of certificates, by the closing's number.
+    Certificates = 18, "certificates", One, texts: None, answers: OfClosing, person: None;
+    /// Closings without a certificate, by number.
+    Uncertified = 19, "uncertified_closings", One, texts: None, answers: OfClosing, person: None;
+    /// Roots of complete subtrees of the tree over the audit entries, by level and position.
+    Tree = 20, "audit_subtrees", One, texts: None, answers: Shown("only digests that cover signatures"), person: None;
+    /// Former keys of agents, by thumbprint.
+    RetiredKeys = 21, "retired_keys", One, texts: None, answers: None, person: Exported("agent");
+    /// The `seq` of the last command that each key has signed, by thumbprint.
+    OrderSeqs = 22, "order_seqs", One, texts: None, answers: None, person: Omitted("repeats other tables");
+    /// Closed rounds of voting, by proposal number and round.
+    Rounds = 23, "rounds", One, texts: None, answers: OfProposal, person: None;
+    /// The omitted ballots because of which a closing was contested, by the closing's number.
+    Omissions = 24, "omitted_ballots", One, texts: None, answers: OfClosing, person: Omitted("repeats other tables");
+    /// Versions of policies, by name and version.
+    Policies = 25, "policies", One,
+        texts: Kept("verifiers need the rules"), answers: None, person: Omitted("a rule of the group");
+    /// The policies that categories use, by category.
+    Categories = 26, "categories", One, texts: None, answers: None, person: None;
+    /// Parameters set by decisions, by name.
+    Parameters = 27, "parameters", One, texts: Kept("a value is in force"), answers: None, person: None;
+    /// Modules enabled or disabled by decisions, by name.
+    Modules = 28, "modules", One, texts: None, answers: None, person: None;
+    /// How to undo the changes that decisions have made, by proposal number.
+    Undo = 29, "undo", One,
+        texts: Kept("a rollback needs the earlier values"), answers: None, person: Omitted("a rule of the group");
+    /// Full results of closings with options, by the closing's number: canonical JSON.
+    Results = 30, "results", One, texts: None, answers: OfClosing, person: None;
+    /// Delegations by agent number and scope.
+    Delegations = 31, "delegations", One, texts: None, answers: None, person: Exported("delegation");
+    /// Reputation scores and voting habits, by agent number.
+    Conduct = 32, "conduct", One,
+        texts: None, answers: Shown("written after voting has ended"), person: Exported("agent");
+    /// Administrators' judgements on whether an agent misbehaved, by proposal number and agent.
+    Judgements = 33, "judgements", One, texts: None, answers: None, person: Omitted("only a figure on detection uses it");
+    /// Appeals by proposal number.
+    Appeals = 34, "appeals", One, texts: Erased, answers: None, person: Exported("appeal");
+    /// Reports on the results of decisions, by proposal number.
+    Effectiveness = 35, "effectiveness", One, texts: Erased, answers: None, person: Exported("report");
+    /// Arbiters' rulings, by the number of the closing that they caused.
+    Rulings = 36, "rulings", One, texts: Erased, answers: OfClosing, person: Omitted("in the bundle of the decision");
+    /// The answers of the voters in a proposal's last round, by proposal number and, from level 2 on, by part.
+    Answers = 37, "answers", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables");
+    /// Spaces by id.
+    Spaces = 38, "spaces", Two, texts: None, answers: None, person: None;
+    /// The spaces of proposals, by proposal number. Proposals of the space `default` have no record.
+    ProposalSpaces = 39, "spaces_of_proposals", Two, texts: None, answers: None, person: None;
+    /// The spaces that audit entries concern, by sequence number. Most entries have no record.
+    EntrySpaces = 40, "spaces_of_audit_entries", Two, texts: None, answers: None, person: None;
+    /// Summaries of agents, which contain everything that the rules need, by id.
+    AgentSummaries = 41, "agent_summaries", Two, texts: None, answers: None, person: Exported("agent");
+    /// Unfinished updates of voters' conduct after closings, by number.
+    Chores = 42, "chores", Two,
+        texts: None, answers: Shown("written after voting has ended"), person: Omitted("repeats other tables");
+    /// The settings of proposals, by proposal number. Most have none.
+    ProposalSettings = 43, "settings_of_proposals", Three,
+        texts: None, answers: None, person: Omitted("a rule of the group");
+    /// The cluster's deciders: one record.
+    Deciders = 44, "deciders", Three, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// Rules for approvals, by space, name and version.
+    ApprovalRules = 45, "approval_rules", Three, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// Emergency overrides of approvals, by the time of their signature and the digest of their statement.
+    Overrides = 46, "overrides", Three, texts: Erased, answers: None, person: Exported("override");
+    /// The numbers of proposals on which only the cluster's deciders vote; values are empty.
+    ClusterProposals = 47, "cluster_proposals", Three, texts: None, answers: None, person: None;
+    /// What the ledger did automatically with scheduled and recurring proposals, by proposal number.
+    Schedules = 48, "schedules", Three, texts: None, answers: None, person: None;
+    /// Keys of deleted guests that have voted, by thumbprint.
+    GuestKeys = 49, "keys_of_guests", Three, texts: None, answers: None, person: Omitted("the guest was deleted");
+    /// The texts of reasons by proposal and ballot number, from level 4 on.
+    Texts = 50, "texts", Four, texts: Erased, answers: OfProposal, person: Exported("vote");
+    /// Orders to erase texts, by number.
+    Erasures = 51, "erasures", Four, texts: None, answers: None, person: Exported("erasure");
+    /// Rules that erase texts automatically, by space and category.
+    Retention = 52, "retention_rules", Four, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// How far reasons were moved from [`Self::Justifications`] to [`Self::Texts`]: one record.
+    MovedReasons = 53, "moved_reasons", Four, texts: None, answers: None, person: None;
+    /// Nodes that have removed erased texts from their files, by node number.
+    CleanedNodes = 54, "cleaned_nodes", Four, texts: None, answers: None, person: None;
+    /// The committee's joint keys that are being made, ready or in use, by number.
+    JointKeys = 55, "joint_keys", Five, texts: None, answers: None, person: None;
+    /// The number of the last joint key, and the secret votes that wait for one: one record.
+    KeyQueue = 56, "queue_for_joint_keys", Five, texts: None, answers: None, person: None;
+    /// The certificates of the joint keys of secret votes, by proposal number and round.
+    KeyCertificates = 57, "certificates_of_joint_keys", Five, texts: None, answers: None, person: None;
+    /// The sums of the encrypted ballots of secret votes, by proposal number.
+    EncryptedSums = 58, "encrypted_sums", Five, texts: None, answers: Shown("encrypted"), person: None;
+    /// The partial decryptions of secret votes, by the number of the closing that sealed the round.
+    PartialDecryptions = 59, "partial_decryptions", Five, texts: None, answers: OfClosing, person: None;
+    /// The spaces that accept only approvals under a rule; values are empty.
+    RuledSpaces = 60, "spaces_that_require_rules", Six, texts: None, answers: None, person: None;
+    /// The administrators' statements with which committees were founded, by epoch.
+    Foundings = 61, "foundings", Six, texts: None, answers: None, person: None;
+    /// The looks of spaces by id, and the look of the cluster under the empty key.
+    Looks = 62, "looks", Six, texts: Kept("a look can be changed"), answers: None, person: None;
+    /// The files of logos, by id.
+    Logos = 63, "logos", Six, texts: Kept("a logo can be replaced"), answers: None, person: None;
+    /// The spaces to which host names lead, by host name.
+    HostNames = 64, "host_names", Six, texts: None, answers: None, person: None;
+    /// The invitations of agents, by id.
+    Invitations = 65, "invitations", Six, texts: None, answers: None, person: Exported("invitation");
+    /// The sets of tiers, by space.
+    Tiers = 66, "tiers", Six, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// The amounts that the windows of tiers add up, by space, set and author.
+    TierWindows = 67, "windows_of_tiers", Six, texts: None, answers: None, person: Omitted("repeats other tables");
+    /// Signers by space and name.
+    Signers = 68, "signers", Six, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// The state that all signers share: one record.
+    SignersState = 69, "state_of_signers", Six, texts: None, answers: None, person: None;
+    /// The requests that have claimed slots of signers, by signer and slot.
+    SignerSlots = 70, "slots_of_signers", Six, texts: None, answers: None, person: None;
+    /// Unfinished threshold signatures, by proposal number.
+    Signings = 71, "unfinished_signatures", Six, texts: None, answers: None, person: None;
+    /// Threshold signatures by proposal number.
+    Signatures = 72, "threshold_signatures", Six, texts: None, answers: None, person: None;
+    /// The quantum-safe keys that seats have announced: one record.
+    PostQuantumKeys = 73, "post_quantum_keys", Six, texts: None, answers: None, person: None;
+    /// The signed lists of quantum-safe keys, by epoch and number of keys.
+    KeyLists = 74, "key_lists", Six, texts: None, answers: None, person: None;
+}
+
+impl Table {
+    /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
+    /// records, so older nodes can load snapshots without such records.
+    #[must_use]
+    pub fn is_in_all_versions(self) -> bool {
+        self.level() == Level::One
+    }
+
+    /// The byte that identifies the table on disk.
+    #[must_use]
+    pub const fn id(self) -> u8 {
+        self as u8
+    }
+
+    #[must_use]
+    pub fn from_id(id: u8) -> Option<Self> {
+        Self::ALL.get(usize::from(id)).copied()
+    }
+}

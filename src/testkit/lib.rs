@@ -1,0 +1,35 @@
+//! What the tests and benchmarks of several crates share: keys, signed statements, and a ledger with tables in memory.
+//! No program depends on this crate.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::panic,
+    clippy::cast_possible_wrap,
+    reason = "only tests use it"
+)]
+
+mod genesis;
+mod keys;
+mod level;
+mod made_log;
+mod orders;
+pub mod rights;
+mod rules;
+pub mod samples;
+pub mod scene;
+mod statements;
+mod tables;
+mod world;
+
+pub use genesis::{genesis_document, genesis_with};
+pub use keys::{ADMINISTRATOR, REGISTRAR, VALIDATOR, agent, id, jwk, secret, seed, validator};
+pub use level::{level_under_test, raising};
+pub use made_log::MadeLog;
+pub use orders::{inviting, spending, using, using_with_weight};
+pub use rules::{allocation, approvals, policy, ranking, standard};
+pub use statements::{
+    attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed,
+    unattested,
+};
+pub use tables::{BatchTables, Tables};
+pub use world::{Log, START_MS, World, accept_all_signatures, needed};

@@ -1,0 +1,327 @@
+//! A call of every operation in a [`Scene`].
+
+use std::collections::BTreeMap;
+
+use aegis_crypto::Digest;
+use aegis_ledger::*;
+use serde_json::json;
+
+use crate::keys::secret;
+use crate::orders::{inviting, spending, using};
+use crate::scene::*;
+
+/// An operation that was carried out.
+pub struct Played {
+    pub operation: &'static OperationSpec,
+    pub before: Scene,
+    pub after: Scene,
+}
+
+/// Carries out the sample of every operation in a private space, each on its own copy of a scene.
+pub fn played() -> Vec<Played> {
+    let mut scenes = BTreeMap::new();
+    let play = |operation: &'static OperationSpec| {
+        let status = status_for(operation.kind);
+        let scene = scenes.entry(status.map(Status::as_str)).or_insert_with(|| {
+            let scene = Scene::new(SpaceNo::Board);
+            status.into_iter().fold(scene, Scene::at)
+        });
+        let mut before = scene.again();
+        prepare(&mut before, operation.kind);
+        let homes = [SpaceNo::Board, SpaceNo::Default].into_iter();
+        let mut callers = homes.flat_map(|home| CALLERS.map(|(who, _)| (home, who)));
+        let after = callers.find_map(|(home, who)| {
+            let mut after = before.again();
+            let call = sample(&after, operation.kind);
+            (after.ask(home, who, call) == DONE).then_some(after)
+        });
+        let after = after.unwrap_or_else(|| panic!("nobody may call {}", operation.kind));
+        Played {
+            operation,
+            before,
+            after,
+        }
+    };
+    // A request for a signature needs a committee, which the scene lacks.
+    let operations = OperationSpec::all().filter(|it| it.kind != "request_signature");
+    operations.map(play).collect()
+}
+
+/// Carries out the operation whose effect this one takes back or changes.
+fn prepare(scene: &mut Scene, kind: &str) {
+    let (earlier, by) = match kind {
+        "revoke_delegation" | "revoke_all" | "delegate_until" => {
+            ("delegate", TestCaller::Agent(MEMBER))
+        }
+        "leave_group" => ("join_group", TestCaller::Administrator),
+        "dismiss_operator" => ("appoint_operator", TestCaller::Administrator),
+        "resume_erasure" => ("suspend_erasure", TestCaller::Administrator),
+        "allow_any_approvers" => ("require_approval_rules", TestCaller::Agent(OWNER)),
+        _ => return,
+    };
+    let call = sample(scene, earlier);
+    assert_eq!(scene.ask(scene.place, by, call), DONE, "{earlier}");
+}
+
+/// Returns the status that a proposal must have for an operation. Returns `None` if there must be no proposal yet.
+pub fn status_for(kind: &str) -> Option<Status> {
+    Some(match kind {
+        "install_policy" | "allow_secret_votes" | "allow_signers" => return None,
+        "open" | "review" => Status::Draft,
+        "execute" => Status::Implementation,
+        "appeal" | "verify_outcome" | "judge" => Status::Approved,
+        "review_appeal" | "hear_appeal" | "decide_appeal" => Status::Appealed,
+        "rule" => Status::Escalated,
+        "resume" => Status::Halted,
+        "report_effect" => Status::Monitoring,
+        _ => Status::Voting,
+    })
+}
+
+/// Returns a call of each operation, for the agent and the proposal in the scene's space.
+pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
+    let (place, proposal) = (scene.place, scene.proposal);
+    let agent = scene.id(place, ITSELF);
+    let space: Name = name(place).parse().unwrap();
+    // Each space has one order, in the order of the spaces.
+    let erasure = ErasureNo(1 + place as u64);
+    let text = || MARK.to_owned();
+    let key = secret(place.key(99)).public().into();
+    let (attestation, proof) = (None, None);
+    let step = |step| CalledOperation::Ordered(Ordered::Step { proposal, step });
+    match kind {
+        "propose" => CalledOperation::Propose,
+        "cast" => CalledOperation::Cast,
+        "register_agents" => {
+            let new = scene.registration(place, STRANGER + 1);
+            CalledOperation::Command(Command::RegisterAgents(vec![new]))
+        }
+        "remove_agent" => CalledOperation::Ordered(Ordered::RemoveAgent { agent }),
+        "replace_key" => CalledOperation::Ordered(Ordered::ReplaceKey { agent, key }),
+        "report" => {
+            let report = Report {
+                measured_at: scene.world.now,
+                phi_ppb: 0,
+                coherence_ppb: 0,
+                stability_ppb: 0,
+                divergence_ppb: 0,
+                consciousness_level_ppb: 0,
+            };
+            CalledOperation::Ordered(Ordered::Report { agent, report })
+        }
+        "issue_token" => {
+            let secret = Digest::ZERO;
+            CalledOperation::Command(Command::IssueToken { agent, secret })
+        }
+        "revoke_token" => {
+            let token = TokenNo(1 + place as u64);
+            CalledOperation::Command(Command::RevokeToken { token })
+        }
+        "found_committee" => CalledOperation::Found,
+        "open" => step(Step::Open),
+        "review" => step(Step::Review),
+        "cancel" => step(Step::Cancel),
+        "tally" => step(Step::Tally),
+        "execute" => step(Step::Execute),
+        "delegate" => {
+            let to = scene.id(place, *OTHER_ELECTORS.start());
+            let scope = DelegationScope::All;
+            act(acts::Delegate { scope, to })
+        }
+        "delegate_until" => {
+            let to = scene.id(place, *OTHER_ELECTORS.start());
+            let until = LedgerTime(scene.world.now + 1_000_000);
+            let scope = DelegationScope::All;
+            act(acts::DelegateUntil { scope, to, until })
+        }
+        "revoke_delegation" => act(acts::Revoke {
+            scope: DelegationScope::All,
+        }),
+        "revoke_all" => act(acts::RevokeAll {}),
+        "appeal" => {
+            let grounds = text();
+            act(acts::Appeal { proposal, grounds })
+        }
+        "review_appeal" => {
+            let findings = text();
+            act(acts::ReviewAppeal { proposal, findings })
+        }
+        "hear_appeal" => {
+            let minutes = text();
+            act(acts::HearAppeal { proposal, minutes })
+        }
+        "decide_appeal" => act(acts::DecideAppeal {
+            proposal,
+            revote: false,
+            reason: text(),
+        }),
+        "rule" => act(acts::Rule {
+            proposal,
+            approve: true,
+            reason: text(),
+        }),
+        "resume" => act(acts::Resume { proposal }),
+        "report_effect" => act(acts::ReportEffect {
+            proposal,
+            effective: true,
+            report: text(),
+        }),
+        "verify_outcome" => {
+            let right = true;
+            act(acts::VerifyOutcome { proposal, right })
+        }
+        "judge" => act(acts::Judge {
+            proposal,
+            agent,
+            misbehaved: false,
+            severe: false,
+        }),
+        "allow_secret_votes" => act(acts::AllowSecretVotes {}),
+        "allow_signers" => act(acts::AllowSigners {}),
+        "request_signature" => {
+            let signer = DECISIONS_SIGNER.parse().unwrap();
+            act(acts::RequestSignature { proposal, signer })
+        }
+        "reset_reputations" => act(acts::ResetReputations {}),
+        "install_policy" => act(acts::InstallPolicy {
+            policy: Box::new(Policy::initial(Category::Standard)),
+            category: None,
+        }),
+        "analyse" => act(acts::Analyse {
+            proposal,
+            round: 1,
+            agent: scene.id(place, *OTHER_ELECTORS.start()),
+            score: Ppb::ONE,
+        }),
+        "report_stake" => act(acts::ReportStake {
+            agent,
+            measured_at: LedgerTime(1),
+            units: 7,
+        }),
+        "correct_time" => {
+            let ledger_time = LedgerTime(scene.world.now);
+            act(acts::CorrectTime { ledger_time })
+        }
+        "add_key" => act(acts::AddKey {
+            agent,
+            key,
+            attestation,
+            proof,
+        }),
+        "end_key" => {
+            let kid = secret(place.key(98)).public().kid();
+            act(acts::EndKey { agent, kid })
+        }
+        "record_invitations" => act(inviting(
+            &scene.world,
+            scene.id(place, STRANGER + 1),
+            "link",
+        )),
+        "revoke_invitation" => act(acts::RevokeInvitation { agent }),
+        "use_invitation" => act(using(&scene.world, agent, "link", place.key(99))),
+        "create_space" => {
+            let (space, public) = ("hall".parse().unwrap(), false);
+            act(acts::CreateSpace { space, public })
+        }
+        "remove_space" => act(acts::RemoveSpace {
+            space: "empty".parse().unwrap(),
+        }),
+        "limit_space" => act(acts::LimitSpace {
+            space: "club".parse().unwrap(),
+            members: None,
+            open_proposals: None,
+            ballots_a_day: None,
+            megabytes: None,
+        }),
+        "choose_policy" => act(acts::ChoosePolicy {
+            space,
+            category: Category::Standard,
+            policy: None,
+        }),
+        "rename_agent" => {
+            let name = format!("New {MARK}");
+            act(acts::RenameAgent { agent, name })
+        }
+        "rename_space" => {
+            let name = "hall".parse().unwrap();
+            act(acts::RenameSpace { space, name })
+        }
+        "set_look" => act(acts::SetLook {
+            space,
+            title: None,
+            colour: None,
+            footer: Some(text()),
+        }),
+        "set_logo" => act(acts::SetLogo { space, logo: None }),
+        "set_host_name" => act(acts::SetHostName {
+            space: "club".parse().unwrap(),
+            host: Some("vote.example.org".to_owned()),
+        }),
+        "erase_texts" => act(acts::EraseTexts {
+            agent,
+            proposal: Some(proposal),
+            ground: None,
+        }),
+        "erase_proposal" => {
+            let ground = None;
+            act(acts::EraseProposal { proposal, ground })
+        }
+        "suspend_erasure" => {
+            let until = LedgerTime(scene.world.now + 60_000);
+            act(acts::SuspendErasure { erasure, until })
+        }
+        "resume_erasure" => act(acts::ResumeErasure { erasure }),
+        "withdraw_erasure" => act(acts::WithdrawErasure { erasure }),
+        "set_retention" => act(acts::SetRetention {
+            space,
+            category: Category::Standard,
+            days: Some(90),
+        }),
+        "join_group" => {
+            let group = "physicians".parse().unwrap();
+            act(acts::JoinGroup { agent, group })
+        }
+        "leave_group" => {
+            let group = "physicians".parse().unwrap();
+            act(acts::LeaveGroup { agent, group })
+        }
+        "grant_role" => {
+            let role = Role::Manager;
+            act(acts::GrantRole { agent, role })
+        }
+        "name_deciders" => {
+            let deciders = vec![scene.id(SpaceNo::Default, ELECTOR)];
+            act(acts::NameDeciders { deciders })
+        }
+        "refuse_deciders" => act(acts::RefuseDeciders {}),
+        "refuse_key" => {
+            let kid = secret(place.key(98)).public().kid();
+            act(acts::RefuseKey { agent, kid })
+        }
+        "set_approval_rule" => act(acts::SetApprovalRule {
+            rule: "operate".parse().unwrap(),
+            groups: vec!["surgeons".parse().unwrap()],
+            need: 1,
+            veto: true,
+            overriders: None,
+        }),
+        "end_approval_rule" => {
+            let rule = "operate".parse().unwrap();
+            act(acts::EndApprovalRule { rule })
+        }
+        "require_approval_rules" => act(acts::RequireApprovalRules {}),
+        "allow_any_approvers" => act(acts::AllowAnyApprovers {}),
+        "set_tiers" => act(spending(&json!({}))),
+        "end_tiers" => {
+            let name = "spending".parse().unwrap();
+            act(acts::EndTiers { name })
+        }
+        "record_override" => act(acts::RecordOverride {
+            statement: scene.overriding(place),
+            document: None,
+        }),
+        "appoint_operator" => act(acts::AppointOperator { agent }),
+        "dismiss_operator" => act(acts::DismissOperator { agent }),
+        other => panic!("no sample for {other}"),
+    }
+}
