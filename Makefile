@@ -78,6 +78,10 @@ fmt: ## Format the code
 types: test-deps ## Write clients/js/types from the JavaScript client
 	tests/clients/node_modules/.bin/tsc --project clients/js
 
+.PHONY: reference
+reference: deps ## Write docs/reference/commands from the help texts
+	cargo test $(DEV) --lib -- --ignored write_the_command_reference
+
 .PHONY: lint
 lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
 	cargo fmt --all --check

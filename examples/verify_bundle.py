@@ -3,8 +3,9 @@
 
     verify_bundle.py GENESIS.json BUNDLE...
 
-This program was written from docs/certificates.md, docs/counting.md and docs/secret-format.md alone, and shares
-no code with Aegis. Get the genesis document from somebody you trust: its SHA-256 is the cluster's id.
+This program was written from docs/certificates.md, docs/formats, docs/counting.md and docs/secret-format.md
+alone, and shares no code with Aegis. Get the genesis document from somebody you trust: its SHA-256 is the
+cluster's id.
 """
 
 import copy

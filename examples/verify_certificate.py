@@ -3,8 +3,8 @@
 
     verify_certificate.py CERTIFICATE GENESIS.json [CERTIFICATE OF A LATER COMMITTEE...]
 
-This program was written from docs/certificates.md alone, and shares no code with Aegis. Get the genesis
-document from somebody you trust: its SHA-256 is the cluster's id.
+This program was written from docs/certificates.md and docs/formats alone, and shares no code with Aegis. Get the
+genesis document from somebody you trust: its SHA-256 is the cluster's id.
 """
 
 import base64

@@ -1,5 +1,5 @@
-"""Verifies signed texts, trees and checkpoints of a bundle, as docs/certificates.md describes them. It shares
-no code with Aegis."""
+"""Verifies signed texts, trees and checkpoints of a bundle, as docs/certificates.md and docs/formats describe
+them. It shares no code with Aegis."""
 
 import hashlib
 import json

@@ -663,3 +663,5 @@ fn a_token_file_that_others_may_read_is_refused() {
     assert_eq!(exit, Exit::Failed);
     assert!(err.contains("chmod 600"), "{err}");
 }
+
+mod reference;

@@ -199,16 +199,22 @@ fn links_in_documents_have_existing_targets() {
     }
 }
 
+/// The index of a folder is its `README.md`. Only indexes above a page count, so every page can be reached from the top.
 #[test]
-fn every_page_is_linked_from_the_readme_or_the_index_of_adrs() {
-    let (readme, adrs) = (read("README.md"), read("docs/adr/README.md"));
-    let mut unlisted = documents();
-    unlisted.retain(|page| {
-        let is_listed_adr = page
-            .strip_prefix("docs/adr/")
-            .is_some_and(|file| links(&adrs).contains(&file));
-        page != "README.md" && !is_listed_adr && !links(&readme).contains(&page.as_str())
-    });
+fn every_page_is_linked_from_an_index_above_it() {
+    let documents = documents();
+    let mut listed = BTreeSet::from(["README.md".to_owned()]);
+    for index in &documents {
+        let Some(folder) = index.strip_suffix("README.md") else {
+            continue;
+        };
+        let text = read(index);
+        let pages = links(&text).into_iter();
+        let pages = pages.map(|link| format!("{folder}{link}"));
+        listed.extend(pages.filter(|page| page != index));
+    }
+    let mut unlisted = documents;
+    unlisted.retain(|page| !listed.contains(page));
     assert!(unlisted.is_empty(), "nothing lists {unlisted:?}");
 }
 

@@ -8,7 +8,7 @@ use crate::cluster::bin;
 use crate::monitoring::project;
 
 /// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
-const PAGES: [&str; 14] = [
+const PAGES: [&str; 13] = [
     "operations.md",
     "operations/setup.md",
     "operations/health.md",
@@ -16,7 +16,6 @@ const PAGES: [&str; 14] = [
     "operations/nodes.md",
     "operations/committee.md",
     "operations/node-certificates.md",
-    "operations/leader.md",
     "operations/upgrade.md",
     "operations/backups.md",
     "operations/problems.md",

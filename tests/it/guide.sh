@@ -303,7 +303,8 @@ follow_the_plain_case() {
     use_a_plain_cluster "$1" 2>&1 | tee shown
     grep -iE "(^|[^a-z0-9])($others)($|[^a-z0-9])" shown \
         "$project"/docs/{operations,http,monitoring}.md "$project"/docs/operations/{setup,limits,health,https,encryption}.md \
-        "$project"/docs/operations/{signed-commands,backups,nodes,committee,node-certificates,leader,upgrade,problems}.md \
+        "$project"/docs/operations/{signed-commands,backups,nodes,committee,node-certificates,upgrade,problems}.md \
+        "$project"/docs/operations/{logs,services}.md "$project"/docs/reference/metrics.md \
         "$project"/config/{aegis.example.toml,prometheus/{prometheus,alerts}.yml,systemd/aegis{,-backup}.service} >&2 ||
         status=$?
     [ "$status" = 1 ] || fail 'the plain case meets other features'

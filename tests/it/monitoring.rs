@@ -288,9 +288,12 @@ fn the_guide_lists_every_metric_and_no_other() {
     let (of_drafts, others): (BTreeSet<_>, _) =
         names.partition(|name| name.starts_with("aegis_drafts_"));
     for (guide, names) in [
-        ("docs/monitoring.md", others),
+        ("docs/reference/metrics.md", others),
         ("docs/operations/drafts.md", of_drafts),
-        ("docs/mirrors.md", aegis_mirror::metric_names().collect()),
+        (
+            "docs/reference/mirror.md",
+            aegis_mirror::metric_names().collect(),
+        ),
     ] {
         let guide = read(guide);
         let listed: BTreeSet<_> = guide

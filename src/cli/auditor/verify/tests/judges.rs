@@ -279,7 +279,14 @@ fn the_documentation_names_every_field_of_a_bundle() {
         bundle.as_object_mut().unwrap().remove("document");
         names(&bundle, &mut found);
     }
-    let pages = ["certificates", "counting", "policies", "secret-format"];
+    let pages = [
+        "certificates",
+        "counting",
+        "formats/README",
+        "formats/audit-entry",
+        "policies",
+        "secret-format",
+    ];
     let pages = pages.map(|page| std::fs::read_to_string(project(&format!("docs/{page}.md"))));
     let pages = pages.map(Result::unwrap).concat();
     // Some objects use the vote's options or numbers as field names.
