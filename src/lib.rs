@@ -19,16 +19,14 @@ mod offline;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use aegis_api::{HttpLimits, serve_standalone};
 use aegis_cli::{
-    Credential, Exit, Failure, HttpService, Local, PlannedFiles, ReadyCallback, RestoreInput,
-    RestoreResult, SavedMember, SeenBy, ServeHttp, SnapshotSummary, StartOutlook, ToolRequest,
+    Credential, Exit, Failure, Local, PlannedFiles, ReadyCallback, RestoreInput, RestoreResult,
+    SavedMember, SeenBy, SnapshotSummary, StartOutlook, ToolRequest,
 };
 use aegis_config::{Config, ConfigError};
 use aegis_crypto::{Committee, Digest, SeatNo};
 use aegis_ledger::Genesis;
 use aegis_pbft::Evidence;
-use futures::future::BoxFuture;
 
 use crate::offline::{authority, new_store, restore, snapshot_status, start_check};
 
@@ -81,10 +79,6 @@ impl Local for NodeCommands {
         Ok(evidence.convicts(&Arc::new(committee.clone())))
     }
 
-    fn http_server(&self) -> ServeHttp {
-        serve_http
-    }
-
     fn tool_requests(&self) -> ToolRequest {
         aegis_api::mcp::tool_request
     }
@@ -127,23 +121,4 @@ fn load(path: &Path) -> Result<Config, Failure> {
         };
         Failure::new(exit, error)
     })
-}
-
-fn serve_http(service: HttpService) -> BoxFuture<'static, ()> {
-    let limits = HttpLimits {
-        connections_max: service.connections_max,
-        header_timeout: service.request_timeout,
-        body_timeout: service.request_timeout,
-        ..HttpLimits::default()
-    };
-    let (routes, listener, stop) = (service.routes, service.listener, service.stop);
-    Box::pin(serve_standalone(
-        service.name,
-        routes,
-        service.uploads,
-        limits,
-        service.trusted_proxies,
-        listener,
-        stop,
-    ))
 }

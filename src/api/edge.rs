@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use aegis_http::LimitedResource;
 use http::HeaderValue;
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
@@ -11,7 +12,6 @@ use crate::feed::Feed;
 use crate::metrics::HTTP_IN_FLIGHT;
 use crate::service::Service;
 use crate::settings::ApiSettings;
-use crate::shares::LimitedResource;
 
 /// Renders the process's metrics in Prometheus' text format.
 pub type RenderMetrics = Box<dyn Fn() -> String + Send + Sync>;

@@ -11,6 +11,8 @@ mod subscriber;
 
 use std::sync::Arc;
 
+use aegis_http::listener::{ListenerLimits, ShutdownStages};
+use aegis_http::{Holder, HttpRefusal, RequestSource, listener};
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::Response;
@@ -21,11 +23,8 @@ use tokio_tungstenite::WebSocketStream;
 use tokio_tungstenite::tungstenite::protocol::{Role, WebSocketConfig};
 
 use crate::edge::Edge;
-use crate::metrics::{EVENT_SUBSCRIBERS, EVENTS_SENT};
-use crate::problem::Problem;
-use crate::server::dispatch::RequestSource;
-use crate::server::listener::{self, ListenerLimits, ShutdownStages};
-use crate::shares::Holder;
+use crate::metrics::{EVENT_SUBSCRIBERS, EVENTS_SENT, connection_counts};
+pub(crate) use handshake::EVENTS_PATH;
 use handshake::Subscription;
 pub(crate) use stream::{EventFilter, stream};
 use subscriber::Subscriber;
@@ -46,13 +45,14 @@ impl Edge {
         let limits = self.settings.events;
         let bounds = ListenerLimits {
             name: "events",
+            counts: connection_counts("events"),
             connections_max: limits.clients_max,
             // All subscribers are notified at once, and each has this time to answer the close.
             linger: limits.close_timeout,
             drain_timeout: limits.close_timeout,
         };
         let edge = Arc::clone(&self);
-        let refusal = move |problem: &Problem| edge.refusal(problem);
+        let refusal = move |refusal| edge.refusal(refusal);
         let stop = self.stop.clone();
         listener::run(listener, bounds, stop, &refusal, |stream, stages| {
             serve(Arc::clone(&self), stream, stages)
@@ -98,7 +98,7 @@ pub(crate) async fn subscribe(
         Some(share) => handshake::accept(&edge, &request)
             .await
             .map(|accepted| (share, accepted)),
-        None => Err(Problem::too_many_connections()),
+        None => Err(HttpRefusal::TooManyConnections.into()),
     };
     let outcome = accepted.map(|(share, (reply, subscription))| {
         let (edge, tasks) = (Arc::clone(&edge), stages.tasks.clone());

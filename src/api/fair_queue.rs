@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use aegis_http::Holder;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-
-use crate::shares::Holder;
 
 /// Limits how many tasks run at the same time. Each caller can only have a few tasks in the queue, so that nobody has
 /// to wait for all tasks of another caller.

@@ -8,6 +8,7 @@ mod render;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use aegis_http::Holder;
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, SpaceRecord};
 use tokio::sync::watch::error::RecvError;
@@ -17,7 +18,6 @@ use tokio_tungstenite::tungstenite::Utf8Bytes;
 use crate::backend::Consistency;
 use crate::problem::Problem;
 use crate::service::Service;
-use crate::shares::Holder;
 use render::render;
 
 /// The maximum number of events in a page.

@@ -12,6 +12,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use aegis_http::{Holder, RequestSource};
 use async_graphql::dynamic::Schema;
 use async_graphql::{Error, ErrorExtensions as _, Request, Response as Answer, ServerError};
 use axum::body::{Body, Bytes};
@@ -26,8 +27,6 @@ use tokio::time::timeout;
 
 use crate::fair_queue::FairQueue;
 use crate::internal_routes::{InternalRoutes, OperationError, parse};
-use crate::server::dispatch::RequestSource;
-use crate::shares::Holder;
 use budget::QueryBudget;
 
 /// The deepest nesting of a query. Introspection queries are the deepest.

@@ -1,6 +1,7 @@
 //! Internal requests to a node's own routes, for callers that came through GraphQL, MCP or a web page. They have the caller's token
 //! and limits, and are logged like other requests.
 
+use aegis_http::RequestSource;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
@@ -11,7 +12,6 @@ use serde_json::Value;
 use tower::ServiceExt as _;
 
 use crate::page_reader::PageReader;
-use crate::server::dispatch::RequestSource;
 use crate::server::route::BASES;
 
 /// The maximum length of an answer, in bytes.

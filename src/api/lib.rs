@@ -25,8 +25,6 @@ mod search;
 mod server;
 mod service;
 mod settings;
-mod shares;
-mod standalone;
 
 pub use aegis_answers::bundle;
 pub use backend::{
@@ -40,5 +38,4 @@ pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;
-pub use settings::{ApiSettings, EventLimits, HttpLimits, Security};
-pub use standalone::serve_standalone;
+pub use settings::{ApiSettings, EventLimits};

@@ -3,6 +3,7 @@
 //! This crate records the metrics of the API. Other crates record theirs through the constants in this module, so that
 //! all names are in one place. Creating a handle needs a look-up, so code that records often should keep its handles.
 
+use aegis_http::listener::ConnectionCounts;
 use metrics::{Label, Unit};
 use metrics_exporter_prometheus::{BuildError, Matcher, PrometheusBuilder, PrometheusHandle};
 
@@ -344,6 +345,13 @@ impl Histogram {
 
     const fn buckets(&self) -> Option<(&'static str, &'static [f64])> {
         Some((self.name, self.buckets))
+    }
+}
+
+pub(crate) fn connection_counts(listener: &str) -> ConnectionCounts {
+    ConnectionCounts {
+        open: CONNECTIONS.with([("listener", listener)]),
+        refused: CONNECTIONS_REFUSED.with([("listener", listener)]),
     }
 }
 

@@ -7,6 +7,8 @@ mod session;
 use std::sync::Arc;
 
 use aegis_answers::{Raw, Target};
+use aegis_http::body::BodyRule;
+use aegis_http::{Holder, RequestSource, body};
 use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile};
 use axum::body::Body;
 use axum::extract::Request;
@@ -23,11 +25,9 @@ use crate::edge::Edge;
 use crate::internal_routes::InternalRoutes;
 use crate::page_reader::PageReader;
 use crate::problem::Problem;
-use crate::server::body::{self, BodyRule, TEXT_BODY_BYTES_MAX};
-use crate::server::dispatch::{RequestSource, RouteTarget, dispatch};
-use crate::server::receive::problem_response;
-use crate::server::reply::{CommonHeaders, Reply};
-use crate::shares::Holder;
+use crate::server::dispatch::{RouteTarget, dispatch};
+use crate::server::reply::{CommonHeaders, Reply, problem_response};
+use crate::settings::TEXT_BODY_BYTES_MAX;
 use progress::ProgressPages;
 pub(crate) use session::PATHS as SESSION_PATHS;
 

@@ -4,10 +4,11 @@ use std::borrow::Cow;
 use std::fmt;
 use std::time::Duration;
 
-use aegis_answers::{ProblemDocument, Time};
+use aegis_answers::Time;
 use aegis_crypto::JsonError;
 use aegis_drafting::DraftingError;
 use aegis_drafts::DraftRefusal;
+use aegis_http::{HttpRefusal, problem_document};
 use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
     RefusalKind, Refused, RequiredTier,
@@ -17,9 +18,6 @@ use http::{HeaderName, HeaderValue, StatusCode};
 
 use crate::backend::{ChangeError, ReadError, SnapshotError, SubmitError};
 use crate::metrics::REFUSALS;
-
-/// The prefix of every problem's `type`. The code follows.
-const TYPE_PREFIX: &str = "urn:aegis:problem:";
 
 /// The error message if an operation needs a committee but the cluster has none.
 pub(crate) const NO_COMMITTEE: &str = "this cluster has no committee, so it does not certify decisions; \
@@ -123,14 +121,7 @@ impl Problem {
 
     /// The problem document as JSON.
     pub(crate) fn to_json(&self) -> Vec<u8> {
-        let mut body = ProblemDocument {
-            r#type: format!("{TYPE_PREFIX}{}", self.code),
-            title: title(self.code),
-            status: self.status.as_u16(),
-            detail: self.detail.to_string(),
-            code: self.code.to_owned(),
-            ..ProblemDocument::default()
-        };
+        let mut body = problem_document(self.status, self.code, self.detail.to_string());
         match &self.extension {
             None => {}
             Some(ProblemExtension::LastSeq(seq)) => body.last_seq = Some(*seq),
@@ -169,11 +160,6 @@ impl Problem {
 
     pub(crate) fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", detail)
-    }
-
-    pub(crate) fn too_large(max: usize) -> Self {
-        let detail = format!("the body is longer than {max} bytes, the maximum for this route");
-        Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", detail)
     }
 
     pub(crate) fn document_too_large(found: usize, max: usize) -> Self {
@@ -290,12 +276,6 @@ impl Problem {
         Self::unavailable("stopping", detail, Duration::from_secs(1))
     }
 
-    pub(crate) fn https_required() -> Self {
-        let detail = "connections from other machines need TLS: write https:// instead of http://, \
-                      and trust the cluster's ca.pem (the setting `api.plain_http = true` allows both)";
-        Self::new(StatusCode::FORBIDDEN, "https_required", detail)
-    }
-
     /// A request from this machine has a `Host` that is not this node. This could be a DNS rebinding attack on a
     /// browser.
     pub(crate) fn foreign_host() -> Self {
@@ -311,12 +291,6 @@ impl Problem {
              again and continue from there"
         );
         Self::new(StatusCode::GONE, "history_gone", detail)
-    }
-
-    pub(crate) fn too_many_connections() -> Self {
-        let detail = "your address has reached the maximum number of connections (`api.connections_max`, for events \
-                      `api.subscribers_max`); reuse a connection, or try again after a pause";
-        Self::unavailable("too_many_connections", detail, Duration::from_secs(1))
     }
 
     pub(crate) fn busy(detail: &'static str, after: Duration) -> Self {
@@ -361,13 +335,15 @@ impl From<DraftingError> for Problem {
     }
 }
 
-/// Converts a code to a title: `already_voted` becomes `Already voted`.
-fn title(code: &str) -> String {
-    let mut title = code.replace('_', " ");
-    if let Some(first) = title.get_mut(..1) {
-        first.make_ascii_uppercase();
+impl From<HttpRefusal> for Problem {
+    fn from(refusal: HttpRefusal) -> Self {
+        let (status, code) = refusal.status_and_code();
+        let problem = Self::new(status, code, refusal.to_string());
+        match refusal.retry_after() {
+            Some(pause) => problem.retry_after(pause),
+            None => problem,
+        }
     }
-    title
 }
 
 impl<T: fmt::Display> From<Refused<T>> for Problem {

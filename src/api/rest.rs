@@ -3,27 +3,32 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_http::listener::ShutdownStages;
+use aegis_http::{
+    HttpLimits, HttpServer, LimitedResource, Protocols, RequestHandler, RequestSource,
+};
 use axum::extract::Request;
-use axum::middleware::from_fn;
+use axum::middleware::{Next, from_fn};
+use axum::response::Response;
 use axum::routing::{any, post};
 use axum::{Extension, Router};
+use futures::FutureExt as _;
 use http::HeaderValue;
 use tokio::net::TcpListener;
+use tower::ServiceExt as _;
 use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, Any, CorsLayer};
 
 use crate::edge::Edge;
-use crate::events;
+use crate::events::{self, EVENTS_PATH};
 use crate::graphql::GraphqlEndpoint;
 use crate::internal_routes::InternalRoutes;
 use crate::mcp::NodeTools;
+use crate::metrics::connection_counts;
 use crate::pages::{Pages, SESSION_PATHS, session};
 use crate::problem::Problem;
 use crate::routes;
-use crate::server::connection::{EVENTS_PATH, HttpServer, Protocols};
-use crate::server::dispatch::RequestSource;
 use crate::server::dns_rebinding::may_be_dns_rebinding;
-use crate::server::listener::ShutdownStages;
-use crate::server::receive::{problem_response, receive};
+use crate::server::reply::problem_response;
 use crate::server::router;
 use crate::server::shortcut::VoteShortcut;
 
@@ -47,18 +52,45 @@ impl Edge {
             .merge(self.pages(InternalRoutes(app.clone())))
             .merge(self.other_interfaces(InternalRoutes(app)));
         let (settings, stop) = (&self.settings, self.stop.clone());
+        let shortcut = VoteShortcut::new(&self, routes::table());
         let http = HttpServer {
             name: "api",
-            app: allow_origins(&settings.origins, app),
-            shortcut: VoteShortcut::new(&self, routes::table()),
+            handler: handler(allow_origins(&settings.origins, app), shortcut),
+            counts: connection_counts("api"),
             limits: settings.http,
             protocols: Protocols::new(&settings.http),
             security: settings.security.clone(),
             trusted_proxies: settings.trusted_proxies.clone(),
-            refusal: Box::new(move |problem: &Problem| self.refusal(problem)),
+            refusal: Box::new(move |refusal| self.refusal(refusal)),
         };
         http.serve(listener, stop).await;
     }
+}
+
+fn handler(app: Router, shortcut: Option<VoteShortcut>) -> Box<RequestHandler> {
+    Box::new(move |mut request, source, stages| match &shortcut {
+        Some(shortcut) if shortcut.matches(&request) => shortcut.answer(request, source),
+        _ => {
+            request.extensions_mut().insert(source);
+            if request.uri().path() == EVENTS_PATH {
+                request.extensions_mut().insert(stages.clone());
+            }
+            app.clone()
+                .oneshot(request)
+                .map(|Ok(answer)| answer)
+                .boxed()
+        }
+    })
+}
+
+async fn receive(
+    limits: HttpLimits,
+    memory: LimitedResource,
+    request: Request,
+    next: Next,
+) -> Response {
+    let answered = aegis_http::receive(limits, memory, request, next).await;
+    answered.unwrap_or_else(|refusal| problem_response(&refusal.into()))
 }
 
 impl Edge {

@@ -41,11 +41,12 @@ mod turnout;
 pub(crate) mod votes;
 
 use aegis_answers as answers;
+use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::TokenRole;
 pub use document::openapi;
 
-use crate::server::body::{BATCH_BYTES_MAX, BODY_BYTES_MAX, BodyRule, TEXT_BODY_BYTES_MAX};
 use crate::server::route::{Handler, Route, delete, get, get_all, get_unlimited, post, put, root};
+use crate::settings::{BATCH_BYTES_MAX, TEXT_BODY_BYTES_MAX};
 
 /// Converts a handler function to the type that the table needs.
 macro_rules! handler {

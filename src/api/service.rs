@@ -24,6 +24,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::available_parallelism;
 use std::time::Duration;
 
+use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex,
     Principal, Receipt, Refused, SpaceId, query,
@@ -40,7 +41,6 @@ use crate::fair_queue::{FairQueue, Turn};
 use crate::metrics::PROPOSALS_FAILED;
 use crate::problem::Problem;
 use crate::settings::ApiSettings;
-use crate::shares::{Holder, LimitedResource, Share};
 use ballot_groups::BallotGroups;
 use ballot_trees::BallotTrees;
 use changes::ChangeNotifier;

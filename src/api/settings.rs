@@ -1,13 +1,18 @@
 //! The settings of the API.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_crypto::Digest;
+use aegis_http::{HttpLimits, Security};
 use http::HeaderValue;
 use ipnet::IpNet;
-use rustls::ServerConfig;
+
+/// The maximum size of a request body with a text of [`TEXT_BYTES_MAX`](crate::service::TEXT_BYTES_MAX), in bytes. JSON
+/// can write each byte of the text as six, like `\u003c`, and there may also be a signature and white space.
+pub(crate) const TEXT_BODY_BYTES_MAX: usize = 512 * 1024;
+/// The maximum size of a batch, in bytes.
+pub(crate) const BATCH_BYTES_MAX: usize = 1024 * 1024;
 
 #[derive(Clone, Debug)]
 pub struct ApiSettings {
@@ -64,57 +69,6 @@ impl ApiSettings {
     pub(crate) fn public_host(&self) -> Option<String> {
         let url: http::Uri = self.public_url.as_ref()?.parse().ok()?;
         url.host().map(str::to_lowercase)
-    }
-}
-
-/// The TLS settings for connections of clients.
-#[derive(Clone, Debug)]
-pub struct Security {
-    /// The configuration of TLS, with the certificate.
-    pub tls: Arc<ServerConfig>,
-    /// Whether clients on other machines may also connect without TLS.
-    pub plain_http: bool,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HttpLimits {
-    /// The maximum number of open connections from one address. Further ones get the status 503 and are closed.
-    pub connections_max: usize,
-    /// The maximum length of a request's first line and headers, in bytes. Longer ones get the status 431. At least 8
-    /// KiB.
-    pub header_bytes_max: u16,
-    /// How long a client may take to send a request's head. Idle connections are closed after the same time.
-    pub header_timeout: Duration,
-    /// How long a client may take to send a request's body.
-    pub body_timeout: Duration,
-    /// How long an answer may take to begin.
-    pub request_timeout: Duration,
-    /// How long a client may stop reading an answer.
-    pub write_timeout: Duration,
-    /// How long idle connections stay open after the listener stops. A client may still send a request on one during
-    /// this time; the connection is closed after the answer.
-    pub linger: Duration,
-    /// How long requests in progress may take after the listener stops.
-    pub drain_timeout: Duration,
-}
-
-impl HttpLimits {
-    /// The minimum value of [`HttpLimits::header_bytes_max`].
-    pub const HEADER_BYTES_MIN: u16 = 8 * 1024;
-}
-
-impl Default for HttpLimits {
-    fn default() -> Self {
-        Self {
-            connections_max: 4_096,
-            header_bytes_max: 16 * 1024,
-            header_timeout: Duration::from_secs(30),
-            body_timeout: Duration::from_secs(30),
-            request_timeout: Duration::from_secs(30),
-            write_timeout: Duration::from_secs(30),
-            linger: Duration::from_secs(1),
-            drain_timeout: Duration::from_secs(20),
-        }
     }
 }
 

@@ -29,7 +29,6 @@ mod voter;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-pub use aegis_registrar::{HttpService, ServeHttp};
 use clap::FromArgMatches as _;
 use clap::parser::ValueSource;
 

@@ -5,8 +5,8 @@ use std::pin::pin;
 use std::time::Duration;
 
 use aegis_client::Client;
+use aegis_http::HttpService;
 use aegis_probes::{ServiceHealth, Setback, WatchedTask};
-use aegis_registrar::HttpService;
 use axum::Router;
 use clap::Args;
 use futures::FutureExt as _;
@@ -67,7 +67,7 @@ impl SupervisionArgs {
         let cluster = health.task("cluster");
         let checks = check_cluster(client.in_all_spaces(), cluster.setback(), cluster);
         supervision.tasks.spawn(checks);
-        let serving = context.local.http_server()(HttpService {
+        let service = HttpService {
             name: "metrics",
             routes: aegis_probes::routes(service, health),
             uploads: Router::new(),
@@ -76,8 +76,8 @@ impl SupervisionArgs {
             connections_max: CONNECTIONS_MAX,
             request_timeout: REQUEST_TIMEOUT,
             stop: std::future::pending().boxed(),
-        });
-        supervision.tasks.spawn(serving);
+        };
+        supervision.tasks.spawn(service.serve());
         Ok(supervision)
     }
 }

@@ -82,10 +82,6 @@ impl Local for MockLocal {
         Ok(evidence.first().copied().map(SeatNo))
     }
 
-    fn http_server(&self) -> ServeHttp {
-        |service| service.stop
-    }
-
     fn tool_requests(&self) -> ToolRequest {
         |name, _| Err(format!("there is no tool {name}"))
     }

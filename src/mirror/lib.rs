@@ -7,6 +7,7 @@
 //! | `sync` | the only writer: follows the source, verifies, recounts and erases |
 //! | `gossip` | compares checkpoints with other mirrors, and keeps the proofs of forks |
 //! | `server` | pages, certificates, bundles and tiles |
+//! | `serve` | the listener for them |
 //! | `running` | puts them together as a [`Mirror`] |
 //!
 //! A mirror never has a token, so it can hold only what anybody may read. This crate prints nothing.
@@ -18,6 +19,7 @@ mod metrics;
 mod paths;
 mod problem;
 mod running;
+mod serve;
 mod server;
 mod settings;
 mod state;
@@ -32,7 +34,7 @@ pub use gossip::{GossipError, GossipSettings, MirrorUrl, MirrorUrlError};
 pub use handle::MirrorHandle;
 pub use metrics::metric_names;
 pub use running::{Mirror, MirrorError};
-pub use server::MirrorRoutes;
+pub use serve::serve;
 pub use settings::MirrorSettings;
 pub use state::{BundleDownloads, LostClosing, LostClosings, SyncProgress};
 pub use status::{MirrorAlarm, MirrorAlarmKind, MirrorFork, MirrorNeighbour, MirrorStatus, STATUS};

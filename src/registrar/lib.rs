@@ -52,5 +52,4 @@ pub use messages::{ClusterFacts, Enrolled};
 pub use provider::{Provider, ProviderError, ProviderSetupError};
 pub use queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError, ReplacementLink};
 pub use roster::Roster;
-pub use serve::{HttpService, ServeHttp};
 pub use server::RegistrarServer;

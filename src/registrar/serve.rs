@@ -1,13 +1,11 @@
-//! Runs a registrar on an HTTP server that the caller provides.
+//! Runs a registrar: its HTTP server and its chores.
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_http::HttpService;
 use aegis_probes::ServiceHealth;
-use axum::Router;
 use futures::FutureExt as _;
-use futures::future::BoxFuture;
-use ipnet::IpNet;
 use tokio::net::TcpListener;
 
 use crate::provider::chain;
@@ -18,32 +16,10 @@ use crate::server::RegistrarServer;
 const CONNECTIONS_MAX: usize = 256;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Serves HTTP, and ends once all connections are closed. The program passes in the server of its nodes, so the
-/// registrar has the same limits on heads and bodies without depending on the API.
-pub type ServeHttp = fn(HttpService) -> BoxFuture<'static, ()>;
-
-/// The input of an HTTP server.
-pub struct HttpService {
-    /// The listener's name in logs.
-    pub name: &'static str,
-    pub routes: Router,
-    /// Routes that read their bodies themselves.
-    pub uploads: Router,
-    pub listener: TcpListener,
-    /// The proxies whose headers name the client.
-    pub trusted_proxies: Vec<IpNet>,
-    pub connections_max: usize,
-    /// A client must send a request's head within this time, and then its body within the same time.
-    pub request_timeout: Duration,
-    /// The server stops when this future ends.
-    pub stop: BoxFuture<'static, ()>,
-}
-
 impl RegistrarServer {
     /// Serves until `stop` ends. `note` gets the messages for the operator.
     pub async fn serve(
         self,
-        serve_http: ServeHttp,
         listener: TcpListener,
         stop: impl Future<Output = ()> + Send + 'static,
         health: &ServiceHealth,
@@ -71,7 +47,7 @@ impl RegistrarServer {
             stop: stop.boxed(),
         };
         tokio::select! {
-            () = serve_http(service) => {}
+            () = service.serve() => {}
             () = registrar.watch_devices(&keys, &deletion, &note) => {}
             () = registrar.watch_invitees(&deletion, &note) => {}
             () = registrar.watch_addresses(&deletion, &note) => {}

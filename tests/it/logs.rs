@@ -113,8 +113,14 @@ async fn the_json_log_file_has_one_document_on_each_line() {
 
 /// Without a target of its own, a line would get another one whenever its code moves.
 #[test]
-fn log_lines_of_the_root_package_name_their_targets() {
-    let folders = ["src/cluster", "src/node", "src/observe", "src/offline"];
+fn log_lines_of_a_node_name_their_targets() {
+    let folders = [
+        "src/cluster",
+        "src/http",
+        "src/node",
+        "src/observe",
+        "src/offline",
+    ];
     let mut paths = Vec::from(folders.map(project));
     while let Some(path) = paths.pop() {
         if path.is_dir() {
@@ -126,7 +132,7 @@ fn log_lines_of_the_root_package_name_their_targets() {
             for call in code.split(&format!("tracing::{level}!(")).skip(1) {
                 assert!(
                     call.trim_start().starts_with("target: "),
-                    "a log line in {} has no target from src/observe/targets.rs",
+                    "a log line in {} has no target from `targets.rs`",
                     path.display()
                 );
             }

@@ -26,10 +26,11 @@ use crate::backend::Consistency;
 use crate::edge::Edge;
 use crate::problem::Problem;
 use crate::server::call::bearer_token;
-use crate::server::connection::EVENTS_PATH;
 use crate::server::query::Query;
 use crate::server::reply::{CommonHeaders, HandlerResult, Reply};
 
+/// The path of the WebSocket for events.
+pub(crate) const EVENTS_PATH: &str = "/consensus";
 /// The maximum length of a request's head, in bytes. Hyper answers longer ones with an empty 431.
 const HEAD_BYTES_MAX: usize = 16 * 1024;
 /// The version of the WebSocket protocol (RFC 6455).

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use aegis_http::Holder;
 use aegis_ledger::{LedgerTime, ReadAccess, SpaceId};
 use zeroize::Zeroizing;
 
@@ -10,7 +11,6 @@ use crate::edge::Edge;
 use crate::feed::Rendered;
 use crate::problem::Problem;
 use crate::service::CallerIdentity;
-use crate::shares::Holder;
 
 /// A subscriber with its token. A subscription may last for months, so the token is checked again regularly. The
 /// subscription ends when the token becomes invalid.

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use aegis_http::{Holder, HttpRefusal, Share};
 use aegis_ledger::{EventPosition, ProposalNo, SpaceId};
 use bytes::{Bytes, BytesMut};
 use http::header::CACHE_CONTROL;
@@ -19,7 +20,6 @@ use crate::feed::{FeedPage, wait_for_more_than};
 use crate::metrics::EVENTS_SENT;
 use crate::problem::Problem;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::shares::{Holder, Share};
 
 /// Tells proxies like nginx to forward each event at once.
 const X_ACCEL_BUFFERING: HeaderName = HeaderName::from_static("x-accel-buffering");
@@ -45,7 +45,7 @@ pub(crate) fn stream(
     filter: EventFilter,
 ) -> HandlerResult {
     let share = edge.subscribers.take_one(vec![client]);
-    let share = share.ok_or_else(Problem::too_many_connections)?;
+    let share = share.ok_or(HttpRefusal::TooManyConnections)?;
     let (next, position) = match SubscriptionStart::find(&*view.archive, filter.from)? {
         SubscriptionStart::At { number, position } => (number, position),
         SubscriptionStart::Gone(oldest) => return Err(Problem::history_gone(oldest)),

@@ -8,6 +8,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aegis_http::RequestSource;
 use aegis_ledger::ProposalNo;
 use aegis_web::{ApiError, HtmlPage};
 use http::request::Parts;
@@ -15,7 +16,6 @@ use tokio::sync::watch;
 
 use super::{OwnRoutes, Pages};
 use crate::page_reader::PageReader;
-use crate::server::dispatch::RequestSource;
 
 /// A page gets an answer after this time, even without a change.
 const WAIT_MAX: Duration = Duration::from_secs(25);

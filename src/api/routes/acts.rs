@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use aegis_answers::schema::one_of;
 use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
+use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{
     ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered,
     Role, TIER_AMOUNT_MAX,
@@ -22,7 +23,6 @@ use utoipa::openapi::path::Operation;
 
 use super::describe::{component, describe, text};
 use crate::problem::Problem;
-use crate::server::body::{BODY_BYTES_MAX, BodyRule};
 use crate::server::call::{Call, JSON_DEPTH_MAX};
 use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use aegis_advice::Adviser;
 use aegis_answers::advice::{self, Advice};
 use aegis_answers::schema;
+use aegis_http::Holder;
 use aegis_ledger::{AgentId, Archive, Principal, Refusal};
 
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 use crate::service::clock;
-use crate::shares::Holder;
 
 /// Read advice for a proposal
 ///

@@ -8,6 +8,7 @@ use aegis_answers::audit::{
     AuditList, AuditLogEntry, AuditVerification, ConsistencyProof, InclusionProof,
 };
 use aegis_crypto::merkle;
+use aegis_http::Holder;
 use aegis_ledger::{Archive, ArchiveError, AuditEntry, query};
 use bytes::Bytes;
 use futures::stream::{self, BoxStream, StreamExt as _};
@@ -18,7 +19,6 @@ use crate::server::call::Call;
 use crate::server::query::{AuditSeq, Query, encode};
 use crate::server::reply::{HandlerResult, Reply};
 use crate::service::Service;
-use crate::shares::Holder;
 
 /// The number of entries that an export reads at a time.
 const EXPORT_PAGE: usize = 1_000;

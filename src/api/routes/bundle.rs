@@ -13,6 +13,7 @@ use aegis_answers::bundle::{
 };
 use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::Kid;
+use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind, LogIndex,
     OrderAuthor, Ordinal, ProposalNo, position_in_round, query,
@@ -28,7 +29,6 @@ use crate::documents::stored_document;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::service::Service;
-use crate::shares::Holder;
 
 /// A piece ends with the item that brings it to this size, in bytes. Pieces are small, since each client that reads
 /// slowly keeps one in memory.

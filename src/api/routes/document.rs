@@ -7,6 +7,7 @@ use aegis_answers::ProblemDocument;
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::schema::{NewPolicy, ProposalId, Thumbprint};
+use aegis_http::body::BodyRule;
 use bytes::Bytes;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CONTENT_SECURITY_POLICY, LOCATION};
 use http::{HeaderValue, Method, StatusCode};
@@ -24,7 +25,6 @@ use super::{
     tokens, turnout, votes,
 };
 use crate::problem::Problem;
-use crate::server::body::BodyRule;
 use crate::server::call::Call;
 use crate::server::declared::declared;
 use crate::server::reply::{HandlerResult, Reply};

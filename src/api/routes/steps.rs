@@ -2,6 +2,7 @@
 //! cluster with a committee only accepts signed commands.
 
 use aegis_answers::{ApiPath, Raw};
+use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{Ordered, STEPS};
 use http::Method;
 use serde_json::json;
@@ -9,7 +10,6 @@ use utoipa::openapi::path::Operation;
 
 use super::describe::describe;
 use crate::problem::Problem;
-use crate::server::body::{BODY_BYTES_MAX, BodyRule};
 use crate::server::call::Call;
 use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};

@@ -5,6 +5,7 @@ use std::str::FromStr;
 use std::sync::{Arc, OnceLock};
 
 use aegis_crypto::{Hasher, JsonLimits, from_slice_strict};
+use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal,
     ProposalNo, ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId, query,
@@ -15,7 +16,6 @@ use http::request::Parts;
 use http::{HeaderMap, Method};
 use serde::{Deserialize, Serialize};
 
-use super::body::BATCH_BYTES_MAX;
 use super::declared::declared;
 use super::query::Query;
 use super::reply::{HandlerResult, Reply};
@@ -25,7 +25,7 @@ use crate::page_reader::PageReader;
 use crate::problem::Problem;
 use crate::requests::proposals::OrderBody;
 use crate::service::{ApiCaller, CallerIdentity, Service};
-use crate::shares::Holder;
+use crate::settings::BATCH_BYTES_MAX;
 
 /// The maximum depth of nested JSON values in a request body.
 pub(crate) const JSON_DEPTH_MAX: u8 = 16;

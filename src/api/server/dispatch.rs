@@ -6,6 +6,7 @@ use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use aegis_http::{Holder, RequestSource, body};
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::Response;
@@ -13,14 +14,12 @@ use futures::FutureExt as _;
 use http::request::Parts;
 use http::{HeaderValue, Method, StatusCode, Version};
 
-use super::body;
 use super::call::Call;
 use super::reply::{CommonHeaders, HandlerResult, Reply, X_REQUEST_ID};
 use super::route::{MeasuredRoute, RouteTimeout, count};
 use super::traced::Traced;
 use crate::edge::Edge;
 use crate::problem::Problem;
-use crate::shares::Holder;
 
 /// The maximum length of a request id that a client chooses, in bytes.
 const REQUEST_ID_BYTES_MAX: usize = 64;
@@ -31,15 +30,6 @@ const WHOLE_STATE_TIMEOUT: Duration = Duration::from_secs(600);
 const PROBES: [&str; 5] = ["/health", "/livez", "/metrics", "/readyz", "/status"];
 /// The label `route` in the metrics of requests that match no route.
 const NO_ROUTE: &str = "none";
-
-/// The client and the connection of a request.
-#[derive(Clone, Copy)]
-pub(crate) struct RequestSource {
-    /// The client's address.
-    pub(crate) client: IpAddr,
-    /// Whether the connection closes after the answer.
-    pub(crate) closes_connection: bool,
-}
 
 /// The result of routing a request.
 pub(crate) enum RouteTarget {
@@ -131,7 +121,7 @@ async fn run(
     // The memory that is reserved for the body stays reserved until the request is answered.
     let (body, _share) = match received {
         Ok(received) => (received.bytes, received.share),
-        Err(problem) => return (Err(problem), None),
+        Err(refusal) => return (Err(refusal.into()), None),
     };
     let time_limit = match route.time_limit {
         RouteTimeout::Request => limits.request_timeout,

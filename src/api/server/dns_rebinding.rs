@@ -5,11 +5,10 @@
 
 use std::net::IpAddr;
 
+use aegis_http::RequestSource;
 use http::header::HOST;
 use http::request::Parts;
 use http::uri::Authority;
-
-use super::dispatch::RequestSource;
 
 /// Returns true if a request may come from a malicious page whose host name points to this machine. `public` is the
 /// host name of the cluster's public URL.

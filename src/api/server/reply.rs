@@ -7,11 +7,12 @@ use std::task::{Context, Poll};
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::{Text, Time};
+use aegis_http::HttpRefusal;
 use aegis_ledger::{LogIndex, Receipt};
 use bytes::Bytes;
 use futures::Stream as _;
 use futures::stream::BoxStream;
-use http::header::{CONTENT_LENGTH, CONTENT_TYPE, LOCATION};
+use http::header::{CONTENT_TYPE, LOCATION};
 use http::{HeaderName, HeaderValue, StatusCode};
 use hyper::body::{Frame, SizeHint};
 use serde::Serialize;
@@ -149,29 +150,16 @@ pub(crate) const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-i
 /// The number of headers that [`Reply::into_response`] can add.
 const COMMON_HEADERS: usize = 5;
 
-/// Writes a problem as an HTTP/1.1 answer, for a connection that is refused.
-pub(crate) fn problem_bytes(problem: &Problem, common: CommonHeaders) -> Vec<u8> {
-    let body = problem.to_json();
-    let (head, _) = Reply::of_problem(problem)
-        .into_response(common)
-        .into_parts();
-    let mut bytes = format!(
-        "HTTP/1.1 {}\r\n{CONTENT_LENGTH}: {}\r\n",
-        head.status,
-        body.len()
-    )
-    .into_bytes();
-    for (name, value) in &head.headers {
-        for part in [name.as_str().as_bytes(), b": ", value.as_bytes(), b"\r\n"] {
-            bytes.extend_from_slice(part);
-        }
-    }
-    bytes.extend_from_slice(b"\r\n");
-    bytes.extend_from_slice(&body);
-    bytes
+/// Converts a problem to an answer, for requests that [`dispatch`](crate::server::dispatch::dispatch) does not handle.
+pub(crate) fn problem_response(problem: &Problem) -> axum::response::Response {
+    problem.count();
+    let reply = Reply::of_problem(problem);
+    reply
+        .into_response(CommonHeaders::default())
+        .map(axum::body::Body::new)
 }
 
-/// The headers that all answers have. Only the answers of nodes have an index and a request id.
+/// The headers that all answers have.
 #[derive(Default)]
 pub(crate) struct CommonHeaders {
     /// The node's current log index, for answers without an index of their own.
@@ -225,13 +213,15 @@ impl hyper::body::Body for Body {
 
 impl Edge {
     /// The answer for a connection that is refused.
-    pub(crate) fn refusal(&self, problem: &Problem) -> Vec<u8> {
+    pub(crate) fn refusal(&self, refusal: HttpRefusal) -> http::Response<Vec<u8>> {
+        let problem = Problem::from(refusal);
         problem.count();
         let common = CommonHeaders {
             index: Some(self.service.backend.applied_index()),
             request_id: Some(self.request_id()),
-            closes_connection: true,
+            ..CommonHeaders::default()
         };
-        problem_bytes(problem, common)
+        let answer = Reply::of_problem(&problem).into_response(common);
+        answer.map(|_| problem.to_json())
     }
 }

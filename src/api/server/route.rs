@@ -3,12 +3,12 @@
 use std::sync::OnceLock;
 
 use aegis_answers::{ApiPath, BASE};
+use aegis_http::body::BodyRule;
 use aegis_ledger::TokenRole;
 use futures::future::BoxFuture;
 use http::Method;
 use metrics::{Counter, Histogram};
 
-use super::body::BodyRule;
 use super::call::Call;
 use super::reply::HandlerResult;
 use crate::metrics::{HTTP_DURATION, HTTP_REQUESTS};

@@ -5,13 +5,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use aegis_http::RequestSource;
 use axum::Extension;
 use axum::extract::rejection::RawPathParamsRejection;
 use axum::extract::{RawPathParams, Request, State};
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter};
 
-use super::dispatch::{RequestSource, RouteTarget, dispatch};
+use super::dispatch::{RouteTarget, dispatch};
 use super::route::{BASES, MeasuredRoute, PathBase, Route};
 use crate::edge::Edge;
 

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use aegis_answers::votes::CAST;
+use aegis_http::RequestSource;
 use axum::extract::Request;
 use axum::response::Response;
 use futures::future::BoxFuture;
 use http::Method;
 
-use super::dispatch::{RequestSource, RouteTarget, dispatch};
+use super::dispatch::{RouteTarget, dispatch};
 use super::route::{MeasuredRoute, Route};
 use crate::edge::Edge;
 
@@ -30,11 +31,11 @@ impl VoteShortcut {
         })
     }
 
-    pub(super) fn matches(&self, request: &Request) -> bool {
+    pub(crate) fn matches(&self, request: &Request) -> bool {
         request.method() == Method::POST && request.uri().path() == self.path
     }
 
-    pub(super) fn answer(
+    pub(crate) fn answer(
         &self,
         request: Request,
         source: RequestSource,

@@ -3,11 +3,11 @@
 use std::sync::OnceLock;
 
 use aegis_crypto::Digest;
+use aegis_http::Holder;
 use aegis_ledger::{Principal, RequestKey, TokenNo};
 
 use super::Service;
 use crate::problem::Problem;
-use crate::shares::Holder;
 
 /// The maximum length of an idempotency key, in bytes.
 const KEY_BYTES_MAX: usize = 128;

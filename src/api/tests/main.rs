@@ -42,7 +42,6 @@ mod secret;
 mod settings;
 mod spaces;
 mod spellings;
-mod standalone;
 mod statements;
 mod tools;
 mod turnout;

@@ -11,11 +11,9 @@ use aegis_files::open_files;
 use aegis_ledger::ProposalNo;
 use aegis_mirror::{
     ForgetOutcome, GossipError, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError,
-    MirrorHandle, MirrorRoutes, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
+    MirrorHandle, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
 };
-use aegis_registrar::HttpService;
 use clap::{Args, Subcommand};
-use futures::FutureExt as _;
 use ipnet::IpNet;
 use jiff::Timestamp;
 use tokio::net::TcpListener;
@@ -28,10 +26,6 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
 const DEFAULT_DIR: &str = "mirror";
-/// The most connections from one address. Behind a proxy, all come from the proxy.
-const CONNECTIONS_MAX: usize = 1_024;
-/// Neighbours call once a minute, and should find their connection still open.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(90);
 /// How often the command looks for something to report.
 const REPORT_INTERVAL: Duration = Duration::from_millis(200);
 
@@ -164,17 +158,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
     context
         .console
         .line(format_args!("serving on http://{address}"))?;
-    let routes = MirrorRoutes::of(mirror.handle());
-    let serving = context.local.http_server()(HttpService {
-        name: "mirror",
-        routes: routes.with_bodies,
-        uploads: routes.without_bodies,
-        listener,
-        trusted_proxies: args.trusted_proxy,
-        connections_max: CONNECTIONS_MAX,
-        request_timeout: REQUEST_TIMEOUT,
-        stop: stop.cancelled_owned().boxed(),
-    });
+    let serving = aegis_mirror::serve(mirror.handle(), listener, args.trusted_proxy, stop);
     let running = async { tokio::join!(mirror.follow(), serving).0 };
     reporter
         .watch(&mut context.console, running, true)

@@ -1,6 +1,6 @@
 //! The interface to the node's own code.
 //!
-//! Commands are clients of a cluster. Running a node, serving HTTP, issuing certificates and reading snapshots are
+//! Commands are clients of a cluster. Running a node, issuing certificates and reading snapshots are
 //! implemented in other crates, on which this one does not depend. The program passes them in as a [`Local`].
 
 use std::collections::BTreeMap;
@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Committee, Digest, SeatNo, SecretKey};
 use aegis_ledger::{Genesis, SeatRecord};
-use aegis_registrar::ServeHttp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
@@ -131,9 +130,6 @@ pub trait Local: Sync {
     /// # Errors
     /// If the bytes are not evidence.
     fn convict(&self, committee: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure>;
-
-    /// The HTTP server of a node, on which the registrar and mirrors run too.
-    fn http_server(&self) -> ServeHttp;
 
     /// How a node converts the calls of its tools for language models. `aegis mcp` accepts them too.
     fn tool_requests(&self) -> ToolRequest;

@@ -8,7 +8,6 @@ use std::time::Duration;
 use aegis_client::Client;
 use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
-use aegis_registrar::ServeHttp;
 use clap::Args;
 use rustix::process::{Signal, getpid, kill_process};
 use serde_json::json;
@@ -93,7 +92,6 @@ fn serve(
                         node,
                         guests,
                         linked,
-                        local.http_server(),
                         stop.clone().cancelled_owned(),
                     ))
                 });
@@ -209,7 +207,6 @@ async fn offer_first_votes(
     node: &NodePlan,
     guests: Vec<TrialAgent>,
     linked: Linked,
-    serve_http: ServeHttp,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
@@ -235,7 +232,7 @@ async fn offer_first_votes(
         .send(link)
         .expect("the other end waits until there is a link");
     if let Some(registrar) = registrar {
-        registrar.serve(serve_http, stop).await;
+        registrar.serve(stop).await;
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
 use aegis_probes::ServiceHealth;
-use aegis_registrar::{ClusterFacts, JoinQueue, RegistrarServer, ServeHttp};
+use aegis_registrar::{ClusterFacts, JoinQueue, RegistrarServer};
 use tokio::net::TcpListener;
 
 use crate::connection::folder::ClusterFolder;
@@ -64,20 +64,10 @@ impl TrialRegistrar {
     }
 
     /// Serves until `stop` ends.
-    pub(crate) async fn serve(
-        self,
-        serve_http: ServeHttp,
-        stop: impl Future<Output = ()> + Send + 'static,
-    ) {
+    pub(crate) async fn serve(self, stop: impl Future<Output = ()> + Send + 'static) {
         let Self { server, listener } = self;
         server
-            .serve(
-                serve_http,
-                listener,
-                stop,
-                &ServiceHealth::default(),
-                note_for_operator,
-            )
+            .serve(listener, stop, &ServiceHealth::default(), note_for_operator)
             .await;
     }
 }

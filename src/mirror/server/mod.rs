@@ -36,11 +36,11 @@ const DOWNLOADS_MAX: (usize, usize) = (16, 256);
 const READERS_MAX: usize = 8;
 
 /// The routes of a mirror. The server must add the client's address to each request, as an extension of type [`IpAddr`].
-pub struct MirrorRoutes {
+pub(crate) struct MirrorRoutes {
     /// The server must limit the bodies of these requests.
-    pub with_bodies: Router,
+    pub(crate) with_bodies: Router,
     /// These never read a body.
-    pub without_bodies: Router,
+    pub(crate) without_bodies: Router,
 }
 
 struct MirrorServer {
@@ -52,7 +52,7 @@ struct MirrorServer {
 
 impl MirrorRoutes {
     #[must_use]
-    pub fn of(mirror: MirrorHandle) -> Self {
+    pub(crate) fn of(mirror: MirrorHandle) -> Self {
         let server = Arc::new(MirrorServer {
             mirror,
             requests: Turns::new(REQUESTS_MAX),

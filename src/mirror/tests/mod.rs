@@ -16,12 +16,12 @@ use serde_json::json;
 use tempfile::TempDir;
 use tokio_util::sync::CancellationToken;
 
+use crate::server::MirrorRoutes;
 use crate::state::{CopyState, SyncFailure};
 use crate::status::age_alarms;
 use crate::store::records::CosignedHead;
 use crate::{
-    GossipSettings, Mirror, MirrorAlarmKind, MirrorError, MirrorRoutes, MirrorSettings,
-    MirrorStatus, SyncError,
+    GossipSettings, Mirror, MirrorAlarmKind, MirrorError, MirrorSettings, MirrorStatus, SyncError,
 };
 use made_node::{MadeNode, serve, statement};
 

@@ -4,8 +4,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_api::{ApiSettings, Backend, Edge, EventLimits, HttpLimits, Security};
+use aegis_api::{ApiSettings, Backend, Edge, EventLimits};
 use aegis_config::{Config, PageOrigin};
+use aegis_http::{HttpLimits, Security};
 use anyhow::{Context, Result};
 use http::HeaderValue;
 use tokio::net::TcpListener;

@@ -166,19 +166,10 @@ impl EnrolmentServeArgs {
             .console
             .line(format_args!("the registrar listens at {public_url}"))?;
         let mut stop = StopSignals::new()?;
-        let (serve_http, stop) = (
-            context.local.http_server(),
-            async move { stop.asked().await },
-        );
+        let stop = async move { stop.asked().await };
         supervision.mark_started();
         registrar
-            .serve(
-                serve_http,
-                listener,
-                stop,
-                &supervision.health,
-                note_for_operator,
-            )
+            .serve(listener, stop, &supervision.health, note_for_operator)
             .await;
         Ok(())
     }

@@ -28,7 +28,6 @@ use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
-use aegis_registrar::ServeHttp;
 use clap::Args;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
@@ -108,7 +107,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DemoArgs) -> Result<()
         folder: &folder,
         places: &places,
         calls: &calls,
-        serve_http: context.local.http_server(),
     };
     let done = tokio::select! {
         biased;
@@ -220,7 +218,6 @@ struct Demo<'d> {
     folder: &'d ClusterFolder,
     places: &'d [DemoAddresses],
     calls: &'d RollCalls,
-    serve_http: ServeHttp,
 }
 
 impl Demo<'_> {
@@ -410,11 +407,7 @@ impl Demo<'_> {
         let (newcomer, guests) = (&played.newcomer, &played.guests);
         let opened =
             FirstVotes::open(client, self.folder, &place.endpoint, port, newcomer, guests).await?;
-        tokio::spawn(
-            opened
-                .registrar
-                .serve(self.serve_http, std::future::pending()),
-        );
+        tokio::spawn(opened.registrar.serve(std::future::pending()));
         Ok(opened.link)
     }
 

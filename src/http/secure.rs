@@ -3,17 +3,26 @@
 use std::io;
 use std::sync::Arc;
 
-use rustls::PeerIncompatible;
+use rustls::{PeerIncompatible, ServerConfig};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
 use tokio_util::either::Either;
 
-use crate::settings::Security;
+use crate::targets;
 
 /// The first byte of a TLS connection: the type of a handshake record (RFC 8446, section 5.1). No HTTP method begins
 /// with it.
 const HANDSHAKE: u8 = 22;
+
+/// The TLS settings for connections of clients.
+#[derive(Clone, Debug)]
+pub struct Security {
+    /// The configuration of TLS, with the certificate.
+    pub tls: Arc<ServerConfig>,
+    /// Whether clients on other machines may also connect without TLS.
+    pub plain_http: bool,
+}
 
 /// A client's connection, either plain or within TLS.
 pub(crate) type ClientStream = Either<TcpStream, Box<TlsStream<TcpStream>>>;
@@ -42,7 +51,7 @@ pub(crate) async fn open(
         let accepted = acceptor.accept(stream).await;
         let stream = accepted.inspect_err(|error| {
             if lacks_tls13(error) {
-                tracing::info!(%client, "a client was refused because it does not support TLS 1.3");
+                tracing::info!(target: targets::SECURE, %client, "a client was refused because it does not support TLS 1.3");
             }
         })?;
         return Ok(ArrivedConnection::Stream(Either::Right(Box::new(stream))));

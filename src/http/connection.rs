@@ -7,20 +7,21 @@
 //! If the head of a request is not valid HTTP, hyper itself sends the answer, which this program cannot change. Only
 //! these answers have neither the header `aegis-index` nor a problem document:
 //! - Over HTTP/1, a malformed head gets an empty `400 Bad Request`. A head with more than
-//!   [`HttpLimits::header_bytes_max`] bytes or [`HEADERS_MAX`] headers gets an empty `431 Request Header Fields Too
+//!   [`HttpLimits::header_bytes_max`] bytes or `HEADERS_MAX` headers gets an empty `431 Request Header Fields Too
 //!   Large`. The connection is then closed.
 //! - Over HTTP/2, a head with more than [`HttpLimits::header_bytes_max`] bytes gets an empty `431`. A stream or
 //!   connection that violates the protocol is reset without an answer.
 
 use std::convert::Infallible;
 use std::io;
+use std::net::IpAddr;
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
-use futures::FutureExt as _;
-use http::Request;
+use futures::future::BoxFuture;
+use http::{Request, Response};
 use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
 use hyper::service::service_fn;
@@ -28,33 +29,31 @@ use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use ipnet::IpNet;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_util::sync::CancellationToken;
-use tower::ServiceExt as _;
 
 use super::activity::Activity;
 use super::client;
-use super::dispatch::RequestSource;
 use super::io::{ClientIo, Protocol};
-use super::listener::{self, ListenerLimits, RefusalAnswer, ShutdownStages, refuse};
-use super::secure::{self, ArrivedConnection};
-use super::shortcut::VoteShortcut;
-use crate::problem::Problem;
-use crate::settings::{HttpLimits, Security};
+use super::listener::{
+    self, ConnectionCounts, ListenerLimits, RefusalAnswer, ShutdownStages, refuse,
+};
+use super::secure::{self, ArrivedConnection, Security};
+use crate::limits::HttpLimits;
+use crate::problem::HttpRefusal;
+use crate::targets;
 
-/// The path of the WebSocket for events.
-pub(crate) const EVENTS_PATH: &str = "/consensus";
 /// The maximum number of simultaneous requests on one HTTP/2 connection.
 const STREAMS_MAX: u32 = 256;
 /// The maximum number of headers in a request.
 const HEADERS_MAX: usize = 64;
 
 /// The settings of HTTP/1 and HTTP/2 for a listener.
-pub(crate) struct Protocols {
+pub struct Protocols {
     http1: http1::Builder,
     http2: http2::Builder<TokioExecutor>,
 }
 
 impl Protocols {
-    pub(crate) fn new(limits: &HttpLimits) -> Self {
+    pub fn new(limits: &HttpLimits) -> Self {
         let header_bytes = limits.header_bytes_max.max(HttpLimits::HEADER_BYTES_MIN);
         let mut http1 = http1::Builder::new();
         http1
@@ -73,25 +72,40 @@ impl Protocols {
     }
 }
 
+/// The client and the connection of a request.
+#[derive(Clone, Copy)]
+pub struct RequestSource {
+    /// The client's address.
+    pub client: IpAddr,
+    /// Whether the connection closes after the answer.
+    pub closes_connection: bool,
+}
+
+/// Answers a request. A handler that keeps the connection, like a WebSocket, must follow the listener's stages itself.
+pub type RequestHandler = dyn Fn(Request<Body>, RequestSource, &ShutdownStages) -> BoxFuture<'static, Response<Body>>
+    + Send
+    + Sync;
+
 /// Serves the connections of a listener.
-pub(crate) struct HttpServer {
-    /// The listener's name in metrics and logs.
-    pub(crate) name: &'static str,
-    pub(crate) app: axum::Router,
-    pub(crate) shortcut: Option<VoteShortcut>,
-    pub(crate) limits: HttpLimits,
-    pub(crate) protocols: Protocols,
-    pub(crate) security: Option<Security>,
-    pub(crate) trusted_proxies: Vec<IpNet>,
-    pub(crate) refusal: Box<RefusalAnswer>,
+pub struct HttpServer {
+    /// The listener's name in logs.
+    pub name: &'static str,
+    pub handler: Box<RequestHandler>,
+    pub counts: ConnectionCounts,
+    pub limits: HttpLimits,
+    pub protocols: Protocols,
+    pub security: Option<Security>,
+    pub trusted_proxies: Vec<IpNet>,
+    pub refusal: Box<RefusalAnswer>,
 }
 
 impl HttpServer {
     /// Serves connections until `stop` is cancelled, and returns once all are closed.
-    pub(crate) async fn serve(self, listener: TcpListener, stop: CancellationToken) {
+    pub async fn serve(self, listener: TcpListener, stop: CancellationToken) {
         let http = Arc::new(self);
         let bounds = ListenerLimits {
             name: http.name,
+            counts: http.counts.clone(),
             connections_max: http.limits.connections_max,
             linger: http.limits.linger,
             drain_timeout: http.limits.drain_timeout,
@@ -110,7 +124,7 @@ async fn serve(http: Arc<HttpServer>, stream: TcpStream, stages: ShutdownStages)
     tokio::select! {
         () = serve_requests(&http, stream, &stages, &activity) => {}
         () = stages.abort.cancelled() => {}
-        () = overdue => tracing::debug!("closed a connection on which no request arrived in time"),
+        () = overdue => tracing::debug!(target: targets::CONNECTION, "closed a connection on which no request arrived in time"),
     }
 }
 
@@ -131,7 +145,7 @@ async fn open(http: &HttpServer, stream: TcpStream) -> io::Result<Option<(Protoc
             Ok(Some(opened))
         }
         ArrivedConnection::Exposed(stream) => {
-            refuse(stream, &(http.refusal)(&Problem::https_required())).await?;
+            refuse(stream, &(http.refusal)(HttpRefusal::HttpsRequired)).await?;
             Ok(None)
         }
     }
@@ -146,7 +160,7 @@ async fn serve_requests(
     let limits = http.limits;
     let peer = match stream.peer_addr() {
         Ok(peer) => peer.ip(),
-        Err(error) => return tracing::debug!(%error, "client left"),
+        Err(error) => return tracing::debug!(target: targets::CONNECTION, %error, "client left"),
     };
     let opened = tokio::select! {
         opened = open(http, stream) => opened,
@@ -155,31 +169,22 @@ async fn serve_requests(
     let (protocol, io) = match opened {
         Ok(Some(opened)) => opened,
         Ok(None) => return,
-        Err(error) => return tracing::debug!(%error, "connection failed"),
+        Err(error) => {
+            return tracing::debug!(target: targets::CONNECTION, %error, "connection failed");
+        }
     };
     let (request_activity, request_stages) = (Arc::clone(activity), stages.clone());
     let shared_http = Arc::clone(http);
     let service = service_fn(move |request: Request<Incoming>| {
         let active_request = request_activity.begin();
-        let mut request = request.map(Body::new);
+        let request = request.map(Body::new);
         let source = RequestSource {
             client: client::address(peer, request.headers(), &shared_http.trusted_proxies),
             closes_connection: request_stages.stop.is_cancelled(),
         };
-        let answered = match &shared_http.shortcut {
-            Some(shortcut) if shortcut.matches(&request) => {
-                shortcut.answer(request, source).map(Ok).left_future()
-            }
-            _ => {
-                request.extensions_mut().insert(source);
-                if request.uri().path() == EVENTS_PATH {
-                    request.extensions_mut().insert(request_stages.clone());
-                }
-                shared_http.app.clone().oneshot(request).right_future()
-            }
-        };
+        let answered = (shared_http.handler)(request, source, &request_stages);
         async move {
-            let response = answered.await?;
+            let response = answered.await;
             Ok::<_, Infallible>(response.map(|body| active_request.answer(body)))
         }
     });
@@ -207,7 +212,7 @@ async fn serve_requests(
             let stuck = activity.wait_until_idle(limits.header_timeout + limits.write_timeout);
             tokio::select! {
                 () = drive(connection, idle, http2::Connection::graceful_shutdown) => {}
-                () = stuck => tracing::debug!("closed a connection without activity"),
+                () = stuck => tracing::debug!(target: targets::CONNECTION, "closed a connection without activity"),
             }
         }
     }
@@ -228,6 +233,6 @@ where
     };
     if let Err(error) = ended {
         // Clients may disconnect at any time, so this is no error of the server.
-        tracing::debug!(%error, "connection failed");
+        tracing::debug!(target: targets::CONNECTION, %error, "connection failed");
     }
 }

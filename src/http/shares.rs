@@ -12,7 +12,7 @@ const HELD_PER_FREE: usize = 7;
 
 /// A caller that holds a share of a resource.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Holder {
+pub enum Holder {
     /// An unauthenticated caller, by address.
     Address(IpAddr),
     /// An authenticated caller.
@@ -26,7 +26,7 @@ pub(crate) enum Holder {
 impl Holder {
     /// An unauthenticated caller at this address. All IPv6 addresses with the same first 64 bits are one holder, since
     /// a single customer usually has all of them.
-    pub(crate) fn at(address: IpAddr) -> Self {
+    pub fn at(address: IpAddr) -> Self {
         Self::Address(match address.to_canonical() {
             IpAddr::V4(address) => address.into(),
             IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() >> 64 << 64).into(),
@@ -49,7 +49,7 @@ impl fmt::Display for Holder {
 /// fixed maximum. The resource is a seventh larger than this maximum, so a single holder can never take all of it. The
 /// less is free, the less each holder may take.
 #[derive(Clone)]
-pub(crate) struct LimitedResource(Arc<Mutex<Usage>>);
+pub struct LimitedResource(Arc<Mutex<Usage>>);
 
 struct Usage {
     free: usize,
@@ -68,7 +68,7 @@ impl Usage {
 
 impl LimitedResource {
     /// Creates a resource of which one holder may take up to `max`.
-    pub(crate) fn per_holder(max: usize) -> Self {
+    pub fn per_holder(max: usize) -> Self {
         Self(Arc::new(Mutex::new(Usage {
             free: max.saturating_add(max.div_ceil(HELD_PER_FREE)),
             by_holder: BTreeMap::new(),
@@ -87,7 +87,7 @@ impl LimitedResource {
     }
 
     /// An empty share, which counts towards the limits of all these holders.
-    pub(crate) fn empty_share(&self, holders: Vec<Holder>) -> Share {
+    pub fn empty_share(&self, holders: Vec<Holder>) -> Share {
         Share {
             shares: self.clone(),
             holders,
@@ -96,14 +96,14 @@ impl LimitedResource {
     }
 
     /// Takes one unit for these holders. Returns `None` if one of them has reached its limit.
-    pub(crate) fn take_one(&self, holders: Vec<Holder>) -> Option<Share> {
+    pub fn take_one(&self, holders: Vec<Holder>) -> Option<Share> {
         let mut share = self.empty_share(holders);
         share.grow_to(1).then_some(share)
     }
 }
 
 /// A part of a resource. It is returned when the share is dropped.
-pub(crate) struct Share {
+pub struct Share {
     shares: LimitedResource,
     holders: Vec<Holder>,
     held: usize,
@@ -112,7 +112,7 @@ pub(crate) struct Share {
 impl Share {
     /// Increases the share to `wanted`. Returns false, and takes nothing, if that would exceed a limit.
     #[must_use]
-    pub(crate) fn grow_to(&mut self, wanted: usize) -> bool {
+    pub fn grow_to(&mut self, wanted: usize) -> bool {
         let more = wanted.saturating_sub(self.held);
         if more == 0 {
             return true;

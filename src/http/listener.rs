@@ -9,15 +9,16 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
+use http::Response;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use crate::metrics::{CONNECTIONS, CONNECTIONS_REFUSED};
-use crate::problem::Problem;
+use crate::problem::HttpRefusal;
 use crate::shares::{Holder, LimitedResource};
+use crate::targets;
 
 /// The pause after a failed accept, which usually means that the process has no more file descriptors or memory.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
@@ -30,30 +31,38 @@ const REFUSAL_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The steps in which a listener stops.
 #[derive(Clone)]
-pub(crate) struct ShutdownStages {
+pub struct ShutdownStages {
     /// The listener is stopping. Answers announce that the connection will be closed.
-    pub(crate) stop: CancellationToken,
+    pub stop: CancellationToken,
     /// Idle connections close.
-    pub(crate) close_idle: CancellationToken,
+    pub close_idle: CancellationToken,
     /// All connections are cut.
-    pub(crate) abort: CancellationToken,
+    pub abort: CancellationToken,
     /// The tasks for which the listener waits before it returns.
-    pub(crate) tasks: TaskTracker,
+    pub tasks: TaskTracker,
 }
 
-pub(crate) struct ListenerLimits {
-    /// The listener's name in metrics and logs.
-    pub(crate) name: &'static str,
-    pub(crate) connections_max: usize,
-    pub(crate) linger: Duration,
-    pub(crate) drain_timeout: Duration,
+pub struct ListenerLimits {
+    /// The listener's name in logs.
+    pub name: &'static str,
+    pub counts: ConnectionCounts,
+    pub connections_max: usize,
+    pub linger: Duration,
+    pub drain_timeout: Duration,
 }
 
-/// Creates the answer for a connection that is refused because of this problem.
-pub(crate) type RefusalAnswer = dyn Fn(&Problem) -> Vec<u8> + Send + Sync;
+/// The metrics of a listener.
+#[derive(Clone)]
+pub struct ConnectionCounts {
+    pub open: metrics::Gauge,
+    pub refused: metrics::Counter,
+}
+
+/// Creates the answer for a connection that is refused.
+pub type RefusalAnswer = dyn Fn(HttpRefusal) -> Response<Vec<u8>> + Send + Sync;
 
 /// Accepts connections until `stop` is cancelled, and runs `serve` for each. Returns once all are closed.
-pub(crate) async fn run<F>(
+pub async fn run<F>(
     listener: TcpListener,
     limits: ListenerLimits,
     stop: CancellationToken,
@@ -79,7 +88,7 @@ pub(crate) async fn run<F>(
         return;
     }
     let left = tasks.len();
-    tracing::warn!(listener = limits.name, left, "connections cut");
+    tracing::warn!(target: targets::LISTENER, listener = limits.name, left, "connections cut");
     stages.abort.cancel();
     tasks.wait().await;
 }
@@ -99,8 +108,7 @@ async fn accept<F>(
 {
     let connections = LimitedResource::per_holder(limits.connections_max);
     let refusals = Arc::new(Semaphore::new(REFUSALS_MAX));
-    let open = CONNECTIONS.with([("listener", limits.name)]);
-    let refused = CONNECTIONS_REFUSED.with([("listener", limits.name)]);
+    let ConnectionCounts { open, refused } = &limits.counts;
     // Connections that the kernel accepted before the stop may have a request already, so they are served too, up to
     // the maximum number that could have been waiting.
     let mut queued_max = BACKLOG;
@@ -117,7 +125,7 @@ async fn accept<F>(
             Ok(accepted) => accepted,
             Err(error) if is_of_one_client(&error) => continue,
             Err(error) => {
-                tracing::warn!(listener = limits.name, %error, "accept failed");
+                tracing::warn!(target: targets::LISTENER, listener = limits.name, %error, "accept failed");
                 tokio::select! {
                     () = stages.stop.cancelled() => return,
                     () = tokio::time::sleep(ACCEPT_PAUSE) => continue,
@@ -127,7 +135,7 @@ async fn accept<F>(
         match connections.take_one(vec![Holder::at(peer.ip())]) {
             Some(share) => {
                 if let Err(error) = stream.set_nodelay(true) {
-                    tracing::debug!(listener = limits.name, %error, "no TCP_NODELAY");
+                    tracing::debug!(target: targets::LISTENER, listener = limits.name, %error, "no TCP_NODELAY");
                 }
                 let (connection, open) = (serve(stream, stages.clone()), open.clone());
                 stages.tasks.spawn(async move {
@@ -140,11 +148,11 @@ async fn accept<F>(
             None => {
                 refused.increment(1);
                 if let Ok(slot) = Arc::clone(&refusals).try_acquire_owned() {
-                    let refusal = refusal(&Problem::too_many_connections());
+                    let refusal = refusal(HttpRefusal::TooManyConnections);
                     stages.tasks.spawn(async move {
                         let sent = refuse(stream, &refusal);
                         let sent = tokio::time::timeout(REFUSAL_TIMEOUT, sent).await;
-                        tracing::debug!(?sent, "connection refused");
+                        tracing::debug!(target: targets::LISTENER, ?sent, "connection refused");
                         drop(slot);
                     });
                 }
@@ -166,10 +174,25 @@ fn is_of_one_client(error: &io::Error) -> bool {
 
 /// Sends the answer, and reads the rest of what the client sends. Closing the connection with unread bytes would reset
 /// it, and the answer would be lost.
-pub(crate) async fn refuse(mut stream: TcpStream, answer: &[u8]) -> io::Result<()> {
-    stream.write_all(answer).await?;
+pub(crate) async fn refuse(mut stream: TcpStream, answer: &Response<Vec<u8>>) -> io::Result<()> {
+    stream.write_all(&last_answer_bytes(answer)).await?;
     stream.shutdown().await?;
     let mut ignored = [0; 1_024];
     while stream.read(&mut ignored).await? > 0 {}
     Ok(())
+}
+
+/// Writes an answer as HTTP/1.1, and announces that the connection closes.
+fn last_answer_bytes(answer: &Response<Vec<u8>>) -> Vec<u8> {
+    let (status, body) = (answer.status(), answer.body());
+    let length = body.len();
+    let mut bytes = format!("HTTP/1.1 {status}\r\ncontent-length: {length}\r\n").into_bytes();
+    for (name, value) in answer.headers() {
+        for part in [name.as_str().as_bytes(), b": ", value.as_bytes(), b"\r\n"] {
+            bytes.extend_from_slice(part);
+        }
+    }
+    bytes.extend_from_slice(b"connection: close\r\n\r\n");
+    bytes.extend_from_slice(body);
+    bytes
 }

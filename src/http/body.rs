@@ -4,32 +4,25 @@ use std::time::Duration;
 
 use axum::body::Body;
 use bytes::{Bytes, BytesMut};
+use http::HeaderMap;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE};
 use http::request::Parts;
-use http::{HeaderMap, StatusCode};
 use http_body_util::BodyExt as _;
 use hyper::body::Body as _;
 
-use crate::problem::Problem;
+use crate::problem::HttpRefusal;
 use crate::shares::Share;
+use crate::targets;
 
 /// The maximum size of a request body without long texts, in bytes.
-pub(crate) const BODY_BYTES_MAX: usize = 64 * 1024;
-/// The maximum size of a request body with a text of [`TEXT_BYTES_MAX`](crate::service::TEXT_BYTES_MAX), in bytes. JSON
-/// can write each byte of the text as six, like `\u003c`, and there may also be a signature and white space.
-pub(crate) const TEXT_BODY_BYTES_MAX: usize = 512 * 1024;
-/// The maximum size of a batch, in bytes.
-pub(crate) const BATCH_BYTES_MAX: usize = 1024 * 1024;
+pub const BODY_BYTES_MAX: usize = 64 * 1024;
 /// How many bytes of a refused body are read and discarded. If the server closed the connection while the client is
 /// still sending, the client might get a reset connection instead of the answer.
 const DROPPED_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// The suggested pause if there is no memory for a body.
-const MEMORY_RETRY: Duration = Duration::from_secs(1);
-
 /// The request body that an operation accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BodyRule {
+pub enum BodyRule {
     /// No body. If there is one, it is ignored.
     Nothing,
     /// JSON of at most this many bytes.
@@ -41,20 +34,20 @@ pub(crate) enum BodyRule {
 }
 
 /// A request body, and the memory that is reserved for it until this value is dropped.
-pub(crate) struct ReceivedBody {
-    pub(crate) bytes: Bytes,
-    pub(crate) share: Share,
+pub struct ReceivedBody {
+    pub bytes: Bytes,
+    pub share: Share,
 }
 
 /// Receives a request body. Only the received bytes count towards the memory limit, not the declared length, so a
 /// client that sends nothing cannot block others.
-pub(crate) async fn read(
+pub async fn read(
     rule: BodyRule,
     head: &Parts,
     incoming: Body,
     timeout: Duration,
     memory: Share,
-) -> Result<ReceivedBody, Problem> {
+) -> Result<ReceivedBody, HttpRefusal> {
     let nothing = |share| ReceivedBody {
         bytes: Bytes::new(),
         share,
@@ -75,7 +68,7 @@ pub(crate) async fn read(
 }
 
 /// Fails unless the content type is `application/json`. Its parameters are ignored, since JSON is always UTF-8.
-fn check_content_type(headers: &HeaderMap) -> Result<(), Problem> {
+fn check_content_type(headers: &HeaderMap) -> Result<(), HttpRefusal> {
     let essence = headers
         .get(CONTENT_TYPE)
         .and_then(|value| value.to_str().ok())
@@ -83,11 +76,7 @@ fn check_content_type(headers: &HeaderMap) -> Result<(), Problem> {
     if essence.is_some_and(|essence| essence.eq_ignore_ascii_case("application/json")) {
         return Ok(());
     }
-    Err(Problem::new(
-        StatusCode::UNSUPPORTED_MEDIA_TYPE,
-        "unsupported_media_type",
-        "send the body as JSON, with the header `Content-Type: application/json`",
-    ))
+    Err(HttpRefusal::NotJson)
 }
 
 async fn collect(
@@ -96,7 +85,7 @@ async fn collect(
     max: usize,
     timeout: Duration,
     memory: Share,
-) -> Result<ReceivedBody, Problem> {
+) -> Result<ReceivedBody, HttpRefusal> {
     let declared = headers
         .get(CONTENT_LENGTH)
         .and_then(|value| value.to_str().ok())
@@ -106,10 +95,10 @@ async fn collect(
         if declared <= DROPPED_BYTES_MAX && !expects_continue(headers) {
             drop_rest(incoming, max, timeout).await;
         }
-        return Err(Problem::too_large(max));
+        return Err(HttpRefusal::TooLarge(max));
     }
     let gathered = tokio::time::timeout(timeout, gather(&mut incoming, max, memory)).await;
-    match gathered.map_err(|_| too_slow(timeout))?? {
+    match gathered.map_err(|_| HttpRefusal::TooSlow(timeout))?? {
         BodyOutcome::All(received) => Ok(received),
         BodyOutcome::Stopped { at, problem } => {
             drop_rest(incoming, at, timeout).await;
@@ -123,27 +112,28 @@ enum BodyOutcome {
     /// The whole body.
     All(ReceivedBody),
     /// The body was refused after `at` bytes. The client may still be sending the rest.
-    Stopped { at: usize, problem: Problem },
+    Stopped { at: usize, problem: HttpRefusal },
 }
 
-async fn gather(incoming: &mut Body, max: usize, mut share: Share) -> Result<BodyOutcome, Problem> {
+async fn gather(
+    incoming: &mut Body,
+    max: usize,
+    mut share: Share,
+) -> Result<BodyOutcome, HttpRefusal> {
     // A body in a single piece, which often arrives together with the head, is not copied.
     let mut first = Bytes::new();
     let mut whole = BytesMut::new();
     while let Some(frame) = incoming.frame().await {
-        let Ok(piece) = frame.map_err(|error| cut_short(&error))?.into_data() else {
+        let Ok(piece) = frame.map_err(HttpRefusal::CutShort)?.into_data() else {
             continue;
         };
         let at = first.len() + whole.len() + piece.len();
         let result = if at > max {
-            Err(Problem::too_large(max))
+            Err(HttpRefusal::TooLarge(max))
         } else if share.grow_to(at) {
             Ok(())
         } else {
-            Err(Problem::busy(
-                "too many requests are in progress; send this one again after a pause",
-                MEMORY_RETRY,
-            ))
+            Err(HttpRefusal::NoMemory)
         };
         if let Err(problem) = result {
             return Ok(BodyOutcome::Stopped { at, problem });
@@ -182,18 +172,8 @@ async fn drop_rest(mut incoming: Body, read: usize, timeout: Duration) {
         }
     };
     if tokio::time::timeout(timeout, dropping).await.is_err() {
-        tracing::debug!("a refused body did not end");
+        tracing::debug!(target: targets::BODY, "a refused body did not end");
     }
-}
-
-fn too_slow(timeout: Duration) -> Problem {
-    let detail = format!("the body did not arrive within {} s", timeout.as_secs());
-    Problem::new(StatusCode::REQUEST_TIMEOUT, "request_timeout", detail)
-}
-
-fn cut_short(error: &axum::Error) -> Problem {
-    let detail = format!("the body was cut short: {error}");
-    Problem::new(StatusCode::BAD_REQUEST, "invalid_body", detail)
 }
 
 #[cfg(test)]
@@ -237,7 +217,10 @@ mod tests {
         assert!(poll!(&mut stalled).is_pending());
         assert_eq!(free(), 3);
         let refused = read(1, body(3, true)).await.err().unwrap();
-        assert_eq!((refused.status().as_u16(), refused.code()), (429, "busy"));
+        assert_eq!(
+            refused.status_and_code(),
+            (http::StatusCode::TOO_MANY_REQUESTS, "busy")
+        );
         assert_eq!(free(), 3);
         let small = read(1, body(2, true)).await.unwrap();
         assert_eq!((small.bytes.len(), free()), (2 * UNIT, 1));
@@ -245,11 +228,11 @@ mod tests {
         assert_eq!((of_another.bytes.len(), free()), (UNIT, 0));
         drop((small, of_another));
         let cut = stalled.await.err().unwrap();
-        assert_eq!(cut.code(), "request_timeout");
+        assert_eq!(cut.status_and_code().1, "request_timeout");
         assert_eq!(free(), 9);
         // A client that is refused and then stops sending gets the first error, not a timeout.
         let refused = read(1, body(9, false)).await.err().unwrap();
-        assert_eq!(refused.code(), "busy");
+        assert_eq!(refused.status_and_code().1, "busy");
         assert_eq!(free(), 9);
     }
 }
