@@ -146,7 +146,7 @@ impl CliCommand {
     pub(crate) fn run(self, context: &mut Context<'_>) -> Result<(), Failure> {
         match self {
             Self::Init(args) => init::run(context, &args),
-            Self::Serve(args) => serve::run(context, &args),
+            Self::Serve(args) => serve::run(&args),
             Self::Dev(args) => dev::run(context, args),
             Self::Keygen(args) => keygen::run(context, &args),
             Self::Verify(args) => verify::run(context, &args),

@@ -1,9 +1,9 @@
 //! The command line of Aegis.
 //!
 //! A command talks to a cluster over its HTTP API like any other client, and signs with keys that never leave this
-//! machine. Commands that need a node's own code, such as `aegis serve`, call it through [`Local`]. Results go to
+//! machine. Commands that need a node's own code, such as `aegis serve`, call [`aegis_node`]. Results go to
 //! standard output, as tables for people or as the API's JSON for programs (`-o json`). Everything else goes to standard
-//! error. The exit code tells how a command ended ([`Exit`]).
+//! error. The exit code tells how a command ended.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -33,35 +33,36 @@ use clap::FromArgMatches as _;
 use clap::parser::ValueSource;
 
 use args::Args;
-pub use auditor::audit::read_audit_export;
 use connection::context::Context;
 use operator::serve::{self, ServeLine};
-pub use operator::snapshot::{deleted_drafts, erased_texts};
 use terminal::console::Console;
-pub use terminal::failure::{Exit, Failure};
-pub use terminal::local::{
-    Credential, Local, PlannedFiles, ReadyCallback, RestoreInput, RestoreResult, SavedMember,
-    SeenBy, SnapshotSummary, StartOutlook, ToolRequest,
-};
+use terminal::failure::{Exit, Failure};
 use terminal::thumbprint;
 
-/// Runs the command that this process was started with. Install a rustls crypto provider before the call.
+/// Runs the command that this process was started with.
 #[must_use]
-pub fn main(local: &dyn Local) -> ExitCode {
-    run(local, std::env::args_os(), Console::standard()).into()
+pub fn main() -> ExitCode {
+    // This must come before anything that could create a TLS configuration.
+    if rustls::crypto::aws_lc_rs::default_provider()
+        .install_default()
+        .is_err()
+    {
+        unreachable!("nothing installs a provider before main");
+    }
+    run(std::env::args_os(), Console::standard()).into()
 }
 
-fn run(local: &dyn Local, words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit {
+fn run(words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit {
     let words: Vec<OsString> = words.into_iter().collect();
-    if let Some(line) = ServeLine::read(&words) {
-        let context = Context::new(local, console, line.global);
-        return carry_out(context, |context| serve::run(context, &line.serve));
+    if let Some(mut line) = ServeLine::read(&words) {
+        let context = Context::new(console, &mut line.global);
+        return carry_out(context, |_| serve::run(&line.serve));
     }
-    let args = match read(words) {
+    let mut args = match read(words) {
         Ok(args) => args,
         Err(error) => return explain(&error, &mut console),
     };
-    let context = Context::new(local, console, args.global);
+    let context = Context::new(console, &mut args.global);
     carry_out(context, |context| args.command.run(context))
 }
 

@@ -1,133 +1,23 @@
 //! Tests of whole commands, from the arguments to the exit code.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use aegis_config::Config;
-use aegis_crypto::{Committee, Digest, SeatNo};
+use aegis_crypto::Digest;
 use aegis_files::secret;
 use clap::CommandFactory as _;
 use serde_json::Value;
+use x509_parser::extensions::GeneralName;
 
 use super::*;
 use crate::terminal::console::tests::{Written, console};
-use zeroize::Zeroizing;
-
-/// A mock of the node's code. Its certificates and data folders are small text files.
-struct MockLocal;
-
-impl Local for MockLocal {
-    fn check_config(&self, config: &Path) -> Result<(), Failure> {
-        match std::fs::read_to_string(config) {
-            Ok(text) if text.starts_with("# Node") => Ok(()),
-            Ok(_) => Err(Failure::say(
-                Exit::Negative,
-                "line 1: `node.id`: 0 is outside 1 to 9",
-            )),
-            Err(error) => Err(Failure::context("cannot read it")(error)),
-        }
-    }
-
-    fn check_start(&self, config: &Path) -> Result<crate::StartOutlook, Failure> {
-        self.check_config(config)
-            .map(|()| crate::StartOutlook::Ready)
-    }
-
-    fn serve(&self, config: &Path, ready: ReadyCallback) -> Result<(), Failure> {
-        ready();
-        self.check_config(config)
-    }
-
-    fn new_authority(&self, cluster_id: Digest, _: Option<&str>) -> Result<Credential, Failure> {
-        let key = Zeroizing::new("authority's key".to_owned());
-        Ok(Credential {
-            certificate: cluster_id.to_string(),
-            key,
-        })
-    }
-
-    fn issue_certificate(
-        &self,
-        authority: &Credential,
-        node: u64,
-        hosts: &[String],
-        seen_by: SeenBy,
-    ) -> Result<Credential, Failure> {
-        if hosts.iter().any(|host| host == "bad host") {
-            return Err(Failure::say(Exit::Failed, "no such host"));
-        }
-        let certificate = format!("{} {node} {hosts:?} {seen_by:?}", authority.certificate);
-        Ok(Credential {
-            certificate,
-            key: Zeroizing::new("node's key".to_owned()),
-        })
-    }
-
-    fn create_store(
-        &self,
-        dir: &Path,
-        cluster_id: Digest,
-        node: u64,
-        incarnation: u64,
-    ) -> Result<(), Failure> {
-        std::fs::create_dir(dir).map_err(Failure::failed)?;
-        let id = format!("{cluster_id} {node} {incarnation}");
-        std::fs::write(dir.join("id"), id).map_err(Failure::failed)
-    }
-
-    fn snapshot_status(&self, file: &Path) -> Result<SnapshotSummary, Failure> {
-        Err(damaged(file))
-    }
-
-    fn convict(&self, _: &Committee, evidence: &[u8]) -> Result<Option<SeatNo>, Failure> {
-        Ok(evidence.first().copied().map(SeatNo))
-    }
-
-    fn tool_requests(&self) -> ToolRequest {
-        |name, _| Err(format!("there is no tool {name}"))
-    }
-
-    fn members_in(&self, _: &Path) -> Result<Option<Vec<crate::SavedMember>>, Failure> {
-        Ok(None)
-    }
-
-    fn restore(
-        &self,
-        input: &crate::RestoreInput<'_>,
-        _: &[PathBuf],
-    ) -> Result<RestoreResult, Failure> {
-        Err(damaged(input.snapshot))
-    }
-
-    fn plan_restore(
-        &self,
-        input: &crate::RestoreInput<'_>,
-        _: &aegis_ledger::Genesis,
-        _: &Path,
-    ) -> Result<RestoreResult, Failure> {
-        Err(damaged(input.snapshot))
-    }
-
-    fn follow_plan(
-        &self,
-        files: &crate::PlannedFiles<'_>,
-        _: &Path,
-    ) -> Result<RestoreResult, Failure> {
-        Err(damaged(files.snapshot))
-    }
-}
-
-fn damaged(file: &Path) -> Failure {
-    Failure::say(
-        Exit::Negative,
-        format_args!("{} is damaged", file.display()),
-    )
-}
 
 /// Runs a command line.
 pub(crate) fn aegis(words: &[&str]) -> (Exit, String, String) {
     let (console, out, err): (_, Written, Written) = console(false);
     let words = std::iter::once("aegis").chain(words.iter().copied());
-    let exit = run(&MockLocal, words.map(OsString::from), console);
+    drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
+    let exit = run(words.map(OsString::from), console);
     (exit, out.text(), err.text())
 }
 
@@ -316,10 +206,9 @@ fn init_does_not_change_an_existing_cluster() {
     let config: toml::Table = config.parse().unwrap();
     assert_eq!(config["peers"]["listen"].as_str(), Some("127.0.0.1:8014"));
     assert_eq!(config["cluster"]["members"].as_array().unwrap().len(), 3);
-    assert_eq!(
-        std::fs::read_to_string(dir.join("node-3/store/id")).unwrap(),
-        format!("{cluster_id} 3 0")
-    );
+    let third = dir.join("node-3/node.toml");
+    let (exit, _, err) = aegis(&["config", "check", third.to_str().unwrap()]);
+    assert_eq!(exit, Exit::Done, "{err}");
 
     let (exit, _, err) = aegis(&["init", "--dir", path]);
     assert_eq!(exit, Exit::Failed);
@@ -500,7 +389,10 @@ fn a_failed_command_removes_the_files_that_it_created() {
     let (exit, _, err) = aegis(&["init", "--dir", dir.to_str().unwrap(), "--host", "bad host"]);
     assert_eq!(
         (exit, err.as_str()),
-        (Exit::Failed, "error: no such host\n")
+        (
+            Exit::Failed,
+            "error: \"bad host\" is neither an IP address nor a DNS name\n"
+        )
     );
     assert!(!dir.exists());
     // A folder that existed before the command is kept, but emptied.
@@ -513,6 +405,16 @@ fn a_failed_command_removes_the_files_that_it_created() {
     ]);
     assert_eq!(exit, Exit::Failed);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
+}
+
+fn names_address(certificate: &str, address: [u8; 4]) -> bool {
+    let (_, pem) = x509_parser::pem::parse_x509_pem(certificate.as_bytes()).unwrap();
+    let certificate = pem.parse_x509().unwrap();
+    let names = certificate.subject_alternative_name().unwrap().unwrap();
+    names
+        .value
+        .general_names
+        .contains(&GeneralName::IPAddress(&address))
 }
 
 #[test]
@@ -552,12 +454,12 @@ fn nodes_can_be_added_to_the_files_of_a_cluster_and_rebuilt() {
 
     let renew = ["init", "--dir", path, "--renew", "2", "--host", "10.0.0.2"];
     assert_eq!(aegis(&renew).0, Exit::Done);
-    assert!(read("renewed-2/node.pem").contains("2 [\"10.0.0.2\"] Nodes"));
+    assert!(names_address(&read("renewed-2/node.pem"), [10, 0, 0, 2]));
     std::fs::remove_dir_all(dir.join("renewed-2")).unwrap();
     let (exit, out, _) = aegis(&["init", "--dir", path, "--renew", "2"]);
     assert_eq!(exit, Exit::Done);
     assert!(out.contains("api.pem for"), "{out}");
-    assert!(read("renewed-2/api.pem").contains("2 [\"10.0.0.2\"] Clients"));
+    assert!(names_address(&read("renewed-2/api.pem"), [10, 0, 0, 2]));
     let (exit, _, err) = aegis(&["init", "--dir", path, "--renew", "7"]);
     assert_eq!(exit, Exit::Usage);
     assert!(err.contains("--host"), "{err}");
@@ -565,9 +467,10 @@ fn nodes_can_be_added_to_the_files_of_a_cluster_and_rebuilt() {
     let (exit, out, _) = aegis(&["init", "--dir", path, "--renew-authority"]);
     assert_eq!(exit, Exit::Done);
     assert!(out.contains("Copy that file to every node"), "{out}");
-    assert_eq!(
-        read("ca.pem"),
-        before.repeat(2),
+    assert!(
+        read("ca.pem")
+            .strip_suffix(&before)
+            .is_some_and(|new| !new.is_empty()),
         "ca.pem does not have the old certificate after the new one"
     );
     assert_eq!(read("operator/ca.pem"), read("ca.pem"));
@@ -605,10 +508,13 @@ fn keygen_creates_a_key_only_once_and_can_show_it() {
 #[test]
 fn the_exit_code_follows_from_the_nodes_error() {
     let folder = tempfile::tempdir().unwrap();
-    let (good, bad) = (folder.path().join("good"), folder.path().join("bad"));
-    std::fs::write(&good, "# Node 1").unwrap();
-    std::fs::write(&bad, "").unwrap();
     let text = |path: &Path| path.to_str().unwrap().to_owned();
+    let init = ["init", "--dir", &text(folder.path()), "--nodes", "1"];
+    assert_eq!(aegis(&init).0, Exit::Done);
+    let good = folder.path().join("node-1/node.toml");
+    let bad = good.with_file_name("bad.toml");
+    let config = std::fs::read_to_string(&good).unwrap();
+    std::fs::write(&bad, config.replace("[node]\nid = 1", "[node]\nid = 0")).unwrap();
     let (exit, out, _) = aegis(&["config", "check", &text(&good)]);
     assert_eq!(
         (exit, out),
@@ -616,9 +522,10 @@ fn the_exit_code_follows_from_the_nodes_error() {
     );
     let (exit, out, err) = aegis(&["config", "check", &text(&bad)]);
     assert_eq!((exit, out.as_str()), (Exit::Negative, ""));
-    assert_eq!(err, "error: line 1: `node.id`: 0 is outside 1 to 9\n");
+    assert!(err.contains("`node.id`"), "{err}");
     assert_eq!(aegis(&["config", "check", "/none"]).0, Exit::Failed);
-    assert_eq!(aegis(&["serve", "--config", &text(&good)]).0, Exit::Done);
+    assert_eq!(aegis(&["serve", "--config", &text(&bad)]).0, Exit::Negative);
+    assert_eq!(aegis(&["snapshot", "status", "/none"]).0, Exit::Failed);
     assert_eq!(
         aegis(&["snapshot", "status", &text(&good)]).0,
         Exit::Negative

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use aegis_cli::{Failure, ReadyCallback};
 use aegis_config::{Config, LogFormat, LogLevel};
 use aegis_files::open_files;
 use anyhow::{Context as _, Result, anyhow};
@@ -19,12 +18,14 @@ use crate::observe::traces::Traces;
 /// to other nodes.
 const FILES_BESIDE_CONNECTIONS: u64 = 1_024;
 
-/// Runs a node in this process until a signal arrives or the node fails.
-pub(crate) fn serve(config: Config, ready: ReadyCallback) -> Result<(), Failure> {
+/// Called once, when a node answers `/readyz` with 200. The function must not block.
+pub type ReadyCallback = Box<dyn FnOnce() + Send>;
+
+/// Runs a node in this process until it fails, or until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.
+pub fn serve(config: Config, ready: ReadyCallback) -> Result<()> {
     let logs = start_logs(&config)?;
     // Replication has the runtime `core`, which runs on this thread, for itself: client
     // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
-    let failed = Failure::context("cannot start a runtime");
     let core = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
@@ -32,7 +33,8 @@ pub(crate) fn serve(config: Config, ready: ReadyCallback) -> Result<(), Failure>
         .thread_name("edge")
         .enable_all()
         .build();
-    let (core, edge) = core.and_then(|core| Ok((core, edge?))).map_err(failed)?;
+    let both = core.and_then(|core| Ok((core, edge?)));
+    let (core, edge) = both.context("cannot start a runtime")?;
     raise_open_files(&config);
     let traces =
         Traces::from_environment(&config.node.name, edge.handle()).unwrap_or_else(|error| {
@@ -62,10 +64,10 @@ pub(crate) fn serve(config: Config, ready: ReadyCallback) -> Result<(), Failure>
         );
     }
     drop(logs);
-    outcome.map_err(Failure::failed)
+    outcome
 }
 
-fn start_logs(config: &Config) -> Result<Logs, Failure> {
+fn start_logs(config: &Config) -> Result<Logs> {
     // openraft logs every step of an election at `info`. This binary itself logs what operators
     // need to know.
     let level = match config.log.level {
@@ -79,7 +81,7 @@ fn start_logs(config: &Config) -> Result<Logs, Failure> {
         LogFormat::Text => LineFormat::Text,
         LogFormat::Json => LineFormat::Json,
     };
-    logs::init(level, format, config.log.file.as_deref()).map_err(Failure::failed)
+    Ok(logs::init(level, format, config.log.file.as_deref())?)
 }
 
 /// A node that cannot open one of its tables stops.

@@ -11,6 +11,7 @@
 //! | a checkpoint | [`verify_checkpoint`] |
 //! | a decision, without trusting Ed25519 | [`ProvenBundle::check_anchor`] |
 //! | the decisions of bodies behind their ballots | [`check_bodies`] |
+//! | the audit log | [`AuditVerifier`] |
 //! | a fork | [`ForkProof`], which [`SignedHistory`] makes |
 //!
 //! Each check is passed to a [`CheckReporter`] as soon as it is made, since a bundle can have a million ballots.
@@ -21,6 +22,7 @@
 
 mod anchor;
 mod approvers;
+mod audit_log;
 mod bodies;
 mod body_ballots;
 mod bundle;
@@ -52,6 +54,9 @@ mod view;
 
 pub use anchor::Anchor;
 pub use approvers::{ApproverAnswer, Approvers};
+pub use audit_log::{
+    AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export,
+};
 pub use bodies::check_bodies;
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};

@@ -8,9 +8,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use aegis::cluster::admin::ADMIN_COMMAND;
 use aegis_committee::{MESSAGES, NOTICES};
 use aegis_ledger::Statement;
+use aegis_node::cluster::admin::ADMIN_COMMAND;
 use aegis_peers::{
     FrameStream, Methods, NodeId, Peer, PeerError, PeerMethod, PeerRefusal, PeerServer,
     PeerService, Peers,

@@ -6,12 +6,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use aegis::node::{self, AdmissionControl, Node};
 use aegis_api::metrics::Exporter;
 use aegis_committee::MESSAGES;
 use aegis_config::Config;
 use aegis_crypto::{Digest, Hasher, SecretKey, dsse};
 use aegis_ledger::{CheckedBallot, Command, Entry, LEEWAY_S, Principal, SignedBallot, Statement};
+use aegis_node::{AdmissionControl, Node};
 use aegis_pbft::{Frame, Message, PrePrepare, Scope, Sequence, Signature, Value, View};
 use aegis_peers::{
     ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, PeerIdentity,
@@ -106,7 +106,7 @@ impl LyingLeader {
                 lies: switch,
             })
         };
-        let liar = node::start(config, METRICS.clone(), None, &Handle::current(), admission)
+        let liar = aegis_node::start(config, METRICS.clone(), None, &Handle::current(), admission)
             .await
             .unwrap();
         eventually("all nodes are ready", async || {

@@ -114,14 +114,7 @@ async fn the_json_log_file_has_one_document_on_each_line() {
 /// Without a target of its own, a line would get another one whenever its code moves.
 #[test]
 fn log_lines_of_a_node_name_their_targets() {
-    let folders = [
-        "src/cluster",
-        "src/http",
-        "src/node",
-        "src/observe",
-        "src/offline",
-    ];
-    let mut paths = Vec::from(folders.map(project));
+    let mut paths = vec![project("src/http"), project("src/node")];
     while let Some(path) = paths.pop() {
         if path.is_dir() {
             paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));

@@ -4,11 +4,10 @@ use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
-use aegis_answers::audit::AuditLogEntry;
 use aegis_client::Client;
 use aegis_crypto::{Digest, merkle};
 use aegis_files::secret;
-use aegis_ledger::{AuditEntry, ChainError, ChainVerifier, LedgerTime, LogIndex};
+use aegis_verify::{AuditVerifier, VerifiedAuditLog, audit_entry};
 use clap::Subcommand;
 use serde_json::json;
 
@@ -63,106 +62,6 @@ pub(crate) enum AuditCommand {
     },
 }
 
-#[derive(Debug, thiserror::Error)]
-enum ExportError {
-    #[error("line {line} is not an audit entry")]
-    Form {
-        line: u64,
-        source: serde_json::Error,
-    },
-    #[error("line {line} has a time before 1970")]
-    Time { line: u64 },
-    #[error("the audit log is broken at line {line}")]
-    Chain { line: u64, source: ChainError },
-}
-
-fn ledger_entry(read: AuditLogEntry, line: u64) -> Result<AuditEntry, ExportError> {
-    let time = u64::try_from(read.time.as_millisecond()).map_err(|_| ExportError::Time { line })?;
-    Ok(AuditEntry {
-        seq: read.seq,
-        index: LogIndex(read.index),
-        time: LedgerTime(time),
-        principal: read.principal,
-        kind: read.kind,
-        payload: read.payload,
-        outcome: read.outcome,
-        previous: read.previous,
-        hash: read.hash,
-    })
-}
-
-/// Verifies an audit log, entry by entry.
-#[derive(Default)]
-struct AuditVerifier {
-    chain: ChainVerifier,
-    lines: u64,
-    /// An earlier head to look for. `found` is the number of entries that the log had with this head.
-    published: Option<Digest>,
-    found: Option<u64>,
-}
-
-impl AuditVerifier {
-    /// Verifies the next line of an export.
-    fn push_line(&mut self, text: &[u8]) -> Result<AuditEntry, ExportError> {
-        let line = self.lines.saturating_add(1);
-        let read =
-            serde_json::from_slice(text).map_err(|source| ExportError::Form { line, source })?;
-        self.push(read)
-    }
-
-    fn push(&mut self, read: AuditLogEntry) -> Result<AuditEntry, ExportError> {
-        self.lines = self.lines.saturating_add(1);
-        let line = self.lines;
-        let entry = ledger_entry(read, line)?;
-        self.chain
-            .push(&entry)
-            .map_err(|source| ExportError::Chain { line, source })?;
-        if self.published == Some(self.chain.head()) {
-            self.found = Some(self.chain.entries());
-        }
-        Ok(entry)
-    }
-
-    /// Creates a verifier that also checks whether the log ever had the published head.
-    fn expecting(published: Option<Digest>) -> Self {
-        Self {
-            published,
-            ..Self::default()
-        }
-    }
-}
-
-/// Reads the entries of an export of the audit log, as `aegis audit export` writes it.
-///
-/// # Errors
-/// If the export cannot be read, or its chain is broken.
-pub fn read_audit_export(export: impl BufRead) -> anyhow::Result<Vec<AuditEntry>> {
-    let mut verifier = AuditVerifier::default();
-    export
-        .split(b'\n')
-        .map(|line| Ok(verifier.push_line(&line?)?))
-        .collect()
-}
-
-/// The result of verifying a whole chain.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Chain {
-    entries: u64,
-    head: Digest,
-    /// The number of entries that the log had with the published head.
-    found: Option<u64>,
-}
-
-impl From<AuditVerifier> for Chain {
-    fn from(verifier: AuditVerifier) -> Self {
-        Self {
-            entries: verifier.chain.entries(),
-            head: verifier.chain.head(),
-            found: verifier.found,
-        }
-    }
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, command: &AuditCommand) -> Result<(), Failure> {
     match command {
         AuditCommand::Verify {
@@ -215,7 +114,7 @@ async fn prove_entry(
             format_args!("the node sent a proof of entry {entry}, but not the entry"),
         )
     })?;
-    let shown = ledger_entry(line, 1).map_err(negative)?;
+    let shown = audit_entry(line, 1).map_err(negative)?;
     let computed = shown.computed_hash();
     if shown.hash != computed {
         return Err(Failure::say(
@@ -273,7 +172,7 @@ fn expect_root(what: &str, found: Digest, expected: Option<Digest>) -> Result<()
     }
 }
 
-fn report(context: &mut Context<'_>, chain: Chain, how: &str) -> Result<(), Failure> {
+fn report(context: &mut Context<'_>, chain: VerifiedAuditLog, how: &str) -> Result<(), Failure> {
     if context.wants_json() {
         let verdict = json!({"valid": true, "entries": chain.entries, "head": chain.head});
         return context.console.json(&verdict);
@@ -294,7 +193,7 @@ fn negative(error: impl Into<anyhow::Error>) -> Failure {
     Failure::new(Exit::Negative, error)
 }
 
-fn check_head(chain: Chain, expected: Option<Digest>) -> Result<(), Failure> {
+fn check_head(chain: VerifiedAuditLog, expected: Option<Digest>) -> Result<(), Failure> {
     match expected {
         Some(expected) if expected != chain.head && chain.found.is_none() => Err(Failure::say(
             Exit::Negative,
@@ -307,14 +206,14 @@ fn check_head(chain: Chain, expected: Option<Digest>) -> Result<(), Failure> {
     }
 }
 
-fn verify_file(path: &Path, published: Option<Digest>) -> Result<Chain, Failure> {
+fn verify_file(path: &Path, published: Option<Digest>) -> Result<VerifiedAuditLog, Failure> {
     let unreadable = |error| Failure::context(format!("cannot read {}", path.display()))(error);
     let mut file = BufReader::new(File::open(path).map_err(unreadable)?);
     let (mut verifier, mut line) = (AuditVerifier::expecting(published), Vec::new());
     loop {
         line.clear();
         if file.read_until(b'\n', &mut line).map_err(unreadable)? == 0 {
-            return Ok(verifier.into());
+            return Ok(verifier.verified());
         }
         verifier.push_line(&line).map_err(negative)?;
     }
@@ -322,7 +221,10 @@ fn verify_file(path: &Path, published: Option<Digest>) -> Result<Chain, Failure>
 
 /// Compares the node's own verdict with its entries. The chain may have grown in the meantime, so the head in the
 /// verdict can be an earlier one.
-async fn verify_online(client: &Client, published: Option<Digest>) -> Result<Chain, Failure> {
+async fn verify_online(
+    client: &Client,
+    published: Option<Digest>,
+) -> Result<VerifiedAuditLog, Failure> {
     let verdict = client.verify_audit().await?;
     if !verdict.valid {
         let fault = plain(verdict.fault.as_deref().unwrap_or("no reason given"));
@@ -337,25 +239,25 @@ async fn verify_online(client: &Client, published: Option<Digest>) -> Result<Cha
     let mut verifier = AuditVerifier::expecting(published);
     let mut agrees = verdict.entries == 0;
     loop {
-        let from = verifier.chain.entries();
+        let from = verifier.verified().entries;
         let page = client.audit_entries(from, PAGE).await?.value;
         for line in page.entries {
             verifier.push(line).map_err(negative)?;
-            if verifier.chain.entries() == verdict.entries {
-                agrees = verifier.chain.head() == verdict.head;
+            if verifier.verified().entries == verdict.entries {
+                agrees = verifier.verified().head == verdict.head;
             }
         }
         if page.next_cursor.is_none() {
             break;
         }
-        if verifier.chain.entries() == from {
+        if verifier.verified().entries == from {
             return Err(Failure::say(
                 Exit::Negative,
                 "the node says that it has more entries, but sends none",
             ));
         }
     }
-    let chain = Chain::from(verifier);
+    let chain = verifier.verified();
     if agrees {
         return Ok(chain);
     }
@@ -390,6 +292,8 @@ async fn export(
 
 #[cfg(test)]
 mod tests {
+    use aegis_ledger::{AuditEntry, LedgerTime, LogIndex};
+
     use super::*;
 
     /// Exports a chain with this many entries.
@@ -419,11 +323,11 @@ mod tests {
         (text, previous)
     }
 
-    fn verify(text: &str) -> Result<Chain, Failure> {
+    fn verify(text: &str) -> Result<VerifiedAuditLog, Failure> {
         verify_with(text, None)
     }
 
-    fn verify_with(text: &str, head: Option<Digest>) -> Result<Chain, Failure> {
+    fn verify_with(text: &str, head: Option<Digest>) -> Result<VerifiedAuditLog, Failure> {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), text).unwrap();
         verify_file(file.path(), head)
@@ -447,7 +351,7 @@ mod tests {
         assert_eq!(other.exit(), Exit::Negative);
         assert_eq!(
             verify("").unwrap(),
-            Chain {
+            VerifiedAuditLog {
                 entries: 0,
                 head: Digest::ZERO,
                 found: None,

@@ -10,14 +10,13 @@ use aegis_client::others::is_loopback;
 use aegis_client::{Client, NodeAnswer};
 use aegis_files::secret;
 use aegis_ledger::Name;
+use aegis_node::folder::AUTHORITY;
 use clap::{Args as ClapArgs, ValueEnum};
 use reqwest::Url;
 use serde_json::value::RawValue;
 
-use crate::connection::folder::AUTHORITY;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::Local;
 
 pub(crate) const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:8003";
 
@@ -69,18 +68,13 @@ pub(crate) enum OutputFormat {
 
 /// Everything that a command works with.
 pub(crate) struct Context<'a> {
-    pub(crate) local: &'a dyn Local,
     pub(crate) console: Console,
-    pub(crate) global: Global,
+    pub(crate) global: &'a mut Global,
 }
 
 impl<'a> Context<'a> {
-    pub(crate) fn new(local: &'a dyn Local, console: Console, global: Global) -> Self {
-        Self {
-            local,
-            console,
-            global,
-        }
+    pub(crate) fn new(console: Console, global: &'a mut Global) -> Self {
+        Self { console, global }
     }
 
     /// A client of the cluster that the global options name.

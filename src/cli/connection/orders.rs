@@ -6,9 +6,9 @@ use aegis_client::{ActReceipt, Answer, Client, CommandSigner, SigningRules};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::{Act, AgentId, AuthorizedGroup, Command, Ordered, Principal};
+use aegis_node::folder::ADMINISTRATOR_KEY;
 use clap::Args;
 
-use crate::connection::folder::ADMINISTRATOR_KEY;
 use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
 use aegis_answers::{Target, Time};
+use aegis_api::mcp::tool_request;
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::claims::AgentType;
@@ -43,7 +44,6 @@ use crate::connection::orders::OrderSigner;
 use crate::gate::{TrustArgs, use_up};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::ToolRequest;
 use crate::voter::approvals::{self, request_under};
 use crate::voter::encryption::{self, CommitteeSource};
 use crate::voter::{answer, vote};
@@ -79,7 +79,6 @@ pub(super) struct ModelAgent {
     pub(super) orderer: OrderSigner,
     pub(super) powers: ModelPermissions,
     pub(super) trust: TrustArgs,
-    pub(super) tool_request: ToolRequest,
     /// The longest time that a node may delay an answer until something changes (long polling), in seconds.
     pub(super) wait_s: u64,
     /// Set once a node has confirmed that a model may act as this agent.
@@ -197,7 +196,7 @@ impl ModelAgent {
                 reading::browse(&self.client, &wanted).await
             }
             name if READ_TOOLS.contains(&name) => {
-                let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
+                let path = tool_request(name, &arguments).map_err(wrong)?;
                 let answer: Value = self.client.fetch(&Target::raw(path)).await?.read()?;
                 self.note_shown(&answer);
                 Ok(answer)

@@ -19,12 +19,12 @@ use std::time::Duration;
 
 use aegis_files::secret;
 use aegis_ledger::AgentId;
+use aegis_node::folder::{AUTHORITY, GENESIS};
 use clap::Args;
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{AUTHORITY, GENESIS};
 use crate::connection::orders::OrderSigner;
 use crate::gate::TrustArgs;
 use crate::terminal::failure::{Exit, Failure};
@@ -93,7 +93,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
             draft: args.may_draft,
         },
         trust,
-        tool_request: context.local.tool_requests(),
         wait_s: (context.global.timeout / shares).clamp(1, WAIT_MAX_S),
         admitted: OnceCell::new(),
         shown: std::sync::Mutex::default(),

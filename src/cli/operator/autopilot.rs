@@ -23,7 +23,7 @@ pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     if context.wants_json() {
         return context.show_json(&answer.raw);
     }
-    let shell = OperatorShell::of(&context.global)?;
+    let shell = OperatorShell::of(context.global)?;
     let add_standby = new_node(&status, shell.unused_id(&status), true);
     let paste = |command: RemedyCommand<'_>| shell.command(&command.line());
     context.console.line(render(&answer, add_standby, &paste))?;

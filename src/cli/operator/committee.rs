@@ -5,6 +5,7 @@ mod keys;
 
 use std::fmt::{Display, Write as _};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus};
@@ -15,6 +16,7 @@ use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
 use aegis_ledger::SeatName;
+use aegis_pbft::Evidence;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
@@ -351,7 +353,7 @@ async fn evidence(
     let mut checked = Vec::new();
     for piece in client.committee_evidence().await? {
         let keys = committee_of(client, trusted.as_ref(), piece.epoch).await?;
-        let convicted = convicts(context, &keys, &piece)?;
+        let convicted = convicts(keys, &piece)?;
         checked.push((piece, convicted));
     }
     if context.wants_json() {
@@ -400,15 +402,12 @@ fn render_evidence(checked: &[(CommitteeEvidence, bool)]) -> String {
 }
 
 /// Whether a piece of evidence proves that the seat which it names contradicted itself.
-fn convicts(
-    context: &Context<'_>,
-    keys: &Keys,
-    piece: &CommitteeEvidence,
-) -> Result<bool, Failure> {
+fn convicts(keys: Keys, piece: &CommitteeEvidence) -> Result<bool, Failure> {
     let Ok(encoded) = STANDARD.decode(&piece.encoded) else {
         return Ok(false);
     };
-    let convicted = context.local.convict(keys, &encoded)?;
+    let evidence = Evidence::decode(&encoded).map_err(Failure::failed)?;
+    let convicted = evidence.convicts(&Arc::new(keys));
     Ok(convicted.is_some_and(|seat| seat.0 == piece.seat))
 }
 
@@ -421,7 +420,7 @@ pub(crate) async fn warn_of_lost_quorum(
     let Some(remedy) = lost_quorum_remedy(&status) else {
         return Ok(());
     };
-    let remedy = OperatorShell::of(&context.global)?.text(&remedy);
+    let remedy = OperatorShell::of(context.global)?.text(&remedy);
     context.console.note(format_args!(
         "warning: this change cannot take effect, because too few seats are left to certify it: {remedy}"
     ))

@@ -6,6 +6,7 @@ use clap::Subcommand;
 use serde_json::json;
 
 use crate::connection::context::Context;
+use crate::connection::node_files::check_config;
 use crate::terminal::failure::Failure;
 
 #[derive(Debug, Subcommand)]
@@ -19,7 +20,7 @@ pub(crate) enum ConfigCommand {
 
 pub(crate) fn run(context: &mut Context<'_>, command: &ConfigCommand) -> Result<(), Failure> {
     let ConfigCommand::Check { file } = command;
-    context.local.check_config(file)?;
+    check_config(file)?;
     if context.wants_json() {
         context.console.json(&json!({"file": file, "valid": true}))
     } else {

@@ -6,14 +6,13 @@ mod running;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
+use aegis_node::folder::{
+    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder,
+};
 use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{
-    ClusterFolder, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder,
-};
-use crate::connection::register::NodeJob;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
@@ -153,8 +152,8 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         }
         node.zone = args.zones.get(at).cloned();
     }
-    let (local, count) = (context.local, args.administrators);
-    let (folder, cluster_id) = ClusterFolder::create(local, &args.dir, &args.name, count, &plan)?;
+    let count = args.administrators;
+    let (folder, cluster_id) = ClusterFolder::create(&args.dir, &args.name, count, &plan)?;
     let administrators = folder.administrator_keys(count);
     warn(context, &plan)?;
     if context.wants_json() {
@@ -318,7 +317,7 @@ fn warn(context: &mut Context<'_>, plan: &[NodePlan]) -> Result<(), Failure> {
 }
 
 fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
-    let made = find(&args.dir)?.renew(context.local, id, &args.hosts)?;
+    let made = find(&args.dir)?.renew(id, &args.hosts)?;
     if context.wants_json() {
         return context.console.json(&json!({"id": id, "dir": made}));
     }
@@ -330,7 +329,7 @@ fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Fail
 }
 
 fn renew_authority(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let made = find(&args.dir)?.renew_authority(context.local)?;
+    let made = find(&args.dir)?.renew_authority()?;
     if context.wants_json() {
         return context.console.json(&json!({"authority": made}));
     }
@@ -380,13 +379,7 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         unknown_because: "this command reads no backup",
     };
     let settings = succession.hand_over(&folder, &mut plan)?;
-    let cluster_id = folder.add_nodes(
-        context.local,
-        &plan,
-        &plan,
-        Vec::new(),
-        StoreFolder::LeaveOut,
-    )?;
+    let cluster_id = folder.add_nodes(&plan, &plan, Vec::new(), StoreFolder::LeaveOut)?;
     folder.remember(&plan, &[])?;
     let configs: Vec<String> = plan
         .iter()

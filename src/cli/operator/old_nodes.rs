@@ -8,13 +8,13 @@ use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
 use aegis_files::secret;
+use aegis_node::folder::{NodeJob, Register};
+use aegis_node::offline::SnapshotSummary;
 
 use crate::connection::cluster_settings::ClusterSettings;
-use crate::connection::register::{NodeJob, Register};
 use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::SnapshotSummary;
 
 /// The facts about a node that a snapshot lacks.
 #[derive(Clone, Debug, Default)]

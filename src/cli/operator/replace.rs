@@ -15,12 +15,12 @@ use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
 use aegis_ledger::{SeatName, Status};
+use aegis_node::folder::{RecordedNode, Register};
 use clap::Args;
 use tokio::time::Instant;
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::connection::register::{RecordedNode, Register};
 use crate::operator::committee::{propose_key, title_of_rotation, warn_of_lost_quorum};
 use crate::operator::membership::MembershipChange;
 use crate::terminal::console::plain;

@@ -13,17 +13,19 @@ use std::path::{Path, PathBuf};
 
 use aegis_crypto::{SeatCount, SecretKey};
 use aegis_ledger::Genesis;
+use aegis_node::folder::{ClusterFolder, SeatKey, StoreFolder};
+use aegis_node::offline::{
+    RestoreInput, SavedMember, SnapshotSummary, members_in, restore, snapshot_summary,
+};
 use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, SeatKey, StoreFolder};
 use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::operator::init::show_start;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::{RestoreInput, SavedMember, SnapshotSummary};
 pub(super) use report::LOST_KEYS;
 use seats::RestoredSeats;
 use successors::Successors;
@@ -117,8 +119,8 @@ struct Preparation {
 }
 
 impl Preparation {
-    fn read(context: &Context<'_>, args: &RestoreArgs) -> Result<Self, Failure> {
-        let snapshot = context.local.snapshot_status(&args.snapshot)?;
+    fn read(args: &RestoreArgs) -> Result<Self, Failure> {
+        let snapshot = snapshot_summary(&args.snapshot)?;
         let folder = ClusterFolder::around(&args.operator)?;
         let genesis = folder.read_genesis()?;
         if genesis.cluster_id() != snapshot.cluster_id {
@@ -174,7 +176,7 @@ impl Preparation {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), Failure> {
-    let prepared = Preparation::read(context, args)?;
+    let prepared = Preparation::read(args)?;
     match &args.kept.plan {
         Some(plan) => planned::run(context, args, &prepared, plan),
         None => create_nodes(context, args, &prepared),
@@ -221,19 +223,16 @@ fn create_nodes(
     let (nodes, members) = (&new.nodes, new.members());
     let input = prepared.input(args, &members)?;
 
-    folder.add_nodes(
-        context.local,
-        nodes,
-        &new.founders(),
-        keys,
-        StoreFolder::LeaveOut,
-    )?;
+    folder.add_nodes(nodes, &new.founders(), keys, StoreFolder::LeaveOut)?;
     let configs: Vec<_> = nodes
         .iter()
         .map(|node| folder.node_config(node.id))
         .collect();
-    let restored = context.local.restore(&input, &configs);
-    let restored = restored.map_err(|failure| folder.remove_new_nodes(nodes, failure))?;
+    let restored =
+        restore(&input, &configs).map_err(|error| match folder.remove_new_nodes(nodes) {
+            Ok(()) => Failure::failed(error),
+            Err(left) => Failure::failed(error).advise(left),
+        })?;
     folder.remember_restore(nodes, &public, &members, &restored)?;
     for warning in configs
         .iter()
@@ -285,13 +284,10 @@ fn create_nodes(
 
 /// Returns the members that the newer data shows, or else those of the snapshot.
 fn newest_members(
-    context: &Context<'_>,
     snapshot: &SnapshotSummary,
     newer: Option<&Path>,
 ) -> Result<Vec<SavedMember>, Failure> {
-    let newer = newer
-        .map(|path| context.local.members_in(path))
-        .transpose()?;
+    let newer = newer.map(members_in).transpose().map_err(Failure::failed)?;
     Ok(newer.flatten().unwrap_or_else(|| snapshot.members.clone()))
 }
 

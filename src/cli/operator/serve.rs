@@ -5,7 +5,8 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser};
 
-use crate::connection::context::{Context, Global};
+use crate::connection::context::Global;
+use crate::connection::node_files::load_config;
 use crate::terminal::failure::Failure;
 
 #[derive(Debug, Args)]
@@ -40,8 +41,8 @@ impl ServeLine {
     }
 }
 
-pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Failure> {
-    context.local.serve(&args.config, Box::new(|| {}))
+pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
+    aegis_node::serve(load_config(&args.config)?, Box::new(|| {})).map_err(Failure::failed)
 }
 
 #[cfg(test)]

@@ -11,13 +11,12 @@ mod upload;
 
 use std::path::{Path, PathBuf};
 
-use aegis_crypto::Digest;
+use aegis_node::offline::{SnapshotSummary, snapshot_summary};
 use clap::Subcommand;
 
 use crate::connection::context::Context;
 use crate::operator::restore::in_place;
 use crate::terminal::failure::Failure;
-use crate::terminal::local::SnapshotSummary;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum SnapshotCommand {
@@ -42,25 +41,11 @@ pub(crate) async fn run(
     match command {
         SnapshotCommand::Save(args) => save::run(context, args).await,
         SnapshotCommand::Status { file } => {
-            let summary = context.local.snapshot_status(file)?;
+            let summary = snapshot_summary(file)?;
             show(context, file, &summary)
         }
         SnapshotCommand::Restore(args) => in_place::run(context, args),
     }
-}
-
-/// The name of the file beside a snapshot that lists which texts of a cluster were erased. A restore of an older snapshot
-/// erases them again.
-#[must_use]
-pub fn erased_texts(cluster: Digest) -> String {
-    format!("erased-{:.8}.ndjson", cluster.to_string())
-}
-
-/// The name of the file beside a snapshot that lists which drafts and comments of a cluster were deleted. A restore of an
-/// older backup leaves them out.
-#[must_use]
-pub fn deleted_drafts(cluster: Digest) -> String {
-    format!("deleted-{:.8}.txt", cluster.to_string())
 }
 
 fn show(context: &mut Context<'_>, file: &Path, summary: &SnapshotSummary) -> Result<(), Failure> {
@@ -96,9 +81,9 @@ mod tests {
     use std::collections::BTreeMap;
 
     use aegis_crypto::Digest;
+    use aegis_node::offline::SavedMember;
 
     use super::*;
-    use crate::terminal::local::SavedMember;
 
     #[test]
     fn a_summary_shows_index_counts_digest_and_size() {

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use aegis_config::{LeftSetting, Settings, certificate_digests};
+use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating};
+use aegis_node::offline::SavedMember;
 use serde::Serialize;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::local::SavedMember;
 
 #[derive(Debug, Serialize)]
 pub(crate) struct TakenSettings {

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 /// The exit code of the process. Scripts rely on these numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Exit {
+pub(crate) enum Exit {
     /// 0: done.
     Done,
     /// 1: the cluster refused the request, or the command failed.
@@ -45,7 +45,7 @@ Exit codes:
 
 impl Exit {
     #[must_use]
-    pub const fn code(self) -> u8 {
+    pub(crate) const fn code(self) -> u8 {
         match self {
             Self::Done => 0,
             Self::Failed => 1,
@@ -71,14 +71,14 @@ impl From<Exit> for ExitCode {
 
 /// The error of a command, and advice for the user.
 #[derive(Debug)]
-pub struct Failure {
+pub(crate) struct Failure {
     exit: Exit,
     error: Option<anyhow::Error>,
     advice: Option<String>,
 }
 
 impl Failure {
-    pub fn new(exit: Exit, error: impl Into<anyhow::Error>) -> Self {
+    pub(crate) fn new(exit: Exit, error: impl Into<anyhow::Error>) -> Self {
         Self {
             exit,
             error: Some(error.into()),
@@ -87,17 +87,19 @@ impl Failure {
     }
 
     /// Creates a failure from a message.
-    pub fn say(exit: Exit, what: impl fmt::Display) -> Self {
+    pub(crate) fn say(exit: Exit, what: impl fmt::Display) -> Self {
         Self::new(exit, anyhow::Error::msg(what.to_string()))
     }
 
     /// Creates a failure with exit code 1 from an error, such as a file that cannot be read.
-    pub fn failed(error: impl Into<anyhow::Error>) -> Self {
+    pub(crate) fn failed(error: impl Into<anyhow::Error>) -> Self {
         Self::new(Exit::Failed, error)
     }
 
     /// Puts `what` before the message of an error. For use with `map_err`.
-    pub fn context<E: Into<anyhow::Error>>(what: impl fmt::Display) -> impl FnOnce(E) -> Self {
+    pub(crate) fn context<E: Into<anyhow::Error>>(
+        what: impl fmt::Display,
+    ) -> impl FnOnce(E) -> Self {
         move |error| Self::failed(error.into().context(what.to_string()))
     }
 
@@ -117,7 +119,7 @@ impl Failure {
 
     /// Sets the advice, which is printed on the line below the error.
     #[must_use]
-    pub fn advise(mut self, advice: impl fmt::Display) -> Self {
+    pub(crate) fn advise(mut self, advice: impl fmt::Display) -> Self {
         self.advice = Some(advice.to_string());
         self
     }
@@ -148,7 +150,7 @@ impl Failure {
     }
 
     #[must_use]
-    pub const fn exit(&self) -> Exit {
+    pub(crate) const fn exit(&self) -> Exit {
         self.exit
     }
 }

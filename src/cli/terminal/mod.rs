@@ -3,7 +3,6 @@
 pub(crate) mod console;
 pub(crate) mod failure;
 pub(crate) mod jwk;
-pub(crate) mod local;
 pub(crate) mod runtime;
 pub(crate) mod shell;
 pub(crate) mod stop;

@@ -8,13 +8,14 @@ use std::time::Duration;
 use aegis_client::Client;
 use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
+use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use rustix::process::{Signal, getpid, kill_process};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
+use crate::connection::node_files::load_config;
 use crate::connection::orders::OrderSigner;
 use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::failure::{Exit, Failure};
@@ -59,7 +60,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
     };
 
     let nodes = std::slice::from_ref(&node);
-    let (folder, _) = ClusterFolder::create(context.local, temporary.path(), "dev", 1, nodes)?;
+    let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, nodes)?;
     serve(context, &folder, &node, args.agents)?;
     temporary
         .close()
@@ -73,13 +74,13 @@ fn serve(
     node: &NodePlan,
     agents: u8,
 ) -> Result<(), Failure> {
-    let (local, config) = (context.local, folder.node_config(node.id));
+    let config = load_config(&folder.node_config(node.id))?;
     let (ready, serving) = mpsc::channel();
     let stop = CancellationToken::new();
     std::thread::scope(|scope| {
         let server = scope.spawn(|| {
             let ready = move || ready.send(()).expect("the other end waits below");
-            let served = local.serve(&config, Box::new(ready));
+            let served = aegis_node::serve(config, Box::new(ready)).map_err(Failure::failed);
             stop.cancel();
             served
         });

@@ -7,9 +7,9 @@ use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, BallotAnswer, Rank, Status};
+use aegis_node::folder::ClusterFolder;
 use serde_json::{Value, json};
 
-use crate::connection::folder::ClusterFolder;
 use crate::operator::registrar::TrialAgent;
 use crate::terminal::failure::Failure;
 use crate::tools::trial_registrar::TrialRegistrar;

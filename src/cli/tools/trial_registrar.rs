@@ -7,11 +7,11 @@ use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
+use aegis_node::folder::ClusterFolder;
 use aegis_probes::ServiceHealth;
 use aegis_registrar::{ClusterFacts, JoinQueue, RegistrarServer};
 use tokio::net::TcpListener;
 
-use crate::connection::folder::ClusterFolder;
 use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::Failure;
 

@@ -20,9 +20,9 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::cluster::reports::PeerReports;
-use crate::node::replica::LedgerReplica;
-use crate::node::setup::NodeSetup;
 use crate::observe::targets;
+use crate::replica::LedgerReplica;
+use crate::setup::NodeSetup;
 
 /// The pause before a node tries again to save the alarm.
 const RETRY: Duration = Duration::from_secs(10);

@@ -4,8 +4,8 @@ use aegis_answers::node::HealthPart;
 use aegis_raft::RaftNode;
 
 use crate::cluster::level::Levels;
-use crate::node::comparison::Comparisons;
-use crate::node::leaderless::leader;
+use crate::comparison::Comparisons;
+use crate::leaderless::leader;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     let fatal = raft.status().fatal;

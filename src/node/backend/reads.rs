@@ -7,8 +7,8 @@ use aegis_storage::Store;
 use jiff::Timestamp;
 
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
-use crate::node::comparison::Comparisons;
-use crate::node::leaderless;
+use crate::comparison::Comparisons;
+use crate::leaderless;
 
 /// A linearizable read first waits until this node has applied everything that was committed before it.
 pub(super) async fn view(

@@ -10,15 +10,15 @@ use bytes::Bytes;
 use jiff::Timestamp;
 
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
-use crate::node::admission::AdmissionControl;
-use crate::node::comparison::Comparisons;
-use crate::node::leaderless;
-use crate::node::received::ReceivedEntries;
-use crate::node::replica::LedgerReplica;
-use crate::node::setup::NodeSetup;
-use crate::node::validator_links::ValidatorLinks;
+use crate::admission::AdmissionControl;
+use crate::comparison::Comparisons;
+use crate::leaderless;
 use crate::observe::targets;
 use crate::observe::traces::Traces;
+use crate::received::ReceivedEntries;
+use crate::replica::LedgerReplica;
+use crate::setup::NodeSetup;
+use crate::validator_links::ValidatorLinks;
 
 pub(crate) struct Writes {
     raft: Arc<RaftNode>,

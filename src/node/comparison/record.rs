@@ -11,7 +11,7 @@ use aegis_storage::Store;
 use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
-use crate::node::own_records;
+use crate::own_records;
 
 /// The number of digests that are kept. Administrators may take weeks to sign one.
 const DIGESTS_MAX: usize = 64;

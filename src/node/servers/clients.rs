@@ -15,8 +15,8 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::address::listenable;
-use crate::node::setup::NodeSetup;
 use crate::observe::metrics;
+use crate::setup::NodeSetup;
 
 pub(crate) struct ClientServers {
     /// REST, metrics and health checks.

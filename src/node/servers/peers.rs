@@ -20,11 +20,11 @@ use super::address::listenable;
 use crate::cluster::admin::{ADMIN_COMMAND, Admin};
 use crate::cluster::control::ClusterControl;
 use crate::cluster::reports::{LEVEL, PeerReports};
-use crate::node::comparison::{Comparisons, TABLES};
-use crate::node::drafts::{self, DRAFTS};
-use crate::node::replica::LedgerReplica;
-use crate::node::seat::NodeSeats;
+use crate::comparison::{Comparisons, TABLES};
+use crate::drafts::{self, DRAFTS};
 use crate::observe::readings::{OwnReading, READING};
+use crate::replica::LedgerReplica;
+use crate::seat::NodeSeats;
 
 pub(crate) struct PeerListener {
     task: JoinHandle<DrainResult>,

@@ -37,7 +37,7 @@ fn files_do_not_import_each_other_in_a_circle() {
     let members = manifest["workspace"]["members"].as_array().unwrap();
     let members = members.iter().map(|member| member.as_str().unwrap());
     let (mut count, mut report) = (0, String::new());
-    for folder in members.chain(["src"]) {
+    for folder in members {
         let imports = imports(folder);
         count += imports.len();
         for circle in circles(&imports) {

@@ -7,9 +7,9 @@ use aegis_client::Client;
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
 use aegis_ledger::SeatName;
+use aegis_node::folder::Register;
 
 use crate::connection::context::Context;
-use crate::connection::register::Register;
 use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::failure::Failure;
 

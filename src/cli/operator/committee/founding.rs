@@ -11,11 +11,11 @@ use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Jwk, Jws, SeatCount, SecretKey, Typ, jws};
 use aegis_files::secret;
 use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
+use aegis_node::folder::administrator_keys;
 use clap::Args;
 
 use crate::auditor::founding_file;
 use crate::connection::context::Context;
-use crate::connection::folder::administrator_keys;
 use crate::operator::restore::LOST_KEYS;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};

@@ -21,7 +21,7 @@ pub(super) async fn examine(
     context: &mut Context<'_>,
 ) -> Result<(Value, Result<(), Failure>), Failure> {
     let client = context.client()?;
-    let shell = OperatorShell::of(&context.global)?;
+    let shell = OperatorShell::of(context.global)?;
     let began = Instant::now();
     let (survey, mut diagnosis) = loop {
         let is_last = began.elapsed() >= NEWS_SPREAD_WITHIN;

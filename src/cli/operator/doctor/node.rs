@@ -9,14 +9,15 @@ use std::time::Duration;
 use aegis_answers::node::Alarm;
 use aegis_client::{Client, ClientError};
 use aegis_config::Config;
+use aegis_node::offline::{StartOutlook, outlook};
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
 use crate::connection::context::Context;
+use crate::connection::node_files::check_config;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::StartOutlook;
 
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 /// A support bundle contains at most this many bytes from the end of a node's log.
@@ -29,8 +30,7 @@ pub(super) async fn examine(
     context: &mut Context<'_>,
     path: &Path,
 ) -> Result<(Value, Result<(), Failure>), Failure> {
-    let outlook = context.local.check_start(path);
-    let outcome = async { judge(outlook?, path).await }.await;
+    let outcome = judge(path).await;
     let summary = outcome
         .as_ref()
         .map_or_else(Failure::to_string, String::clone);
@@ -45,8 +45,9 @@ pub(super) async fn examine(
     Ok((describe(path, &summary), outcome.map(drop)))
 }
 
-async fn judge(outlook: StartOutlook, path: &Path) -> Result<String, Failure> {
-    let config = Config::load(path).map_err(Failure::failed)?;
+async fn judge(path: &Path) -> Result<String, Failure> {
+    let config = check_config(path)?;
+    let outlook = outlook(&config).map_err(|error| Failure::new(Exit::Negative, error))?;
     let mut address = config.api.listen;
     if address.ip().is_unspecified() {
         address.set_ip(Ipv4Addr::LOCALHOST.into());

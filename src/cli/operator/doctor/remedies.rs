@@ -6,10 +6,9 @@ use std::path::Path;
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{RemedyCommand, quoted};
 use aegis_files::secret;
+use aegis_node::folder::{ClusterFolder, Register};
 
 use crate::connection::context::{DEFAULT_ENDPOINT, Global};
-use crate::connection::folder::ClusterFolder;
-use crate::connection::register::Register;
 use crate::terminal::failure::Failure;
 
 /// What a pasted command needs to know about this cluster.

@@ -6,20 +6,19 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::{Jwk, SecretKey};
+use aegis_node::folder::{
+    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, Register, SeatKey, StoreFolder,
+};
+use aegis_node::offline::SavedMember;
 use serde_json::json;
 
 use super::running::{self, NotAsked, RunningCluster};
 use super::{InitArgs, find, no_ports};
 use crate::connection::context::Context;
-use crate::connection::folder::{
-    ClusterFolder, NodePlan, NodeSeating, Ports, SeatKey, StoreFolder,
-};
-use crate::connection::register::{NodeJob, Register};
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::SavedMember;
 use crate::terminal::runtime::block_on;
 
 pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
@@ -68,13 +67,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let known = status.map_or(register.incarnation, |status| status.incarnation);
     let incarnation = args.incarnation.unwrap_or(known);
     let new = std::slice::from_ref(&node);
-    let cluster_id = folder.add_nodes(
-        context.local,
-        new,
-        &[],
-        keys,
-        StoreFolder::Make { incarnation },
-    )?;
+    let cluster_id = folder.add_nodes(new, &[], keys, StoreFolder::Make { incarnation })?;
     folder.update_register(new, &public, |register| {
         if let Ok(running) = &running {
             register.incarnation = running.status.incarnation;
@@ -370,8 +363,9 @@ fn next_steps(
 
 #[cfg(test)]
 mod tests {
+    use aegis_node::folder::RecordedNode;
+
     use super::*;
-    use crate::connection::register::RecordedNode;
 
     #[test]
     fn an_added_node_gets_the_first_free_ports() {

@@ -6,13 +6,12 @@ use aegis_answers::node::ClusterStatus;
 use aegis_client::{Answer, Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
+use aegis_node::folder::{ClusterFolder, NodePlan, Register};
 use futures::future::join_all;
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::{Context, DEFAULT_ENDPOINT};
-use crate::connection::folder::{ClusterFolder, NodePlan};
 use crate::connection::readings::PATIENCE;
-use crate::connection::register::Register;
 use crate::terminal::failure::Failure;
 
 pub(super) struct RunningCluster {

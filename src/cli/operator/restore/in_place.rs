@@ -7,17 +7,18 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_files::secret;
+use aegis_node::folder::ClusterFolder;
+use aegis_node::offline::{
+    PlannedFiles, RestoreInput, RestoreResult, SavedMember, SnapshotSummary, follow_plan, restore,
+    snapshot_summary,
+};
 use clap::Args;
 use serde_json::json;
 
 use super::{drafts_to_restore, newest_members, report};
 use crate::connection::context::Context;
-use crate::connection::folder::ClusterFolder;
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::{
-    PlannedFiles, RestoreInput, RestoreResult, SavedMember, SnapshotSummary,
-};
 
 /// The file beside a node's configuration with the number of its last restore. It outlives the data folder.
 const LAST_RESTORE: &str = "last-restore";
@@ -41,7 +42,7 @@ pub(crate) struct InPlaceArgs {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
-    let snapshot = context.local.snapshot_status(&args.file)?;
+    let snapshot = snapshot_summary(&args.file)?;
     let configs = args
         .to
         .iter()
@@ -52,7 +53,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
     let mut warnings = weaker_settings(&old, &args.to, &configs);
     warnings.append(&mut old.warnings);
     let restored = match &args.plan {
-        Some(plan) => follow(context, args, &snapshot, plan, &mut warnings)?,
+        Some(plan) => follow(args, &snapshot, plan, &mut warnings)?,
         None => restore_all(
             context,
             args,
@@ -109,7 +110,6 @@ fn weaker_settings(old: &OldNodes, paths: &[PathBuf], configs: &[Config]) -> Vec
 }
 
 fn follow(
-    context: &Context<'_>,
     args: &InPlaceArgs,
     snapshot: &SnapshotSummary,
     plan: &Path,
@@ -125,7 +125,7 @@ fn follow(
             drafts: drafts.as_deref(),
             restores: last_restore(config)?,
         };
-        restored = context.local.follow_plan(&files, config)?;
+        restored = follow_plan(&files, config).map_err(Failure::failed)?;
         folders.append(&mut restored.folders);
         warnings.extend(record_restore(config, &restored));
     }
@@ -144,7 +144,7 @@ fn restore_all(
     mut restores: u64,
     warnings: &mut Vec<String>,
 ) -> Result<RestoreResult, Failure> {
-    let known = newest_members(context, snapshot, args.newer.as_deref())?;
+    let known = newest_members(snapshot, args.newer.as_deref())?;
     let members = members(configs, &known)?;
     warnings.extend(unnamed_members(configs, &members, &known));
     warnings.extend(changed_members(&members, &known));
@@ -188,7 +188,7 @@ fn restore_all(
         administrator: administrator.as_ref(),
         restores,
     };
-    let restored = context.local.restore(&input, &args.to)?;
+    let restored = restore(&input, &args.to).map_err(Failure::failed)?;
     for folder in &folders {
         folder.remember_restore(&[], &[], &members, &restored)?;
     }

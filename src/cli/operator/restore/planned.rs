@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use aegis_answers::quoted;
+use aegis_node::folder::Register;
+use aegis_node::offline::{SavedMember, write_plan};
 use serde_json::json;
 
 use super::{KeptNodes, Preparation, RestoreArgs, newest_members, report};
 use crate::connection::context::Context;
-use crate::connection::register::Register;
 use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::SavedMember;
 
 pub(super) fn run(
     context: &mut Context<'_>,
@@ -18,12 +18,10 @@ pub(super) fn run(
     prepared: &Preparation,
     file: &Path,
 ) -> Result<(), Failure> {
-    let known = newest_members(context, &prepared.snapshot, args.newer.as_deref())?;
+    let known = newest_members(&prepared.snapshot, args.newer.as_deref())?;
     let members = members(&args.kept, &known, &prepared.folder.register()?)?;
     let input = prepared.input(args, &members)?;
-    let restored = context
-        .local
-        .plan_restore(&input, &prepared.genesis, file)?;
+    let restored = write_plan(&input, &prepared.genesis, file).map_err(Failure::failed)?;
     prepared
         .folder
         .remember_restore(&[], &[], &members, &restored)?;

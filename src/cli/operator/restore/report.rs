@@ -1,7 +1,8 @@
 //! Tells the operator what a restore has changed, and what is left to do.
 
+use aegis_node::offline::{RestoreResult, SavedMember};
+
 use crate::terminal::console::plain;
-use crate::terminal::local::{RestoreResult, SavedMember};
 
 /// The warning of a restore and of a founding in a cluster with signers.
 pub(crate) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::SeatRecord;
+use aegis_node::folder::{NodePlan, NodeSeating, SeatKey};
 use serde::Serialize;
 
-use crate::connection::folder::{NodePlan, NodeSeating, SeatKey};
 use crate::terminal::failure::{Exit, Failure};
 
 pub(super) struct RestoredSeats {

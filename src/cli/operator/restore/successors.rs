@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use aegis_node::folder::{NodeJob, NodePlan, split_address};
+use aegis_node::offline::SavedMember;
 use serde::Serialize;
 
 use super::NewNodes;
-use crate::connection::folder::{NodePlan, split_address};
-use crate::connection::register::NodeJob;
 use crate::operator::init::{Size, check_one_for_each, plan};
 use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
-use crate::terminal::local::SavedMember;
 
 /// A node of the restored cluster.
 #[derive(Debug, Serialize)]

@@ -6,8 +6,8 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use aegis_files::secret;
+use aegis_node::offline::deleted_drafts;
 
-use super::deleted_drafts;
 use super::source::SnapshotSource;
 use crate::terminal::failure::Failure;
 

@@ -8,8 +8,9 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
 
+use aegis_node::offline::snapshot_summary;
+
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::Local;
 
 /// The first bytes of a snapshot.
 const MAGIC: &[u8] = b"AEGISNAP";
@@ -39,12 +40,7 @@ enum OutputFault {
 }
 
 /// Checks the `file` that a program has written for a snapshot of `input` bytes.
-pub(super) fn check(
-    local: &dyn Local,
-    file: &Path,
-    input: u64,
-    program: &[String],
-) -> Result<(), Failure> {
+pub(super) fn check(file: &Path, input: u64, program: &[String]) -> Result<(), Failure> {
     let mut sample = Vec::new();
     let read = File::open(file).and_then(|file| {
         (&file).take(SAMPLE_BYTES).read_to_end(&mut sample)?;
@@ -52,7 +48,7 @@ pub(super) fn check(
     });
     let output = read.map_err(Failure::context(format!("cannot read {}", file.display())))?;
     if sample.starts_with(MAGIC) {
-        return local.snapshot_status(file).map(drop);
+        return Ok(snapshot_summary(file).map(drop)?);
     }
     judge(&sample, input, output).map_err(|fault| refusal(program, &fault))
 }

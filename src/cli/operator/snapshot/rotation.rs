@@ -110,9 +110,10 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
 
 #[cfg(test)]
 mod tests {
+    use aegis_node::offline::erased_texts;
+
     use super::*;
     use crate::operator::backup_paths::drafts_file;
-    use crate::operator::snapshot::erased_texts;
 
     const OURS: BackupOrigin = BackupOrigin {
         cluster_id: Digest::ZERO,

@@ -9,19 +9,19 @@ use aegis_answers::erasures;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
+use aegis_node::offline::{SnapshotSummary, erased_texts, snapshot_summary};
 use clap::Args;
 use serde::Serialize;
 
 use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
-use super::{deletions, erased_texts, files, filter, output};
+use super::{deletions, files, filter, output};
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
 use crate::connection::download::Download;
 use crate::operator::backup_paths;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::SnapshotSummary;
 use crate::terminal::stop::unless_stopped;
 
 #[derive(Debug, Args)]
@@ -248,9 +248,9 @@ async fn receive(
         context.console.note("checking the file")?;
     }
     Ok(match filtered.map_err(unsaved)? {
-        None => SavedContent::Plain(context.local.snapshot_status(download.path())?),
+        None => SavedContent::Plain(snapshot_summary(download.path())?),
         Some((digest, bytes)) => {
-            output::check(context.local, download.path(), bytes, program).map_err(unsaved)?;
+            output::check(download.path(), bytes, program).map_err(unsaved)?;
             SavedContent::Filtered { digest, index }
         }
     })

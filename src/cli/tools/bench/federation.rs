@@ -9,6 +9,7 @@ use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, BallotSettings, BodyRegistration, Name, SignerKind};
+use aegis_node::folder::ClusterFolder;
 use aegis_probes::ServiceHealth;
 use clap::Args;
 use futures::StreamExt as _;
@@ -23,7 +24,6 @@ use super::report::{ms, show};
 use super::signatures::{allow_signers, create_signer, until, vote_for};
 use super::{PATIENCE, PREFIX, us};
 use crate::connection::context::Context;
-use crate::connection::folder::ClusterFolder;
 use crate::federation::register;
 use crate::federation::relay::BodyRelay;
 use crate::federation::requests::Body;
@@ -72,7 +72,7 @@ pub(super) async fn run(
     args: &FederationBenchArgs,
 ) -> Result<(), Failure> {
     let console = &mut context.console;
-    let runs = in_new_cluster(context.local, true, async |folder, endpoints, _| {
+    let runs = in_new_cluster(true, async |folder, endpoints, _| {
         measure(console, args, folder, endpoints).await
     });
     let runs = runs.await?;

@@ -6,6 +6,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use aegis_client::Client;
+use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use serde::Serialize;
 use tokio::process::Command;
@@ -13,10 +14,7 @@ use tokio::time::{Instant, sleep};
 
 use super::report::{self, BallotRun};
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
-use crate::connection::register::NodeJob;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::Local;
 use crate::tools::demo::nodes::DemoNodes;
 
 /// How long the nodes may take to become ready.
@@ -71,7 +69,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
             false => "Measuring three voting nodes without a committee.",
             true => "Measuring three voting nodes and a witness, each with a committee seat.",
         })?;
-        let measured = in_new_cluster(context.local, committee, async |folder, endpoints, pids| {
+        let measured = in_new_cluster(committee, async |folder, endpoints, pids| {
             bench(args, folder, endpoints, pids).await
         });
         let measured = measured.await?.into_iter();
@@ -91,7 +89,6 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
 
 /// Runs a measurement in a cluster of its own. `measure` gets its folder, its endpoints and the nodes' process ids.
 pub(super) async fn in_new_cluster<T>(
-    local: &dyn Local,
     has_committee: bool,
     measure: impl AsyncFnOnce(&ClusterFolder, &[String], &str) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
@@ -101,7 +98,7 @@ pub(super) async fn in_new_cluster<T>(
         .map_err(Failure::context("cannot make a temporary folder"))?;
     let plan = plan(has_committee)?;
     let dir = temporary.path().join("cluster");
-    let (folder, _) = ClusterFolder::create(local, &dir, "bench", 1, &plan)?;
+    let (folder, _) = ClusterFolder::create(&dir, "bench", 1, &plan)?;
     let ids: Vec<u64> = plan.iter().map(|node| node.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
     let pids = ids.iter().filter_map(|id| nodes.pid(*id));

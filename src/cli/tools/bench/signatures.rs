@@ -14,6 +14,7 @@ use aegis_ledger::{
     Choice, JwtRequest, JwtSettings, Name, NamedSigner, Principal, ProposalNo, SignatureRequest,
     SignerDefinition, SignerKind, SignerProposal, SignerSubject, Step,
 };
+use aegis_node::folder::ClusterFolder;
 use clap::Args;
 use futures::future::try_join_all;
 use serde::Serialize;
@@ -26,7 +27,6 @@ use super::local::in_new_cluster;
 use super::report::{Latencies, ms, show};
 use super::{PATIENCE, PREFIX, us};
 use crate::connection::context::Context;
-use crate::connection::folder::ClusterFolder;
 use crate::connection::orders::OrderSigner;
 use crate::operator::registrar::Registrar;
 use crate::terminal::console::Console;
@@ -67,7 +67,7 @@ pub(super) async fn run(
     args: &SignatureBenchArgs,
 ) -> Result<(), Failure> {
     let console = &mut context.console;
-    let run = in_new_cluster(context.local, true, async |folder, endpoints, _| {
+    let run = in_new_cluster(true, async |folder, endpoints, _| {
         measure(console, args.signatures, folder, endpoints).await
     });
     let run = run.await?;

@@ -28,13 +28,12 @@ use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
+use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
-use crate::connection::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
-use crate::connection::register::NodeJob;
 use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -185,7 +184,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
                 ),
             )
         })?;
-    let (folder, cluster_id) = ClusterFolder::create(context.local, &args.data, "demo", 1, &plan)?;
+    let (folder, cluster_id) = ClusterFolder::create(&args.data, "demo", 1, &plan)?;
     context.console.note(format_args!(
         "created cluster {cluster_id} in {}",
         args.data.display()

@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
+use aegis_node::folder::ClusterFolder;
 use futures::FutureExt as _;
 use futures::future::{pending, select_all};
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::process::{Child, Command};
 
-use crate::connection::folder::ClusterFolder;
 use crate::terminal::failure::{Exit, Failure};
 
 /// How long a node may take to stop before it is killed.

@@ -7,9 +7,9 @@ use aegis_answers::committee::SeatStatus;
 use aegis_client::Client;
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::Genesis;
+use aegis_node::folder::Register;
 use serde_json::json;
 
-use crate::connection::register::Register;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;

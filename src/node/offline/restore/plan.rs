@@ -8,7 +8,6 @@ use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 
-use aegis_cli::RestoreResult;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{Change, ErasureNo, ErasureRecord, Record as _, Table};
@@ -16,6 +15,8 @@ use aegis_raft::IncarnationStart;
 use aegis_storage::Applied;
 use anyhow::{Context as _, Result, ensure};
 use serde::{Deserialize, Serialize};
+
+use super::result::RestoreResult;
 
 const MAGIC: &[u8] = b"AEGISPLAN ";
 const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "\n");

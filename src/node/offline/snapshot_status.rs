@@ -1,29 +1,61 @@
 //! Checks that a snapshot file is complete, and describes it.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
-use aegis_cli::{Exit, Failure, SnapshotSummary};
-use aegis_ledger::{ArchiveError, CommitteeRecord, Record as _, Table};
-
+use aegis_crypto::Digest;
+use aegis_ledger::{ArchiveError, CommitteeRecord, Record as _, SeatRecord, Table};
 use aegis_storage::{BadSnapshot, SnapshotInfo, SnapshotReader};
+use anyhow::anyhow;
+use serde::Serialize;
 
-use super::{members, packing};
+use super::members::{self, SavedMember};
+use super::packing;
 
-pub(crate) fn summary(file: &Path) -> Result<SnapshotSummary, Failure> {
+/// A summary of a snapshot.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SnapshotSummary {
+    pub cluster_id: Digest,
+    /// The incarnation of the cluster in which the snapshot was taken.
+    pub incarnation: u64,
+    /// The last log index that the snapshot reflects.
+    pub index: u64,
+    /// The size of the snapshot in bytes.
+    pub bytes: u64,
+    /// SHA-256 of the whole snapshot.
+    pub digest: Digest,
+    /// The number of records of each kind.
+    pub records: BTreeMap<String, u64>,
+    /// The nodes that the cluster had.
+    pub members: Vec<SavedMember>,
+    /// The committee's seats, if they differ from those in the genesis document.
+    pub seats: Option<Vec<SeatRecord>>,
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum SnapshotStatusError {
+    /// The file is damaged, or is no snapshot.
+    #[error(transparent)]
+    Invalid(anyhow::Error),
+    #[error(transparent)]
+    Unreadable(anyhow::Error),
+}
+
+/// Reads a whole snapshot file and checks every byte of it.
+pub fn snapshot_summary(file: &Path) -> Result<SnapshotSummary, SnapshotStatusError> {
+    use SnapshotStatusError::{Invalid, Unreadable};
+
+    let name = file.display();
     let (info, committee) = read_snapshot(file).map_err(|error| match error {
         SnapshotFault::Bad(BadSnapshot::Io(_)) => {
-            Failure::context(format!("cannot read {}", file.display()))(error)
+            Unreadable(anyhow!(error).context(format!("cannot read {name}")))
         }
         SnapshotFault::Bad(bad) if let Some(advice) = packing::how_to_unpack(file, &bad) => {
-            Failure::say(Exit::Negative, advice)
+            Invalid(anyhow!(advice))
         }
-        error => Failure::new(
-            Exit::Negative,
-            anyhow::Error::new(error)
-                .context(format!("{} is not a complete snapshot", file.display())),
-        ),
+        error => Invalid(anyhow!(error).context(format!("{name} is not a complete snapshot"))),
     })?;
-    let members = members::at(&info.header.applied).map_err(Failure::failed)?;
+    let members = members::at(&info.header.applied).map_err(Unreadable)?;
 
     let records = Table::ALL
         .into_iter()

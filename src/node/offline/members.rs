@@ -1,12 +1,24 @@
-//! Converts between the members in Raft's state and those of the command line.
+//! Converts between the members in Raft's state and those of a snapshot or a restore.
 
 use std::collections::BTreeMap;
 
-use aegis_cli::SavedMember;
 use aegis_peers::NodeId;
 use aegis_raft::{MemberAddresses, RaftMemberRole};
 use aegis_storage::Applied;
 use anyhow::{Context as _, Result};
+use serde::{Deserialize, Serialize};
+
+/// A member of a cluster in a snapshot, or in a restore.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedMember {
+    /// The node's number.
+    pub id: u64,
+    pub name: String,
+    /// Whether the node has a vote in Raft. A node without a vote only receives the log.
+    pub voter: bool,
+    pub peer_address: String,
+    pub api_address: String,
+}
 
 pub(super) fn at(applied: &Applied) -> Result<Vec<SavedMember>> {
     let members = aegis_raft::members_at(applied)?.into_iter();

@@ -7,12 +7,13 @@ mod amendment;
 mod drafts;
 mod ended;
 mod erased;
+mod input;
 mod plan;
 mod proposals;
+mod result;
 
 use std::path::{Path, PathBuf};
 
-use aegis_cli::{PlannedFiles, RestoreInput, RestoreResult, erased_texts};
 use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_drafting::{DraftsRestore, FOLDER};
@@ -22,16 +23,19 @@ use aegis_raft::{IncarnationStart, RaftMemberRole};
 use aegis_storage::{Identity, SnapshotHeader, SnapshotReader};
 use anyhow::{Context as _, Result, ensure};
 
+use super::lists::erased_texts;
 use super::{members, random};
-use crate::node::setup::read_genesis;
+use crate::setup::read_genesis;
 use amendment::Amendment;
 use drafts::SavedDrafts;
 use ended::NewerData;
-pub(crate) use ended::members_in;
+pub use ended::members_in;
+pub use input::{PlannedFiles, RestoreInput};
 use plan::{NewIncarnation, RestorePlan};
+pub use result::RestoreResult;
 
 /// Restores a snapshot into the data folders that these configurations name.
-pub(crate) fn restore(input: &RestoreInput<'_>, nodes: &[PathBuf]) -> Result<RestoreResult> {
+pub fn restore(input: &RestoreInput<'_>, nodes: &[PathBuf]) -> Result<RestoreResult> {
     let cluster = read_header(input.snapshot)?.cluster_id;
     let configs = nodes.iter().map(|node| empty_node(node, cluster));
     let configs = configs.collect::<Result<Vec<_>>>()?;
@@ -54,7 +58,7 @@ pub(crate) fn restore(input: &RestoreInput<'_>, nodes: &[PathBuf]) -> Result<Res
 }
 
 /// Writes the plan of a restore to a new file.
-pub(crate) fn write_plan(
+pub fn write_plan(
     input: &RestoreInput<'_>,
     genesis: &Genesis,
     file: &Path,
@@ -81,7 +85,7 @@ pub(crate) fn write_plan(
 }
 
 /// Creates the data folder of one node of a plan.
-pub(crate) fn follow_plan(files: &PlannedFiles<'_>, node: &Path) -> Result<RestoreResult> {
+pub fn follow_plan(files: &PlannedFiles<'_>, node: &Path) -> Result<RestoreResult> {
     let digest = files.digest;
     let plan = RestorePlan::read(files.plan)?;
     ensure!(

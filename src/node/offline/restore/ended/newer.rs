@@ -7,7 +7,6 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use aegis_cli::SavedMember;
 use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_ledger::{
@@ -20,6 +19,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use super::tables::{CopiedTables, States, Treatment, rows, treatment};
 use super::{LaterChanges, approvals, audit, decided, number, rights, spaces};
 use crate::offline::members;
+use crate::offline::members::SavedMember;
 use crate::offline::restore::proposals::is_cancelled;
 
 pub(in crate::offline::restore) enum NewerData {
@@ -113,7 +113,7 @@ fn open_folder(dir: &Path) -> Result<Store> {
 }
 
 /// Returns the members that a folder or a snapshot shows, or `None` for another file.
-pub(crate) fn members_in(path: &Path) -> Result<Option<Vec<SavedMember>>> {
+pub fn members_in(path: &Path) -> Result<Option<Vec<SavedMember>>> {
     let applied = if path.is_dir() {
         open_folder(&store_folder(path))?.view().applied()?
     } else {
@@ -185,7 +185,7 @@ impl NewerData {
     }
 
     fn of_export(lines: impl BufRead) -> Result<Self> {
-        let entries = aegis_cli::read_audit_export(lines)?;
+        let entries = aegis_verify::read_audit_export(lines)?;
         ensure!(!entries.is_empty(), "the export of the audit log is empty");
         Ok(Self::Audit(entries))
     }

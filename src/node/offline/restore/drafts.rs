@@ -4,12 +4,12 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use aegis_cli::deleted_drafts;
 use aegis_crypto::Digest;
 use aegis_drafting::{DeletionList, DraftsBackup, FOLDER};
 use anyhow::{Context as _, Result};
 
 use super::ended::store_folder;
+use crate::offline::lists::deleted_drafts;
 
 pub(super) struct SavedDrafts {
     pub(super) backup: DraftsBackup,

@@ -19,8 +19,12 @@
 //!     validator-<n>.pem         the keys of all seats, in a cluster of `aegis dev`
 //! ```
 
+mod authority;
 mod certificates;
+mod error;
+mod new_store;
 mod plan;
+mod register;
 
 use std::fs;
 use std::io;
@@ -31,28 +35,31 @@ use aegis_config::Config;
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, initial_policies_digest};
+use anyhow::Context as _;
 use zeroize::Zeroizing;
 
-use crate::connection::register::{NodeJob, RecordedNode, Register};
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::{Credential, Local, RestoreResult, SavedMember};
-pub(crate) use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
+use crate::offline::{RestoreResult, SavedMember};
+use authority::Credential;
+use error::FolderResult;
+pub use error::{FolderError, HalfMadeFolder};
+pub use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
+pub use register::{NodeJob, RecordedNode, Register};
 
 /// The prefix of an administrator's token, so that people and secret scanners recognise it.
 const TOKEN_PREFIX: &str = "aegis_admin_";
 /// The name of the operator's folder inside the cluster's folder.
 const OPERATOR: &str = "operator";
 /// The genesis document, and the certificate of the cluster's authority.
-pub(crate) const GENESIS: &str = "genesis.json";
-pub(crate) const AUTHORITY: &str = "ca.pem";
+pub const GENESIS: &str = "genesis.json";
+pub const AUTHORITY: &str = "ca.pem";
 /// The key of a node's seat, in the node's folder.
-pub(crate) const SEAT_KEY: &str = "seat-key.pem";
+pub const SEAT_KEY: &str = "seat-key.pem";
 
 /// An administrator's key, in the operator's folder.
-pub(crate) const ADMINISTRATOR_KEY: &str = "administrator.pem";
+pub const ADMINISTRATOR_KEY: &str = "administrator.pem";
 
 /// The key files of this many administrators.
-pub(crate) fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
+pub fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
     let others = (2..=count).map(|number| format!("administrator-{number}.pem"));
     std::iter::once(ADMINISTRATOR_KEY.to_owned())
         .chain(others)
@@ -62,7 +69,7 @@ pub(crate) fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
 
 /// Whether a new node gets a data folder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum StoreFolder {
+pub enum StoreFolder {
     /// The node gets an empty data folder, and joins this incarnation of the cluster.
     Make { incarnation: u64 },
     /// The node gets no data folder, because it will be restored from a snapshot.
@@ -70,32 +77,32 @@ pub(crate) enum StoreFolder {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct ClusterFolder(PathBuf);
+pub struct ClusterFolder(PathBuf);
 
 impl ClusterFolder {
     /// The folder at `dir`, if there is one.
-    pub(crate) fn find(dir: &Path) -> Option<Self> {
+    pub fn find(dir: &Path) -> Option<Self> {
         let folder = Self(dir.to_owned());
         folder.genesis().exists().then_some(folder)
     }
 
-    pub(crate) fn dir(&self) -> &Path {
+    pub fn dir(&self) -> &Path {
         &self.0
     }
 
-    pub(crate) fn genesis(&self) -> PathBuf {
+    pub fn genesis(&self) -> PathBuf {
         self.0.join(GENESIS)
     }
 
-    pub(crate) fn authority(&self) -> PathBuf {
+    pub fn authority(&self) -> PathBuf {
         self.0.join(AUTHORITY)
     }
 
     /// Returns the certificates of the cluster's authorities, or nothing if the file is missing.
-    pub(crate) fn read_authority(&self) -> Result<String, Failure> {
+    pub fn read_authority(&self) -> FolderResult<String> {
         let path = self.authority();
         let text = path.exists().then(|| read_public(&path)).transpose()?;
-        String::from_utf8(text.unwrap_or_default()).map_err(Failure::context(path.display()))
+        Ok(String::from_utf8(text.unwrap_or_default()).context(path.display().to_string())?)
     }
 
     fn operator(&self) -> PathBuf {
@@ -103,41 +110,28 @@ impl ClusterFolder {
     }
 
     /// Finds the cluster's folder from the operator's folder, which may be all that is left of it.
-    pub(crate) fn around(operator: &Path) -> Result<Self, Failure> {
-        let unusable = || Failure::context(format!("cannot use {}", operator.display()));
-        let found = fs::canonicalize(operator).map_err(unusable())?;
+    pub fn around(operator: &Path) -> FolderResult<Self> {
+        let unusable = || format!("cannot use {}", operator.display());
+        let found = fs::canonicalize(operator).with_context(unusable)?;
         let folder = Self(found.parent().unwrap_or(&found).to_owned());
         if folder.operator() != found || !folder.authority_key().exists() {
-            return Err(Failure::say(
-                Exit::Usage,
-                format_args!(
-                    "{} is not the folder `{OPERATOR}` that `aegis init` made",
-                    operator.display()
-                ),
-            )
-            .advise("if you have renamed that folder, rename it back to `operator`"));
+            return Err(FolderError::NotOperator(operator.to_owned()));
         }
         for name in [GENESIS, AUTHORITY] {
             let (copy, place) = (found.join(name), folder.0.join(name));
             if copy.exists() && !place.exists() {
-                secret::create_public(&place, &read_public(&copy)?).map_err(Failure::failed)?;
+                secret::create_public(&place, &read_public(&copy)?)?;
             }
         }
         if !folder.genesis().exists() {
-            return Err(Failure::say(
-                Exit::NotFound,
-                format_args!("there is no {}", folder.genesis().display()),
-            )
-            .advise(
-                "copy the cluster's genesis document there; nodes serve it at `GET /genesis`",
-            ));
+            return Err(FolderError::NoGenesis(folder.genesis()));
         }
         Ok(folder)
     }
 
     /// Reads the register of the cluster's nodes. Older versions wrote no register: then the nodes' folders are read,
     /// if they still exist.
-    pub(crate) fn register(&self) -> Result<Register, Failure> {
+    pub fn register(&self) -> FolderResult<Register> {
         if let Some(register) = Register::read(&self.operator())? {
             return Ok(register);
         }
@@ -160,20 +154,16 @@ impl ClusterFolder {
     }
 
     /// Adds nodes to the register, with the public keys of their committee seats.
-    pub(crate) fn remember(
-        &self,
-        nodes: &[NodePlan],
-        seat_keys: &[(u64, Jwk)],
-    ) -> Result<(), Failure> {
+    pub fn remember(&self, nodes: &[NodePlan], seat_keys: &[(u64, Jwk)]) -> FolderResult<()> {
         self.update_register(nodes, seat_keys, |_| {})
     }
 
-    pub(crate) fn update_register(
+    pub fn update_register(
         &self,
         nodes: &[NodePlan],
         seat_keys: &[(u64, Jwk)],
         change: impl FnOnce(&mut Register),
-    ) -> Result<(), Failure> {
+    ) -> FolderResult<()> {
         let mut register = self.register()?;
         change(&mut register);
         for node in nodes {
@@ -193,13 +183,13 @@ impl ClusterFolder {
     }
 
     /// Adds a restore to the register, with the new nodes and the public keys of their committee seats.
-    pub(crate) fn remember_restore(
+    pub fn remember_restore(
         &self,
         nodes: &[NodePlan],
         seat_keys: &[(u64, Jwk)],
         members: &[SavedMember],
         restored: &RestoreResult,
-    ) -> Result<(), Failure> {
+    ) -> FolderResult<()> {
         self.update_register(nodes, seat_keys, |register| {
             register.incarnation = restored.incarnation;
             register.restores = restored.restores;
@@ -210,27 +200,26 @@ impl ClusterFolder {
     }
 
     /// Finds the cluster's folder from the administrator's token, if that is in the operator's folder.
-    pub(crate) fn of_token(token: &Path) -> Option<Self> {
+    pub fn of_token(token: &Path) -> Option<Self> {
         let operator = secret::parent(token).canonicalize().ok()?;
         Self::find(operator.parent()?).filter(|_| operator.ends_with(OPERATOR))
     }
 
     /// Reads an administrator's key, if there is one in the operator's folder.
-    pub(crate) fn administrator_key(&self) -> Result<Option<SecretKey>, Failure> {
+    pub fn administrator_key(&self) -> FolderResult<Option<SecretKey>> {
         let count = self.read_genesis()?.administrators().len();
         let files = self.administrator_keys(u64::try_from(count).unwrap_or(u64::MAX));
         let file = files.into_iter().find(|file| file.exists());
-        file.map(|file| secret::read_key(&file).map_err(Failure::failed))
-            .transpose()
+        Ok(file.map(|file| secret::read_key(&file)).transpose()?)
     }
 
-    pub(crate) fn admin_token_digest(&self) -> Result<Digest, Failure> {
-        let token = secret::read(&self.admin_token()).map_err(Failure::failed)?;
+    pub fn admin_token_digest(&self) -> FolderResult<Digest> {
+        let token = secret::read(&self.admin_token())?;
         Ok(Digest::of(token.trim().as_bytes()))
     }
 
     /// Finds the cluster's folder from a node's configuration, if the node's folder is still inside it.
-    pub(crate) fn of_node(config: &Path) -> Option<Self> {
+    pub fn of_node(config: &Path) -> Option<Self> {
         let cluster = config.parent().and_then(Path::parent);
         let folder = Self(cluster?.to_owned());
         folder.authority_key().exists().then_some(folder)
@@ -240,43 +229,42 @@ impl ClusterFolder {
         self.operator().join("ca-key.pem")
     }
 
-    pub(crate) fn registrar_key(&self) -> PathBuf {
+    pub fn registrar_key(&self) -> PathBuf {
         self.operator().join("registrar.pem")
     }
 
     /// The first key of the person who votes in a browser in a trial cluster.
-    pub(crate) fn newcomer_key(&self) -> PathBuf {
+    pub fn newcomer_key(&self) -> PathBuf {
         self.operator().join("demo-voter.pem")
     }
 
     /// The key files of this many administrators.
-    pub(crate) fn administrator_keys(&self, count: u64) -> Vec<PathBuf> {
+    pub fn administrator_keys(&self, count: u64) -> Vec<PathBuf> {
         administrator_keys(&self.operator(), count)
     }
 
-    pub(crate) fn admin_token(&self) -> PathBuf {
+    pub fn admin_token(&self) -> PathBuf {
         self.operator().join("admin.token")
     }
 
-    pub(crate) fn node(&self, id: u64) -> PathBuf {
+    pub fn node(&self, id: u64) -> PathBuf {
         self.0.join(format!("node-{id}"))
     }
 
-    pub(crate) fn node_config(&self, id: u64) -> PathBuf {
+    pub fn node_config(&self, id: u64) -> PathBuf {
         self.node(id).join("node.toml")
     }
 
-    pub(crate) fn read_node_config(&self, id: u64) -> Result<Config, Failure> {
-        Config::load_file(&self.node_config(id)).map_err(Failure::failed)
+    pub fn read_node_config(&self, id: u64) -> FolderResult<Config> {
+        Config::load_file(&self.node_config(id)).map_err(FolderError::other)
     }
 
     /// Returns the ids of the nodes whose folders are inside the cluster's folder, in order.
-    pub(crate) fn node_ids(&self) -> Result<Vec<u64>, Failure> {
-        let unreadable =
-            |error| Failure::context(format!("cannot list {}", self.0.display()))(error);
+    pub fn node_ids(&self) -> FolderResult<Vec<u64>> {
+        let unreadable = || format!("cannot list {}", self.0.display());
         let mut ids = Vec::new();
-        for entry in fs::read_dir(&self.0).map_err(unreadable)? {
-            let name = entry.map_err(unreadable)?.file_name();
+        for entry in fs::read_dir(&self.0).with_context(unreadable)? {
+            let name = entry.with_context(unreadable)?.file_name();
             ids.extend(
                 name.to_str()
                     .and_then(|name| name.strip_prefix("node-")?.parse::<u64>().ok()),
@@ -287,16 +275,15 @@ impl ClusterFolder {
     }
 
     /// Creates the folder of a new cluster. It overwrites nothing, and removes what it created if it fails.
-    pub(crate) fn create(
-        local: &dyn Local,
+    pub fn create(
         dir: &Path,
         name: &str,
         administrators: u64,
         nodes: &[NodePlan],
-    ) -> Result<(Self, Digest), Failure> {
+    ) -> FolderResult<(Self, Digest)> {
         let folder = Self(dir.to_owned());
         let cluster_id = in_new_folder(dir, || {
-            let roots = folder.make_roots(local, name, administrators, nodes)?;
+            let roots = folder.make_roots(name, administrators, nodes)?;
             for node in nodes {
                 roots.make(node, nodes, StoreFolder::Make { incarnation: 0 })?;
             }
@@ -307,20 +294,19 @@ impl ClusterFolder {
     }
 
     /// Creates the folders of more nodes. Their configurations name `founders` as the first members.
-    pub(crate) fn add_nodes(
+    pub fn add_nodes(
         &self,
-        local: &dyn Local,
         nodes: &[NodePlan],
         founders: &[NodePlan],
         seat_keys: Vec<SeatKey>,
         store: StoreFolder,
-    ) -> Result<Digest, Failure> {
-        let mut roots = self.read_roots(local)?;
+    ) -> FolderResult<Digest> {
+        let mut roots = self.read_roots()?;
         roots.seat_keys = seat_keys;
         for node in nodes {
             let dir = self.node(node.id);
             if dir.exists() {
-                return Err(occupied(&dir));
+                return Err(FolderError::Occupied(dir));
             }
         }
         for node in nodes {
@@ -330,48 +316,44 @@ impl ClusterFolder {
     }
 
     /// Removes the folders of new nodes after a failure.
-    pub(crate) fn remove_new_nodes(&self, nodes: &[NodePlan], failure: Failure) -> Failure {
+    pub fn remove_new_nodes(&self, nodes: &[NodePlan]) -> Result<(), HalfMadeFolder> {
         let mut folders = nodes.iter().map(|node| self.node(node.id));
-        let left = folders.find_map(|dir| Some((fs::remove_dir_all(&dir).err()?, dir)));
-        match left {
-            None => failure,
-            Some((error, dir)) => failure.advise(half_made(&dir, &error)),
-        }
+        folders.try_for_each(|dir| {
+            fs::remove_dir_all(&dir).map_err(|error| HalfMadeFolder { dir, error })
+        })
     }
 
     /// Reads the cluster's genesis document.
-    pub(crate) fn read_genesis(&self) -> Result<Genesis, Failure> {
+    pub fn read_genesis(&self) -> FolderResult<Genesis> {
         let path = self.genesis();
-        Genesis::parse(read_public(&path)?).map_err(Failure::context(path.display()))
+        Ok(Genesis::parse(read_public(&path)?).context(path.display().to_string())?)
     }
 
     /// Creates the files that all nodes of a new cluster share, and the operator's secrets.
-    fn make_roots<'r>(
-        &'r self,
-        local: &'r dyn Local,
+    fn make_roots(
+        &self,
         name: &str,
         administrators: u64,
         nodes: &[NodePlan],
-    ) -> Result<NodeFolderInput<'r>, Failure> {
-        secret::create_folder(&self.operator()).map_err(Failure::failed)?;
+    ) -> FolderResult<NodeFolderInput<'_>> {
+        secret::create_folder(&self.operator())?;
         let registrar = new_key(&self.registrar_key())?;
         let administrators = self.administrator_keys(administrators);
         let administrators = administrators.iter().map(|path| new_key(path));
         let administrators = administrators.collect::<Result<Vec<_>, _>>()?;
         let token = new_token()?;
-        secret::create(&self.admin_token(), &token).map_err(Failure::failed)?;
+        secret::create(&self.admin_token(), &token)?;
         let (seats, seat_keys) = seats(nodes)?;
         let genesis = genesis(name, &registrar, &administrators, seats)?;
-        let authority = local.new_authority(genesis.cluster_id(), None)?;
+        let authority = authority::create(genesis.cluster_id(), None)?;
         let certificate = authority.certificate.as_bytes();
         for (name, text) in [(GENESIS, genesis.bytes()), (AUTHORITY, certificate)] {
             for folder in [&self.0, &self.operator()] {
-                secret::create_public(&folder.join(name), text).map_err(Failure::failed)?;
+                secret::create_public(&folder.join(name), text)?;
             }
         }
-        secret::create(&self.authority_key(), &authority.key).map_err(Failure::failed)?;
+        secret::create(&self.authority_key(), &authority.key)?;
         Ok(NodeFolderInput {
-            local,
             folder: self,
             genesis,
             authority,
@@ -381,22 +363,20 @@ impl ClusterFolder {
         })
     }
 
-    fn read_roots<'r>(&'r self, local: &'r dyn Local) -> Result<NodeFolderInput<'r>, Failure> {
+    fn read_roots(&self) -> FolderResult<NodeFolderInput<'_>> {
         let (genesis, path) = (self.read_genesis()?, self.authority());
-        let key = secret::read(&self.authority_key()).map_err(Failure::failed)?;
+        let key = secret::read(&self.authority_key())?;
         let authority = if path.exists() {
             let certificate =
-                String::from_utf8(read_public(&path)?).map_err(Failure::context(path.display()))?;
+                String::from_utf8(read_public(&path)?).context(path.display().to_string())?;
             Credential { certificate, key }
         } else {
             // `ca.pem` is missing, so the certificate is created again from the authority's key.
-            let authority = local.new_authority(genesis.cluster_id(), Some(&key))?;
-            secret::create_public(&path, authority.certificate.as_bytes())
-                .map_err(Failure::failed)?;
+            let authority = authority::create(genesis.cluster_id(), Some(&key))?;
+            secret::create_public(&path, authority.certificate.as_bytes())?;
             authority
         };
         Ok(NodeFolderInput {
-            local,
             folder: self,
             genesis,
             authority,
@@ -409,7 +389,6 @@ impl ClusterFolder {
 
 /// Everything that is needed to create a node's folder.
 struct NodeFolderInput<'r> {
-    local: &'r dyn Local,
     folder: &'r ClusterFolder,
     genesis: Genesis,
     authority: Credential,
@@ -421,12 +400,7 @@ struct NodeFolderInput<'r> {
 }
 
 impl NodeFolderInput<'_> {
-    fn make(
-        &self,
-        node: &NodePlan,
-        founders: &[NodePlan],
-        store: StoreFolder,
-    ) -> Result<(), Failure> {
+    fn make(&self, node: &NodePlan, founders: &[NodePlan], store: StoreFolder) -> FolderResult<()> {
         let dir = self.folder.node(node.id);
         in_new_folder(&dir, || self.fill(&dir, node, founders, store))
     }
@@ -437,13 +411,13 @@ impl NodeFolderInput<'_> {
         node: &NodePlan,
         founders: &[NodePlan],
         store: StoreFolder,
-    ) -> Result<(), Failure> {
+    ) -> FolderResult<()> {
         let hosts = std::slice::from_ref(&node.host);
         self.certify(dir, node.id, hosts)?;
         let config = node.config(self.admin_token, self.plain_http, founders);
         let config = config
             .to_toml()
-            .map_err(Failure::context("cannot write the node's configuration"))?;
+            .context("cannot write the node's configuration")?;
         let config = format!(
             "# Node {} of a cluster made by `aegis init`. Every key is explained in\n\
              # aegis.example.toml; what is not set here has its default.\n\n{config}",
@@ -454,48 +428,43 @@ impl NodeFolderInput<'_> {
             (AUTHORITY, self.authority.certificate.as_bytes()),
             ("node.toml", config.as_bytes()),
         ] {
-            secret::create_public(&dir.join(name), text).map_err(Failure::failed)?;
+            secret::create_public(&dir.join(name), text)?;
         }
         for SeatKey { seat, key, .. } in self.seat_keys.iter().filter(|key| key.node == node.id) {
-            secret::create(&dir.join(&seat.file), &key.to_pem()).map_err(Failure::failed)?;
+            secret::create(&dir.join(&seat.file), &key.to_pem())?;
         }
-        match store {
-            StoreFolder::Make { incarnation } => {
-                let cluster_id = self.genesis.cluster_id();
-                self.local
-                    .create_store(&dir.join("store"), cluster_id, node.id, incarnation)
-            }
-            StoreFolder::LeaveOut => Ok(()),
+        if let StoreFolder::Make { incarnation } = store {
+            let cluster_id = self.genesis.cluster_id();
+            new_store::create(&dir.join("store"), cluster_id, node.id, incarnation)?;
         }
+        Ok(())
     }
 }
 
 /// Runs `make` in a folder that is empty or new, and removes the results if it fails.
-fn in_new_folder<T>(dir: &Path, make: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
+fn in_new_folder<T>(dir: &Path, make: impl FnOnce() -> FolderResult<T>) -> FolderResult<T> {
     let was_there = match fs::read_dir(dir).map(Iterator::count) {
         Ok(0) => true,
-        Ok(_) => return Err(occupied(dir)),
+        Ok(_) => return Err(FolderError::Occupied(dir.to_owned())),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            secret::create_folder(dir).map_err(Failure::failed)?;
+            secret::create_folder(dir)?;
             false
         }
         Err(error) => {
-            return Err(Failure::context(format!("cannot use {}", dir.display()))(
-                error,
-            ));
+            let unusable = format!("cannot use {}", dir.display());
+            return Err(anyhow::Error::new(error).context(unusable).into());
         }
     };
     make().map_err(|failure| match remove(dir, was_there) {
         Ok(()) => failure,
-        Err(error) => failure.advise(half_made(dir, &error)),
+        Err(error) => FolderError::HalfMade {
+            left: HalfMadeFolder {
+                dir: dir.to_owned(),
+                error,
+            },
+            source: Box::new(failure),
+        },
     })
-}
-
-fn half_made(dir: &Path, error: &io::Error) -> String {
-    format!(
-        "{} is incomplete and cannot be removed ({error}); remove it yourself",
-        dir.display()
-    )
 }
 
 /// Removes everything in a folder, and the folder itself unless `stays` is set.
@@ -514,43 +483,30 @@ fn remove(dir: &Path, stays: bool) -> io::Result<()> {
     Ok(())
 }
 
-fn occupied(dir: &Path) -> Failure {
-    Failure::say(
-        Exit::Failed,
-        format_args!(
-            "{} exists already and is not empty; nothing was changed",
-            dir.display()
-        ),
-    )
-    .advise("choose another folder, or remove this one if its cluster is not needed any more")
+fn read_public(path: &Path) -> FolderResult<Vec<u8>> {
+    Ok(fs::read(path).with_context(|| format!("cannot read {}", path.display()))?)
 }
 
-fn read_public(path: &Path) -> Result<Vec<u8>, Failure> {
-    fs::read(path).map_err(Failure::context(format!("cannot read {}", path.display())))
-}
-
-fn new_key(path: &Path) -> Result<SecretKey, Failure> {
-    let key = SecretKey::generate().map_err(Failure::failed)?;
-    secret::create(path, &key.to_pem()).map_err(Failure::failed)?;
+fn new_key(path: &Path) -> FolderResult<SecretKey> {
+    let key = SecretKey::generate().map_err(FolderError::other)?;
+    secret::create(path, &key.to_pem())?;
     Ok(key)
 }
 
-fn new_token() -> Result<Zeroizing<String>, Failure> {
+fn new_token() -> FolderResult<Zeroizing<String>> {
     let secret = Zeroizing::new(random()?);
     let digits = Zeroizing::new(hex::encode(secret.as_slice()));
     Ok(Zeroizing::new([TOKEN_PREFIX, digits.as_str()].concat()))
 }
 
-fn random() -> Result<[u8; 32], Failure> {
+fn random() -> FolderResult<[u8; 32]> {
     let mut bytes = [0; 32];
-    getrandom::fill(&mut bytes).map_err(Failure::context(
-        "the operating system returned no random numbers",
-    ))?;
+    getrandom::fill(&mut bytes).context("the operating system returned no random numbers")?;
     Ok(bytes)
 }
 
 /// Returns the seats for a new genesis document, in the order of the nodes, and new keys for those that have none.
-fn seats(nodes: &[NodePlan]) -> Result<(Vec<GenesisSeat>, Vec<SeatKey>), Failure> {
+fn seats(nodes: &[NodePlan]) -> FolderResult<(Vec<GenesisSeat>, Vec<SeatKey>)> {
     let planned = nodes
         .iter()
         .flat_map(|node| node.seats().into_iter().map(move |seat| (node, seat)));
@@ -560,7 +516,7 @@ fn seats(nodes: &[NodePlan]) -> Result<(Vec<GenesisSeat>, Vec<SeatKey>), Failure
         let public_key = match node.seating {
             NodeSeating::WithKey(public_key) => public_key,
             _ => {
-                let key = SecretKey::generate().map_err(Failure::failed)?;
+                let key = SecretKey::generate().map_err(FolderError::other)?;
                 let (node, public_key) = (node.id, key.public().into());
                 keys.push(SeatKey { node, seat, key });
                 public_key
@@ -581,7 +537,7 @@ fn genesis(
     registrar: &SecretKey,
     administrators: &[SecretKey],
     committee: Vec<GenesisSeat>,
-) -> Result<Genesis, Failure> {
+) -> FolderResult<Genesis> {
     let document = GenesisDocument {
         version: Genesis::VERSION,
         name: name.to_owned(),
@@ -595,8 +551,8 @@ fn genesis(
         policies: initial_policies_digest(),
         committee,
     };
-    let mut bytes = serde_json::to_vec_pretty(&document)
-        .map_err(Failure::context("cannot write the genesis document"))?;
+    let mut bytes =
+        serde_json::to_vec_pretty(&document).context("cannot write the genesis document")?;
     bytes.push(b'\n');
-    Genesis::parse(bytes).map_err(Failure::failed)
+    Genesis::parse(bytes).map_err(FolderError::other)
 }

@@ -5,7 +5,6 @@
 //! proposals. Texts that were erased after the snapshot are erased again, and orders to erase texts that still waited are
 //! kept. Proposals that were cancelled or erased after the snapshot are cancelled.
 
-use aegis_cli::RestoreResult;
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
@@ -20,6 +19,7 @@ use super::ended::{
     EndedRight, LaterChanges, NewerData, RepeatedRow, cancellations, order_of, typed, without_group,
 };
 use super::proposals;
+use super::result::RestoreResult;
 
 /// The most log entries for erasing texts again.
 const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;

@@ -3,7 +3,6 @@
 use std::net::TcpListener;
 use std::os::unix::fs::MetadataExt as _;
 
-use aegis_cli::StartOutlook;
 use aegis_config::Config;
 use aegis_files::secret;
 use aegis_storage::OpenError;
@@ -11,15 +10,27 @@ use anyhow::{Context as _, Result, ensure};
 use rustix::fs::statvfs;
 use rustix::process::geteuid;
 
-use crate::node::api_certificate::ApiCertificate;
-use crate::node::data_folder::{check_store, disk_encryption, open_store};
-use crate::node::servers::listenable;
-use crate::node::setup::{read_credentials, read_genesis};
+use crate::api_certificate::ApiCertificate;
+use crate::data_folder::{check_store, disk_encryption, open_store};
 use crate::observe::metrics::Observers;
+use crate::servers::listenable;
+use crate::setup::{read_credentials, read_genesis};
+
+/// The state of a node whose checks found no reason why it could not start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StartOutlook {
+    Ready,
+    /// A process has the data folder open.
+    Running,
+    /// The data folder was not opened, since that would leave files in it which its owner cannot use.
+    OtherOwner {
+        uid: u32,
+    },
+}
 
 /// Reads the files that a configuration names, as a start does, but changes nothing. Returns what would keep the node
 /// from starting.
-pub(crate) fn check_files(config: &Config) -> Result<()> {
+pub fn check_files(config: &Config) -> Result<()> {
     let genesis = read_genesis(&config.cluster.genesis)?;
     read_credentials(config, &genesis)?;
     // A start would use an expired certificate, which clients refuse. So this check fails for one.
@@ -33,7 +44,7 @@ pub(crate) fn check_files(config: &Config) -> Result<()> {
 
 /// Tries the data folder and the ports. Fails with the error with which a start would fail, or if the disk is too
 /// full for writes.
-pub(crate) fn outlook(config: &Config) -> Result<StartOutlook> {
+pub fn outlook(config: &Config) -> Result<StartOutlook> {
     let dir = &config.storage.dir;
     check_store(dir)?;
     let metadata = dir.metadata();

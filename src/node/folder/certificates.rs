@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
 
+use super::authority::{self, SeenBy};
+use super::error::{FolderError, FolderResult};
 use super::plan::{address, split_address};
+use super::register::RecordedNode;
 use super::{AUTHORITY, ClusterFolder, NodeFolderInput, in_new_folder};
-use crate::connection::register::RecordedNode;
-use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::local::{Local, SeenBy};
 
 /// The files of a node's TLS certificates and their keys.
 const FILES: [(SeenBy, &str, &str); 2] = [
@@ -18,14 +18,11 @@ const FILES: [(SeenBy, &str, &str); 2] = [
 
 impl NodeFolderInput<'_> {
     /// Creates a node's TLS certificates and their keys.
-    pub(super) fn certify(&self, dir: &Path, id: u64, hosts: &[String]) -> Result<(), Failure> {
+    pub(super) fn certify(&self, dir: &Path, id: u64, hosts: &[String]) -> FolderResult<()> {
         for (seen_by, certificate, key) in FILES {
-            let credential = self
-                .local
-                .issue_certificate(&self.authority, id, hosts, seen_by)?;
-            secret::create_public(&dir.join(certificate), credential.certificate.as_bytes())
-                .map_err(Failure::failed)?;
-            secret::create(&dir.join(key), &credential.key).map_err(Failure::failed)?;
+            let credential = authority::issue_certificate(&self.authority, id, hosts, seen_by)?;
+            secret::create_public(&dir.join(certificate), credential.certificate.as_bytes())?;
+            secret::create(&dir.join(key), &credential.key)?;
         }
         Ok(())
     }
@@ -53,36 +50,27 @@ impl RecordedNode {
 impl ClusterFolder {
     /// Creates a new key and certificate for the cluster's authority. The old certificate stays in the file after the
     /// new one, so that nodes still trust what it has signed.
-    pub(crate) fn renew_authority(&self, local: &dyn Local) -> Result<PathBuf, Failure> {
-        let roots = self.read_roots(local)?;
-        let new = local.new_authority(roots.genesis.cluster_id(), None)?;
+    pub fn renew_authority(&self) -> FolderResult<PathBuf> {
+        let roots = self.read_roots()?;
+        let new = authority::create(roots.genesis.cluster_id(), None)?;
         let both = [new.certificate.as_str(), &roots.authority.certificate].concat();
         for path in [self.authority(), self.operator().join(AUTHORITY)] {
-            secret::replace_public(&path, &both).map_err(Failure::failed)?;
+            secret::replace_public(&path, &both)?;
         }
-        secret::replace(&self.authority_key(), &new.key).map_err(Failure::failed)?;
+        secret::replace(&self.authority_key(), &new.key)?;
         Ok(self.authority())
     }
 
     /// Creates new certificates and keys for a node, in a separate folder. The certificates name these hosts, or by
     /// default the node's last host.
-    pub(crate) fn renew(
-        &self,
-        local: &dyn Local,
-        id: u64,
-        hosts: &[String],
-    ) -> Result<PathBuf, Failure> {
-        let roots = self.read_roots(local)?;
+    pub fn renew(&self, id: u64, hosts: &[String]) -> FolderResult<PathBuf> {
+        let roots = self.read_roots()?;
         let mut register = self.register()?;
         let known = register.nodes.get_mut(&id);
         let hosts = match (hosts, known) {
             ([], None) => {
-                let unknown = format_args!(
-                    "{} has no record of the address of node {id}",
-                    self.dir().display()
-                );
-                return Err(Failure::say(Exit::Usage, unknown)
-                    .advise("pass the node's host name or IP address with --host"));
+                let dir = self.dir().to_owned();
+                return Err(FolderError::UnknownHost { dir, node: id });
             }
             ([], Some(node)) => vec![node.host().to_owned()],
             (hosts, known) => {
@@ -95,7 +83,7 @@ impl ClusterFolder {
         let dir = self.dir().join(format!("renewed-{id}"));
         in_new_folder(&dir, || {
             let authority = roots.authority.certificate.as_bytes();
-            secret::create_public(&dir.join(AUTHORITY), authority).map_err(Failure::failed)?;
+            secret::create_public(&dir.join(AUTHORITY), authority)?;
             roots.certify(&dir, id, &hosts)
         })?;
         register.write(&self.operator())?;

@@ -24,7 +24,7 @@ use std::collections::BTreeSet;
 use aegis_ledger::{Act, ArchiveError, Change, Command, Ordered, ProposalNo};
 
 pub(super) use cancellations::cancellations;
-pub(crate) use newer::members_in;
+pub use newer::members_in;
 pub(super) use newer::{NewerData, store_folder};
 pub(super) use rights::without_group;
 pub(super) use typed::typed;

@@ -8,8 +8,8 @@ use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::Level;
 
 use super::SEAT_KEY;
-use crate::connection::register::NodeJob;
-use crate::terminal::local::SavedMember;
+use super::register::NodeJob;
+use crate::offline::SavedMember;
 
 /// The number of seats of an `aegis dev` process: the fewest that tolerate a dishonest one.
 const TRIAL_SEATS: usize = 4;
@@ -18,15 +18,15 @@ const TRIAL_SEATS: usize = 4;
 const PORT_STEP: u16 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ports {
-    pub(crate) api: u16,
-    pub(crate) peers: u16,
-    pub(crate) events: u16,
+pub struct Ports {
+    pub api: u16,
+    pub peers: u16,
+    pub events: u16,
 }
 
 impl Ports {
     /// The ports of the `number`th node on a machine, from 1. The first node has its API at `base`.
-    pub(crate) fn of(base: u16, number: u64) -> Option<Self> {
+    pub fn of(base: u16, number: u64) -> Option<Self> {
         let step = u16::try_from(number.checked_sub(1)?)
             .ok()?
             .checked_mul(PORT_STEP)?;
@@ -41,7 +41,7 @@ impl Ports {
 
 /// The committee seats that a new node gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NodeSeating {
+pub enum NodeSeating {
     None,
     One,
     /// One seat, whose key was made on the node's own machine.
@@ -58,7 +58,7 @@ pub(super) struct NewSeat {
 }
 
 /// A seat with its key, and the node that gets it.
-pub(crate) struct SeatKey {
+pub struct SeatKey {
     pub(super) node: u64,
     pub(super) seat: NewSeat,
     pub(super) key: SecretKey,
@@ -66,16 +66,16 @@ pub(crate) struct SeatKey {
 
 impl SeatKey {
     /// Returns the node and the public key.
-    pub(crate) fn public(&self) -> (u64, Jwk) {
+    pub fn public(&self) -> (u64, Jwk) {
         (self.node, self.key.public().into())
     }
 
-    pub(crate) fn seat_name(&self) -> &str {
+    pub fn seat_name(&self) -> &str {
         &self.seat.name
     }
 
     /// The key of a node's one seat.
-    pub(crate) fn of(node: u64, name: String, key: SecretKey) -> Self {
+    pub fn of(node: u64, name: String, key: SecretKey) -> Self {
         let file = SEAT_KEY.to_owned();
         let seat = NewSeat { name, file };
         Self { node, seat, key }
@@ -83,25 +83,25 @@ impl SeatKey {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct NodePlan {
-    pub(crate) id: u64,
+pub struct NodePlan {
+    pub id: u64,
     /// The name or address at which other nodes reach this one.
-    pub(crate) host: String,
-    pub(crate) ports: Ports,
-    pub(crate) job: NodeJob,
+    pub host: String,
+    pub ports: Ports,
+    pub job: NodeJob,
     /// The node's seats in the committee.
-    pub(crate) seating: NodeSeating,
+    pub seating: NodeSeating,
     /// A file in the node's folder to log to, instead of standard error.
-    pub(crate) log_file: Option<&'static str>,
+    pub log_file: Option<&'static str>,
 
-    pub(crate) zone: Option<String>,
+    pub zone: Option<String>,
     /// The settings that the node takes over from other nodes.
-    pub(crate) settings: Settings,
+    pub settings: Settings,
 }
 
 impl NodePlan {
     /// Plans a voting node without a seat.
-    pub(crate) fn new(id: u64, host: &str, ports: Ports) -> Self {
+    pub fn new(id: u64, host: &str, ports: Ports) -> Self {
         Self {
             id,
             host: host.to_owned(),
@@ -115,7 +115,7 @@ impl NodePlan {
     }
 
     /// Plans a node with the addresses of an existing one. Returns `None` if an address has no port.
-    pub(crate) fn at(id: u64, api_address: &str, peer_address: Option<&str>) -> Option<Self> {
+    pub fn at(id: u64, api_address: &str, peer_address: Option<&str>) -> Option<Self> {
         let (host, api) = split_address(api_address)?;
         let mut ports = Ports::of(api, 1)?;
         if let Some(peer_address) = peer_address {
@@ -124,7 +124,7 @@ impl NodePlan {
         Some(Self::new(id, host, ports))
     }
 
-    pub(crate) fn saved_member(&self) -> SavedMember {
+    pub fn saved_member(&self) -> SavedMember {
         SavedMember {
             id: self.id,
             name: self.name(),
@@ -133,19 +133,19 @@ impl NodePlan {
             api_address: self.api_address(),
         }
     }
-    pub(crate) fn name(&self) -> String {
+    pub fn name(&self) -> String {
         format!("node-{}", self.id)
     }
 
-    pub(crate) fn is_witness(&self) -> bool {
+    pub fn is_witness(&self) -> bool {
         self.job == NodeJob::Witness
     }
 
-    pub(crate) fn is_standby(&self) -> bool {
+    pub fn is_standby(&self) -> bool {
         self.job == NodeJob::Standby
     }
 
-    pub(crate) fn has_seat(&self) -> bool {
+    pub fn has_seat(&self) -> bool {
         self.seating != NodeSeating::None
     }
 
@@ -170,19 +170,19 @@ impl NodePlan {
         address(&self.host, port)
     }
 
-    pub(crate) fn api_address(&self) -> String {
+    pub fn api_address(&self) -> String {
         self.address(self.ports.api)
     }
 
-    pub(crate) fn peer_address(&self) -> String {
+    pub fn peer_address(&self) -> String {
         self.address(self.ports.peers)
     }
 
-    pub(crate) fn events_address(&self) -> String {
+    pub fn events_address(&self) -> String {
         self.address(self.ports.events)
     }
 
-    pub(crate) fn endpoint(&self) -> String {
+    pub fn endpoint(&self) -> String {
         let scheme = if self.listens_on_loopback() {
             "http"
         } else {
@@ -214,7 +214,7 @@ impl NodePlan {
     }
 
     /// Whether only the node's own machine can reach the node's API.
-    pub(crate) fn listens_on_loopback(&self) -> bool {
+    pub fn listens_on_loopback(&self) -> bool {
         self.listen(self.ports.api).ip().is_loopback()
     }
 
@@ -230,12 +230,7 @@ impl NodePlan {
     }
 
     /// The node's configuration. The files of its folder have the default names, except those that are set here.
-    pub(crate) fn config(
-        &self,
-        admin_token: Digest,
-        plain_http: bool,
-        founders: &[Self],
-    ) -> Config {
+    pub fn config(&self, admin_token: Digest, plain_http: bool, founders: &[Self]) -> Config {
         let (id, name) = (self.id, self.name());
         let mut config = Config::new(NodeConfig { id, name }, admin_token);
         // A trial cluster is never upgraded, so it can try the rules of the next level.
@@ -275,7 +270,7 @@ pub(super) fn address(host: &str, port: u16) -> String {
 }
 
 /// Returns the host and the port of an address.
-pub(crate) fn split_address(address: &str) -> Option<(&str, u16)> {
+pub fn split_address(address: &str) -> Option<(&str, u16)> {
     let (host, port) = address.rsplit_once(':')?;
     Some((host.trim_matches(['[', ']']), port.parse().ok()?))
 }

@@ -11,25 +11,26 @@ use std::path::Path;
 use aegis_answers::cluster::Member;
 use aegis_crypto::Jwk;
 use aegis_files::secret;
+use anyhow::Context as _;
 use serde::{Deserialize, Serialize};
 
-use crate::terminal::failure::Failure;
+use super::error::FolderResult;
 
 const FILE: &str = "cluster.json";
 
 /// The file `cluster.json` in the operator's folder.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Register {
+pub struct Register {
     /// The cluster's incarnation. Each restore begins a new one.
-    pub(crate) incarnation: u64,
+    pub incarnation: u64,
     /// How often the cluster was restored. Each restore gives out other numbers than the ones before.
     #[serde(default)]
-    pub(crate) restores: u64,
+    pub restores: u64,
     /// Every node whose files `aegis` created in this cluster's folder.
-    pub(crate) nodes: BTreeMap<u64, RecordedNode>,
+    pub nodes: BTreeMap<u64, RecordedNode>,
     /// Whether nodes also serve other machines over plain HTTP. Clusters of older versions do.
     #[serde(default = "served")]
-    pub(crate) plain_http: bool,
+    pub plain_http: bool,
 }
 
 const fn served() -> bool {
@@ -49,29 +50,29 @@ impl Default for Register {
 
 /// A node in the register.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RecordedNode {
+pub struct RecordedNode {
     /// The address of the node's API.
-    pub(crate) api_address: String,
+    pub api_address: String,
     /// The address for other nodes.
     #[serde(default)]
-    pub(crate) peer_address: Option<String>,
+    pub peer_address: Option<String>,
     /// The public key for a committee seat. The private key is in the node's folder, even while the node has no seat.
     #[serde(default)]
-    pub(crate) seat_key: Option<Jwk>,
+    pub seat_key: Option<Jwk>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) zone: Option<String>,
+    pub zone: Option<String>,
     /// The job for which the node was created, unless it was meant to vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) job_without_vote: Option<NodeJob>,
+    pub job_without_vote: Option<NodeJob>,
     /// True if a restore has left the node out. Its number stays taken, but not its addresses.
     #[serde(default, skip_serializing_if = "Not::not")]
-    pub(crate) is_gone: bool,
+    pub is_gone: bool,
 }
 
 /// The job of a node, in the order in which a restore numbers the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum NodeJob {
+pub enum NodeJob {
     Voter,
     Witness,
     Standby,
@@ -80,7 +81,7 @@ pub(crate) enum NodeJob {
 
 impl NodeJob {
     /// Returns the job that a member has while it does not vote.
-    pub(crate) fn without_vote(member: &Member) -> Option<Self> {
+    pub fn without_vote(member: &Member) -> Option<Self> {
         match (member.votes(), member.standby, member.witness) {
             (true, ..) => None,
             (_, true, _) => Some(Self::Standby),
@@ -90,14 +91,14 @@ impl NodeJob {
     }
 
     /// Returns the job of a founding member. The voting ones have the lower numbers.
-    pub(crate) const fn of_founder(id: u64, voters: u64) -> Self {
+    pub const fn of_founder(id: u64, voters: u64) -> Self {
         match id > voters {
             true => Self::Witness,
             false => Self::Voter,
         }
     }
 
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Voter => "voting node",
             Self::Witness => "witness",
@@ -109,24 +110,22 @@ impl NodeJob {
 
 impl Register {
     /// Reads the register. Returns `None` if an older version created the cluster, which wrote no register.
-    pub(crate) fn read(operator: &Path) -> Result<Option<Self>, Failure> {
+    pub fn read(operator: &Path) -> FolderResult<Option<Self>> {
         let path = operator.join(FILE);
-        let what = format!("cannot read {}", path.display());
+        let what = || format!("cannot read {}", path.display());
         match fs::read(&path) {
-            Ok(text) => {
-                let read = serde_json::from_slice(&text);
-                read.map(Some).map_err(Failure::context(what))
-            }
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(Failure::context(what)(error)),
+            text => {
+                let read = serde_json::from_slice(&text.with_context(what)?);
+                Ok(Some(read.with_context(what)?))
+            }
         }
     }
 
     /// Writes the register, and replaces the old one.
-    pub(crate) fn write(&self, operator: &Path) -> Result<(), Failure> {
-        let mut text =
-            serde_json::to_string_pretty(self).map_err(Failure::context("cannot write JSON"))?;
+    pub fn write(&self, operator: &Path) -> FolderResult<()> {
+        let mut text = serde_json::to_string_pretty(self).context("cannot write JSON")?;
         text.push('\n');
-        secret::replace(&operator.join(FILE), &text).map_err(Failure::failed)
+        Ok(secret::replace(&operator.join(FILE), &text)?)
     }
 }

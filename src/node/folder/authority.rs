@@ -1,0 +1,57 @@
+//! Creates the cluster's certificate authority, and the certificates of nodes.
+
+use aegis_crypto::Digest;
+use aegis_peers::ca::{Ca, HostName};
+use aegis_peers::{ClusterId, NodeId};
+use anyhow::{Context as _, Result};
+use zeroize::Zeroizing;
+
+/// The peers that check a certificate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum SeenBy {
+    Nodes,
+    /// Clients of the API, including browsers.
+    Clients,
+}
+
+/// A certificate with its private key, both as PEM.
+pub(super) struct Credential {
+    pub(super) certificate: String,
+    /// The private key (PKCS#8).
+    pub(super) key: Zeroizing<String>,
+}
+
+/// Creates the authority, or renews it if there is a `key`.
+pub(super) fn create(cluster_id: Digest, key: Option<&str>) -> Result<Credential> {
+    let cluster = ClusterId(*cluster_id.as_bytes());
+    let authority = match key {
+        Some(key) => Ca::renew(cluster, key)?,
+        None => Ca::generate(cluster)?,
+    };
+    Ok(Credential {
+        certificate: authority.certificate_pem().to_owned(),
+        key: authority.key_pem(),
+    })
+}
+
+pub(super) fn issue_certificate(
+    authority: &Credential,
+    node: u64,
+    hosts: &[String],
+    seen_by: SeenBy,
+) -> Result<Credential> {
+    let authority = Ca::from_pem(&authority.certificate, &authority.key)?;
+    let node = NodeId::new(node).context("node ids start at 1")?;
+    let hosts = hosts
+        .iter()
+        .map(|host| host.parse())
+        .collect::<Result<Vec<HostName>, _>>()?;
+    let issued = match seen_by {
+        SeenBy::Nodes => authority.issue(node, &hosts),
+        SeenBy::Clients => authority.issue_for_clients(node, &hosts),
+    }?;
+    Ok(Credential {
+        certificate: issued.certificate_pem,
+        key: issued.key_pem,
+    })
+}

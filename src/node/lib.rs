@@ -1,0 +1,50 @@
+//! A node. [`start()`] puts it together from its parts, [`Node`] stops them, and [`serve`] does both for `aegis serve`.
+//!
+//! | module | job |
+//! | --- | --- |
+//! | [`folder`] | the files of a cluster and its nodes, as `aegis init` writes them |
+//! | [`offline`] | restores and checks, which need no running node |
+//! | [`cluster`] | manages the members, the leader and the level |
+//! | [`observe`] | metrics, logs and traces |
+//!
+//! The other modules are the parts of a running node. This crate prints nothing and knows no exit codes.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
+
+mod admission;
+mod alarms;
+mod api_certificate;
+mod backend;
+mod cleaning;
+pub mod cluster;
+mod comparison;
+mod connections;
+mod data_folder;
+mod drafts;
+pub mod folder;
+mod founders;
+mod leaderless;
+mod machine;
+pub mod observe;
+pub mod offline;
+mod own_records;
+mod preparer;
+mod process;
+mod received;
+mod recorder;
+mod renewal;
+mod replica;
+mod running;
+mod seat;
+mod servers;
+mod setup;
+mod start;
+mod tasks;
+#[cfg(test)]
+mod tests;
+mod validator_links;
+
+pub use admission::AdmissionControl;
+pub use process::{ReadyCallback, serve};
+pub use running::Node;
+pub use start::start;
