@@ -1,5 +1,6 @@
 //! HTTP helpers that work with any server, not only with nodes.
 
+use std::error::Error;
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -112,11 +113,18 @@ pub fn one_line(text: &str) -> String {
 /// Explains why there is no answer, with the message of the innermost cause. That message is the most specific one, and
 /// the outer ones repeat the URL, which the caller already shows.
 pub fn reason_of(error: &reqwest::Error) -> String {
-    let mut cause: &dyn std::error::Error = error;
+    let mut cause: &dyn Error = error;
     while let Some(source) = cause.source() {
         cause = source;
     }
     cause.to_string()
+}
+
+/// Formats an error with all its causes.
+pub fn with_causes(error: &dyn Error) -> String {
+    let causes = std::iter::successors(Some(error), |&error| error.source());
+    let texts: Vec<_> = causes.map(ToString::to_string).collect();
+    texts.join(": ")
 }
 
 #[cfg(test)]

@@ -14,6 +14,8 @@ use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use aegis_drafts::{Crdt, Delta, VersionVector};
+use aegis_files::secret;
+use tempfile::{NamedTempFile, TempPath};
 
 use crate::key::ObjectKey;
 use crate::record;
@@ -113,12 +115,10 @@ impl ObjectFiles {
         let unfinished = path.with_extension(UNFINISHED);
         let mut options = File::options();
         options.write(true).create(true).truncate(true).mode(0o600);
-        let mut file = options.open(&unfinished)?;
-        let written = file.write_all(content).and_then(|()| file.sync_all());
-        if let Err(error) = written.and_then(|()| fs::rename(&unfinished, path)) {
-            return fs::remove_file(&unfinished).and(Err(error));
-        }
-        File::open(&self.dir)?.sync_all()
+        let file = options.open(&unfinished)?;
+        let mut file = NamedTempFile::from_parts(file, TempPath::try_from_path(unfinished)?);
+        file.as_file_mut().write_all(content)?;
+        secret::persist(file, path)
     }
 
     fn create_dir(&self) -> io::Result<()> {

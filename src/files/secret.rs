@@ -18,6 +18,7 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::SecretKey;
 use aegis_crypto::key::PemError;
 use rustix::process::{getegid, geteuid, getgroups};
+use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 /// Permissions of a secret file and of a folder that holds some.
@@ -210,15 +211,20 @@ pub fn replace_public(path: &Path, text: &str) -> Result<(), SecretError> {
 
 fn replace_with(path: &Path, text: &str, mode: u32) -> Result<(), SecretError> {
     let write = || {
-        let mut file = tempfile::NamedTempFile::new_in(parent(path))?;
+        let mut file = NamedTempFile::new_in(parent(path))?;
         file.write_all(text.as_bytes())?;
         file.as_file()
             .set_permissions(Permissions::from_mode(mode))?;
-        file.as_file().sync_all()?;
-        file.persist(path)?;
-        sync_parent(path)
+        persist(file, path)
     };
     write().map_err(|source| creation(path, source))
+}
+
+/// Gives a new file its name, and makes both durable. It replaces an older file of this name.
+pub fn persist(file: NamedTempFile, path: &Path) -> io::Result<()> {
+    file.as_file().sync_all()?;
+    file.persist(path)?;
+    sync_parent(path)
 }
 
 /// The folder of a file.

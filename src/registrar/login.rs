@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use aegis_client::others::with_causes;
 use aegis_crypto::{Digest, SecretKey};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -19,7 +20,7 @@ use reqwest::Url;
 use serde_json::{Map, Value};
 
 use crate::admission::{Claims, JoinRules, NotAdmitted};
-use crate::provider::{Provider, ProviderError, ProviderFields, chain, explained};
+use crate::provider::{Provider, ProviderError, ProviderFields, explained};
 
 /// How long a person has to log in at the provider.
 const LOGIN_WITHIN: Duration = Duration::from_secs(600);
@@ -78,7 +79,7 @@ pub(crate) enum LoginError {
 }
 
 fn refused(error: impl std::error::Error) -> LoginError {
-    LoginError::Refused(chain(&error))
+    LoginError::Refused(with_causes(&error))
 }
 
 /// Removes control characters from a name and cuts it to the length that the ledger accepts.

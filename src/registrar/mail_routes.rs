@@ -5,6 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_client::others::with_causes;
 use aegis_mailing::{ALLOW_PATH, CONFIRM_PATH, MailAddress, UNSUBSCRIBE_PATH};
 use axum::body::{Body, to_bytes};
 use axum::extract::{Path, State};
@@ -18,7 +19,6 @@ use tokio::time::timeout;
 use crate::invitation::Invitation;
 use crate::mail_desk::{MailError, MailQueuing};
 use crate::pages::{ErrorPage, escaped, titled_page};
-use crate::provider::chain;
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::signed::Signed;
@@ -203,12 +203,12 @@ impl MailError {
 impl From<MailError> for JoinRefusal {
     fn from(error: MailError) -> Self {
         let (status, code) = error.status_and_code();
-        refusal(status, code, chain(&error))
+        refusal(status, code, with_causes(&error))
     }
 }
 
 impl From<MailError> for ErrorPage {
     fn from(error: MailError) -> Self {
-        Self::new(error.status_and_code().0, chain(&error), "")
+        Self::new(error.status_and_code().0, with_causes(&error), "")
     }
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use aegis_answers::plain;
-use aegis_client::others::{client_of_others, read_within, reason_of};
+use aegis_client::others::{client_of_others, read_within, reason_of, with_causes};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use openidconnect::core::{
@@ -322,19 +322,7 @@ impl ProviderRefusal {
 
 /// Explains why the provider gave no tokens.
 pub(crate) fn explained(error: &TokenError) -> String {
-    ProviderRefusal::of(error).map_or_else(|| chain(error), |refusal| refusal.to_string())
-}
-
-/// Formats an error with its causes.
-pub(crate) fn chain(error: &dyn std::error::Error) -> String {
-    let mut words = error.to_string();
-    let mut cause = error.source();
-    while let Some(error) = cause {
-        words.push_str(": ");
-        words.push_str(&error.to_string());
-        cause = error.source();
-    }
-    words
+    ProviderRefusal::of(error).map_or_else(|| with_causes(error), |refusal| refusal.to_string())
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use aegis_answers::ProblemDocument;
 use aegis_client::ClientError;
+use aegis_client::others::with_causes;
 use aegis_files::state::StateError;
 use aegis_ledger::INVITATION_RULE;
 use axum::response::{IntoResponse, Response};
@@ -10,7 +11,6 @@ use serde_json::json;
 
 use crate::invitation::NotEnrolled;
 use crate::inviter::InviteError;
-use crate::provider::chain;
 use crate::queue::QueueError;
 
 /// An error answer, in the form of the API's problem documents.
@@ -71,7 +71,11 @@ impl From<InviteError> for JoinRefusal {
     fn from(error: InviteError) -> Self {
         match error {
             InviteError::Cluster(error) => error.into(),
-            error => refusal(StatusCode::INTERNAL_SERVER_ERROR, "internal", chain(&error)),
+            error => refusal(
+                StatusCode::INTERNAL_SERVER_ERROR,
+                "internal",
+                with_causes(&error),
+            ),
         }
     }
 }
@@ -122,7 +126,7 @@ impl From<QueueError> for JoinRefusal {
                 (StatusCode::INTERNAL_SERVER_ERROR, "internal")
             }
         };
-        refusal(status, code, chain(&error))
+        refusal(status, code, with_causes(&error))
     }
 }
 

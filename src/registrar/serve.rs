@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_client::others::with_causes;
 use aegis_http::HttpService;
 use aegis_probes::ServiceHealth;
 use futures::FutureExt as _;
 use tokio::net::TcpListener;
 
-use crate::provider::chain;
 use crate::routes::{routes, uploads};
 use crate::server::RegistrarServer;
 
@@ -31,7 +31,7 @@ impl RegistrarServer {
             .prepare(&self.public_url)
             .err()
             .map(|error| {
-                note(format!("members cannot get mail: {}", chain(&error)));
+                note(format!("members cannot get mail: {}", with_causes(&error)));
                 health.chore("mail_folder").setback()
             });
         let (keys, deletion) = (health.chore("waiting_keys"), health.chore("deletion"));

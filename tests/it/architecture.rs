@@ -30,7 +30,12 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("aegis-drafts", &["aegis-crypto", "aegis-ledger"]),
     (
         "aegis-drafting",
-        &["aegis-crypto", "aegis-drafts", "aegis-ledger"],
+        &[
+            "aegis-crypto",
+            "aegis-drafts",
+            "aegis-files",
+            "aegis-ledger",
+        ],
     ),
     ("aegis-storage", &["aegis-crypto", "aegis-ledger"]),
     ("aegis-peers", &["aegis-crypto"]),

@@ -1,8 +1,6 @@
 //! The body of `POST /mirror/gossip` and of its answer. `docs/mirrors.md` describes the fields.
 
-use std::error::Error;
-
-use aegis_client::others::one_line;
+use aegis_client::others::{one_line, with_causes};
 use aegis_crypto::Digest;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_gossip::ADDRESSES_PER_MESSAGE_MAX;
@@ -45,10 +43,7 @@ impl MessageFault {
 
     /// The fault and its causes on one line.
     pub(super) fn in_words(&self) -> String {
-        let first: &dyn Error = self;
-        let causes = std::iter::successors(Some(first), |error| (*error).source());
-        let causes: Vec<_> = causes.map(ToString::to_string).collect();
-        one_line(&causes.join(": "))
+        one_line(&with_causes(self))
     }
 }
 

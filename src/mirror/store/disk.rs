@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use aegis_files::secret::{parent, sync_parent};
+use aegis_files::secret::{self, parent, sync_parent};
 use rustix::io::Errno;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -85,10 +85,7 @@ impl Incoming {
 /// Gives a new file its name, and makes both durable.
 pub(crate) fn persist(file: NamedTempFile, path: &Path) -> FileResult<()> {
     create_folder(parent(path))?;
-    let synced = file.as_file().sync_all();
-    let named = synced.and_then(|()| Ok(file.persist(path)?));
-    let durable = named.and_then(|_| sync_parent(path));
-    durable.map_err(MirrorFileError::at(path))
+    secret::persist(file, path).map_err(MirrorFileError::at(path))
 }
 
 /// Creates a folder and those above it, unless they exist.

@@ -3,7 +3,7 @@
 use std::error::Error;
 
 use aegis_client::ClientError;
-use aegis_client::others::one_line;
+use aegis_client::others::{self, one_line};
 use aegis_crypto::Digest;
 
 use crate::store::disk::MirrorFileError;
@@ -72,9 +72,7 @@ impl SyncError {
 
 /// An error with its causes, on one line of limited length.
 pub(super) fn with_causes(error: &dyn Error) -> String {
-    let causes = std::iter::successors(Some(error), |&error| error.source());
-    let texts: Vec<_> = causes.map(ToString::to_string).collect();
-    one_line(&texts.join(": "))
+    one_line(&others::with_causes(error))
 }
 
 /// The first error of steps that do not depend on each other.
