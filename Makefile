@@ -82,6 +82,11 @@ types: test-deps ## Write clients/js/types from the JavaScript client
 reference: deps ## Write docs/reference/commands from the help texts
 	cargo test $(DEV) --lib -- --ignored write_the_command_reference
 
+.PHONY: bundles
+bundles: test-deps ## Write src/web/bundles from the scripts of the pages and the JavaScript client
+	rm -rf src/web/bundles
+	scripts/bundles src/web/bundles
+
 .PHONY: lint
 lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
 	cargo fmt --all --check

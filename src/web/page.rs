@@ -68,7 +68,7 @@ impl HtmlPage {
             Script::Drafting => (&*DRAFT_STYLE, &*DRAFT_STYLE_HASH),
             _ => (&*STYLE, &*STYLE_HASH),
         };
-        let script = script.module();
+        let script = script.bundle();
         let look = html
             .split_once(LOOK_STYLE)
             .and_then(|(_, rest)| rest.split_once("</style>"));

@@ -1,4 +1,4 @@
-//! The clients' packages as people install them from the repository. No cluster is needed.
+//! The clients' packages as people install them from the repository, and the bundles of the pages. No cluster is needed.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -79,6 +79,25 @@ fn programs_in_typescript_find_the_types() {
         let options = ["--strict", "--noEmit", "--target", "es2022"];
         let how = ["--module", module, "--moduleResolution", resolution];
         run(tsc().args(options).args(how).arg(&program));
+    }
+}
+
+#[test]
+fn pages_contain_the_bundles_of_the_current_modules() {
+    const BUNDLE_BYTES_MAX: usize = 50_000;
+    let folder = tempfile::tempdir().unwrap();
+    run(Command::new(project("scripts/bundles")).arg(folder.path()));
+    let bundles = files(folder.path());
+    assert!(
+        bundles == files(&project("src/web/bundles")),
+        "src/web/bundles were made from other modules; `make bundles` writes them anew"
+    );
+    for (name, text) in bundles {
+        assert!(text.len() < BUNDLE_BYTES_MAX, "{name}: {}", text.len());
+        // Both change where a browser finds the end of the script in the page.
+        for markup in ["</script", "<!--"] {
+            assert!(!text.to_lowercase().contains(markup), "{name}: {markup}");
+        }
     }
 }
 

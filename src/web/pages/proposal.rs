@@ -166,7 +166,6 @@ pub(super) async fn page(
     }
     let script = match page.ballot {
         Some(_) if page.shell.signs => Script::Reading,
-        Some(_) if proposal.state.secret => Script::SecretVoting,
         Some(_) => Script::Voting,
         None => Script::Reading,
     };

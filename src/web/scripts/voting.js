@@ -172,7 +172,6 @@ function showIfUnsent(form) {
 /** @param {HTMLFormElement} form */
 function enableVoting(form) {
   let isUnsent = false;
-  // Only the page of a secret vote has the modules that encrypt.
   const challenge = form.querySelector('[data-challenge]') ? challengeFor(form) : undefined;
   // While an encrypted ballot is sent, its answer and its code must stay as they are.
   const locked = challenge ? 'button, fieldset' : 'button[type=submit]';

@@ -34,7 +34,7 @@ process.once('uncaughtException', async (error) => {
 });
 
 /** Opens a window with its own storage, like another device. */
-export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {}) {
+export async function openWindow(options = {}) {
   // Caddy signs the certificate of the site itself.
   const context = await browser.newContext({ viewport: DESK, ignoreHTTPSErrors: true, ...options });
   const page = await context.newPage();
@@ -52,7 +52,7 @@ export async function openWindow({ bytesMax = PAGE_BYTES_MAX, ...options } = {})
   page.on('response', async (response) => {
     if (response.request().resourceType() !== 'document') return;
     const size = (await response.body().catch(() => '')).length;
-    if (size > bytesMax) faults.push(`${response.url()} has ${size} bytes`);
+    if (size > PAGE_BYTES_MAX) faults.push(`${response.url()} has ${size} bytes`);
   });
   return page;
 }

@@ -3,16 +3,18 @@
 // Standard input has a JSON array: the HTML and the signed text of each description, a text as pages show it, and that text.
 
 import assert from 'node:assert';
-import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { browser } from './browser.mjs';
 
 const [cases, shown, alphabet] = await json(process.stdin);
 const page = await browser.newPage();
-const source = (name) => readFileSync(new URL(`../../../src/web/scripts/${name}.js`, import.meta.url), 'utf8');
-await page.addScriptTag({ content: ['markdown', 'shown'].map(source).join('').replace(/^(import .*|export )/gm, '') });
+const entry = fileURLToPath(new URL('../../../src/web/scripts/shown.js', import.meta.url));
+const { outputFiles: [bundle] } = await build({ entryPoints: [entry], bundle: true, globalName: 'script', write: false });
+await page.addScriptTag({ content: bundle.text });
 
-assert(await page.evaluate((text) => globalThis.shownText(text), alphabet) === shown, 'the script replaces other characters');
+assert(await page.evaluate((text) => globalThis.script.shownText(text), alphabet) === shown, 'the script replaces other characters');
 
 // These checks know nothing of Markdown. They look at what a reader sees.
 await page.evaluate(() => {
@@ -54,7 +56,7 @@ const faults = await page.evaluate((all) => JSON.parse(all).flatMap(([html, desc
     'a link leads elsewhere': [() => having('a'), (node) => { node.href = 'https://b.example'; }],
     'an item has another number': [() => having('ol > li'), (node) => { node.value += 1; }],
   };
-  const isAccepted = () => globalThis.showsDescription(document, { title: 'Title', description });
+  const isAccepted = () => globalThis.script.showsDescription(document, { title: 'Title', description });
   document.body.innerHTML = html;
   if (!isAccepted()) return [{ number, fault: 'it is refused', description, html }];
   const [disguise] = Object.entries(disguises).find(([, isFound]) => isFound(description)) ?? [];

@@ -6,8 +6,7 @@ import assert from 'node:assert';
 import { examine, finish, join, openWindow } from './browser.mjs';
 
 const [link] = process.argv.slice(2);
-// The page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 95_000 });
+const page = await openWindow();
 await join(page, link);
 const origin = new URL(page.url()).origin;
 

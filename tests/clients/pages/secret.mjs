@@ -10,8 +10,7 @@ import { ballotCode } from '../../../clients/js/secret.js';
 import { examine, finish, openWindow, useKey } from './browser.mjs';
 
 const [address, agent, file, answer] = process.argv.slice(2);
-// Only the page of a secret vote has the modules that encrypt.
-const page = await openWindow({ bytesMax: 95_000 });
+const page = await openWindow();
 await page.goto(address);
 await page.getByText('This browser has no key of yours').waitFor();
 await useKey(page, agent, file);

@@ -2,14 +2,12 @@
 // a node, while requests and answers get lost and the tabs reload.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { Refused } from '../../../clients/js/errors.js';
+import { DraftSession } from '../../../src/web/scripts/draftsession.js';
+import { SharedText, typedSplice } from '../../../src/web/scripts/sharedtext.js';
 
 const HISTORIES = 150;
 const STEPS = 80;
-
-const source = (path) => readFileSync(new URL(`../../../${path}.js`, import.meta.url), 'utf8').replace(/^import .*/gm, '');
-const modules = ['clients/js/errors', 'src/web/scripts/sharedtext', 'src/web/scripts/draftsession'].map(source).join('');
-const { DraftSession, Refused, SharedText, typedSplice } = await import(`data:text/javascript,${encodeURIComponent(modules)}`);
 
 // The caret tells which of equal characters was typed, and no splice ends inside of a surrogate pair.
 assert.deepEqual(typedSplice('aa', 'aaa', 1), { at: 0, delete: 0, insert: 'a' });

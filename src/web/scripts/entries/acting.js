@@ -1,0 +1,4 @@
+// Signs and sends governance commands.
+
+import './reading.js';
+import '../acting.js';

@@ -1,0 +1,4 @@
+// Invites people, and creates replacement links.
+
+import './reading.js';
+import '../inviting.js';

@@ -1,0 +1,5 @@
+// Manages the keys of this browser.
+
+import './reading.js';
+import '../acting.js';
+import '../keys.js';

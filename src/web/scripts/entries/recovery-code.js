@@ -1,0 +1,4 @@
+// Makes a recovery code.
+
+import './reading.js';
+import '../code.js';

@@ -1,0 +1,4 @@
+// Verifies the certificate of a decision.
+
+import './reading.js';
+import '../proof.js';

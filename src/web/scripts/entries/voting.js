@@ -1,0 +1,4 @@
+// Signs and sends a ballot. In a secret vote, it encrypts the ballot first.
+
+import './reading.js';
+import '../voting.js';
