@@ -10,12 +10,18 @@
 //! Names for programs, such as those of fields, commands and rules, are data. The only text that is replicated at later
 //! levels is the expectation in a [`JsonError`] of `aegis_crypto`, which must not change either.
 
+mod conversions;
+mod phrases;
+mod values;
+
 use aegis_crypto::claims::Step;
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::BallotProofError;
 use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
+use self::phrases::{ask_again, choice_of, no_joint_key, own_space, rounds_text, together};
+pub(crate) use self::values::{Limit, OracleTask, OtherKey, Unit};
 use crate::refusals::counting::CountingFault;
 use crate::refusals::format::FormatFault;
 use crate::refusals::invitation::InvitationFault;
@@ -751,155 +757,6 @@ pub enum Reason {
     Signer(Box<SignerFault>),
     #[error("{0}")]
     Format(Box<FormatFault>),
-}
-
-/// A property of a space that can have a limit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum Limit {
-    #[error("members")]
-    Members,
-    #[error("undecided proposals")]
-    OpenProposals,
-    #[error("ballots a day")]
-    Ballots,
-    #[error("megabytes")]
-    Megabytes,
-}
-
-/// The unit in which the length of a text or list is given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum Unit {
-    #[error("bytes")]
-    Bytes,
-    #[error("characters")]
-    Characters,
-    #[error("items")]
-    Items,
-}
-
-/// A task that only oracles and administrators may do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum OracleTask {
-    #[error("report on agents")]
-    ReportOnAgents,
-    #[error("report on stakes")]
-    ReportOnStakes,
-    #[error("report on {0}")]
-    ReportOn(ProposalNo),
-    #[error("verify outcomes")]
-    VerifyOutcomes,
-}
-
-/// The key that a statement names, and the key that the agent has.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OtherKey {
-    pub(crate) named: Kid,
-    pub(crate) current: Kid,
-}
-
-impl Reason {
-    /// A number that is not between 0 and 1.
-    pub(crate) const fn outside_unit(found: Ppb) -> Self {
-        Self::Outside {
-            found,
-            least: Ppb(0),
-            most: Ppb::ONE,
-        }
-    }
-}
-
-impl From<JsonError> for Reason {
-    fn from(error: JsonError) -> Self {
-        Self::Json(Box::new(error))
-    }
-}
-
-impl From<TierFault> for Reason {
-    fn from(fault: TierFault) -> Self {
-        Self::Tier(Box::new(fault))
-    }
-}
-
-impl From<FormatFault> for Reason {
-    fn from(fault: FormatFault) -> Self {
-        Self::Format(Box::new(fault))
-    }
-}
-
-impl From<SignerFault> for Reason {
-    fn from(fault: SignerFault) -> Self {
-        Self::Signer(Box::new(fault))
-    }
-}
-
-impl From<StandingFault> for Reason {
-    fn from(fault: StandingFault) -> Self {
-        Self::StandingVote(fault)
-    }
-}
-
-impl From<CertificateError> for Reason {
-    fn from(error: CertificateError) -> Self {
-        Self::Certificate(Box::new(error))
-    }
-}
-
-fn own_space(own: Option<&SpaceId>) -> String {
-    match own {
-        Some(own) => format!("its author is of the space {own}, which the document has to name"),
-        None => "its author is of no space but `default`; leave it out".to_owned(),
-    }
-}
-
-fn no_joint_key(missing: &[SeatName]) -> String {
-    let seats: Vec<_> = missing.iter().map(SeatName::as_str).collect();
-    match seats.as_slice() {
-        [] => "the committee has no joint key ready; try again in a few seconds".to_owned(),
-        seats => format!(
-            "the committee has no joint key ready, and waits for the seats {}",
-            seats.join(", ")
-        ),
-    }
-}
-
-fn ask_again(rule: &Name) -> String {
-    format!("GET /approval-rules/{rule}?requester= has what a request must say")
-}
-
-fn rounds_text(rounds: u32) -> String {
-    match rounds {
-        1 => "a round".to_owned(),
-        _ => format!("{rounds} rounds"),
-    }
-}
-
-fn together(conditions: &[Condition]) -> String {
-    let words = conditions
-        .iter()
-        .map(|condition| format!("`{}` {}", condition.field, condition.is.as_json()));
-    words.collect::<Vec<_>>().join(" and ")
-}
-
-/// What a ballot can contain under a voting method.
-const fn choice_of(method: Method, has_options: bool) -> &'static str {
-    match method {
-        Method::SimpleMajority
-        | Method::SuperMajority
-        | Method::Unanimous
-        | Method::ConfidenceWeighted
-        | Method::KOfN => "`choice` with for, against or abstain",
-        Method::Quadratic if !has_options => {
-            "`allocation` with the credits for one side, like {\"for\": 25}, or `choice` with abstain"
-        }
-        Method::Quadratic => "`allocation` with credits for options, or `choice` with abstain",
-        Method::Plurality => "`choice` with an option or abstain",
-        Method::Approval | Method::Budget => {
-            "`approvals` with the options approved of, or `choice` with abstain"
-        }
-        Method::RankedChoice | Method::Condorcet => {
-            "`ranking` with options from the best on, or `choice` with abstain"
-        }
-    }
 }
 
 #[cfg(test)]
