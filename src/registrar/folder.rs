@@ -1,5 +1,9 @@
 //! Lists the files in the registrar's folder.
 
+pub(crate) mod invitees;
+pub(crate) mod key_notes;
+pub(crate) mod queue;
+
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};

@@ -7,9 +7,9 @@ use aegis_ledger::acts::{RecordInvitations, RevokeInvitation};
 use aegis_ledger::{ACT_LIST_MAX, AgentId, Principal, Role, SignedInvitation};
 use tokio::task::spawn_blocking;
 
+use crate::folder::invitees::DraftInvitation;
+use crate::folder::queue::JoinQueue;
 use crate::invitation::Invitation;
-use crate::invitees::DraftInvitation;
-use crate::queue::JoinQueue;
 
 /// Invitations cannot be issued.
 #[derive(Debug, thiserror::Error)]

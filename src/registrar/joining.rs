@@ -13,12 +13,12 @@ use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
 
+use crate::folder::queue::ReplacementLink;
 use crate::invitation::{Invitation, NotEnrolled};
 use crate::messages::{Enrolled, JoinAnswer, JoinWithInvitation};
-use crate::queue::ReplacementLink;
 use crate::refusal::{JoinRefusal, refusal, used};
-use crate::registered::RegisteredKeys;
 use crate::server::RegistrarServer;
+use crate::server::registered::RegisteredKeys;
 
 /// What the ledger says about an invitation that has not been revoked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

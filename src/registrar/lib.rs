@@ -6,50 +6,32 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod admission;
-mod busy_spaces;
 mod chores;
 mod client;
-mod devices;
 mod folder;
 mod invitation;
-mod invitee_erasure;
-mod invitees;
+mod invitations;
 mod inviter;
-mod inviting;
 mod joining;
-mod key_list;
-mod key_notes;
+mod keys;
 pub mod lists;
 mod login;
-mod mail_desk;
-mod mail_erasure;
-mod mail_routes;
+mod mail;
 mod messages;
-mod owners;
-mod pages;
-mod provider;
-mod qr;
-mod queue;
 mod refusal;
-mod registered;
-mod replacement;
-mod roster;
 mod routes;
 mod serve;
 mod server;
 mod signed;
-mod used_statements;
-mod waiting_keys;
 
-pub use admission::JoinRules;
 pub use client::{JoinError, RegistrarClient, base_url};
+pub use folder::invitees::{Invitee, Invitees};
+pub use folder::queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError, ReplacementLink};
 pub use invitation::{Invitation, NotEnrolled};
-pub use invitees::{Invitee, Invitees};
+pub use invitations::roster::Roster;
 pub use inviter::{InviteError, Inviter};
 pub use login::Logins;
+pub use login::admission::JoinRules;
+pub use login::provider::{Provider, ProviderError, ProviderSetupError};
 pub use messages::{ClusterFacts, Enrolled};
-pub use provider::{Provider, ProviderError, ProviderSetupError};
-pub use queue::{DeviceRequest, JoinQueue, JoinRequest, QueueError, ReplacementLink};
-pub use roster::Roster;
 pub use server::RegistrarServer;

@@ -3,6 +3,10 @@
 //! Each person has one agent, even after several logins. The agent's id is derived from the person's identity at the
 //! provider and from the registrar's key, so nobody else can find out which person an agent belongs to.
 
+pub(crate) mod admission;
+pub(crate) mod pages;
+pub(crate) mod provider;
+
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -19,8 +23,8 @@ use openidconnect::{
 use reqwest::Url;
 use serde_json::{Map, Value};
 
-use crate::admission::{Claims, JoinRules, NotAdmitted};
-use crate::provider::{Provider, ProviderError, ProviderFields, explained};
+use crate::login::admission::{Claims, JoinRules, NotAdmitted};
+use crate::login::provider::{Provider, ProviderError, ProviderFields, explained};
 
 /// How long a person has to log in at the provider.
 const LOGIN_WITHIN: Duration = Duration::from_secs(600);

@@ -9,9 +9,9 @@ use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use serde_json::json;
 
+use crate::folder::queue::QueueError;
 use crate::invitation::NotEnrolled;
 use crate::inviter::InviteError;
-use crate::queue::QueueError;
 
 /// An error answer, in the form of the API's problem documents.
 pub(crate) struct JoinRefusal {

@@ -16,20 +16,21 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
-use crate::devices::devices;
+use crate::folder::queue::{JoinRequest, QueueError};
 use crate::invitation::Invitation;
+use crate::invitations::inviting;
+use crate::invitations::owners;
 use crate::joining::join;
-use crate::key_list;
+use crate::keys::devices::devices;
+use crate::keys::key_list;
+use crate::keys::waiting_keys::key_refused;
+use crate::login::pages::{ErrorPage, LOG_IN, escaped, page};
 use crate::login::{LoginError, Logins, presentable};
-use crate::mail_routes::{mail_forms, mail_routes};
+use crate::mail::mail_routes::{mail_forms, mail_routes};
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
-use crate::pages::{ErrorPage, LOG_IN, escaped, page};
-use crate::queue::{JoinRequest, QueueError};
 use crate::refusal::{JoinRefusal, refusal};
-use crate::registered::RegisteredKeys;
 use crate::server::RegistrarServer;
-use crate::waiting_keys::key_refused;
-use crate::{inviting, owners};
+use crate::server::registered::RegisteredKeys;
 
 /// How long an invitation is valid that a person gets by logging in.
 const INVITED_BY_LOGIN: Duration = Duration::from_secs(3_600);

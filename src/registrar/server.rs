@@ -1,5 +1,10 @@
 //! The state of a registrar, and how it registers agents and keys with the cluster.
 
+pub(crate) mod busy_spaces;
+pub(crate) mod mail_desk;
+pub(crate) mod registered;
+pub(crate) mod used_statements;
+
 use std::time::Duration;
 
 use aegis_answers::agents::AgentRegistration;
@@ -15,16 +20,16 @@ use reqwest::Url;
 use tokio::sync::Mutex;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
-use crate::busy_spaces::BusySpaces;
+use crate::folder::queue::JoinQueue;
 use crate::invitation::Invitation;
 use crate::inviter::Inviter;
 use crate::login::Logins;
-use crate::mail_desk::MailDesk;
 use crate::messages::ClusterFacts;
-use crate::queue::JoinQueue;
 use crate::refusal::{JoinRefusal, used};
-use crate::registered::RegisteredKeys;
-use crate::used_statements::UsedStatements;
+use crate::server::busy_spaces::BusySpaces;
+use crate::server::mail_desk::MailDesk;
+use crate::server::registered::RegisteredKeys;
+use crate::server::used_statements::UsedStatements;
 
 /// A registrar that is ready to serve.
 pub struct RegistrarServer {

@@ -15,10 +15,10 @@ use aegis_ledger::AgentId;
 use aegis_mailing::MailFolder;
 use serde::{Deserialize, Serialize};
 
+use crate::folder::invitees::Invitees;
+use crate::folder::key_notes::KeyNotes;
 use crate::folder::{files_of_kind, kids_of_files};
 use crate::invitation::Invitation;
-use crate::invitees::Invitees;
-use crate::key_notes::KeyNotes;
 
 /// The most pending requests to join, and the most waiting keys of members.
 const WAITING_MAX: usize = 1_000;

@@ -11,10 +11,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
+use crate::keys::waiting_keys::{WAIT, WaitingKey};
 use crate::refusal::{JoinRefusal, not_signed};
 use crate::server::RegistrarServer;
 use crate::signed::STATEMENT_SECONDS_MAX;
-use crate::waiting_keys::{WAIT, WaitingKey};
 
 /// The claims of a statement about devices. Unlike a signed request, it can be sent by another device, and repeatedly.
 #[derive(Deserialize)]

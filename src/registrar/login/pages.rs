@@ -8,7 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use http::{HeaderName, StatusCode, header};
 
 use crate::login::LoginError;
-use crate::provider::ProviderError;
+use crate::login::provider::ProviderError;
 
 /// A link to log in.
 pub(crate) const LOG_IN: &str = "<p><a href=\"login\">Log in</a></p>";

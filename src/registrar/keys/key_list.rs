@@ -15,15 +15,15 @@ use http::StatusCode;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use crate::devices::DeviceStatement;
+use crate::folder::key_notes::{DeviceName, KeyNote};
+use crate::folder::queue::DeviceRequest;
 use crate::invitation::Invitation;
-use crate::key_notes::{DeviceName, KeyNote};
-use crate::qr;
-use crate::queue::DeviceRequest;
+use crate::keys::devices::DeviceStatement;
+use crate::keys::qr;
+use crate::keys::waiting_keys::{WAIT, key_refused};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::signed::{Signed, SignedHead};
-use crate::waiting_keys::{WAIT, key_refused};
 
 /// For this many seconds after joining, a member's first recovery code works at once.
 const JOINING_SECONDS: i64 = 3_600;

@@ -14,9 +14,9 @@ use http::StatusCode;
 use serde::Serialize;
 
 use crate::chores::RegistrarChore;
+use crate::folder::key_notes::KeyNote;
+use crate::folder::queue::{DeviceRequest, JoinRequest};
 use crate::invitation::Invitation;
-use crate::key_notes::KeyNote;
-use crate::queue::{DeviceRequest, JoinRequest};
 use crate::refusal::{JoinRefusal, not_signed, refusal};
 use crate::server::RegistrarServer;
 

@@ -9,9 +9,9 @@ use aegis_crypto::Kid;
 use aegis_crypto::claims::RegistrationClaims;
 use aegis_ledger::AgentId;
 
+use crate::folder::queue::{DeviceRequest, JoinRequest, ReplacementLink};
 use crate::invitation::Invitation;
 use crate::joining::LinkState;
-use crate::queue::{DeviceRequest, JoinRequest, ReplacementLink};
 use crate::refusal::{JoinRefusal, used};
 use crate::server::RegistrarServer;
 

@@ -16,14 +16,14 @@ use http::{HeaderMap, StatusCode, header};
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 
-use crate::invitees::INVITEES_MAX;
+use crate::folder::invitees::INVITEES_MAX;
+use crate::invitations::owners::{INVITED_FOR, SpaceManager};
+use crate::invitations::roster::Roster;
 use crate::inviter::in_background;
 use crate::lists::{BYTES_MAX, ListPlan, MemberList, PlanRules, PlannedRow, RowStep, Understood};
-use crate::mail_desk::MailQueuing;
-use crate::owners::{INVITED_FOR, SpaceManager};
 use crate::refusal::{JoinRefusal, refusal};
-use crate::roster::Roster;
 use crate::server::RegistrarServer;
+use crate::server::mail_desk::MailQueuing;
 use crate::signed::{Signed, SignedHead};
 
 /// How long an upload waits for the one before it.

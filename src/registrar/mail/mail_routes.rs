@@ -17,10 +17,10 @@ use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 
 use crate::invitation::Invitation;
-use crate::mail_desk::{MailError, MailQueuing};
-use crate::pages::{ErrorPage, escaped, titled_page};
+use crate::login::pages::{ErrorPage, escaped, titled_page};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
+use crate::server::mail_desk::{MailError, MailQueuing};
 use crate::signed::Signed;
 
 const FORM_BYTES_MAX: usize = 4 * 1024;

@@ -10,9 +10,9 @@ use aegis_probes::WatchedTask;
 
 use crate::chores::RegistrarChore;
 use crate::inviter::in_background;
-use crate::mail_erasure::erased_at;
+use crate::keys::replacement::REPLACEMENT_FOR;
+use crate::mail::mail_erasure::erased_at;
 use crate::refusal::JoinRefusal;
-use crate::replacement::REPLACEMENT_FOR;
 use crate::server::RegistrarServer;
 
 const INTERVAL: Duration = Duration::from_secs(3_600);

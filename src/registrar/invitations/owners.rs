@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
 use crate::inviter::Inviter;
+use crate::keys::replacement::REPLACEMENT_FOR;
 use crate::refusal::{JoinRefusal, refusal};
-use crate::replacement::REPLACEMENT_FOR;
 use crate::server::RegistrarServer;
 use crate::signed::Signed;
 

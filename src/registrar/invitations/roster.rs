@@ -9,11 +9,11 @@ use aegis_crypto::Digest;
 use aegis_crypto::claims::AgentType;
 use aegis_ledger::{AgentId, InvitationPurpose, Role, SpaceId};
 
+use crate::folder::invitees::{DraftInvitation, Invitee};
 use crate::invitation::Invitation;
-use crate::invitees::{DraftInvitation, Invitee};
+use crate::invitations::owners::may_invite;
 use crate::inviter::{InviteError, Inviter, in_background};
 use crate::lists::{KnownPerson, KnownState, ListPlan, PlannedRow, RowStep};
-use crate::owners::may_invite;
 
 /// The members of a space, and the people who were invited to it.
 pub struct Roster {
