@@ -1,5 +1,8 @@
 //! The clock for the timestamps of log entries. Tests use other clocks.
 
+pub(crate) mod check;
+pub(crate) mod watch;
+
 use std::time::{SystemTime, UNIX_EPOCH};
 
 /// A source of wall-clock time.

@@ -3,7 +3,7 @@
 use aegis_peers::Peers;
 use tokio::sync::watch;
 
-use crate::state::Core;
+use crate::apply::state::Core;
 use crate::types::RawId;
 
 /// The current term, and the leader that this node knows.

@@ -21,73 +21,42 @@
 //!
 //! | module | owns |
 //! | --- | --- |
+//! | `node` | starting and stopping, changes of the members, transfers of leadership, early purges |
 //! | `submit` | the queue of submissions, batches, retries, and how fast a leader proposes |
 //! | `reads` | rounds of read barriers |
-//! | `leaderless` | whether there is a leader, and which voters answer if there is none |
-//! | `failover` | the early election after the leader's process has died |
-//! | `log_store`, `disk`, `record` | the log, and its bytes |
-//! | `retention`, `purge` | when old entries leave the log |
-//! | `set_back`, `backlog` | followers that have lost entries, and for how long this node has lacked some |
-//! | `stall` | whether the disk has stopped finishing writes |
-//! | `state`, `overlay`, `machine` | the thread that applies |
-//! | `snapshot`, `snapshot_transfer`, `snapshot_failures`, `guard` | building, sending, receiving, checking, installing |
-//! | `network`, `server`, `wire` | client, server and messages of the protocol |
-//! | `screening`, `fork` | which leaders, histories and entries a follower refuses |
-//! | `commits` | when followers learn that entries are committed |
-//! | `change`, `joint`, `transfer`, `roster`, `members` | members and leadership |
-//! | `chores`, `succession`, `reach` | when and how a leader stops leading |
-//! | `clock_check`, `clock_watch` | whether this node's clock agrees with the others' |
+//! | `leadership` | whether there is a leader, the early election after its process has died, when and how it stops leading |
+//! | `log`, `record` | the log and its bytes, a stalled disk, followers that lack entries, and when they learn of commits |
+//! | `retention` | when old entries leave the log |
+//! | `apply`, `machine` | the thread that applies |
+//! | `snapshot` | building, checking and installing snapshots |
+//! | `protocol` | the client, the transfer of snapshots, and which leaders, histories and entries a follower refuses |
+//! | `server`, `wire` | the server and the messages of the protocol |
+//! | `clock` | whether this node's clock agrees with the others' |
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod addresses;
 mod admission;
-mod applier;
-mod backlog;
-mod change;
-mod chores;
+mod apply;
 mod clock;
-mod clock_check;
-mod clock_watch;
-mod commits;
-mod disk;
-mod failover;
-mod fork;
-mod guard;
-mod joint;
 mod leader_access;
-mod leaderless;
-mod log_store;
+mod leadership;
+mod log;
 pub mod machine;
 mod members;
-mod network;
 mod node;
 mod observer;
-mod overlay;
-mod purge;
-mod reach;
+mod protocol;
 mod reads;
 mod record;
 mod restore;
 mod retention;
 mod retry;
-mod roster;
-mod rpc_error;
-mod screening;
 mod server;
-mod set_back;
 mod settings;
 mod snapshot;
-mod snapshot_failures;
-mod snapshot_progress;
-mod snapshot_transfer;
-mod stall;
-mod state;
 mod status;
 mod submit;
-mod succession;
-mod transfer;
-mod transfer_error;
 mod types;
 mod wire;
 
@@ -96,28 +65,28 @@ mod suite;
 
 pub use addresses::MemberAddresses;
 pub use admission::{Admission, Decline};
-pub use change::MembershipError;
+pub use apply::overlay::{Overlay, PendingChanges};
+pub use apply::roster::{Roster, RosterError};
+pub use clock::check::ClockError;
 pub use clock::{Clock, SystemClock};
-pub use clock_check::ClockError;
-pub use guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard};
-pub use leaderless::ConfirmedCommit;
+pub use leadership::leaderless::ConfirmedCommit;
+pub use leadership::transfer_error::TransferError;
 pub use machine::{
     AppliedCommand, Committed, CommittedEntry, Machine, MachineAnswer, MachineError, Position,
 };
 pub use members::{RaftMember, RaftMemberRole, RaftMemberState};
+pub use node::change::MembershipError;
+pub use node::purge::LogInUse;
+pub use node::transfer::StopResult;
 pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
-pub use overlay::{Overlay, PendingChanges};
-pub use purge::LogInUse;
 pub use reads::BarrierError;
 pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at};
 pub use retention::{LogRetention, NoRetention};
-pub use roster::{Roster, RosterError};
 pub use settings::{RaftSettings, SettingsError};
-pub use snapshot_failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
-pub use snapshot_progress::{SnapshotStalled, while_snapshot_grows};
+pub use snapshot::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};
+pub use snapshot::guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard};
+pub use snapshot::progress::{SnapshotStalled, while_snapshot_grows};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
-pub use transfer::StopResult;
-pub use transfer_error::TransferError;
 pub use wire::{COMMAND_BYTES_MAX, methods};

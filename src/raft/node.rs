@@ -1,5 +1,9 @@
 //! A Raft node: starts and stops its components.
 
+pub(crate) mod change;
+pub(crate) mod purge;
+pub(crate) mod transfer;
+
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
@@ -18,37 +22,37 @@ use tokio_util::sync::CancellationToken;
 
 use crate::addresses::MemberAddresses;
 use crate::admission::Admission;
-use crate::backlog::Backlog;
-use crate::chores::LeaderChores;
+use crate::apply::roster::Roster;
+use crate::apply::state::{Core, MachineReader, StateMachine};
 use crate::clock::Clock;
-use crate::clock_check::{ClockError, ClockOffsets};
-use crate::clock_watch::{ClockWatch, others};
-use crate::commits::UrgentCommits;
-use crate::failover::Failover;
-use crate::fork::{ForkWatch, HistoryHashes};
-use crate::guard::SnapshotGuard;
+use crate::clock::check::{ClockError, ClockOffsets};
+use crate::clock::watch::{ClockWatch, others};
 use crate::leader_access::{LeaderAccess, RaftLeadership};
-use crate::leaderless::{ConfirmedCommit, LeaderCheck};
-use crate::log_store::LogStore;
+use crate::leadership::chores::LeaderChores;
+use crate::leadership::failover::Failover;
+use crate::leadership::leaderless::{ConfirmedCommit, LeaderCheck};
+use crate::leadership::reach::LeaderReach;
+use crate::leadership::succession::Succession;
+use crate::log::backlog::Backlog;
+use crate::log::commits::UrgentCommits;
+use crate::log::log_store::LogStore;
+use crate::log::set_back::Acknowledgements;
+use crate::log::stall::UnfinishedWrites;
 use crate::machine::{Committed, Machine};
 use crate::members::{RaftMember, members, nodes};
-use crate::network::NodeClients;
 use crate::observer::Observer;
-use crate::reach::LeaderReach;
+use crate::protocol::fork::{ForkWatch, HistoryHashes};
+use crate::protocol::network::NodeClients;
+use crate::protocol::screening::Screening;
+use crate::protocol::snapshot_transfer::TransferReceiver;
 use crate::reads::{BarrierError, ReadBarriers};
 use crate::retention::{LogPurger, LogRetention};
-use crate::roster::Roster;
-use crate::screening::Screening;
 use crate::server::Handlers;
-use crate::set_back::Acknowledgements;
 use crate::settings::{RaftSettings, SettingsError};
 use crate::snapshot::Snapshots;
-use crate::snapshot_transfer::TransferReceiver;
-use crate::stall::UnfinishedWrites;
-use crate::state::{Core, MachineReader, StateMachine};
+use crate::snapshot::guard::SnapshotGuard;
 use crate::status::{Leaderless, RaftStatus, StatusWatch, fatal};
 use crate::submit::{Proposer, RaftSubmitError, Submitter};
-use crate::succession::Succession;
 use crate::types::{RawId, Types, node_id};
 
 /// Why a node did not start.

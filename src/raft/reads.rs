@@ -18,9 +18,9 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use tokio_util::sync::CancellationToken;
 
+use crate::apply::state::Core;
 use crate::leader_access::LeaderAccess;
 use crate::retry::{RetryPause, attempt_timeout};
-use crate::state::Core;
 use crate::status::Leaderless;
 use crate::types::{RawId, node_id};
 use crate::wire::{self, BARRIER, Barrier, BarrierAnswer};

@@ -8,7 +8,7 @@ use aegis_storage::{Applied, SnapshotHeader};
 use bytes::Bytes;
 
 use crate::addresses::MemberAddresses;
-use crate::disk::{AppliedState, encode_log_id};
+use crate::log::disk::{AppliedState, encode_log_id};
 use crate::members::RaftMemberRole;
 use crate::types::{RaftMembership, RawId, StoredMembership, log_id, node_id};
 

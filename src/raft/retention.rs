@@ -10,8 +10,8 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
+use crate::apply::state::Core;
 use crate::snapshot::{ENTRIES_HELD_MAX, Snapshots};
-use crate::state::Core;
 
 /// The pause before a node looks again whether entries are still needed.
 const RETRY: Duration = Duration::from_secs(2);

@@ -8,6 +8,10 @@
 //! A file counts as this node's snapshot only if this node has applied the entries that the file covers. A file that
 //! was received but never installed must not be used at the next start, because it may contradict the log.
 
+pub(crate) mod failures;
+pub(crate) mod guard;
+pub(crate) mod progress;
+
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -20,10 +24,10 @@ use openraft::{RaftSnapshotBuilder, Snapshot};
 use tokio::sync::{Mutex, broadcast};
 use tokio::task::spawn_blocking;
 
-use crate::disk::{AppliedState, CorruptionError};
-use crate::guard::{Installation, SnapshotGuard};
+use crate::log::disk::{AppliedState, CorruptionError};
 use crate::observer::Observer;
-use crate::snapshot_failures::TransferFailures;
+use crate::snapshot::failures::TransferFailures;
+use crate::snapshot::guard::{Installation, SnapshotGuard};
 use crate::types::Types;
 
 /// The data of a snapshot, in the form that openraft receives.

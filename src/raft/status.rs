@@ -11,7 +11,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::members::{RaftMember, RaftMemberState, members};
-use crate::snapshot_failures::{SnapshotRefusal, TransferFailures, UnwrittenSnapshot};
+use crate::snapshot::failures::{SnapshotRefusal, TransferFailures, UnwrittenSnapshot};
 use crate::types::{Metrics, Types, node_id};
 
 /// A read waits for a leader at least this long, even if the cluster has been without a leader for a long time.

@@ -13,14 +13,14 @@ use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use openraft::{OptionalSend, StorageError};
 use tempfile::TempDir;
 
-use crate::commits::UrgentCommits;
-use crate::guard::NoGuard;
-use crate::log_store::LogStore;
+use crate::apply::roster::Roster;
+use crate::apply::state::StateMachine;
+use crate::log::commits::UrgentCommits;
+use crate::log::log_store::LogStore;
 use crate::machine::{AppliedCommand, CommittedEntry, Machine, MachineError, Position};
 use crate::observer::NoObserver;
-use crate::roster::Roster;
+use crate::snapshot::guard::NoGuard;
 use crate::snapshot::{SnapshotBuilder, SnapshotData, Snapshots};
-use crate::state::StateMachine;
 use crate::types::{LogId, StoredMembership, Types};
 
 /// A machine without any state.

@@ -11,7 +11,7 @@ use openraft::errors::ClientWriteError;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Submission, SubmitOutcome};
-use crate::clock_check::ClockOffsets;
+use crate::clock::check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::machine::{Committed, Position};
 use crate::members::other_voters;

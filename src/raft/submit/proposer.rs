@@ -15,7 +15,7 @@ use super::batch::{AttemptedBatch, Batch};
 use super::pace::ProposalLimiter;
 use super::{Submission, SubmitOutcome};
 use crate::admission::Decline;
-use crate::clock_check::ClockOffsets;
+use crate::clock::check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::retry::RetryPause;
 use crate::wire::BATCH_BYTES_MAX;

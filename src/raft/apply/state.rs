@@ -19,14 +19,16 @@ use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
 
-use crate::applier::{Applier, ApplierItem};
-use crate::commits::UrgentCommits;
-use crate::disk::read_applied;
+use crate::apply::applier::{Applier, ApplierItem};
+use crate::apply::roster::Roster;
+use crate::log::commits::UrgentCommits;
+use crate::log::disk::read_applied;
 use crate::machine::{Committed, Machine};
 use crate::observer::Observer;
-use crate::roster::Roster;
 use crate::snapshot::{SnapshotBuilder, SnapshotData, Snapshots};
 use crate::types::{LogId, StoredMembership, Types};
+
+const LOG_TARGET: &str = "aegis_raft::state";
 
 /// The Raft core of a node.
 pub(crate) type Core = crate::types::RaftCore<StateMachine>;
@@ -170,7 +172,7 @@ impl MachineReader {
     pub(crate) async fn refusal(&self, stamp_ms: u64, payload: Bytes) -> Option<Committed> {
         let answer = self.read(move |it| it.refusal(stamp_ms, payload)).await?;
         answer
-            .inspect_err(|error| tracing::warn!(%error, "could not check whether a command would be refused"))
+            .inspect_err(|error| tracing::warn!(target: LOG_TARGET, %error, "could not check whether a command would be refused"))
             .ok()?
     }
 

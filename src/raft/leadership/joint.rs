@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use openraft::ChangeMembers;
 use openraft::async_runtime::watch::WatchReceiver as _;
 
-use crate::state::Core;
+use crate::apply::state::Core;
 
 /// Operators filter by this target, like all other lines about membership changes.
 const LOG_TARGET: &str = "aegis_raft::change";

@@ -15,16 +15,16 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
-use crate::fork::ForkWatch;
-use crate::guard::{ReceivedSnapshot, SnapshotGuard};
+use crate::apply::state::Core;
 use crate::members::nodes;
+use crate::protocol::fork::ForkWatch;
+use crate::protocol::screening::{INQUIRY_TIMEOUT, Screening, forked};
 use crate::restore::members_at;
-use crate::screening::{INQUIRY_TIMEOUT, Screening, forked};
-use crate::snapshot::{SnapshotData, meta_of};
-use crate::snapshot_failures::{
+use crate::snapshot::failures::{
     RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
 };
-use crate::state::Core;
+use crate::snapshot::guard::{ReceivedSnapshot, SnapshotGuard};
+use crate::snapshot::{SnapshotData, meta_of};
 use crate::types::RaftVote;
 use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
 

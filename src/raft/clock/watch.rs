@@ -12,10 +12,12 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
-use crate::clock_check::ClockOffsets;
-use crate::state::Core;
+use crate::apply::state::Core;
+use crate::clock::check::ClockOffsets;
 use crate::types::{Metrics, RawId, node_id};
 use crate::wire::{self, AskClock, CLOCK, ClockAnswer};
+
+const LOG_TARGET: &str = "aegis_raft::clock_watch";
 
 /// The interval at which a node asks its peers for their time. It is so short that a lost answer does not matter.
 const QUERY_INTERVAL: Duration = Duration::from_secs(3);
@@ -47,9 +49,11 @@ impl ClockWatch {
             };
             let is_wrong = !error.is_tolerated;
             match (was_wrong, is_wrong) {
-                (false, true) => tracing::error!(tolerance = ?self.tolerance, "{error}"),
+                (false, true) => {
+                    tracing::error!(target: LOG_TARGET, tolerance = ?self.tolerance, "{error}")
+                }
                 (true, false) => {
-                    tracing::info!("this node's clock agrees with the other nodes again")
+                    tracing::info!(target: LOG_TARGET, "this node's clock agrees with the other nodes again")
                 }
                 _ => {}
             }

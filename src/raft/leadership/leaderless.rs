@@ -15,13 +15,15 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
-use crate::backlog::Backlog;
 use crate::clock::Clock;
 use crate::leader_access::LeaderAccess;
+use crate::log::backlog::Backlog;
 use crate::reads::ReadBarriers;
 use crate::status::Leaderless;
 use crate::types::node_id;
 use crate::wire::{self, APPLIED, AwaitApplied};
+
+const LOG_TARGET: &str = "aegis_raft::leaderless";
 
 /// The pause between two leadership checks while there is a leader.
 const CONFIRM_INTERVAL: Duration = Duration::from_secs(1);
@@ -103,12 +105,13 @@ impl LeaderCheck {
             match (&*previous, &found) {
                 (None, Some(found)) => {
                     tracing::error!(
+                        target: LOG_TARGET,
                         answering = ?found.answering,
                         silent = ?found.silent,
                         "the cluster has no leader: a majority of the voters must be running and connected"
                     );
                 }
-                (Some(_), None) => tracing::info!("the cluster has a leader again"),
+                (Some(_), None) => tracing::info!(target: LOG_TARGET, "the cluster has a leader again"),
                 _ => {}
             }
             let is_new = *previous != found;

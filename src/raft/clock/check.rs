@@ -1,7 +1,7 @@
 //! Compares this node's clock with its peers' clocks.
 //!
 //! Every answer to an append contains the time of the follower's clock. Nodes that do not lead ask the other nodes for
-//! their time ([`clock_watch`](crate::clock_watch)). A leader must not write timestamps if its clock differs from the
+//! their time ([`clock_watch`](crate::clock::watch)). A leader must not write timestamps if its clock differs from the
 //! clocks of most other nodes by more than the tolerance.
 
 use std::collections::BTreeMap;

@@ -26,17 +26,19 @@ use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
 
 use crate::addresses::MemberAddresses;
-use crate::clock_check::ClockOffsets;
-use crate::commits::{self, UrgentCommits};
-use crate::rpc_error::{RpcError, network_error, rpc_error, unreachable};
-use crate::set_back::Acknowledgements;
+use crate::clock::check::ClockOffsets;
+use crate::log::commits::{self, UrgentCommits};
+use crate::log::set_back::Acknowledgements;
+use crate::protocol::rpc_error::{RpcError, network_error, rpc_error, unreachable};
+use crate::protocol::snapshot_transfer::Transmission;
 use crate::snapshot::{SnapshotData, Snapshots};
-use crate::snapshot_transfer::Transmission;
 use crate::submit::Submitter;
 use crate::types::{RaftVote, RawId, Types, node_id};
 use crate::wire::{
     self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE,
 };
+
+const LOG_TARGET: &str = "aegis_raft::network";
 
 type AppendAnswers<'s> = BoxStream<'s, Result<StreamAppendResult<Types>, RpcError>>;
 
@@ -58,6 +60,7 @@ impl NodeClients {
             Ok(address) => self.peers.set_address(node_id(target), address),
             // Without an address, every request to this member fails with `UnknownPeer`.
             Err(error) => tracing::error!(
+                target: LOG_TARGET,
                 node = target,
                 %error,
                 "the address of a member is invalid; `aegis cluster move` changes it"

@@ -1,7 +1,7 @@
 //! Finds out that no other voter can call the leader.
 //!
 //! Heartbeats use the leader's own connections, so such a leader keeps its majority. But no other node can forward a
-//! write or confirm a read. Every follower calls its leader once a second ([`leaderless`](crate::leaderless)). If all
+//! write or confirm a read. Every follower calls its leader once a second ([`leaderless`](crate::leadership::leaderless)). If all
 //! these calls stay away, the leader asks the other voters whom they reach.
 
 use std::collections::{BTreeMap, BTreeSet};

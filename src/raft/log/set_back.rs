@@ -12,6 +12,8 @@ use tokio::sync::Notify;
 use crate::types::RawId;
 use crate::wire::AppendResult;
 
+const LOG_TARGET: &str = "aegis_raft::set_back";
+
 /// The log positions that the followers have acknowledged to this node.
 #[derive(Default)]
 pub(crate) struct Acknowledgements {
@@ -61,6 +63,7 @@ impl Acknowledgements {
     pub(crate) fn record(&self, follower: RawId, term: u64, result: AppendResult) {
         if self.followers().record(follower, term, result) {
             tracing::error!(
+                target: LOG_TARGET,
                 node = follower,
                 "a follower has lost entries that it had acknowledged: its data folder was set back"
             );

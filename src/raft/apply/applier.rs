@@ -11,15 +11,17 @@ use openraft::EntryPayload;
 use openraft::storage::ApplyResponder;
 use tokio::sync::watch;
 
-use crate::commits::UrgentCommits;
-use crate::disk::{AppliedState, read_applied};
+use crate::apply::overlay::{Overlay, PendingChanges};
+use crate::apply::roster::Roster;
+use crate::log::commits::UrgentCommits;
+use crate::log::disk::{AppliedState, read_applied};
 use crate::machine::{self, AppliedCommand, Committed, Machine, Position};
 use crate::observer::Observer;
-use crate::overlay::{Overlay, PendingChanges};
 use crate::record::{self, EntryRecordError};
-use crate::roster::Roster;
 use crate::snapshot::Snapshots;
 use crate::types::{LogId, RaftCommand, RaftEntry, Types};
+
+const LOG_TARGET: &str = "aegis_raft::applier";
 
 /// An entry, with the channel to its submitter if the submitter waits on this node.
 pub(crate) type ApplierItem = (RaftEntry, Option<ApplyResponder<Types>>);
@@ -211,7 +213,7 @@ impl Applier {
                 // A joint membership has two sets of voters, and needs a majority of each.
                 let voters = membership.get_joint_config();
                 let members: Vec<_> = membership.nodes().map(|(id, _)| id).collect();
-                tracing::info!(index = at.index, ?voters, ?members, "membership changed");
+                tracing::info!(target: LOG_TARGET, index = at.index, ?voters, ?members, "membership changed");
                 self.state.set_membership(at, membership);
                 Ok(AppliedCommand::default())
             }

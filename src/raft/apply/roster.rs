@@ -17,7 +17,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 
-use crate::disk::{AppliedState, read_applied};
+use crate::log::disk::{AppliedState, read_applied};
 use crate::types::RawId;
 
 /// The members according to the applied log.

@@ -11,11 +11,13 @@ use aegis_ledger::query::Anchor;
 use aegis_peers::NodeId;
 use aegis_storage::Store;
 
-use crate::guard::SnapshotGuard;
+use crate::apply::state::Core;
 use crate::snapshot::blocking;
-use crate::state::Core;
+use crate::snapshot::guard::SnapshotGuard;
 use crate::types::{LogId, RaftVote, node_id};
 use crate::wire::HistoryEnd;
+
+const LOG_TARGET: &str = "aegis_raft::fork";
 
 /// Returns true if a leader has an entry with this id, and the node has committed another history. `own` returns the id
 /// at an index of the node's log, unless it is purged.
@@ -123,6 +125,7 @@ impl ForkWatch {
         let before = self.fork().replace(Fork { leader, committed });
         if before.is_none_or(|before| before.leader != leader) {
             tracing::error!(
+                target: LOG_TARGET,
                 leader = leader.leader_id.voted_for,
                 term = leader.leader_id.term,
                 committed,
@@ -143,7 +146,7 @@ impl ForkWatch {
             .take_if(|fork| index >= fork.committed)
             .is_some()
         {
-            tracing::info!("this node follows a leader that continues its history");
+            tracing::info!(target: LOG_TARGET, "this node follows a leader that continues its history");
         }
     }
 

@@ -15,13 +15,15 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::raft::AppendEntriesRequest;
 
 use crate::admission::Admission;
+use crate::apply::state::Core;
 use crate::clock::Clock;
-use crate::fork::{self, ForkWatch, HistoryHashes};
 use crate::observer::Observer;
+use crate::protocol::fork::{self, ForkWatch, HistoryHashes};
 use crate::record;
-use crate::state::Core;
 use crate::types::{LogId, Payload, RaftEntry, RaftVote, RawId, StoredMembership, Types, node_id};
 use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender};
+
+const LOG_TARGET: &str = "aegis_raft::screening";
 
 /// The timeout of a question to another member. It is shorter than the timeout of replication.
 pub(crate) const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
@@ -77,6 +79,7 @@ impl Screening {
             return Err(forked(from));
         } else if self.is_no_voter(vote, patience).await {
             tracing::warn!(
+                target: LOG_TARGET,
                 node = from.get(),
                 "refused a member that is no voter, and acts as the leader"
             );
@@ -222,6 +225,7 @@ impl Screening {
         }
         let ahead = Duration::from_millis(stamp_ms - now_ms);
         tracing::warn!(
+            target: LOG_TARGET,
             ?ahead,
             tolerance = ?self.clock_tolerance,
             "refused the leader's entries: their timestamps are ahead of this node's clock"
@@ -257,6 +261,7 @@ impl Screening {
         }
         let leader = request.vote.leader_id.voted_for;
         tracing::warn!(
+            target: LOG_TARGET,
             leader,
             index = id.index,
             "refused the leader's entries: one of them is false"

@@ -10,14 +10,14 @@ use openraft::errors::Fatal;
 use tokio::time::{MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
-use crate::clock_check::ClockOffsets;
-use crate::clock_watch::others;
-use crate::joint::finish_joint;
+use crate::apply::state::Core;
+use crate::clock::check::ClockOffsets;
+use crate::clock::watch::others;
+use crate::leadership::joint::finish_joint;
+use crate::leadership::reach::LeaderReach;
+use crate::leadership::succession::Succession;
 use crate::members::other_voters;
-use crate::reach::LeaderReach;
 use crate::settings::RaftSettings;
-use crate::state::Core;
-use crate::succession::Succession;
 use crate::types::{Metrics, Types};
 
 const CHORES_INTERVAL: Duration = Duration::from_secs(1);

@@ -21,10 +21,12 @@ use tokio_util::sync::CancellationToken;
 use self::candidacy::VoterState;
 use crate::admission::Admission;
 use crate::leader_access::LeaderAccess;
-use crate::network::request_vote;
+use crate::protocol::network::request_vote;
 use crate::settings::RaftSettings;
 use crate::types::{RawId, Types, node_id};
 use crate::wire::PRE_VOTE;
+
+const LOG_TARGET: &str = "aegis_raft::failover";
 
 /// The pause between two rounds of pre-votes.
 const ROUND_PAUSE: Duration = Duration::from_millis(10);
@@ -63,7 +65,7 @@ impl Failover {
                 () = stop.cancelled() => return,
                 changed = leadership.wait_for(|now| *now != current) => if changed.is_err() { return },
                 Some(Err(fatal)) = async { Some(self.watch(leader?).await) } => {
-                    return tracing::debug!(%fatal, "failover ends with the Raft core");
+                    return tracing::debug!(target: LOG_TARGET, %fatal, "failover ends with the Raft core");
                 }
             }
         }
@@ -129,7 +131,7 @@ impl Failover {
             let peers = &self.leader_access.peers;
             request_vote(peers, voter, PRE_VOTE, request, self.step)
                 .await
-                .inspect_err(|error| tracing::debug!(voter, %error, "no answer to a pre-vote"))
+                .inspect_err(|error| tracing::debug!(target: LOG_TARGET, voter, %error, "no answer to a pre-vote"))
                 .ok()
                 .map(|answer| (voter, answer))
         }));
@@ -138,11 +140,11 @@ impl Failover {
     }
 
     async fn elect(&self, state: &VoterState, leader: RawId) -> Result<(), Fatal<Types>> {
-        tracing::warn!(leader, "the leader is down: starting an election");
+        tracing::warn!(target: LOG_TARGET, leader, "the leader is down: starting an election");
         let request = TransferLeaderRequest::new(state.vote, state.id, state.last);
         let core = &self.leader_access.core;
         if let Err(error) = core.handle_transfer_leader(request).await? {
-            tracing::info!(%error, "the election was not started");
+            tracing::info!(target: LOG_TARGET, %error, "the election was not started");
         }
         Ok(())
     }

@@ -15,9 +15,9 @@ use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
 use openraft::{OptionalSend, RaftLogReader};
 use tokio::sync::oneshot;
 
-use crate::disk;
+use crate::log::disk;
+use crate::log::stall::UnfinishedWrites;
 use crate::observer::Observer;
-use crate::stall::UnfinishedWrites;
 use crate::types::{LogId, RaftEntry, RaftVote, Types};
 use crate::wire::BATCH_BYTES_MAX;
 

@@ -14,13 +14,15 @@ use openraft::raft::VoteRequest;
 use tokio::time::Instant;
 
 use crate::admission::Admission;
-use crate::clock_check::ClockOffsets;
-use crate::clock_watch::others;
+use crate::apply::state::Core;
+use crate::clock::check::ClockOffsets;
+use crate::clock::watch::others;
+use crate::leadership::transfer_error::TransferError;
 use crate::members::{lag, matched, other_voters, silence};
 use crate::settings::RaftSettings;
-use crate::state::Core;
-use crate::transfer_error::TransferError;
 use crate::types::{Metrics, RaftVote, RawId, Types, log_id, node_id};
+
+const LOG_TARGET: &str = "aegis_raft::succession";
 
 /// A leader resigns by voting for this id, which never starts an election. A vote for itself would not end openraft's
 /// leadership.
@@ -173,7 +175,7 @@ impl Succession {
         ));
         let is_replaced = |now: &Metrics| now.current_term > term && now.current_leader.is_some();
         if let Err(error) = wait.metrics(is_replaced, "another leader").await {
-            tracing::debug!(%error, "the other voters have elected no leader");
+            tracing::debug!(target: LOG_TARGET, %error, "the other voters have elected no leader");
         }
         self.core.runtime_config().elect(true);
         Ok(())

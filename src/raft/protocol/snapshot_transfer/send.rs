@@ -11,10 +11,10 @@ use aegis_storage::{SaveError, SnapshotFile};
 use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 
-use crate::rpc_error::rpc_error;
+use crate::protocol::rpc_error::rpc_error;
+use crate::snapshot::failures::UnwrittenSnapshot;
+use crate::snapshot::progress::{SnapshotStalled, while_snapshot_grows};
 use crate::snapshot::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
-use crate::snapshot_failures::UnwrittenSnapshot;
-use crate::snapshot_progress::{SnapshotStalled, while_snapshot_grows};
 use crate::submit::Submitter;
 use crate::types::{LogId, RaftVote, Types};
 use crate::wire::{

@@ -1,6 +1,6 @@
 //! Transfers leadership to another node, and waits until that node leads.
 //!
-//! The target is [checked](crate::succession) first: it must be another voter that may lead, has answered recently, has
+//! The target is [checked](crate::leadership::succession) first: it must be another voter that may lead, has answered recently, has
 //! nearly the whole log and has a correct clock. A transfer succeeds only when the target leads. Submissions and reads
 //! that arrive during the transfer are held and retried.
 
@@ -10,10 +10,12 @@ use aegis_peers::NodeId;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::time::{Instant, timeout_at};
 
+use crate::leadership::transfer_error::TransferError;
 use crate::members::{matched, silence};
 use crate::node::RaftNode;
-use crate::transfer_error::TransferError;
 use crate::types::{Metrics, node_id};
+
+const LOG_TARGET: &str = "aegis_raft::transfer";
 
 /// The result of a graceful stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,7 +108,7 @@ impl RaftNode {
     pub async fn step_down_and_stop(&self, deadline: Duration) -> StopResult {
         let until = Instant::now() + deadline;
         let handed_to = self.hand_over(deadline).await.unwrap_or_else(|error| {
-            tracing::warn!(%error, "stopping without handing leadership over");
+            tracing::warn!(target: LOG_TARGET, %error, "stopping without handing leadership over");
             None
         });
         self.submitter.refuse();

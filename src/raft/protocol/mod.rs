@@ -1,0 +1,7 @@
+//! Sends entries and snapshots to other nodes, and checks those that arrive.
+
+pub(crate) mod fork;
+pub(crate) mod network;
+pub(crate) mod rpc_error;
+pub(crate) mod screening;
+pub(crate) mod snapshot_transfer;
