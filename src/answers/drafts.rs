@@ -93,6 +93,19 @@ pub struct Draft {
 }
 
 impl Draft {
+    pub fn text_of(&self, field: DraftField) -> &str {
+        match field {
+            DraftField::Title => &self.title,
+            DraftField::Text => &self.text,
+            DraftField::Options => &self.options,
+        }
+    }
+
+    /// Returns `len` code points from `start` on.
+    pub fn passage(&self, field: DraftField, start: usize, len: usize) -> String {
+        self.text_of(field).chars().skip(start).take(len).collect()
+    }
+
     /// Returns the proposal's `metadata.draft`: the draft's id, and its editors with the owner first.
     #[must_use]
     pub fn metadata(&self) -> Value {

@@ -3,7 +3,8 @@
 use std::fmt::Display;
 
 use aegis_answers::advice::{self, Advice};
-use aegis_ledger::AgentId;
+use aegis_explain::advice::{AdviceLine, findings};
+use aegis_ledger::{AgentId, ProposalNo};
 
 use crate::answer::Answer;
 use crate::error::ClientError;
@@ -17,5 +18,22 @@ impl Client {
         agent: Option<&AgentId>,
     ) -> Result<Answer<Advice>, ClientError> {
         self.read(&advice::target(proposal, agent)).await
+    }
+
+    /// Reads the findings for a command that works without them. An older node has none, and any other failure becomes a
+    /// line, so that nobody takes it for the absence of warnings.
+    pub async fn advice_in_passing(
+        &self,
+        proposal: ProposalNo,
+        agent: Option<&AgentId>,
+    ) -> Vec<AdviceLine> {
+        match self.advice(proposal, agent).await {
+            Ok(advice) => findings(&advice),
+            Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
+            Err(error) => {
+                let text = format!("It could not be compared with earlier proposals: {error}");
+                vec![AdviceLine::new("warning", text)]
+            }
+        }
     }
 }

@@ -1,12 +1,21 @@
 //! Errors of requests to the cluster.
 
-use std::fmt;
+use std::error::Error;
+use std::path::PathBuf;
+use std::{fmt, io};
 
-use aegis_answers::ProblemDocument;
+use aegis_answers::cluster::LevelUnknown;
+use aegis_answers::{ItemRefused, ProblemDocument};
 use aegis_crypto::JsonError;
-use aegis_ledger::GenesisError;
+use aegis_crypto::key::GenerateKeyError;
+use aegis_explain::joined;
+use aegis_files::secret::SecretError;
+use aegis_ledger::{AgentId, Category, GenesisError, IdError};
+use aegis_verify::{EpochError, VerifyError};
 
 use crate::secret::EncryptionError;
+
+type AnyError = Box<dyn Error + Send + Sync>;
 
 /// A request to the cluster failed.
 #[derive(Debug, thiserror::Error)]
@@ -57,9 +66,128 @@ pub enum ClientError {
     TooFewApprovers { need: u32, named: usize },
     #[error(transparent)]
     Encryption(#[from] EncryptionError),
+    #[error(
+        "this vote is secret, so a ballot has neither a reason nor a confidence; leave both out"
+    )]
+    RevealingBallot,
+    /// The committee that has made the key of a secret vote cannot be found, so no ballot was signed.
+    #[error(transparent)]
+    UncheckedKey(Box<Self>),
+    #[error(
+        "the node describes another request than the one that it asks you to sign; nothing was signed"
+    )]
+    OtherApproval,
+    #[error("the agent needs an id")]
+    NoAgentId,
+    #[error("the id with its space")]
+    IdInSpace(#[source] IdError),
+    #[error("the operating system returned no random numbers")]
+    NewKey(#[source] GenerateKeyError),
+    #[error("there are no voters")]
+    NoVoters,
+    /// A shared object does not exist, and cannot be created without a type.
+    #[error(transparent)]
+    Untyped(Box<Self>),
+    /// The value does not fit the type of the shared object.
+    #[error("{0}")]
+    NotAddable(&'static str),
+    #[error("this command cannot write to `-`; name a file")]
+    DownloadToOutput,
+    #[error("{endpoint} sent {received} of {len} bytes; nothing was saved")]
+    Incomplete {
+        endpoint: String,
+        received: u64,
+        len: u64,
+    },
+    #[error(transparent)]
+    Proposing(#[from] ProposingError),
+    #[error(transparent)]
+    CommandKey(#[from] CommandKeyError),
+    #[error(transparent)]
+    Trust(#[from] TrustError),
+    #[error(transparent)]
+    Secret(#[from] SecretError),
+    #[error(transparent)]
+    ItemRefused(#[from] ItemRefused),
+    #[error(transparent)]
+    LevelUnknown(#[from] LevelUnknown),
+    /// A [`Reporter`](crate::Reporter) has failed.
+    #[error(transparent)]
+    Unreported(io::Error),
+    /// Reading, writing or converting something has failed.
+    #[error("{what}")]
+    Unusable { what: String, source: AnyError },
+    /// Like [`Self::Unusable`], if the cause says enough.
+    #[error(transparent)]
+    Invalid(AnyError),
+}
+
+/// The document of a proposal cannot be made.
+#[derive(Debug, thiserror::Error)]
+pub enum ProposingError {
+    #[error("the document")]
+    Json { text: String, source: JsonError },
+    #[error(
+        "the document has {found} bytes, but at most {allowed} are allowed; publish long texts elsewhere, and put their \
+         SHA-256 into `content`"
+    )]
+    TooLong { found: usize, allowed: usize },
+    #[error(
+        "the cluster is at level {level}, but a proposal with {} needs level {needed} or later (`aegis status` shows the \
+         level)",
+        joined(settings)
+    )]
+    LevelTooLow {
+        level: u32,
+        needed: u32,
+        settings: Vec<String>,
+    },
+    #[error("the node names no policy for the category {}", .0.as_str())]
+    NoPolicy(Category),
+    /// The text says why a draft cannot be submitted.
+    #[error("{0}")]
+    Draft(String),
+}
+
+/// The given keys do not fit a command.
+#[derive(Debug, thiserror::Error)]
+pub enum CommandKeyError {
+    #[error("the cluster has no committee, so {command} needs a token, not a signature of {agent}")]
+    NeedsToken { command: String, agent: AgentId },
+    #[error("the cluster has a committee, so {command} must be signed by {signers}")]
+    Missing { command: String, signers: String },
+}
+
+/// The documents that a user trusts do not prove something.
+#[derive(Debug, thiserror::Error)]
+pub enum TrustError {
+    #[error("{}", path.display())]
+    Founding { path: PathBuf, source: AnyError },
+    #[error("the key belongs to a committee that administrators have replaced")]
+    ReplacedCommittee,
+    #[error(transparent)]
+    UnknownCommittee(EpochError),
+    #[error("{}", bundle.display())]
+    Bundle {
+        bundle: PathBuf,
+        genesis: PathBuf,
+        source: Box<VerifyError>,
+    },
 }
 
 impl ClientError {
+    /// Puts `what` before the message of an error. For use with `map_err`.
+    pub fn context<E: Into<AnyError>>(what: impl fmt::Display) -> impl FnOnce(E) -> Self {
+        move |error| Self::Unusable {
+            what: what.to_string(),
+            source: error.into(),
+        }
+    }
+
+    pub fn invalid(error: impl Into<AnyError>) -> Self {
+        Self::Invalid(error.into())
+    }
+
     /// The error code, if a node refused the request.
     pub fn refusal(&self) -> Option<&str> {
         match self {

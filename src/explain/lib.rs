@@ -5,6 +5,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 pub mod advice;
+pub mod answer;
 pub mod approval;
 mod bottleneck;
 mod cluster;
@@ -22,6 +23,7 @@ mod sentence;
 pub mod series;
 pub mod signing;
 pub mod standing;
+pub mod sums;
 #[cfg(test)]
 mod tests;
 mod texts;

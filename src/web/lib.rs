@@ -26,5 +26,5 @@ pub use api::{Api, ApiError, RecountVerdict};
 pub use look::LogoFile;
 pub use page::HtmlPage;
 pub use pages::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
-pub use pages::{SignedForm, progress, refused, respond, split_cost};
+pub use pages::{SignedForm, progress, refused, respond};
 pub use request::BrowserRequest;

@@ -60,6 +60,11 @@ pub(crate) fn grouped(number: &str) -> String {
     text
 }
 
+/// Writes a sum. Its digits are grouped by spaces, which no reader takes for a decimal point.
+pub(crate) fn written_sum(amount: u64) -> String {
+    grouped(&amount.to_string()).replace(',', "\u{202f}")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -21,7 +21,14 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     (
         "aegis-client",
-        &["aegis-answers", "aegis-crypto", "aegis-ledger"],
+        &[
+            "aegis-answers",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-ledger",
+            "aegis-verify",
+        ],
     ),
     ("aegis-pbft", &["aegis-crypto"]),
     ("aegis-sim", &["aegis-crypto", "aegis-ledger", "aegis-pbft"]),
@@ -153,6 +160,56 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "aegis-gate",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-ledger",
+        ],
+    ),
+    (
+        "aegis-agent",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-gate",
+            "aegis-ledger",
+            "aegis-mcp",
+        ],
+    ),
+    (
+        "aegis-relay",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-ledger",
+            "aegis-probes",
+            "aegis-registrar",
+        ],
+    ),
+    (
+        "aegis-bench",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-ledger",
+            "aegis-probes",
+            "aegis-relay",
+            "aegis-verify",
+        ],
+    ),
+    (
         "aegis-node",
         &[
             "aegis-answers",
@@ -177,6 +234,10 @@ const LAYERS: &[(&str, &[&str])] = &[
         "aegis-cli",
         &[
             "aegis-advice",
+            "aegis-agent",
+            "aegis-bench",
+            "aegis-gate",
+            "aegis-relay",
             "aegis-answers",
             "aegis-api",
             "aegis-client",

@@ -5,14 +5,13 @@ use aegis_answers::sybil::{
     TippedDecision, TippedPage,
 };
 use aegis_answers::{PAGE_ITEMS_MAX, plain};
-use aegis_client::Client;
+use aegis_client::{Client, home};
 use aegis_explain::time::{local, parse_seconds};
 use aegis_ledger::AgentId;
 use clap::Args;
 
 use super::rollbacks::{RollbackArgs, lacks_rollback};
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 

@@ -5,6 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
 use aegis_client::Client;
+use aegis_client::download::Download;
 use aegis_crypto::{Digest, merkle};
 use aegis_files::secret;
 use aegis_verify::{AuditVerifier, VerifiedAuditLog, audit_entry};
@@ -12,7 +13,6 @@ use clap::Subcommand;
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::connection::download::Download;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -284,7 +284,9 @@ async fn export(
     };
     // The first part of a log is a valid log, so an incomplete export must not get the file's name.
     let mut download = Download::begin(path)?;
-    download.receive(&mut stream, |_| Ok(())).await?;
+    download
+        .receive(&mut stream, |_| Ok::<_, Failure>(()))
+        .await?;
     download.keep(secret::FILE_MODE)?;
     let chain = verify_file(path, None)?;
     report(context, chain, &format!("written to {}", path.display()))

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use aegis_answers::plain;
 use aegis_client::Client;
+use aegis_client::trusted::trusted_documents;
 use aegis_files::open_files;
 use aegis_ledger::ProposalNo;
 use aegis_mirror::{
@@ -19,7 +20,6 @@ use jiff::Timestamp;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use crate::auditor::verify::trusted_documents;
 use crate::connection::context::Context;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};

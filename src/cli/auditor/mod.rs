@@ -2,7 +2,6 @@
 
 pub(crate) mod audit;
 pub(crate) mod checkpoint;
-pub(crate) mod founding_file;
 pub(crate) mod mirror;
 pub(crate) mod post_quantum;
 pub(crate) mod verify;

@@ -1,8 +1,8 @@
 //! The flags of `aegis propose` for votes between options.
 
-use aegis_answers::proposals::{DocumentOption, ProposalDraft};
-use aegis_client::Client;
-use aegis_ledger::{Document, Level, OptionId, TieRule};
+use aegis_answers::proposals::ProposalDraft;
+use aegis_client::proposing::{TypedOption, add_labelled, add_options};
+use aegis_ledger::TieRule;
 use clap::{Args, ValueEnum};
 
 use crate::terminal::console::plain;
@@ -71,13 +71,6 @@ struct OptionList {
     has_mixed_commas: bool,
 }
 
-/// An id or a label, and its cost.
-#[derive(Clone, Debug)]
-pub(crate) struct TypedOption {
-    name: String,
-    cost: Option<u64>,
-}
-
 impl ElectionFlags {
     /// Returns a warning if a label may have been split into two options.
     pub(crate) fn doubt(&self) -> Option<String> {
@@ -109,64 +102,6 @@ impl ElectionFlags {
     }
 }
 
-impl TypedOption {
-    pub(crate) fn new(name: &str, cost: Option<u64>) -> Result<Self, String> {
-        match name.trim() {
-            "" => Err("an option cannot be empty".to_owned()),
-            name => Ok(Self {
-                name: name.to_owned(),
-                cost,
-            }),
-        }
-    }
-
-    fn as_id(&self) -> Option<DocumentOption> {
-        let id: OptionId = self.name.parse().ok()?;
-        Some(match self.cost {
-            Some(cost) => DocumentOption::Costly { cost, id },
-            None => DocumentOption::Named(id),
-        })
-    }
-}
-
-/// Adds options with their names as ids. If a name cannot be an id, all names become labels.
-pub(crate) fn add_options(
-    draft: &mut ProposalDraft,
-    options: &[TypedOption],
-) -> Result<(), String> {
-    match options.iter().map(TypedOption::as_id).collect() {
-        Some(ids) => draft.options = ids,
-        None => add_labelled(draft, options)?,
-    }
-    Ok(())
-}
-
-/// The ledger refuses an id that repeats, but does not look at labels.
-pub(crate) fn add_labelled(
-    draft: &mut ProposalDraft,
-    options: &[TypedOption],
-) -> Result<(), String> {
-    let has_labels = |content: &serde_json::Value| content.get("alternatives").is_some();
-    if !options.is_empty() && draft.content.as_ref().is_some_and(has_labels) {
-        return Err(
-            "--content has labels in `alternatives` already, so the options must be ids".to_owned(),
-        );
-    }
-    for (place, option) in options.iter().enumerate() {
-        if options[..place]
-            .iter()
-            .any(|other| other.name == option.name)
-        {
-            return Err(plain(&format!(
-                "the option “{}” is named twice",
-                option.name
-            )));
-        }
-        draft.add_option(&option.name, option.cost);
-    }
-    Ok(())
-}
-
 fn parse_list(text: &str) -> Result<OptionList, String> {
     let has_space = |wanted| {
         text.split(',')
@@ -192,32 +127,4 @@ fn parse_option(text: &str) -> Result<TypedOption, String> {
         .parse()
         .map_err(|_| "a cost is a whole number")?;
     TypedOption::new(name, Some(cost))
-}
-
-/// Fails if the cluster does not know a document's settings for the count. Below level 3 it would ignore them.
-pub(super) async fn check_level(client: &Client, document: &str) -> Result<(), Failure> {
-    let settings = Document::read(document).map(|document| document.counting().to_json());
-    let names: Vec<_> = settings
-        .iter()
-        .flatten()
-        .map(|(name, _)| format!("`{name}`"))
-        .collect();
-    if names.is_empty() {
-        return Ok(());
-    }
-    let (level, needed) = (
-        client.status().await?.value.level()?.number,
-        Level::Six.number(),
-    );
-    if level >= needed {
-        return Ok(());
-    }
-    Err(Failure::say(
-        Exit::Failed,
-        format_args!(
-            "the cluster is at level {level}, but a proposal with {} needs level {needed} or later \
-             (`aegis status` shows the level)",
-            aegis_explain::joined(&names)
-        ),
-    ))
 }

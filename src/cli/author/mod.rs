@@ -4,5 +4,3 @@ pub(crate) mod election;
 pub(crate) mod policy;
 pub(crate) mod proposals;
 pub(crate) mod propose;
-mod threshold;
-pub(crate) mod tiers;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use aegis_answers::Time;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
-use aegis_client::{AnswerStream, Client, certificate};
+use aegis_client::{AnswerStream, Client, certificate, download, home};
 use aegis_crypto::Certificate;
 use aegis_explain::time::{left, local};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
@@ -19,13 +19,12 @@ use serde_json::json;
 
 use crate::auditor::post_quantum;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::connection::steps::StepArgs;
 use crate::terminal::console::bar;
 use crate::terminal::failure::Failure;
 use crate::terminal::shell::quoted;
 use crate::terminal::table::TextTable;
-use crate::{auditor::verify, connection::download, voter::show};
+use crate::{auditor::verify, voter::show};
 
 const BAR_CHARS: usize = 10;
 

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use aegis_answers::proposals::{
     self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted,
 };
-use aegis_client::{Answer, Client, DOCUMENT_DEPTH_MAX, Signer};
-use aegis_crypto::canonicalize;
+use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, canonical, document_of};
+use aegis_client::{Answer, Client, ClientError, Signer, home};
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
@@ -17,23 +17,19 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use serde_json::value::{RawValue, to_raw_value};
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
-use uuid::Uuid;
 
-use super::election::{self, ElectionFlags};
-use super::tiers::TieredDocument;
+use super::election::ElectionFlags;
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::schedule::{ScheduleFlags, describe_opening, utc_warning};
 use crate::connection::settings::SettingFlags;
-use crate::connection::{home, steps};
+use crate::connection::steps;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::text_file;
 
-/// The longest document that the API accepts, in bytes.
-const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
 /// The longest file, in bytes. A file can be longer than its document: it may be in UTF-16, and white space does not
 /// count.
 const FILE_BYTES_MAX: usize = 4 * DOCUMENT_BYTES_MAX;
@@ -112,12 +108,12 @@ impl Author {
         text: &str,
     ) -> Result<Answer<ProposalSubmitted>, Failure> {
         let document = self.document(client, text).await?;
-        self.send(client, &document).await
+        Ok(self.send(client, &document).await?)
     }
 
     /// Converts a document to canonical form, and adds the author's space and a salt.
     pub(crate) async fn document(&self, client: &Client, text: &str) -> Result<String, Failure> {
-        document_of(client, self.agent(), text).await
+        Ok(document_of(client, self.agent(), text).await?)
     }
 
     /// Like [`Self::send`], but adds what the document's tier needs to `document`, and tells the author.
@@ -133,7 +129,7 @@ impl Author {
         };
         console.note(tiered.note)?;
         *document = tiered.text;
-        self.send(client, document).await
+        Ok(self.send(client, document).await?)
     }
 
     /// Submits a canonical document.
@@ -141,16 +137,16 @@ impl Author {
         &self,
         client: &Client,
         document: &str,
-    ) -> Result<Answer<ProposalSubmitted>, Failure> {
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         if let (Some(id), Some(path)) = (&self.agent, &self.key) {
-            let key = secret::read_key(path).map_err(Failure::failed)?;
-            return Ok(client
+            let key = secret::read_key(path)?;
+            return client
                 .submit_signed(document, Signer { id, key: &key })
-                .await?);
+                .await;
         }
-        let body =
-            RawValue::from_string(document.to_owned()).map_err(Failure::context("the document"))?;
-        Ok(client.submit(&body).await?)
+        let body = RawValue::from_string(document.to_owned())
+            .map_err(ClientError::context("the document"))?;
+        client.submit(&body).await
     }
 }
 
@@ -325,62 +321,6 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         Some(told) => context.console.line(told),
         None => Ok(()),
     }
-}
-
-/// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
-/// and the threshold and the number of rounds if the category needs them.
-pub(crate) async fn document_of(
-    client: &Client,
-    author: Option<&AgentId>,
-    text: &str,
-) -> Result<String, Failure> {
-    let document = canonical(text)?;
-    if document.len() > DOCUMENT_BYTES_MAX {
-        let found = document.len();
-        return Err(Failure::say(
-            Exit::Failed,
-            format_args!(
-                "the document has {found} bytes, but at most {DOCUMENT_BYTES_MAX} are allowed; publish long texts \
-                 elsewhere, and put their SHA-256 into `content`"
-            ),
-        ));
-    }
-    let space = match author {
-        Some(id) => home::of_agent(client, id).await?,
-        None => home::current(client).await?,
-    };
-    let document = match space {
-        Some(space) => Document::with_space(&document, &space),
-        None => document,
-    };
-    election::check_level(client, &document).await?;
-    let document = super::threshold::complete(client, document).await?;
-    // A document that leaves no room for a salt is still accepted.
-    let salted = with_salt(&document).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
-    canonical(&salted.unwrap_or(document))
-}
-
-/// Adds a random `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
-/// the digest, which stays. Returns `None` if the document has a salt or is malformed.
-fn with_salt(document: &str) -> Option<String> {
-    type Members = BTreeMap<String, Box<RawValue>>;
-    let mut members: Members = serde_json::from_str(document).ok()?;
-    let metadata = members.get("metadata").map_or("null", |value| value.get());
-    let metadata: Option<Members> = serde_json::from_str(metadata).ok()?;
-    let mut metadata = metadata.unwrap_or_default();
-    if metadata.contains_key("salt") {
-        return None;
-    }
-    let salt = Uuid::new_v4().simple().to_string();
-    metadata.insert("salt".to_owned(), to_raw_value(&salt).ok()?);
-    members.insert("metadata".to_owned(), to_raw_value(&metadata).ok()?);
-    serde_json::to_string(&members).ok()
-}
-
-/// Converts a document to canonical form.
-pub(crate) fn canonical(text: &str) -> Result<String, Failure> {
-    let canonical = canonicalize(text, DOCUMENT_DEPTH_MAX);
-    canonical.map_err(|error| text_file::json_fault("the document", text, &error))
 }
 
 /// Checks a document like the ledger does. An error names the position in `text`, which the author has written. White
@@ -751,17 +691,6 @@ mod tests {
         );
         let filter = parse_electorate(r#"{"types": ["llm"]}"#).unwrap();
         assert_eq!(filter, json!({"types": ["llm"]}));
-    }
-
-    #[test]
-    fn a_salt_is_random_and_changes_nothing_else() {
-        let document = r#"{"content":{"sum":1.50},"metadata":{"aegis":{"results":"secret"}}}"#;
-        let salted = with_salt(document).unwrap();
-        let (before, _) = salted.split_once(r#","salt":""#).unwrap();
-        assert_eq!(format!("{before}}}}}"), document);
-        assert_ne!(with_salt(document).unwrap(), salted);
-        assert_eq!(with_salt(&salted), None);
-        assert_eq!(with_salt(r#"{"metadata":7}"#), None);
     }
 
     #[test]

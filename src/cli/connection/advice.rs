@@ -2,10 +2,15 @@
 
 use aegis_answers::cluster::LevelUnknown;
 use aegis_answers::{ItemRefused, ProblemDocument};
-use aegis_client::ClientError;
+use aegis_client::{ClientError, CommandKeyError, ProposingError, TrustError};
 use jiff::Timestamp;
 
+use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::text_file::json_fault;
+
+const APPOINTED_COMMITTEE: &str = "the key cannot be checked. If administrators have appointed a new \
+    committee, get their file from somebody you trust, and add it with --accept-founding FILE";
 
 impl From<ClientError> for Failure {
     fn from(error: ClientError) -> Self {
@@ -19,6 +24,20 @@ impl From<ClientError> for Failure {
                 "the node runs an older version, which does not show what a ballot decides: \
                      upgrade it, or name another node with --endpoint",
             ),
+            ClientError::UncheckedKey(error) => Self::from(*error).noting("nothing was signed"),
+            ClientError::Untyped(error) => Self::from(*error).advise("to create it, give its type"),
+            ClientError::Proposing(ProposingError::Json { text, source }) => {
+                json_fault("the document", &text, &source)
+            }
+            ClientError::Trust(TrustError::Bundle {
+                bundle,
+                genesis,
+                source,
+            }) => {
+                let (verified, genesis) = (bundle.as_path(), Some(genesis.as_path()));
+                VerifiedFiles { verified, genesis }.failure(*source)
+            }
+            ClientError::Unreported(error) => error.into(),
             error => Self::of_request(error),
         }
     }
@@ -38,6 +57,9 @@ impl Failure {
         }
         let (exit, advice) = match &error {
             ClientError::Endpoint { .. }
+            | ClientError::RevealingBallot
+            | ClientError::NotAddable(_)
+            | ClientError::DownloadToOutput
             | ClientError::RepeatedApprover
             | ClientError::TooFewApprovers { .. } => (Exit::Usage, None),
             ClientError::Unreachable { tried } => (Exit::Unreachable, Some(how_to_reach(tried))),
@@ -73,6 +95,28 @@ impl Failure {
                 Exit::Failed,
                 Some("the node is faulty or dishonest: name another one with --endpoint"),
             ),
+            ClientError::NoAgentId => (
+                Exit::Usage,
+                Some("for example: aegis agent register alice --key alice.pem"),
+            ),
+            ClientError::LevelUnknown(_) => (Exit::NotFound, None),
+            ClientError::CommandKey(CommandKeyError::NeedsToken { .. }) => (
+                Exit::Usage,
+                Some("leave out --agent and --key, and pass the file with a token in --token-file"),
+            ),
+            ClientError::CommandKey(CommandKeyError::Missing { .. }) => (
+                Exit::Usage,
+                Some(
+                    "pass --agent ID and --key FILE, --registrar-key FILE or --administrator-key FILE; \
+                     `aegis init` created registrar.pem and administrator.pem in the folder `operator`",
+                ),
+            ),
+            ClientError::Trust(TrustError::Founding { .. } | TrustError::ReplacedCommittee) => {
+                (Exit::Negative, None)
+            }
+            ClientError::Trust(TrustError::UnknownCommittee(_)) => {
+                (Exit::Failed, Some(APPOINTED_COMMITTEE))
+            }
             _ => (Exit::Failed, None),
         };
         let failure = Self::new(exit, error);
@@ -201,6 +245,18 @@ mod tests {
         for (error, exit) in [
             (ClientError::OnlyReads, Exit::Usage),
             (ClientError::RepeatedApprover, Exit::Usage),
+            (
+                CommandKeyError::Missing {
+                    command: endpoint(),
+                    signers: endpoint(),
+                }
+                .into(),
+                Exit::Usage,
+            ),
+            (
+                ClientError::UncheckedKey(Box::new(TrustError::ReplacedCommittee.into())),
+                Exit::Negative,
+            ),
             (
                 ClientError::TooFewApprovers { need: 2, named: 1 },
                 Exit::Usage,

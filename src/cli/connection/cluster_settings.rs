@@ -8,13 +8,13 @@ use std::path::Path;
 use aegis_answers::cluster::{Hindrance, Member, NodeNumber, NodeSettings};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
+use aegis_client::readings::PATIENCE;
 use aegis_config::SettingsReport;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 
-use super::readings::PATIENCE;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -1,9 +1,8 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
-use aegis_answers::proposals::ProposalStepped;
-use aegis_client::{Answer, Client};
+use aegis_client::Client;
 use aegis_explain::missing_shares;
-use aegis_ledger::{Ordered, ProposalNo, Step};
+use aegis_ledger::{ProposalNo, Step};
 use clap::Args;
 
 use crate::connection::context::Context;
@@ -20,22 +19,6 @@ pub(crate) struct StepArgs {
     by: OrderSigner,
 }
 
-/// Sends a step, signed as `by` says.
-pub(crate) async fn take(
-    context: &Context<'_>,
-    client: &Client,
-    by: &OrderSigner,
-    proposal: ProposalNo,
-    step: Step,
-) -> Result<Answer<ProposalStepped>, Failure> {
-    let (token_file, command) = (
-        context.global.token_file.as_deref(),
-        Ordered::Step { proposal, step },
-    );
-    let key = by.key_for(token_file, client, &command).await?;
-    Ok(client.step(proposal, step, key.signer().as_ref()).await?)
-}
-
 impl StepArgs {
     pub(crate) async fn take(
         &self,
@@ -43,7 +26,8 @@ impl StepArgs {
         client: &Client,
         step: Step,
     ) -> Result<(), Failure> {
-        let answer = take(context, client, &self.by, self.proposal, step).await?;
+        let keys = self.by.keys(context.global.token_file.as_deref());
+        let answer = keys.step(client, self.proposal, step).await?;
         if step == Step::Open {
             let proposal = self.proposal.to_string();
             warn_of_missing_shares(&mut context.console, client, &proposal).await?;

@@ -91,7 +91,7 @@ impl CommentRequest {
 fn find(draft: &Draft, words: &str) -> Result<CommentedPassage, Failure> {
     let mut found = Vec::new();
     for field in [DraftField::Title, DraftField::Text, DraftField::Options] {
-        let text = show::text_of(draft, field);
+        let text = draft.text_of(field);
         let places = text.match_indices(words).take(2);
         found.extend(places.map(|(at, _)| (field, text[..at].chars().count())));
     }

@@ -70,7 +70,7 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let draft = drafts.read(&args.id).await?;
     let field = args.field.into();
-    let old = args.old.as_deref().unwrap_or(show::text_of(&draft, field));
+    let old = args.old.as_deref().unwrap_or(draft.text_of(field));
     let mut typed = None;
     let new = match (&args.new, &args.file) {
         (Some(new), _) => new.clone(),

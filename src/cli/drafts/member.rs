@@ -2,14 +2,13 @@
 
 use std::path::PathBuf;
 
-use aegis_client::{Client, DraftClient, Signer};
+use aegis_client::{Client, DraftClient, Signer, home};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
 use clap::Args;
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]

@@ -2,6 +2,7 @@
 
 use aegis_answers::shared::{SharedChangeRequest, SharedType};
 use aegis_client::DraftClient;
+use aegis_client::shared::{addition, assignment};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Value, json};
 
@@ -9,7 +10,7 @@ use super::member::MemberArgs;
 use super::show;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
 #[derive(Debug, Args)]
@@ -128,52 +129,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
             items.try_for_each(|item| context.console.line(plain(item)))
         }
         value => show::answer(context, &object, plain(&value.to_string())),
-    }
-}
-
-/// Adds a number or an item, depending on the object's type.
-pub(crate) async fn addition(
-    drafts: DraftClient<'_>,
-    name: &str,
-    value: &str,
-    kind: Option<SharedType>,
-) -> Result<SharedChangeRequest, Failure> {
-    let mut change = SharedChangeRequest {
-        r#type: kind,
-        ..SharedChangeRequest::default()
-    };
-    let kind = match kind {
-        Some(kind) => Some(kind),
-        None => match drafts.read_shared(name).await.map_err(Failure::from) {
-            Err(failure) if failure.exit() == Exit::NotFound => {
-                return Err(failure.advise("to create it, give its type"));
-            }
-            object => object?.r#type.known(),
-        },
-    };
-    let usage = |what: &str| Failure::say(Exit::Usage, what);
-    match kind {
-        Some(SharedType::GCounter | SharedType::PnCounter) => {
-            let step = value
-                .parse()
-                .map_err(|_| usage("a counter takes a whole number"))?;
-            change.increment = Some(step);
-        }
-        Some(SharedType::OrSet) => change.add = Some(value.to_owned()),
-        _ => {
-            return Err(usage(
-                "`add` is for counters and sets; write a register with `set`",
-            ));
-        }
-    }
-    Ok(change)
-}
-
-pub(crate) fn assignment(value: &str) -> SharedChangeRequest {
-    SharedChangeRequest {
-        r#type: Some(SharedType::LwwRegister),
-        set: Some(serde_json::from_str(value).unwrap_or_else(|_| value.into())),
-        ..SharedChangeRequest::default()
     }
 }
 

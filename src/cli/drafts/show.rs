@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use aegis_answers::comments::{Comment, CommentSaved, DraftField, ProposalThread, ThreadState};
+use aegis_answers::comments::{Comment, CommentSaved, ProposalThread, ThreadState};
 use aegis_answers::drafts::{Draft, DraftSummary, KeptCopy, Suggestion, SuggestionStatus};
 use aegis_client::Answer;
 use aegis_explain::time::{duration, local};
@@ -39,20 +39,6 @@ pub(super) fn saved(copies: usize) -> String {
         ..=1 => "Saved on 1 node.".to_owned(),
         _ => format!("Saved on {copies} nodes."),
     }
-}
-
-pub(crate) fn text_of(draft: &Draft, field: DraftField) -> &str {
-    match field {
-        DraftField::Title => &draft.title,
-        DraftField::Text => &draft.text,
-        DraftField::Options => &draft.options,
-    }
-}
-
-/// Returns `len` code points from `start` on.
-pub(crate) fn passage(draft: &Draft, field: DraftField, start: usize, len: usize) -> String {
-    let chars = text_of(draft, field).chars();
-    chars.skip(start).take(len).collect()
 }
 
 /// Puts `prefix` before each line. Users' texts are indented, so that they cannot imitate the lines around them.
@@ -131,7 +117,7 @@ fn suggestion(draft: &Draft, suggestion: &Suggestion) -> String {
     ];
     let splices = suggestion.splices.iter();
     for splice in splices.filter(|_| *status == SuggestionStatus::Open) {
-        let old = passage(draft, suggestion.field, splice.at, splice.delete);
+        let old = draft.passage(suggestion.field, splice.at, splice.delete);
         lines.extend([indented("    - ", &old), indented("    + ", &splice.insert)]);
     }
     join("\n", lines)
@@ -143,7 +129,7 @@ fn comment(draft: Option<&Draft>, comment: &Comment) -> String {
     let reply = reply.map_or_else(String::new, |id| format!("  in reply to {id}"));
     let quote = draft
         .zip(comment.passage)
-        .map(|(draft, it)| passage(draft, it.field, it.start, it.end.saturating_sub(it.start)));
+        .map(|(draft, it)| draft.passage(it.field, it.start, it.end.saturating_sub(it.start)));
     let lines = [
         plain(&format!(
             "  {}  {}  {time}{reply}",

@@ -1,24 +1,22 @@
 //! `aegis draft submit`: turns a draft into a proposal.
 
-use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{ProposalDraft, ProposalSubmitted};
-use aegis_client::{Answer, Client, DraftClient};
+use aegis_client::proposing::{TieredDocument, check_draft, document_of_draft};
+use aegis_client::{Answer, DraftClient};
 use aegis_explain::SECRET_VOTE;
-use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Method, Name};
+use aegis_ledger::{AgentId, Category, Name};
 use clap::Args;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::member::ActingMember;
 use super::show;
-use crate::author::election::{TypedOption, add_labelled};
-use crate::author::propose::{document_of, parse_share, printed, words};
-use crate::author::tiers::TieredDocument;
+use crate::author::propose::{parse_share, printed, words};
 use crate::connection::context::Context;
 use crate::connection::schedule::ScheduleFlags;
 use crate::connection::settings::SettingFlags;
 use crate::terminal::console::plain;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 
 #[derive(Debug, Args)]
 pub(crate) struct SubmitArgs {
@@ -64,9 +62,9 @@ pub(super) async fn run(
     args: &SubmitArgs,
 ) -> Result<(), Failure> {
     let mut draft = drafts.read(&args.id).await?.value;
-    check(&draft, args.if_version.as_deref())?;
+    check_draft(&draft, args.if_version.as_deref())?;
     let client = &member.client;
-    let mut document = document(client, &draft, args.choices(member).await?).await?;
+    let mut document = document_of_draft(client, &draft, args.choices(member).await?).await?;
     if args.settings.is_secret() {
         context
             .console
@@ -81,7 +79,7 @@ pub(super) async fn run(
         }
         let failure = match drafts.submit(&draft, &document).await {
             Ok(receipt) => return show::answer(context, &receipt, describe(&receipt)),
-            Err(error) => error.into(),
+            Err(error) => error,
         };
         let tiered = TieredDocument::after(client, failure, &document).await?;
         context.console.note(tiered.note)?;
@@ -118,73 +116,4 @@ impl SubmitArgs {
         choices.counting.seats = self.seats;
         Ok(choices)
     }
-}
-
-/// Checks that the caller can submit the draft, and that it has not changed since the caller read `version`.
-pub(crate) fn check(draft: &Draft, version: Option<&str>) -> Result<(), Failure> {
-    let fault = match &draft.submission {
-        Some(submission) => format!(
-            "the draft was already submitted as {}",
-            submission.proposal_id
-        ),
-        None if !draft.may.submit => {
-            format!("only the owner, {}, can submit this draft", draft.owner)
-        }
-        None if version.is_some_and(|version| version != draft.version) => {
-            "the draft has changed since that version; read it again".to_owned()
-        }
-        None => return Ok(()),
-    };
-    Err(Failure::say(Exit::Failed, fault))
-}
-
-/// Builds the canonical document from the draft, and from what its owner chooses at the submission.
-pub(crate) async fn document(
-    client: &Client,
-    draft: &Draft,
-    choices: ProposalDraft,
-) -> Result<String, Failure> {
-    let proposal = proposal(draft, choices).map_err(|fault| Failure::say(Exit::Failed, fault))?;
-    let mut document = proposal.into_document();
-    document["metadata"]["draft"] = draft.metadata();
-    // An owner who has only a key may not be allowed to list the spaces.
-    if let Some(space) = draft.owner.space().filter(|_| draft.space != DEFAULT_SPACE) {
-        document["space"] = json!(space);
-    }
-    document_of(&client.in_all_spaces(), None, &document.to_string()).await
-}
-
-fn proposal(draft: &Draft, choices: ProposalDraft) -> Result<ProposalDraft, String> {
-    let title = draft.title.replace(char::is_control, " ").trim().to_owned();
-    if title.is_empty() {
-        return Err("the draft has no title".to_owned());
-    }
-    let mut proposal = ProposalDraft {
-        description: match draft.text.trim() {
-            "" => title.clone(),
-            text => text.to_owned(),
-        },
-        title,
-        method: draft.method.clone(),
-        period_s: draft.period_s,
-        ..choices
-    };
-    let has_costs = draft.method.as_deref() == Some(Method::Budget.as_str());
-    let lines = draft.options.lines().filter(|it| !it.trim().is_empty());
-    let options = lines.map(|line| match aegis_web::split_cost(line) {
-        _ if !has_costs => TypedOption::new(line, None),
-        Some((name, cost)) => TypedOption::new(name, Some(cost)),
-        None => Err(plain(&format!(
-            "the option “{line}” must end with its cost"
-        ))),
-    });
-    let options = options.collect::<Result<Vec<_>, _>>()?;
-    if draft.method.is_none() && !options.is_empty() {
-        return Err(
-            "the draft has options, but no method to count them; set one, such as plurality"
-                .to_owned(),
-        );
-    }
-    add_labelled(&mut proposal, &options)?;
-    Ok(proposal)
 }

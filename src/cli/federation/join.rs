@@ -4,31 +4,18 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::agents::AgentRegistration;
-use aegis_answers::proposals::Proposal;
-use aegis_answers::signers::{self, SignatureStatus};
-use aegis_answers::tokens::TokenRequest;
-use aegis_client::{Client, Signer};
-use aegis_crypto::claims::AgentType;
-use aegis_crypto::{Jwk, Jws, SecretKey, Typ, jws};
+use aegis_answers::signers;
+use aegis_client::Signer;
 use aegis_files::secret;
-use aegis_ledger::{
-    AgentId, BodyRegistration, LedgerTime, Name, Outcome, ProposalNo, STATEMENT_BYTES_MAX,
-};
-use aegis_registrar::{Invitation, JoinError, RegistrarClient};
+use aegis_ledger::{AgentId, Name};
+use aegis_relay::{Body, Joining, ParentAccess};
 use clap::Args;
 use reqwest::Url;
 use serde_json::json;
-use tokio::time::{Instant, sleep};
 
-use super::parent_file::{ParentAccess, ParentFile};
-use super::requests::{Body, registration_in};
-use super::{NEW_KEY_ADVICE, RelayArgs};
+use super::RelayArgs;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
-
-const POLL: Duration = Duration::from_millis(200);
 
 #[derive(Debug, Args)]
 pub(crate) struct FederationJoinArgs {
@@ -80,14 +67,27 @@ pub(super) async fn run(
     }
     let is_same_cluster = client.cluster_id().await? == body.settings.parent;
     let access = args.access(context, is_same_cluster)?;
+    let timeout = Duration::from_secs(context.global.timeout);
     let joining = Joining {
-        args,
         client: &client,
+        name: &args.signer,
         body,
+        timeout,
     };
+    let console = &mut context.console;
     let file = match (&args.link, &args.registrar_key) {
-        (Some(link), _) => joining.with_link(context, link, access).await?,
-        (None, Some(key)) => joining.with_key(context, key, access).await?,
+        (Some(link), _) => {
+            let keeps_endpoints = !args.parent_endpoint.is_empty();
+            joining
+                .with_link(console, link, access, keeps_endpoints)
+                .await?
+        }
+        (None, Some(key)) => {
+            let (space, id) = (args.parent_space.as_ref(), args.id.as_ref());
+            joining
+                .with_key(console, key, access, space, id, args.weight)
+                .await?
+        }
         (None, None) => return Err(Failure::say(Exit::Usage, "the link is missing")),
     };
     let (path, name, id) = (file.write(dir)?, &file.signer, &file.agent_id);
@@ -138,212 +138,5 @@ impl FederationJoinArgs {
                 .map(|token| token.to_string()),
             authority: authority.map(|pem| String::from_utf8_lossy(&pem).into_owned()),
         })
-    }
-}
-
-struct Joining<'j> {
-    args: &'j FederationJoinArgs,
-    client: &'j Client,
-    body: Body<'j>,
-}
-
-impl Joining<'_> {
-    async fn with_link(
-        &self,
-        context: &mut Context<'_>,
-        link: &Url,
-        mut access: ParentAccess,
-    ) -> Result<ParentFile, Failure> {
-        let text = link.fragment().unwrap_or_default();
-        let invitation = Invitation::read(text).map_err(JoinError::from)?;
-        self.check_parent(invitation.aud)?;
-        let registration = BodyRegistration {
-            agent_id: invitation.agent_id.clone(),
-            r#type: invitation.r#type,
-            weight: invitation.weight,
-        };
-        let proof = self.proof(context, &registration).await?;
-        let registrar =
-            RegistrarClient::new(link, access.authority.clone().map(String::into_bytes));
-        let enrolled = registrar
-            .join_with(&invitation, text.to_owned(), proof)
-            .await?;
-        if let Some(endpoint) = enrolled
-            .cluster
-            .endpoint
-            .filter(|_| self.args.parent_endpoint.is_empty())
-        {
-            access.endpoints = endpoint.split(',').map(str::to_owned).collect();
-        }
-        access.authority = enrolled.cluster.authority.or(access.authority.take());
-        access.token = enrolled.token;
-        require_endpoints(&access)?;
-        Ok(self.file(enrolled.agent_id, access))
-    }
-
-    async fn with_key(
-        &self,
-        context: &mut Context<'_>,
-        key_file: &Path,
-        mut access: ParentAccess,
-    ) -> Result<ParentFile, Failure> {
-        let (args, registrar) = (
-            self.args,
-            secret::read_key(key_file).map_err(Failure::failed)?,
-        );
-        require_endpoints(&access)?;
-        let parent = access.client(context)?;
-        let parent = args
-            .parent_space
-            .as_ref()
-            .map(|space| parent.in_space(space))
-            .unwrap_or(parent);
-        self.check_parent(parent.cluster_id().await?)?;
-        let id = args
-            .id
-            .clone()
-            .map_or_else(|| args.signer.as_str().parse(), Ok);
-        let id = id.map_err(Failure::context("the signer's name as an id"))?;
-        let registration = BodyRegistration {
-            agent_id: home::new_id(&parent, Some(&id)).await?,
-            r#type: AgentType::System,
-            weight: args.weight,
-        };
-        let proof = self.proof(context, &registration).await?;
-        register(&parent, &self.body, &registration, proof, &registrar).await?;
-        // The relay keeps a token of the body, and not the one that may register agents.
-        let request = TokenRequest {
-            agent_id: Some(registration.agent_id.clone()),
-            role: None,
-            name: None,
-            expires_at: None,
-        };
-        access.token = Some(parent.issue_token(&request).await?.value.token);
-        Ok(self.file(registration.agent_id, access))
-    }
-
-    fn file(&self, agent_id: AgentId, access: ParentAccess) -> ParentFile {
-        ParentFile {
-            signer: self.args.signer.clone(),
-            agent_id,
-            access,
-        }
-    }
-
-    fn check_parent(&self, found: aegis_crypto::Digest) -> Result<(), Failure> {
-        let (name, parent) = (&self.args.signer, self.body.settings.parent);
-        match found == parent {
-            true => Ok(()),
-            false => Err(Failure::say(
-                Exit::Usage,
-                format!("the parent of {name} is the cluster {parent}, not {found}"),
-            )),
-        }
-    }
-
-    /// Returns the body's signature of its registration. An earlier run may have asked the members already.
-    async fn proof(
-        &self,
-        context: &mut Context<'_>,
-        registration: &BodyRegistration,
-    ) -> Result<String, Failure> {
-        let is_usable = |it: &Proposal| {
-            let is_alive = it
-                .state
-                .outcome
-                .as_ref()
-                .is_none_or(|it| *it == Outcome::Approved);
-            is_alive
-                && !self.body.has_changed_since(it)
-                && registration_in(it).as_ref() == Some(registration)
-        };
-        let timeout = Duration::from_secs(context.global.timeout);
-        let key = self.body.public_key()?;
-        if let Some(earlier) = self.body.find(LedgerTime(0), is_usable).await? {
-            let proof = self.signature(*earlier.proposal_id, timeout).await?;
-            // After a restore, the body has another key.
-            let signed = Jws::parse(&proof, Typ::REGISTRATION, STATEMENT_BYTES_MAX);
-            if signed.is_ok_and(|signed| *signed.kid() == key.public_key().kid()) {
-                return Ok(proof);
-            }
-        }
-        let proposal = self.body.ask_to_join(registration).await?;
-        context
-            .console
-            .note(format_args!("asked the members in {proposal}"))?;
-        self.signature(proposal, timeout).await
-    }
-
-    async fn signature(&self, proposal: ProposalNo, timeout: Duration) -> Result<String, Failure> {
-        let deadline = Instant::now() + timeout;
-        loop {
-            let state = self.client.proposal(proposal).await?.value.state;
-            let signature = self
-                .client
-                .read(&signers::SIGNATURE.of(proposal))
-                .await?
-                .value;
-            if let Some(proof) = signature.output {
-                return Ok(proof);
-            }
-            if let Some(outcome) = state.outcome.filter(|it| *it != Outcome::Approved) {
-                return Err(Failure::say(
-                    Exit::Negative,
-                    format!("{proposal} is {outcome}"),
-                ));
-            }
-            // The seats give up after an hour.
-            if state.certified && signature.status == SignatureStatus::NotStarted {
-                self.body.ask_to_sign(proposal).await?;
-            }
-            if Instant::now() >= deadline {
-                let what = format!("{proposal} is not approved and signed yet");
-                return Err(Failure::say(Exit::Negative, what)
-                    .advise("run the same command again after the members have approved it"));
-            }
-            sleep(POLL).await;
-        }
-    }
-}
-
-fn require_endpoints(access: &ParentAccess) -> Result<(), Failure> {
-    match access.endpoints.is_empty() {
-        true => Err(Failure::say(Exit::Usage, "the parent's nodes are unknown")
-            .advise("name them with --parent-endpoint")),
-        false => Ok(()),
-    }
-}
-
-/// Registers a body with the key of the parent's registrar, unless it is registered with its present key.
-pub(crate) async fn register(
-    parent: &Client,
-    body: &Body<'_>,
-    registration: &BodyRegistration,
-    proof: String,
-    registrar: &SecretKey,
-) -> Result<(), Failure> {
-    let public_key: Jwk = body.public_key()?;
-    let claims = registration.claims(body.settings.parent, public_key);
-    let attestation = jws::sign(Typ::REGISTRATION, registrar, &claims).map_err(Failure::failed)?;
-    let id = &registration.agent_id;
-    let agent = AgentRegistration {
-        agent_id: id.clone(),
-        name: body.signer.name.to_string(),
-        r#type: registration.r#type,
-        public_key,
-        weight: registration.weight,
-        attestation: Some(attestation),
-        proof: Some(proof),
-    };
-    match parent.register(&agent).await {
-        Err(error) if error.refusal() == Some("agent_exists") => {
-            match parent.agent(id).await?.kid == public_key.public_key().kid() {
-                true => Ok(()),
-                false => Err(Failure::from(error).advise(format_args!(
-                    "{NEW_KEY_ADVICE}; if {id} is somebody else, choose another --id"
-                ))),
-            }
-        }
-        registered => Ok(registered.map(drop)?),
     }
 }

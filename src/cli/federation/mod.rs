@@ -1,29 +1,25 @@
 //! `aegis federation`: registers a body in its parent, and relays votes between the two.
 
 mod join;
-mod parent_file;
-pub(crate) mod relay;
-pub(crate) mod requests;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
-use aegis_client::{Client, Signer};
+use aegis_client::{Client, Signer, home};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
+use aegis_relay::{Body, BodyRelay, ParentFile, RelayError};
 use clap::{Args, Subcommand};
 use futures::StreamExt as _;
 use futures::stream::select_all;
 
 use crate::connection::context::Context;
-use crate::connection::{home, waiting};
+use crate::connection::waiting;
 use crate::supervision::SupervisionArgs;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-pub(crate) use join::register;
-use parent_file::ParentFile;
-use relay::BodyRelay;
 
 const NEW_KEY_ADVICE: &str = "if the body has got a new key, ask the parent for a link with the body's id \
                               (`aegis registrar invite --id`), and run `aegis federation join` with it";
@@ -93,11 +89,12 @@ async fn serve(
     waiting::for_cluster(&mut context.console, &local).await?;
     let (id, key) = args.identity(&local).await?;
     let relay = Signer { id: &id, key: &key };
+    let timeout = Duration::from_secs(context.global.timeout);
     let mut bodies = Vec::new();
     for file in files {
         // A wrong space or relay must show now, and not when the parent opens a vote.
-        requests::Body::read(&local, &file.signer, relay).await?;
-        let (parent, name) = (file.access.client(context)?, &file.signer);
+        Body::read(&local, &file.signer, relay).await?;
+        let (parent, name) = (file.access.client(timeout)?, &file.signer);
         context.console.line(format_args!(
             "{name} votes in its parent as {}",
             file.agent_id
@@ -109,6 +106,7 @@ async fn serve(
             parent,
             file.agent_id,
             &supervision.health,
+            |error| Failure::from(error).to_string(),
         );
         bodies.push(Box::pin(body.run()));
     }
@@ -119,4 +117,27 @@ async fn serve(
         context.console.line(plain(&line))?;
     }
     Ok(())
+}
+
+impl From<RelayError> for Failure {
+    fn from(error: RelayError) -> Self {
+        match error {
+            RelayError::Client(error) => error.into(),
+            RelayError::Join(error) => error.into(),
+            RelayError::UnknownKey(refusal) => Self::from(refusal).advise(NEW_KEY_ADVICE),
+            RelayError::IdTaken { id, refusal } => Self::from(*refusal).advise(format_args!(
+                "{NEW_KEY_ADVICE}; if {id} is somebody else, choose another --id"
+            )),
+            RelayError::NoBody(_)
+            | RelayError::OtherRelay { .. }
+            | RelayError::OtherParent { .. } => Self::new(Exit::Usage, error),
+            RelayError::NoEndpoints => {
+                Self::new(Exit::Usage, error).advise("name them with --parent-endpoint")
+            }
+            RelayError::NoKey(_) => Self::failed(error).advise("try again in a few seconds"),
+            RelayError::NotApproved { .. } => Self::new(Exit::Negative, error),
+            RelayError::NotSigned(_) => Self::new(Exit::Negative, error)
+                .advise("run the same command again after the members have approved it"),
+        }
+    }
 }

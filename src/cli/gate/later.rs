@@ -1,18 +1,17 @@
 //! Commands that run later: `--detach` asks for the approval and writes a ticket, and `--resume` runs the command.
 
 use std::path::Path;
+use std::time::Duration;
 
-use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_explain::time::local;
+use aegis_gate::{GateError, PendingApproval, Ticket};
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::pending::{PendingApproval, in_doubt};
-use super::ticket::{self, Ticket, TicketedCommand};
-use super::{GateArgs, warn_of_liars};
+use super::running::{self, in_doubt};
+use super::{GateArgs, current_folder, warn_of_liars};
 use crate::connection::context::Context;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
@@ -47,56 +46,35 @@ pub(super) async fn resume(
     let ticket = Ticket::read(file)?;
     let ticketed = ticket.open()?;
     let client = context.client()?;
-    let unanswered = |failure: Failure| match failure.exit() {
-        Exit::Unreachable => in_doubt(failure),
-        _ => failure,
+    let unanswered = |error| match error {
+        GateError::Client(error) if error.is_unanswered() => in_doubt(error.into()),
+        error => error.into(),
     };
-    let trust = args.trust.begin(&client).await.map_err(unanswered)?;
-    let origin = check_origin(args, &client, &ticket, &ticketed).await;
-    origin.map_err(unanswered)?;
-    let action = ticket.action(&ticketed).map_err(in_doubt)?;
+    let files = args.trust.files();
+    let trust = files.begin(&client).await.map_err(unanswered)?;
+    let origin = ticket.check_origin(&ticketed, &client, args.requester());
+    origin.await.map_err(unanswered)?;
+    let action = current_folder().and_then(|folder| Ok(ticket.action(&ticketed, &folder)?));
+    let action = action.map_err(in_doubt)?;
     let id = ticketed.id;
     let pending = PendingApproval {
         id,
         document: Digest::of(&ticket.document),
-        by: args.author.orderer(),
+        by: args.keys(context),
         answer_until: ticket.answer_until,
         use_until: Some(ticketed.use_until),
         waits: !args.no_wait,
+        timeout: Duration::from_secs(context.global.timeout),
     };
-    let needed = trust.as_ref().map_or(1, |trust| trust.liars_max + 1);
-    warn_of_liars(context, &client, needed).await?;
+    warn_of_liars(context, &client, trust.as_ref()).await?;
     let mut stop = StopSignals::new()?;
     tokio::select! {
-        ready = pending.ready(context, &client, trust.as_ref()) => ready?,
+        ready = running::ready(context, &client, &pending, trust.as_ref()) => ready?,
         () = stop.asked() => {
             let what = format!("interrupted; {id} is still open, and the ticket can still be used");
             return Err(Failure::say(Exit::Interrupted, what));
         }
     }
-    ticket::remove(file)?;
-    pending.run(context, &client, &action, &mut stop).await
-}
-
-/// Fails unless the ticket belongs to this cluster and this requester.
-async fn check_origin(
-    args: &GateArgs,
-    client: &Client,
-    ticket: &Ticket,
-    ticketed: &TicketedCommand,
-) -> Result<(), Failure> {
-    if client.cluster_id().await? != ticket.cluster {
-        let what = format!("the ticket belongs to another cluster, {}", ticket.cluster);
-        return Err(
-            Failure::say(Exit::Usage, what).advise("name a node of that cluster with --endpoint")
-        );
-    }
-    let (asked, now) = (&ticketed.requester, args.requester());
-    if asked != now {
-        let asked = plain(asked);
-        let what = format!("{asked} has asked for {}, but you are {now}", ticketed.id);
-        return Err(Failure::say(Exit::Usage, what)
-            .advise("use the same --agent and --key as for the request"));
-    }
-    Ok(())
+    Ticket::remove(file)?;
+    running::run(context, &client, &pending, &action, &mut stop).await
 }

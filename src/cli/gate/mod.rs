@@ -1,53 +1,34 @@
 //! `aegis gate`: runs a command after named people or agents have approved exactly this command.
-//!
-//! The approval is valid for one run, since it names a random number that only this process knows. Before the command
-//! starts, the receipt is verified on this machine against the genesis document, and the approval is marked as used. A
-//! crash therefore never leads to a second run. If anything is in doubt, the command does not run. With `--detach`, the
-//! number is written to a ticket file, with which the requester can run the command later.
 
-mod action;
-mod asked;
-mod copies;
-mod environment;
-mod fixed;
-mod input;
+mod failures;
 mod later;
-mod nodes;
 mod overriding;
-mod pending;
-mod program;
-mod receipt;
-mod run_number;
-mod script;
-mod ticket;
+mod running;
+mod trust;
 
 use std::env;
 use std::path::PathBuf;
+use std::time::Duration;
 
-use aegis_client::{ApprovalRequest, Client};
+use aegis_client::{Client, CommandKeys, home};
 use aegis_crypto::Digest;
 use aegis_explain::approval::listed;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{AgentId, Document, IdError, Name};
+use aegis_gate::{
+    Action, CommandDescription, CommandRequest, CommandStart, Environment, GateError, GateRequest,
+    PendingApproval, RequiredApprovals, Ticket, Trust, confirmations_needed, different_nodes,
+    draw_run, group_among,
+};
+use aegis_ledger::{AgentId, Document, IdError, Name, Principal};
 use clap::Args;
 use jiff::Timestamp;
-use serde_json::json;
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use action::{Action, CommandRequest, CommandStart};
-use asked::RequiredApprovals;
-use environment::Environment;
-use nodes::different_nodes;
-use pending::PendingApproval;
-pub(crate) use pending::use_up;
-pub(crate) use receipt::TrustArgs;
-pub(crate) use run_number::draw_run;
-use ticket::Ticket;
+pub(crate) use trust::TrustArgs;
 
 const EXIT_CODES: &str = "\
 Exit codes: the command's own if it ran; otherwise
@@ -170,7 +151,7 @@ pub(crate) fn parse_id(text: &str) -> Result<AgentId, IdError> {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result<(), Failure> {
-    if let Err(error) = copies::remove_abandoned() {
+    if let Err(error) = aegis_gate::remove_abandoned() {
         let what =
             format!("cannot remove file copies that an earlier `aegis gate` left behind: {error}");
         context.console.note(what)?;
@@ -195,16 +176,19 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result
 async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> {
     let action = args.prepare()?;
     let client = context.client()?;
-    let trust = args.trust.begin(&client).await?;
-    let asked = RequiredApprovals::of(args, &client).await?;
+    let files = args.trust.files();
+    let trust = files.begin(&client).await?;
+    let asked = args.required_approvals(&client).await?;
     let run = draw_run()?;
     let answer_until = in_seconds(args.within)?;
     let use_until = args.use_until()?;
-    let document = args.document(&action, &asked, Digest::of(run.as_bytes()), use_until)?;
+    let document = args
+        .request(&action, &run)
+        .document(&asked, args.within, use_until)?;
     let mut document = args.author.document(&client, &document).await?;
     let cluster = client.cluster_id().await?;
     if let Some(ticket) = &args.detach {
-        ticket::reserve(ticket)?;
+        Ticket::reserve(ticket)?;
     }
     warn(context, &action)?;
     // From here on, a signal that stops this process withdraws the request.
@@ -214,11 +198,11 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         .send_in_tier(&mut context.console, &client, &mut document)
         .await;
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
-        ticket::remove(ticket)?;
+        Ticket::remove(ticket)?;
     }
     let id = match sent {
         Ok(answer) => *answer.proposal_id,
-        Err(failure) => return Err(asked::explain_refusal(args, &client, failure).await),
+        Err(failure) => return Err(explain_refusal(args, &client, failure).await),
     };
     let needed = Document::read(&document)
         .map_err(Failure::failed)?
@@ -233,10 +217,11 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     let pending = PendingApproval {
         id,
         document: Digest::of(&document),
-        by: args.author.orderer(),
+        by: args.keys(context),
         answer_until,
         use_until,
         waits: true,
+        timeout: Duration::from_secs(context.global.timeout),
     };
     if let (Some(file), Some(use_until)) = (&args.detach, use_until) {
         let ticket = Ticket {
@@ -247,24 +232,41 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
             bound: args.bind.clone(),
             document,
         };
-        if let Err(failure) = ticket.write(file) {
+        if let Err(error) = ticket.write(file) {
             // Without the ticket, nobody could run the command, so the request is withdrawn.
-            let withdrawn = pending.withdraw(context, &client).await;
-            return withdrawn.map_err(|outcome| failure.noting(&outcome.to_string()));
+            let outcome = running::withdraw(&client, &pending).await;
+            return Err(Failure::from(error).noting(&outcome.to_string()));
         }
         return later::detached(context, &ticket, use_until, file);
     }
-    let needed = trust.as_ref().map_or(1, |trust| trust.liars_max + 1);
-    warn_of_liars(context, &client, needed).await?;
+    warn_of_liars(context, &client, trust.as_ref()).await?;
     let ready = tokio::select! {
-        ready = pending.ready(context, &client, trust.as_ref()) => Some(ready),
+        ready = running::ready(context, &client, &pending, trust.as_ref()) => Some(ready),
         () = stop.asked() => None,
     };
     let Some(ready) = ready else {
-        return pending.withdraw(context, &client).await;
+        return Err(running::withdraw(&client, &pending).await);
     };
     ready?;
-    pending.run(context, &client, &action, &mut stop).await
+    running::run(context, &client, &pending, &action, &mut stop).await
+}
+
+/// Adds advice to the refusal of a request if `--of` names a group instead of an agent.
+async fn explain_refusal(args: &GateArgs, client: &Client, failure: Failure) -> Failure {
+    if failure.refusal() != Some("unknown_agent") {
+        return failure;
+    }
+    // The refusal is the error to report, also if the requester may not list agents.
+    let Ok(agents) = client.agents().await else {
+        return failure;
+    };
+    match group_among(&agents, &args.of) {
+        Some(group) => failure.advise(format_args!(
+            "{group} is a group. Ask its members with --group {group}, or follow a rule with --rule NAME; `aegis \
+             approvals rules` lists the rules"
+        )),
+        None => failure,
+    }
 }
 
 fn current_folder() -> Result<PathBuf, Failure> {
@@ -291,8 +293,9 @@ fn warn(context: &mut Context<'_>, action: &Action) -> Result<(), Failure> {
 async fn warn_of_liars(
     context: &mut Context<'_>,
     client: &Client,
-    needed: usize,
+    trust: Option<&Trust<'_>>,
 ) -> Result<(), Failure> {
+    let needed = confirmations_needed(trust);
     let different = different_nodes(client).await.len();
     if different >= needed {
         return Ok(());
@@ -314,7 +317,7 @@ impl GateArgs {
     }
 
     fn prepare(&self) -> Result<Action, Failure> {
-        Action::prepare(CommandRequest {
+        Ok(Action::prepare(CommandRequest {
             words: &self.command,
             folder: &current_folder()?,
             bound: &self.bind,
@@ -326,7 +329,7 @@ impl GateArgs {
                     on_any_machine: self.any_machine,
                 },
             },
-        })
+        })?)
     }
 
     /// The latest time at which `--resume` can start the command; `None` without `--detach`.
@@ -345,31 +348,31 @@ impl GateArgs {
         in_seconds(seconds).map(Some)
     }
 
-    fn document(
-        &self,
-        action: &Action,
-        asked: &RequiredApprovals,
-        run_sha256: Digest,
-        use_until: Option<Timestamp>,
-    ) -> Result<String, Failure> {
-        let asking = ApprovalRequest {
+    fn keys(&self, context: &Context<'_>) -> CommandKeys {
+        self.author
+            .orderer()
+            .keys(context.global.token_file.as_deref())
+    }
+
+    async fn required_approvals(&self, client: &Client) -> Result<RequiredApprovals, GateError> {
+        let requester = self.author.agent();
+        let Some(rule) = &self.rule else {
+            let need = self.need.unwrap_or_default();
+            return RequiredApprovals::named(client, need, &self.of, &self.groups, requester).await;
+        };
+        let requester = requester
+            .cloned()
+            .map_or(Principal::Administrator, Principal::Agent);
+        RequiredApprovals::under_rule(client, rule, &requester).await
+    }
+
+    fn request<'r>(&'r self, action: &'r Action, run: &str) -> GateRequest<'r, CommandDescription> {
+        GateRequest {
             requester: self.requester(),
-            title: &self.title(),
+            title: self.title(),
             reason: &self.reason,
             action: &action.shown,
-            approvers: &asked.approvers,
-            need: asked.need,
-            within_s: self.within,
-            run_sha256,
-        };
-        let mut document = asking.document()?;
-        let mut metadata = asked.metadata.clone();
-        if let Some(use_until) = use_until {
-            metadata["aegis"]["use_until"] = json!(use_until);
+            run_sha256: Digest::of(run),
         }
-        if !metadata.is_null() {
-            document["metadata"] = metadata;
-        }
-        Ok(document.to_string())
     }
 }

@@ -1,32 +1,19 @@
 //! Runs a command in an emergency, without the approvals that a rule asks for.
-//!
-//! The requester signs a statement that they override the rule, and why. The statement is kept in a file until the
-//! cluster has recorded it, since the cluster may be unreachable in an emergency.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
-use aegis_client::{Client, Signer};
+use aegis_client::{Signer, trusted};
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Name};
+use aegis_gate::{KeptOverride, draw_run, overridden_version};
+use aegis_ledger::Name;
 use jiff::Timestamp;
-use serde_json::json;
-use tokio::time::timeout;
 
 use super::GateArgs;
-use super::action::Action;
-use super::pending::end;
-use super::run_number::draw_run;
-use crate::auditor::verify;
-use crate::author::propose::canonical;
+use super::running::end;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::voter::approvals::{KeptOverride, remove_override};
-
-/// How long to wait for the cluster's answer about the rule. After that, the command runs without it.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(3);
 
 /// Runs the command at once, and records that its requester has overridden the rule.
 pub(super) async fn run(
@@ -41,17 +28,19 @@ pub(super) async fn run(
         let what = "--override needs --agent and --key, since you sign that you override the rule";
         return Err(Failure::say(Exit::Usage, what));
     };
-    let Some(genesis) = &args.trust.genesis else {
+    let Some(genesis) = &args.trust.files().genesis else {
         let what = "--override needs --genesis, the cluster's genesis document, since the signature names the cluster";
         return Err(Failure::say(Exit::Usage, what));
     };
-    let version = version(&client, rule, id)
+    let version = overridden_version(&client, rule, id)
         .await?
         .unwrap_or(args.rule_version);
-    let document = document(args, &action, rule, version)?;
+    let document = args
+        .request(&action, &draw_run()?)
+        .overridden(rule, version)?;
     let key = secret::read_key(key).map_err(Failure::failed)?;
     let signer = Signer { id, key: &key };
-    let cluster = verify::cluster_of(genesis)?;
+    let cluster = trusted::cluster_of(genesis)?;
     let statement = signer.overriding(cluster, (rule, version), Digest::of(&document), reason);
     let kept = KeptOverride {
         statement,
@@ -68,11 +57,11 @@ pub(super) async fn run(
          recorded it"
     ))?;
     let mut stop = StopSignals::new()?;
-    let by = args.author.orderer();
-    let recorded = kept.record(context, &client, &by);
-    let (ended, recorded) = tokio::join!(action.run(&mut stop), recorded);
-    report_override(context, recorded, &file)?;
-    end(context, ended)
+    let by = args.keys(context);
+    let running = action.run(async || stop.terminated().await);
+    let (ended, recorded) = tokio::join!(running, kept.record(&client, &by));
+    report_override(context, recorded.map_err(Failure::from), &file)?;
+    end(context, ended.map_err(Failure::from))
 }
 
 /// Tells the requester whether the override is recorded.
@@ -83,7 +72,7 @@ fn report_override(
 ) -> Result<(), Failure> {
     match recorded {
         Ok(()) => {
-            remove_override(file)?;
+            KeptOverride::remove(file)?;
             context.console.note("the override is recorded")
         }
         Err(failure) => context.console.note(format_args!(
@@ -92,44 +81,4 @@ fn report_override(
             file.display()
         )),
     }
-}
-
-/// The newest version of a rule, or `None` if the cluster does not answer. Fails if the agent may not override it.
-async fn version(client: &Client, rule: &Name, agent: &AgentId) -> Result<Option<u32>, Failure> {
-    let answer = timeout(ANSWERS_WITHIN, client.approval_rule(rule, None)).await;
-    let known = match answer.map(|answer| answer.map_err(Failure::from)) {
-        Ok(Ok(known)) => known,
-        Ok(Err(failure)) if failure.exit() == Exit::NotFound => return Err(failure),
-        Ok(Err(_)) | Err(_) => return Ok(None),
-    };
-    match known.overriders.iter().any(|it| it.agent_id == *agent) {
-        true => Ok(Some(known.rule.version)),
-        false => {
-            let what = format!("{agent} may not override the rule {rule}");
-            let advice = format!("`aegis approvals rules {rule}` shows who may");
-            Err(Failure::say(Exit::Failed, what).advise(advice))
-        }
-    }
-}
-
-/// The request for approval that is not sent. It is recorded with the override to show what ran.
-fn document(
-    args: &GateArgs,
-    action: &Action,
-    rule: &Name,
-    version: u32,
-) -> Result<String, Failure> {
-    let run = draw_run()?;
-    let document = json!({
-        "type": "approval",
-        "title": args.title(),
-        "description": args.reason,
-        "content": {
-            "requester": args.requester(),
-            "run_sha256": Digest::of(run.as_bytes()),
-            "action": action.shown,
-        },
-        "metadata": {"aegis": {"rule": {"name": rule, "version": version}}},
-    });
-    canonical(&document.to_string())
 }

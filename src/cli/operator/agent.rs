@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_answers::agents::{self, Agent, AgentRegistered};
 use aegis_answers::tokens::TokenRequest;
-use aegis_client::{Client, NewAgent};
+use aegis_client::{Client, NewAgent, home};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
@@ -17,7 +17,6 @@ use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_list};
 use crate::connection::electors::confirm_departure;
-use crate::connection::home;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::operator::token;
 use crate::terminal::console::plain;
@@ -262,7 +261,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
                 agent,
                 report: report.clone(),
             };
-            let key = args.by.key_for(token_file, &client, &command).await?;
+            let key = args.by.keys(token_file).key_for(&client, &command).await?;
             let answer = client.report(id, report, key.signer().as_ref()).await?;
             done(
                 context,
@@ -322,7 +321,7 @@ async fn remove(
 ) -> Result<aegis_client::NodeAnswer, Failure> {
     let token_file = context.global.token_file.as_deref();
     let command = Ordered::RemoveAgent { agent: id.clone() };
-    let key = by.key_for(token_file, client, &command).await?;
+    let key = by.keys(token_file).key_for(client, &command).await?;
     Ok(client.remove_agent(id, key.signer().as_ref()).await?)
 }
 

@@ -4,11 +4,11 @@ mod seats;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{AutopilotStatus, SilentVoter, Standby};
+use aegis_client::readings::first_status;
 use aegis_explain::new_node;
 
 use super::doctor::remedies::OperatorShell;
 use crate::connection::context::Context;
-use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

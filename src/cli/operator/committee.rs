@@ -12,6 +12,7 @@ use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus}
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::proposals::ProposalSubmitted;
 use aegis_client::Client;
+use aegis_client::committee_keys::committee_of;
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
@@ -25,7 +26,6 @@ use serde_json::{Value, json};
 use crate::auditor::post_quantum::print_anchor;
 use crate::auditor::verify::TrustRoots;
 use crate::author::propose::Author;
-use crate::connection::committee::committee_of;
 use crate::connection::context::Context;
 use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;

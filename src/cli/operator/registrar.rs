@@ -1,13 +1,12 @@
-//! Registers agents with the registrar's key.
+//! Registers the agents with which users try out a cluster.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use aegis_client::{Client, NewAgent};
+use aegis_client::{NewAgent, Registrar};
+use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
-use aegis_crypto::{Digest, SecretKey};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, BATCH_MAX};
+use aegis_ledger::AgentId;
 
 use crate::terminal::failure::Failure;
 
@@ -21,88 +20,51 @@ pub(crate) struct TrialAgent {
     pub(crate) key_file: PathBuf,
 }
 
-/// The registrar's key, and its cluster.
-pub(crate) struct Registrar<'r> {
-    client: &'r Client,
-    pub(crate) cluster_id: Digest,
-    key: SecretKey,
-    /// The ids that are registered already.
-    known: BTreeSet<AgentId>,
-}
-
-impl<'r> Registrar<'r> {
-    /// Reads the registrar's key, and fetches the ids of the registered agents.
-    pub(crate) async fn new(client: &'r Client, key_file: &Path) -> Result<Self, Failure> {
-        let known = client.agents().await?;
-        Ok(Self {
-            client,
-            cluster_id: client.cluster_id().await?,
-            key: secret::read_key(key_file).map_err(Failure::failed)?,
-            known: known.into_iter().map(|agent| agent.agent_id).collect(),
-        })
+/// Registers the agents for the user, and saves their keys in `folder`.
+pub(crate) async fn register_trial_agents(
+    registrar: &Registrar<'_>,
+    folder: &Path,
+    count: u8,
+) -> Result<Vec<TrialAgent>, Failure> {
+    let (mut guests, mut agents) = (Vec::new(), Vec::new());
+    for number in 1..=count {
+        let name = format!("demo-{number}");
+        let id: AgentId = name.parse().expect("it is plain ASCII and short");
+        let key_file = folder.join(format!("{name}.pem"));
+        let agent = NewAgent {
+            id: id.clone(),
+            name: format!("Demo agent {number}"),
+            agent_type: AgentType::Llm,
+            weight: 1,
+        };
+        agents.push((agent, key_at(&key_file)?));
+        guests.push(TrialAgent { id, key_file });
     }
-
-    /// Registers the agents that are not registered yet, in batches. Returns their number.
-    pub(crate) async fn register(
-        &self,
-        agents: &[(NewAgent, &SecretKey)],
-    ) -> Result<usize, Failure> {
-        let missing: Vec<_> = agents
-            .iter()
-            .filter(|(agent, _)| !self.known.contains(&agent.id))
-            .map(|(agent, key)| agent.attested(self.cluster_id, &self.key, key))
-            .collect();
-        for batch in missing.chunks(BATCH_MAX) {
-            self.client.register_batch(batch).await?.all_succeeded()?;
-        }
-        Ok(missing.len())
-    }
-
-    /// Registers the agents for the user, and saves their keys in `folder`.
-    pub(crate) async fn register_trial_agents(
-        &self,
-        folder: &Path,
-        count: u8,
-    ) -> Result<Vec<TrialAgent>, Failure> {
-        let (mut guests, mut agents) = (Vec::new(), Vec::new());
-        for number in 1..=count {
-            let name = format!("demo-{number}");
-            let id: AgentId = name.parse().expect("it is plain ASCII and short");
-            let key_file = folder.join(format!("{name}.pem"));
-            let agent = NewAgent {
-                id: id.clone(),
-                name: format!("Demo agent {number}"),
-                agent_type: AgentType::Llm,
-                weight: 1,
-            };
-            agents.push((agent, key_at(&key_file)?));
-            guests.push(TrialAgent { id, key_file });
-        }
-        let agents: Vec<_> = agents
-            .iter()
-            .map(|(agent, key)| (agent.clone(), key))
-            .collect();
-        self.register(&agents).await?;
-        Ok(guests)
-    }
+    let agents: Vec<_> = agents
+        .iter()
+        .map(|(agent, key)| (agent.clone(), key))
+        .collect();
+    registrar.register(&agents).await?;
+    Ok(guests)
 }
 
 /// The person who first votes in a browser.
 const NEWCOMER: &str = "demo-voter";
 
-impl Registrar<'_> {
-    /// Registers the person who will vote in a browser. The first key only signs the key that the browser adds.
-    pub(crate) async fn register_newcomer(&self, key_file: &Path) -> Result<AgentId, Failure> {
-        let id: AgentId = NEWCOMER.parse().expect("it is plain ASCII and short");
-        let agent = NewAgent {
-            id: id.clone(),
-            name: "Demo voter".to_owned(),
-            agent_type: AgentType::Human,
-            weight: 1,
-        };
-        self.register(&[(agent, &key_at(key_file)?)]).await?;
-        Ok(id)
-    }
+/// Registers the person who will vote in a browser. The first key only signs the key that the browser adds.
+pub(crate) async fn register_newcomer(
+    registrar: &Registrar<'_>,
+    key_file: &Path,
+) -> Result<AgentId, Failure> {
+    let id: AgentId = NEWCOMER.parse().expect("it is plain ASCII and short");
+    let agent = NewAgent {
+        id: id.clone(),
+        name: "Demo voter".to_owned(),
+        agent_type: AgentType::Human,
+        weight: 1,
+    };
+    registrar.register(&[(agent, &key_at(key_file)?)]).await?;
+    Ok(id)
 }
 
 /// Reads a key file, or creates it if it does not exist.

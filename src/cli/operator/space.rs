@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use aegis_answers::agents::Agent;
 use aegis_answers::spaces::{self, Space};
-use aegis_client::{Answer, Client};
+use aegis_client::{Answer, Client, home};
 use aegis_ledger::acts::{
     ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace,
     RenameSpace,
@@ -14,7 +14,6 @@ use aegis_ledger::{AgentId, Category, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
 
 use crate::connection::context::{Context, show_list};
-use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::operator::agent::{self, done};
 use crate::operator::look::{self, LookArgs};

@@ -9,6 +9,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{KeptBack, LevelStatus, Member};
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::ClusterStatus;
+use aegis_client::readings::first_status;
 use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_explain::time::local;
 use aegis_explain::{cluster_health, lost_quorum_remedy};
@@ -16,7 +17,6 @@ use clap::Args;
 
 use crate::connection::context::Context;
 use crate::connection::deciders;
-use crate::connection::readings::first_status;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;

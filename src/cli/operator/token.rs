@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use aegis_answers::tokens::{self, TokenRequest};
-use aegis_client::Client;
+use aegis_client::{Client, home};
 use aegis_explain::time::{local, parse_moment, parse_seconds};
 use aegis_files::secret;
 use aegis_ledger::{AgentId, TokenNo, TokenRole};
@@ -12,7 +12,6 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use crate::connection::context::{Context, show_list};
-use crate::connection::home;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 

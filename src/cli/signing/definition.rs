@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use aegis_client::Client;
+use aegis_client::trusted::cluster_of;
+use aegis_client::{Client, home};
 use aegis_crypto::evm::Address;
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{
@@ -14,10 +15,8 @@ use aegis_ledger::{
 use clap::{Args, ValueEnum};
 
 use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
-use crate::auditor::verify::cluster_of;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::gate::parse_id;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -12,7 +12,6 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
-use crate::connection::steps;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::approvals::failure_of;
@@ -139,7 +138,9 @@ impl Follower<'_> {
         is_approval: bool,
     ) -> Result<Progress, Failure> {
         let (client, id) = (self.client, self.id);
-        if let Err(failure) = steps::take(context, client, &self.by, id, Step::Execute).await {
+        let keys = self.by.keys(context.global.token_file.as_deref());
+        if let Err(error) = keys.step(client, id, Step::Execute).await {
+            let failure = Failure::from(error);
             return match failure.refusal() {
                 Some("too_early") => Ok(Progress::Waiting(format!(
                     "{id} is approved, and waits for the delay of its policy"

@@ -4,7 +4,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::signers::{self, KeySet, NOTICE, SignerAnswer};
-use aegis_client::{Client, certificate};
+use aegis_client::encryption::CommitteeSource;
+use aegis_client::{Client, certificate, home};
 use aegis_crypto::evm::Address;
 use aegis_crypto::ssh::SshKey;
 use aegis_crypto::{Certificate, Digest, PublicKey, SeatNo, Signatures};
@@ -20,9 +21,7 @@ use tokio::time::Instant;
 
 use super::proposal::DecidingSigner;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
-use crate::voter::encryption::CommitteeSource;
 
 const PAUSE: Duration = Duration::from_millis(250);
 

@@ -6,6 +6,7 @@ use aegis_crypto::Digest;
 use aegis_explain::approval::signer_subject;
 use aegis_explain::signing::{SubjectWords, deciders};
 use aegis_explain::time::parse_seconds;
+use aegis_gate::draw_run;
 use aegis_ledger::{
     AgentId, AnswerVisibility, Name, NamedSigner, Principal, ProposalNo, SignerDefinition,
     SignerKind, SignerProposal, SignerSubject, Wallet,
@@ -15,7 +16,6 @@ use serde_json::json;
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::gate::draw_run;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -12,6 +12,7 @@ use aegis_crypto::Digest;
 use aegis_explain::approval::{listed, word};
 use aegis_explain::time::local;
 use aegis_files::secret;
+use aegis_gate::draw_run;
 use aegis_ledger::acts::RequestSignature;
 use aegis_ledger::{
     AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject,
@@ -23,7 +24,6 @@ use super::follow::Follower;
 use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
 use super::request::{PreparedRequest, RequestArgs};
 use crate::connection::context::Context;
-use crate::gate::draw_run;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;

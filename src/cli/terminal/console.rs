@@ -5,6 +5,7 @@ use std::io::{self, BufRead as _, IsTerminal as _, Write};
 use std::time::{Duration, Instant};
 
 pub(crate) use aegis_answers::plain;
+use aegis_client::{ClientError, ReportProgress, Reporter};
 use serde::Serialize;
 
 use crate::terminal::failure::Failure;
@@ -84,8 +85,12 @@ impl Console {
 
     /// Writes a line to standard error.
     pub(crate) fn note(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
+        Ok(self.write_note(text)?)
+    }
+
+    fn write_note(&mut self, text: impl fmt::Display) -> io::Result<()> {
         writeln!(self.err, "{text}")?;
-        Ok(self.err.flush()?)
+        self.err.flush()
     }
 
     /// Asks the user to confirm something. Returns false if standard input is not a terminal.
@@ -153,6 +158,17 @@ impl Console {
     }
 }
 
+impl Reporter for Console {
+    fn report(&mut self, note: &str) -> Result<(), ClientError> {
+        self.write_note(note).map_err(ClientError::Unreported)
+    }
+
+    fn begin(&mut self, task: &str, total: u64) -> ReportProgress<'_> {
+        let mut progress = self.progress(task, total);
+        Box::new(move |done| progress.at(done).map_err(ClientError::Unreported))
+    }
+}
+
 pub(crate) struct ByteCount<'c> {
     console: &'c mut Console,
     label: &'c str,
@@ -194,7 +210,7 @@ pub(crate) struct Progress<'c> {
 
 impl Progress<'_> {
     /// Shows how much is done, if that is a new step.
-    pub(crate) fn at(&mut self, done: u64) -> Result<(), Failure> {
+    pub(crate) fn at(&mut self, done: u64) -> io::Result<()> {
         let steps = if self.console.err_is_terminal {
             200
         } else {
@@ -216,7 +232,7 @@ impl Progress<'_> {
         } else {
             writeln!(self.console.err, "{label} {done}/{total}")?;
         }
-        Ok(self.console.err.flush()?)
+        self.console.err.flush()
     }
 }
 

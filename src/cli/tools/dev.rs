@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use std::sync::mpsc;
 use std::time::Duration;
 
-use aegis_client::Client;
+use aegis_client::{Client, Registrar};
 use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
 use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
@@ -17,7 +17,9 @@ use tokio_util::sync::CancellationToken;
 use crate::connection::context::Context;
 use crate::connection::node_files::load_config;
 use crate::connection::orders::OrderSigner;
-use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
+use crate::operator::registrar::{
+    TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents,
+};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::tools::first_votes::{self, FirstVotes};
@@ -190,13 +192,12 @@ async fn set_up(
 ) -> Result<Vec<TrialAgent>, Failure> {
     let client = client(folder, endpoint)?;
     let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
-    let guests = registrar
-        .register_trial_agents(folder.dir(), agents)
-        .await?;
+    let guests = register_trial_agents(&registrar, folder.dir(), agents).await?;
     let token = folder.admin_token();
     for allow in [AllowSecretVotes {}.into(), AllowSigners {}.into()] {
         OrderSigner::default()
-            .act(Some(&token), &client, allow)
+            .keys(Some(&token))
+            .act(&client, allow)
             .await?;
     }
     Ok(guests)
@@ -214,7 +215,7 @@ async fn offer_first_votes(
     let opened = async {
         let client = client(folder, &endpoint)?;
         let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
-        let newcomer = registrar.register_newcomer(&folder.newcomer_key()).await?;
+        let newcomer = register_newcomer(&registrar, &folder.newcomer_key()).await?;
         FirstVotes::open(
             client,
             folder,

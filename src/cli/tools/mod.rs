@@ -9,5 +9,4 @@ pub(crate) mod first_votes;
 pub(crate) mod import;
 pub(crate) mod keygen;
 pub(crate) mod next;
-pub(crate) mod temporary;
 pub(crate) mod trial_registrar;

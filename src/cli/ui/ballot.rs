@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 
 use aegis_crypto::NumberText;
+use aegis_explain::answer::parse_confidence;
 use aegis_ledger::{BallotAnswer, Rank};
 
 use crate::terminal::failure::{Exit, Failure};
-use crate::voter::vote::parse_confidence;
 
 /// The fields of a ballot's form.
 #[derive(Debug)]

@@ -15,7 +15,8 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
+use aegis_client::proposing::document_of;
+use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, encryption, home};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_ledger::{Act, AgentId, Ordered};
@@ -32,13 +33,10 @@ use http::{HeaderValue, Method, StatusCode};
 use serde_json::{Map, Value};
 use tokio::net::TcpListener;
 
-use crate::author::propose::document_of;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::terminal::failure::Failure;
 use crate::terminal::stop::StopSignals;
-use crate::voter::encryption;
 use ballot::BallotFields;
 use source::VerifiedNodes;
 
@@ -76,7 +74,7 @@ struct UiServer {
     nodes: VerifiedNodes,
     agent: AgentId,
     key: SecretKey,
-    orderer: OrderSigner,
+    orderer: CommandKeys,
     /// The `Host` of all requests.
     host: String,
     /// The secret in the link. It is removed when the link is opened.
@@ -98,7 +96,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), 
         nodes: VerifiedNodes::new(context.client()?, &args.genesis, &args.accept_founding)?,
         agent: args.agent.clone(),
         key: secret::read_key(&args.key).map_err(Failure::failed)?,
-        orderer: OrderSigner::of(Some(args.agent.clone()), Some(args.key.clone())),
+        orderer: OrderSigner::of(Some(args.agent.clone()), Some(args.key.clone())).keys(None),
         host,
         start: Mutex::new(Some(start.clone())),
         session: home::drawn(),
@@ -290,7 +288,7 @@ impl UiServer {
         let command = aegis_ledger::Ordered::RemoveAgent {
             agent: agent.clone(),
         };
-        let key = self.orderer.key_for(None, self.client(), &command).await?;
+        let key = self.orderer.key_for(self.client(), &command).await?;
         let signer = key.signer();
         self.client().remove_agent(&agent, signer.as_ref()).await?;
         Ok(())
@@ -321,7 +319,7 @@ impl UiServer {
         let document = Map::from_iter([(name.to_owned(), members.into())]);
         let act: Act =
             serde_json::from_value(document.into()).map_err(Failure::context("the form"))?;
-        self.orderer.act(None, self.client(), act).await?;
+        self.orderer.act(self.client(), act).await?;
         Ok(page)
     }
 
@@ -344,12 +342,12 @@ impl UiServer {
                 next,
             } => {
                 let command = Ordered::Step { proposal, step };
-                let key = self.orderer.key_for(None, client, &command).await?;
+                let key = self.orderer.key_for(client, &command).await?;
                 client.step(proposal, step, key.signer().as_ref()).await?;
                 Ok(next)
             }
             SignedForm::Act { act, next } => {
-                self.orderer.act(None, client, *act).await?;
+                self.orderer.act(client, *act).await?;
                 Ok(next)
             }
         }

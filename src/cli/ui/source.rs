@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_answers::{Raw, Target, results};
-use aegis_client::{Client, ClientError};
+use aegis_client::encryption::CommitteeSource;
+use aegis_client::{Client, ClientError, trusted};
 use aegis_ledger::{Founding, Genesis, ProposalNo};
 use aegis_verify::{BundleFile, Check, Checks, Pin, VerifyError};
 use aegis_web::{Api, ApiError, RecountVerdict};
@@ -14,9 +15,7 @@ use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 
-use crate::auditor::founding_file;
 use crate::terminal::failure::{Exit, Failure};
-use crate::voter::encryption::CommitteeSource;
 
 /// The nodes of a cluster, whose answers are verified as far as possible.
 pub(super) struct VerifiedNodes {
@@ -40,7 +39,7 @@ impl VerifiedNodes {
             genesis.display()
         )))?;
         let genesis = Genesis::parse(text).map_err(Failure::context(genesis.display()))?;
-        let foundings = founding_file::read_all(foundings, &genesis)?;
+        let foundings = trusted::read_foundings(foundings, &genesis)?;
         Ok(Self {
             client,
             trusted: Arc::new(TrustedDocuments { genesis, foundings }),

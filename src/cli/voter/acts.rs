@@ -9,14 +9,13 @@ use std::collections::BTreeMap;
 
 use aegis_answers::Time;
 use aegis_answers::governance::{DELEGATIONS, Delegation};
-use aegis_client::{ActReceipt, Client, NodeAnswer};
+use aegis_client::{ActReceipt, Client, NodeAnswer, home};
 use aegis_explain::time::local;
 use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime};
 use clap::{Args, Subcommand};
 use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_list};
-use crate::connection::home;
 use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
@@ -111,7 +110,7 @@ pub(crate) async fn give(
     act: Act,
 ) -> Result<NodeAnswer, Failure> {
     let token_file = context.global.token_file.as_deref();
-    Ok(by.act(token_file, client, act).await?.raw)
+    Ok(by.keys(token_file).act(client, act).await?.raw)
 }
 
 async fn delegations(
@@ -221,7 +220,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         _ => "done".to_owned(),
     };
     let token_file = context.global.token_file.as_deref();
-    let answer = args.by.act(token_file, &client, act).await?;
+    let answer = args.by.keys(token_file).act(&client, act).await?;
     if context.wants_json() {
         return context.show_json(&answer.raw);
     }

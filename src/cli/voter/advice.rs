@@ -7,16 +7,15 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::advice::Advice;
-use aegis_client::{Client, ClientError};
-use aegis_explain::advice::{AdviceLine, findings, findings_and_gaps, in_columns};
-use aegis_ledger::{AgentId, ProposalNo};
+use aegis_client::home;
+use aegis_explain::advice::{AdviceLine, findings_and_gaps, in_columns};
+use aegis_ledger::AgentId;
 use clap::Args;
 use reqwest::Url;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::connection::chat::ChatModel;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use summary::ReasonSummary;
@@ -95,21 +94,4 @@ fn render(advice: &Advice) -> String {
     }
     let (id, title) = (advice.proposal_id, plain(&advice.title));
     format!("{id}  {title}\n{}", in_columns(&lines).trim_end())
-}
-
-/// Reads the findings for a command that works without them. An older node has none, and any other failure becomes a
-/// line, so that nobody takes it for the absence of warnings.
-pub(crate) async fn in_passing(
-    client: &Client,
-    proposal: ProposalNo,
-    agent: Option<&AgentId>,
-) -> Vec<AdviceLine> {
-    match client.advice(proposal, agent).await {
-        Ok(advice) => findings(&advice),
-        Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
-        Err(error) => {
-            let text = format!("It could not be compared with earlier proposals: {error}");
-            vec![AdviceLine::new("warning", text)]
-        }
-    }
 }

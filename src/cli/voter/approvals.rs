@@ -6,32 +6,23 @@ mod touched;
 
 use std::collections::BTreeMap;
 
-use aegis_answers::Time;
-use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection, RuleVersion};
+use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
 use aegis_answers::proposals::ProposalQuery;
-use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
+use aegis_client::answering::{pending, read, read_all, read_ending};
+use aegis_client::{Client, Signer, VoterInput, home};
 use aegis_explain::advice::in_columns;
 use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
-use aegis_explain::signing::signer_in;
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, Choice, NamedRule, ProposalType};
+use aegis_ledger::{AgentId, Choice, ProposalType};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
-use serde::Deserialize;
-use serde_json::value::RawValue;
-use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_items};
-use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
-use crate::voter::acts::ledger_time;
-use crate::voter::advice;
-pub(crate) use overrides::{KeptOverride, remove as remove_override};
-pub(crate) use rules::request_under;
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
 
@@ -94,44 +85,6 @@ struct AnswerArgs {
     yes: bool,
 }
 
-/// The document that an answer signs.
-#[derive(Debug, Deserialize)]
-struct SignedDocument {
-    title: String,
-    description: String,
-    content: SignedContent,
-    metadata: Option<Value>,
-}
-
-#[derive(Debug, Deserialize)]
-struct SignedContent {
-    requester: String,
-    action: Map<String, Value>,
-}
-
-impl SignedDocument {
-    fn is_shown_by(&self, approval: &ApprovalDetails) -> bool {
-        let SignedContent { requester, action } = &self.content;
-        let shown = (&approval.title, &approval.description, &approval.requester);
-        let is_same_action = approval.action_fields().is_ok_and(|shown| shown == *action);
-        shown == (&self.title, &self.description, requester) && is_same_action
-    }
-
-    /// The latest time at which the approval can be used, if the requester has set one.
-    fn use_until(&self) -> Option<Time> {
-        let settings = self.metadata.as_ref()?.get("aegis")?;
-        let until = settings.get("use_until")?.as_str()?.parse().ok()?;
-        ledger_time(until).ok().map(Time)
-    }
-
-    fn rule(&self) -> Option<RuleVersion> {
-        let settings = self.metadata.as_ref()?.get("aegis")?;
-        NamedRule::deserialize(settings.get("rule")?)
-            .ok()
-            .map(RuleVersion::from)
-    }
-}
-
 pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Result<(), Failure> {
     let client = context.client()?;
     match &args.command {
@@ -174,37 +127,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
 async fn with_advice(client: &Client, approval: &ApprovalDetails) -> String {
     let text = shown(approval);
     match approval.status == ApprovalStatus::Pending {
-        true => text + &in_columns(&advice::in_passing(client, *approval.approval_id, None).await),
+        true => text + &in_columns(&client.advice_in_passing(*approval.approval_id, None).await),
         false => text,
     }
-}
-
-/// An approval as the node's JSON, and in parsed form.
-type ApprovalWithJson = (Box<RawValue>, ApprovalDetails);
-
-/// Lists all pending approvals, or only those that wait for the agent `me`.
-pub(crate) async fn pending(
-    client: &Client,
-    me: Option<&AgentId>,
-) -> Result<Vec<ApprovalWithJson>, Failure> {
-    let mut pending = read_all(client, ApprovalSelection::Pending).await?;
-    pending.retain(|(_, approval)| me.is_none_or(|me| approval.awaits.contains(me)));
-    Ok(pending)
-}
-
-async fn read_all(
-    client: &Client,
-    selection: ApprovalSelection,
-) -> Result<Vec<ApprovalWithJson>, Failure> {
-    let json = client
-        .fetch_all(&selection.target().largest_pages())
-        .await?;
-    let json = json.into_iter().map(|json| {
-        let approval = serde_json::from_str(json.get());
-        let approval = approval.map_err(Failure::context("the node's answer"))?;
-        Ok((json, approval))
-    });
-    json.collect()
 }
 
 /// Lists past and present approvals, and how each ended.
@@ -284,26 +209,6 @@ async fn list(
     context.console.line(table)
 }
 
-/// Reads an approval, and the ballot that answers exactly the version that is shown.
-pub(crate) async fn read(
-    client: &Client,
-    id: &str,
-) -> Result<(CheckedBallotForm, ApprovalDetails), Failure> {
-    let ballot = CheckedBallotForm::read(client, id).await?;
-    let mut approval = client.approval(id).await?.value;
-    let text: SignedDocument = ballot.document.read()?;
-    // The signed document always has these settings; answers of older nodes lack them.
-    (approval.use_until, approval.rule) = (text.use_until(), text.rule());
-    approval.signer = text.metadata.as_ref().and_then(signer_in);
-    match text.is_shown_by(&approval) {
-        true => Ok((ballot, approval)),
-        false => Err(Failure::say(
-            Exit::Failed,
-            "the node describes another request than the one that it asks you to sign; nothing was signed",
-        )),
-    }
-}
-
 /// Returns the message and the exit code for a requester whose approval was not given.
 pub(crate) fn failure_of(ending: ApprovalEnding, approval: &ApprovalDetails) -> Failure {
     let exit = match ending {
@@ -315,15 +220,6 @@ pub(crate) fn failure_of(ending: ApprovalEnding, approval: &ApprovalDetails) -> 
     Failure::say(exit, ending.describe(approval))
 }
 
-/// Finds out why an approval was not given.
-pub(crate) async fn read_ending(
-    client: &Client,
-    approval: &ApprovalDetails,
-) -> Result<ApprovalEnding, Failure> {
-    let proposal = client.proposal(approval.approval_id).await?;
-    Ok(ApprovalEnding::of(approval, proposal.status.known()))
-}
-
 /// Signs an answer to the approval that was shown.
 async fn answer(
     context: &mut Context<'_>,
@@ -333,7 +229,7 @@ async fn answer(
 ) -> Result<(), Failure> {
     let key = secret::read_key(&args.key).map_err(Failure::failed)?;
     let who = &home::agent(client, &args.agent).await?;
-    let (ballot, approval) = match read(client, &args.approval).await {
+    let (ballot, approval) = match read(client, &args.approval).await.map_err(Failure::from) {
         Err(failure) if choice == Choice::Against && failure.refusal() == Some("voting_closed") => {
             return Err(failure.advise(format_args!(
                 "until an approval is used, its requester, a manager or an administrator can withdraw it:\n  \

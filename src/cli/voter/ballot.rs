@@ -2,19 +2,17 @@
 
 mod find;
 
-use aegis_client::CheckedBallotForm;
+use aegis_client::{CheckedBallotForm, home};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
-use aegis_explain::OptionLabels;
+use aegis_explain::{OptionLabels, answer};
 use aegis_ledger::{AgentId, ProposalNo};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
 use self::find::FindArgs;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::voter::answer;
 use crate::voter::encryption::CommitteeArgs;
 
 #[derive(Debug, Subcommand)]

@@ -2,7 +2,6 @@
 
 pub(crate) mod acts;
 pub(crate) mod advice;
-pub(crate) mod answer;
 pub(crate) mod approvals;
 pub(crate) mod ballot;
 pub(crate) mod encryption;

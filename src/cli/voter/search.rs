@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use aegis_answers::proposals::ProposalQuery;
 use aegis_answers::search::{FoundAgent, SearchHit, SearchPassage, SearchQuery};
+use aegis_client::home;
 use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 use clap::Args;
 use jiff::Timestamp;
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 

@@ -2,23 +2,23 @@
 
 use std::path::PathBuf;
 
-use aegis_client::{CheckedBallotForm, Signer, VoterInput};
+use aegis_client::encryption::Encrypter;
+use aegis_client::{CheckedBallotForm, Signer, VoterInput, encryption, home};
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
 use aegis_explain::OptionLabels;
+use aegis_explain::answer::{self, parse_confidence, written};
 use aegis_files::secret;
 use aegis_ledger::{
-    AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, Ppb,
+    AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method,
 };
 use clap::Args;
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
-use crate::voter::answer::{self, written};
-use crate::voter::encryption::{self, CommitteeArgs, Encrypter};
+use crate::voter::encryption::CommitteeArgs;
 
 #[derive(Debug, Args)]
 pub(crate) struct VoteArgs {
@@ -187,33 +187,5 @@ fn doubt(method: &str, args: &VoteArgs) -> Option<&'static str> {
         )
     } else {
         None
-    }
-}
-
-/// Parses a confidence, and rounds it to the decimals that nodes accept.
-pub(crate) fn parse_confidence(text: &str) -> Result<NumberText, String> {
-    let rounded = Ppb::rounded(text).map_err(|error| error.to_string())?;
-    let rounded = rounded.to_string().parse();
-    rounded.map_err(|_| "use a decimal like 0.9".to_owned())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn confidences_are_checked_before_anything_is_signed() {
-        for (text, signed) in [
-            ("0", "0"),
-            ("1.0", "1"),
-            ("0.123456789", "0.123456789"),
-            ("0.8333333333333334", "0.833333333"),
-            ("9e-1", "0.9"),
-        ] {
-            assert_eq!(parse_confidence(text).unwrap().as_str(), signed);
-        }
-        for text in ["", "1.1", "-1", "1e", ".5", "0.", "٠"] {
-            assert!(parse_confidence(text).is_err(), "{text}");
-        }
     }
 }

@@ -51,7 +51,6 @@ use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use progress::progress;
-pub use proposing::split_cost;
 pub use signed_form::SignedForm;
 
 /// Renders the page at an address. Returns `None` if there is none.

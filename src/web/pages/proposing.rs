@@ -10,7 +10,6 @@ mod drafting;
 mod fields;
 pub(super) mod from_draft;
 mod settings;
-mod sums;
 
 use aegis_answers::drafts::Draft;
 use aegis_answers::{committee, proposals};
@@ -33,7 +32,6 @@ use amounts::{AmountField, AmountFields};
 pub(super) use copy::needs_run_off;
 use drafting::FieldError;
 pub(super) use fields::ProposalFields;
-pub use sums::split_cost;
 
 const WHO: PickerField = PickerField {
     name: "who",

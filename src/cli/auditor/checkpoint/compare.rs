@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_answers::audit::ConsistencyProof;
+use aegis_client::committee_keys::committee_changes;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::verify_consistency;
@@ -21,7 +22,6 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::auditor::verify::{ForkJson, checkpoint_failure};
-use crate::connection::committee::committee_changes;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -158,7 +158,7 @@ async fn read_history(client: &Client, known: &CommitteeChain) -> Result<SignedH
 async fn read_changes(client: &Client) -> Result<Vec<String>, Failure> {
     match client.read(&aegis_mirror::STATUS.target()).await {
         Ok(mirror) => Ok(mirror.value.committee_changes),
-        Err(ClientError::Refused(_)) => committee_changes(client).await,
+        Err(ClientError::Refused(_)) => Ok(committee_changes(client).await?),
         Err(error) => Err(error.into()),
     }
 }

@@ -1,5 +1,6 @@
 //! Verifies a certificate or a decision file.
 
+use aegis_client::trusted::read;
 use aegis_explain::{DecisionTexts, Explanation, certificate_proves};
 use aegis_ledger::{Genesis, Statement};
 use aegis_verify::{CertificateFile, Decision, first_committee, next_committee};
@@ -7,9 +8,9 @@ use serde::Serialize;
 use serde_json::value::RawValue;
 
 use super::checks::PrintedChecks;
-use super::failures::VerifiedFiles;
 use super::text::to_text;
-use super::{TrustRoots, in_order, read};
+use super::{TrustRoots, in_order};
+use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::Failure;
 
 /// The content of a certificate as JSON.

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
-use aegis_verify::{Check, CheckReporter, ReceiverStopped};
+use aegis_verify::{Check, CheckReporter, Checks, ReceiverStopped, VerifyError};
 use serde::Serialize;
 
+use crate::connection::verification::VerifiedFiles;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::Failure;
 
@@ -147,6 +148,22 @@ impl<'c> PrintedChecks<'c> {
             checks: &self.made,
             lacking: &self.lacking,
             found: Some(found),
+        })
+    }
+}
+
+impl VerifiedFiles<'_> {
+    /// Does a step of the verification, and prints its checks.
+    pub(super) fn check<T>(
+        self,
+        printed: &mut PrintedChecks<'_>,
+        step: impl FnOnce(&mut Checks<'_>) -> Result<T, VerifyError>,
+    ) -> Result<T, Failure> {
+        let done = step(&mut Checks::new(printed));
+        done.map_err(|error| match error {
+            VerifyError::Invalid { .. } => printed.fail(self.failure(error)),
+            VerifyError::Stopped => printed.unwritten().unwrap_or_else(|| self.failure(error)),
+            error => self.failure(error),
         })
     }
 }

@@ -1,13 +1,14 @@
 //! Verifies the proof of a fork.
 
+use aegis_client::trusted::read;
 use aegis_crypto::Digest;
 use aegis_ledger::{Genesis, SeatName};
 use aegis_verify::{CommitteeChain, ForkSigners, ProvenFork, first_committee, verify_fork};
 use serde::Serialize;
 
+use super::TrustRoots;
 use super::checks::PrintedChecks;
-use super::failures::VerifiedFiles;
-use super::{TrustRoots, read};
+use crate::connection::verification::VerifiedFiles;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 

@@ -6,34 +6,29 @@
 
 mod certificate;
 mod checks;
-mod failures;
 mod fork;
 mod recount;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
-use aegis_crypto::{Certificate, Digest, SeatCount};
-use aegis_ledger::{Founding, Genesis, Name, SpaceId, Statement};
+use aegis_client::trusted;
+use aegis_crypto::{Certificate, Digest};
+use aegis_ledger::{Founding, Genesis, Name, SpaceId};
 use aegis_verify::{
     Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule,
     EpochError, Epochs, Pin, SignedCheckpoint, verify_checkpoint,
 };
 use clap::Args;
 
-use crate::auditor::founding_file;
 use crate::connection::context::Context;
+use crate::connection::verification::{VerifiedFiles, unknown_committee, unknown_epoch};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use checks::PrintedChecks;
-use failures::{VerifiedFiles, unknown_committee, unknown_epoch};
 pub(crate) use fork::ForkJson;
-
-/// The byte order mark, which some editors put before a text in UTF-8.
-const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
@@ -136,11 +131,11 @@ impl TrustRoots {
         let Some(path) = &self.genesis else {
             return Ok(None);
         };
-        trusted(path).map(Some)
+        Ok(Some(trusted::read_genesis(path)?))
     }
 
     fn foundings(&self, genesis: &Genesis) -> Result<Vec<Founding>, Failure> {
-        founding_file::read_all(&self.accept_founding, genesis)
+        Ok(trusted::read_foundings(&self.accept_founding, genesis)?)
     }
 
     /// The committees since the genesis document, if `--genesis` names one.
@@ -216,23 +211,13 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
     }
 }
 
-/// Reads a file, without its byte order mark if it has one.
-fn read(path: &Path) -> Result<Vec<u8>, Failure> {
-    let mut bytes =
-        fs::read(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
-    if bytes.starts_with(BYTE_ORDER_MARK) {
-        bytes.drain(..BYTE_ORDER_MARK.len());
-    }
-    Ok(bytes)
-}
-
 /// Returns the path of the quantum-safe proof for a bundle.
 pub(crate) fn proof_path(bundle: &Path) -> PathBuf {
     bundle.with_extension("tlog-proof")
 }
 
 fn read_anchor(path: &Path) -> Result<Anchor, Failure> {
-    Anchor::parse(&read(path)?).ok_or_else(|| {
+    Anchor::parse(&trusted::read(path)?).ok_or_else(|| {
         let what = format!("{} is not an anchor", path.display());
         Failure::say(Exit::Failed, what)
             .advise("use the unchanged output of `aegis committee keys --post-quantum`")
@@ -250,53 +235,6 @@ pub(crate) fn decision_file(
         genesis: None,
     };
     recount::decision_file(PrintedChecks::silent(console), files, foundings)
-}
-
-/// Reads a trusted genesis document.
-fn trusted(path: &Path) -> Result<Genesis, Failure> {
-    Genesis::parse(read(path)?).map_err(Failure::context(path.display()))
-}
-
-/// Reads a trusted genesis document, and the foundings that the user accepts.
-pub(crate) fn trusted_documents(
-    genesis: &Path,
-    foundings: &[PathBuf],
-) -> Result<(Genesis, Vec<Founding>), Failure> {
-    let genesis = trusted(genesis)?;
-    let foundings = founding_file::read_all(foundings, &genesis)?;
-    Ok((genesis, foundings))
-}
-
-/// The id of the cluster that a genesis document belongs to.
-pub(crate) fn cluster_of(genesis: &Path) -> Result<Digest, Failure> {
-    Ok(trusted(genesis)?.cluster_id())
-}
-
-/// The largest number of dishonest nodes that the committees in this genesis document and these foundings tolerate;
-/// `None` if the documents name no committee.
-pub(crate) fn liars_max(genesis: &Path, foundings: &[PathBuf]) -> Result<Option<usize>, Failure> {
-    let trusted = trusted(genesis)?;
-    let first = trusted.committee().map(|committee| committee.seats());
-    let founded = founding_file::read_all(foundings, &trusted)?.into_iter();
-    let founded = founded.filter_map(|founding| SeatCount::new(founding.committee.seats.len()));
-    let all = first.into_iter().chain(founded);
-    Ok(all.map(|seats| seats.faults_max().into()).max())
-}
-
-/// Returns the certified statement of a bundle, after a recount of its ballots has confirmed it.
-pub(crate) fn proven(
-    console: &mut Console,
-    bundle: &Path,
-    genesis: &Path,
-    foundings: &[PathBuf],
-) -> Result<Statement, Failure> {
-    let trusted = trusted(genesis)?;
-    let files = VerifiedFiles {
-        verified: bundle,
-        genesis: Some(genesis),
-    };
-    let printed = PrintedChecks::silent(console);
-    recount::statement(printed, files, Pin::Genesis(&trusted), foundings)
 }
 
 /// Checks a checkpoint that a node sent.
@@ -320,7 +258,7 @@ pub(crate) fn checkpoint_failure(fault: CheckpointFault) -> Failure {
 fn in_order(paths: &[PathBuf]) -> Result<Vec<(&Path, Vec<u8>)>, Failure> {
     let mut found = Vec::new();
     for path in paths {
-        let bytes = read(path)?;
+        let bytes = trusted::read(path)?;
         // A file that is not a certificate causes an error later, when it is verified.
         let saved = CertificateFile::parse(&bytes);
         let envelope = saved.map_or(bytes, |saved| saved.certificate().to_vec());

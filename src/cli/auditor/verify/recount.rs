@@ -1,9 +1,8 @@
 //! Verifies a bundle: counts its ballots again.
 
-use std::fs::File;
-use std::io::{self, Seek as _};
 use std::path::{Path, PathBuf};
 
+use aegis_client::trusted;
 use aegis_explain::{DecisionTexts, Explanation};
 use aegis_ledger::{Founding, Genesis, Outcome, Statement};
 use aegis_verify::{
@@ -12,9 +11,8 @@ use aegis_verify::{
 use serde::Serialize;
 
 use super::checks::PrintedChecks;
-use super::failures::VerifiedFiles;
 use super::text::to_text;
-use crate::auditor::founding_file;
+use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::{Exit, Failure};
 
 /// The certified result as JSON.
@@ -49,10 +47,10 @@ pub(super) fn verify(
     let proven = recount(&mut printed, files, pin, foundings)?;
     files.check(&mut printed, |checks| proven.check_log(checks))?;
     if let Some(anchor) = &demands.anchor {
-        let proof = super::read(&super::proof_path(files.verified)).map_err(|failure| {
+        let proof = trusted::read(&super::proof_path(files.verified)).map_err(|error| {
             let advice =
                 "`aegis proposals bundle --post-quantum` writes the proof next to the bundle";
-            printed.fail(failure.ending(Exit::Negative).advise(advice))
+            printed.fail(Failure::from(error).ending(Exit::Negative).advise(advice))
         })?;
         files.check(&mut printed, |checks| {
             proven.check_anchor(checks, anchor, &proof)
@@ -104,17 +102,6 @@ pub(super) fn decision_file(
     Ok(recount(&mut printed, files, Pin::None, foundings)?.into_decision_file())
 }
 
-/// Returns the certified statement of a bundle, after a recount has confirmed it.
-pub(super) fn statement(
-    mut printed: PrintedChecks<'_>,
-    files: VerifiedFiles<'_>,
-    pin: Pin<'_>,
-    foundings: &[PathBuf],
-) -> Result<Statement, Failure> {
-    let proven = recount(&mut printed, files, pin, foundings)?;
-    Ok(proven.decision().statement.clone())
-}
-
 fn recount(
     printed: &mut PrintedChecks<'_>,
     files: VerifiedFiles<'_>,
@@ -122,7 +109,7 @@ fn recount(
     foundings: &[PathBuf],
 ) -> Result<ProvenBundle, Failure> {
     recount_with(printed, files, pin, |genesis| {
-        founding_file::read_all(foundings, genesis)
+        Ok(trusted::read_foundings(foundings, genesis)?)
     })
 }
 
@@ -137,7 +124,7 @@ fn recount_body(
         verified: path,
         genesis: None,
     };
-    let signed = foundings.iter().map(|file| founding_file::read(file));
+    let signed = foundings.iter().map(|file| trusted::read_founding(file));
     let signed: Vec<_> = signed.collect::<Result<_, _>>()?;
     printed.within = Some(path.display().to_string());
     let proven = recount_with(printed, files, Pin::None, |genesis| {
@@ -156,8 +143,7 @@ fn recount_with(
     pin: Pin<'_>,
     foundings: impl FnOnce(&Genesis) -> Result<Vec<Founding>, Failure>,
 ) -> Result<ProvenBundle, Failure> {
-    let path = files.verified;
-    let file = open(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
+    let file = trusted::open_bundle(files.verified)?;
     let (bundle, genesis) = files.check(printed, |checks| {
         let bundle = BundleFile::open(checks, file)?;
         let genesis = bundle.genesis(checks, pin)?;
@@ -167,17 +153,6 @@ fn recount_with(
     files.check(printed, |checks| {
         bundle.recount(checks, &genesis, foundings)
     })
-}
-
-/// Opens a bundle, which is read more than once. Data from a pipe is therefore copied to a temporary file.
-fn open(path: &Path) -> io::Result<File> {
-    let mut file = File::open(path)?;
-    if file.stream_position().is_ok() {
-        return Ok(file);
-    }
-    let mut copy = tempfile::tempfile()?;
-    io::copy(&mut file, &mut copy)?;
-    Ok(copy)
 }
 
 /// Describes what the result is based on.

@@ -6,7 +6,7 @@ mod tables;
 
 use std::path::{Path, PathBuf};
 
-use aegis_client::Client;
+use aegis_client::{Client, trusted};
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Jwk, Jws, SeatCount, SecretKey, Typ, jws};
 use aegis_files::secret;
@@ -14,7 +14,6 @@ use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
 use aegis_node::folder::administrator_keys;
 use clap::Args;
 
-use crate::auditor::founding_file;
 use crate::connection::context::Context;
 use crate::operator::restore::LOST_KEYS;
 use crate::terminal::console::plain;
@@ -60,7 +59,7 @@ pub(crate) async fn run(
     let operator = token_file.as_deref().map(secret::parent);
     let (path, claims, mut file) = match (&args.sign, &args.out) {
         (Some(begun), _) => {
-            let file = founding_file::read(begun)?;
+            let file = trusted::read_founding(begun)?;
             (begun, claims_of(begun, &file)?, file)
         }
         (None, Some(out)) => {

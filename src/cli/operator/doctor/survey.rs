@@ -6,13 +6,13 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_client::readings::{NodeReport, first_status, read_nodes};
 use aegis_client::{Answer, Client, ClientError};
 use aegis_explain::{ApiFault, Diagnosis, Examination, OwnStatus, diagnose_fork};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::remedies::OperatorShell;
-use crate::connection::readings::{NodeReport, first_status, read_nodes};
 use crate::terminal::failure::Failure;
 
 const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_answers::invitations::AgentInvitations;
+use aegis_client::home;
 use aegis_explain::time::{local, parse_seconds};
 use aegis_ledger::{AgentId, Role};
 use aegis_registrar::{Invitation, Inviter, JoinQueue, base_url};
@@ -15,7 +16,6 @@ use serde_json::json;
 use super::list::InviteListArgs;
 use super::{DEFAULT_URL, RegistrarKey, id_of, serve};
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::operator::agent::AgentKind;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use aegis_client::home;
 use aegis_files::state::StateError;
 use aegis_ledger::Name;
 use aegis_mailing::{MailAddress, MailFolder, SpaceMail};
@@ -9,7 +10,6 @@ use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]

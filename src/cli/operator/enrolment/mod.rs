@@ -9,7 +9,7 @@ mod serve;
 
 use std::path::{Path, PathBuf};
 
-use aegis_client::Client;
+use aegis_client::{Client, home};
 use aegis_crypto::{Kid, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::AgentId;
@@ -18,7 +18,6 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::connection::orders::REGISTRAR_KEY;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
@@ -148,7 +147,7 @@ async fn id_of(client: &Client, given: Option<&AgentId>) -> Result<AgentId, Fail
         return Ok(id.clone());
     }
     if given.is_some() || home::current(client).await?.is_some() {
-        return home::new_id(client, given).await;
+        return Ok(home::new_id(client, given).await?);
     }
     let id = format!("p-{}", home::drawn());
     id.parse().map_err(Failure::failed)

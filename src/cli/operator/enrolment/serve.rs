@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use aegis_answers::node::ClusterStatus;
-use aegis_client::{Client, until_answered};
+use aegis_client::{Client, home, until_answered};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_registrar::{
@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 
 use super::RegistrarKey;
 use crate::connection::context::Context;
-use crate::connection::{home, waiting};
+use crate::connection::waiting;
 use crate::supervision::SupervisionArgs;
 use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::{Exit, Failure};

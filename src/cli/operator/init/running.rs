@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use aegis_answers::node::ClusterStatus;
+use aegis_client::readings::PATIENCE;
 use aegis_client::{Answer, Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
@@ -11,7 +12,6 @@ use futures::future::join_all;
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::{Context, DEFAULT_ENDPOINT};
-use crate::connection::readings::PATIENCE;
 use crate::terminal::failure::Failure;
 
 pub(super) struct RunningCluster {

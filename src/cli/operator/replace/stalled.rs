@@ -3,11 +3,11 @@
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
+use aegis_client::readings::PATIENCE;
 use aegis_explain::SNAPSHOT_REFUSALS;
 
 use super::Task;
 use crate::connection::context::Context;
-use crate::connection::readings::PATIENCE;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

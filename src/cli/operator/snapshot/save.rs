@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_answers::erasures;
+use aegis_client::download::Download;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
@@ -19,7 +20,6 @@ use super::upload::{self, UploadCommand};
 use super::{deletions, files, filter, output};
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
-use crate::connection::download::Download;
 use crate::operator::backup_paths;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::unless_stopped;

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::process::Stdio;
 use std::time::Duration;
 
+use aegis_bench::{BallotRun, BenchError, MeasuredRun as _, NewCluster};
 use aegis_client::Client;
 use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
@@ -12,8 +13,10 @@ use serde::Serialize;
 use tokio::process::Command;
 use tokio::time::{Instant, sleep};
 
-use super::report::{self, BallotRun};
+use super::report;
 use crate::connection::context::Context;
+use crate::connection::orders::OrderSigner;
+use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::tools::demo::nodes::DemoNodes;
 
@@ -75,8 +78,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
         let measured = measured.await?.into_iter();
         runs.extend(measured.map(|run| LocalRun { committee, run }));
     }
-    let heading = format!("| cluster {}", report::HEADING.replace('\n', "\n| --- "));
-    report::show(context, &heading, &runs, LocalRun::row)?;
+    let heading = format!("| cluster {}", BallotRun::HEADING.replace('\n', "\n| --- "));
+    report::show_rows(context, &heading, &runs, LocalRun::row)?;
     for local in &runs {
         if let Some(line) = local.run.bottleneck_line() {
             context
@@ -87,8 +90,27 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
     Ok(())
 }
 
+/// Runs a measurement in a new cluster with a committee.
+pub(super) async fn with_committee<T>(
+    context: &mut Context<'_>,
+    measure: impl AsyncFnOnce(&mut Console, &NewCluster) -> Result<T, BenchError>,
+) -> Result<T, Failure> {
+    let console = &mut context.console;
+    let measured = in_new_cluster(true, async |folder, endpoints, _| {
+        let admin_token = folder.admin_token();
+        let cluster = NewCluster {
+            endpoints: endpoints.to_vec(),
+            administrator: OrderSigner::default().keys(Some(&admin_token)),
+            admin_token,
+            registrar_key: folder.registrar_key(),
+        };
+        Ok(measure(console, &cluster).await?)
+    });
+    measured.await
+}
+
 /// Runs a measurement in a cluster of its own. `measure` gets its folder, its endpoints and the nodes' process ids.
-pub(super) async fn in_new_cluster<T>(
+async fn in_new_cluster<T>(
     has_committee: bool,
     measure: impl AsyncFnOnce(&ClusterFolder, &[String], &str) -> Result<T, Failure>,
 ) -> Result<T, Failure> {

@@ -1,55 +1,27 @@
 //! `aegis bench`: measures how many signed votes a second a cluster handles, and how long decisions take.
-//!
-//! The agents of a measurement are guests, which are not part of the electorate of other proposals. Only approvals need
-//! ordinary agents. At the end the agents are removed, and proposals that are still open are cancelled.
-//!
-//! All ballots are different. They are signed and written as request bodies before the measurement begins. Then a
-//! number of connections send them in a closed loop: each sends its next ballot when its last one was answered. The
-//! generator can share a machine with the nodes, since a request costs it little more than its system calls. The
-//! latencies are not corrected for coordinated omission.
 
-mod approvals;
-mod cpu;
-mod decisions;
-mod federation;
 mod gossip;
-mod load;
 mod local;
-mod opened;
-mod prepare;
 mod report;
-mod signatures;
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use aegis_answers::agents::Agent;
-use aegis_answers::cluster::Member;
-use aegis_answers::node::NodeReading;
-use aegis_client::Client;
+use aegis_bench::{
+    APPROVAL_AGENTS, ApprovalRun, BallotPlan, BallotRun, BenchError, DecisionPlan, FederationRun,
+    LoadSettings, LoadTarget, Measurement, OpenedProposals, PATIENCE, PREFIX, SignatureRun,
+    leader_of, registered,
+};
+use aegis_client::temporary::{STILL_REGISTERED, TemporaryAgents};
+use aegis_client::{Client, Registrar};
 use aegis_crypto::claims::AgentType;
-use aegis_explain::bottleneck;
-use aegis_ledger::Standing;
 use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
-use crate::connection::orders::REGISTRAR_KEY;
-use crate::connection::readings::read_nodes;
-use crate::operator::registrar::Registrar;
+use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::tools::temporary::{STILL_REGISTERED, TemporaryAgents};
-
-use load::{LoadSettings, LoadTarget};
-use opened::OpenedProposals;
-use prepare::BallotPlan;
-use report::BallotRun;
-
-/// The prefix of the ids of a measurement's agents.
-const PREFIX: &str = "bench";
-/// The timeout of a request during a measurement.
-const PATIENCE: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -70,15 +42,15 @@ pub(crate) struct BenchArgs {
 #[derive(Debug, Subcommand)]
 enum BenchCommand {
     /// Measure the time from a proposal to its certificate
-    Decisions(decisions::DecisionsArgs),
+    Decisions(DecisionsArgs),
     /// Measure how long approvals take if the approvers answer at once
-    Approvals(approvals::ApprovalBenchArgs),
+    Approvals(ApprovalBenchArgs),
     /// Measure threshold signatures in a new local cluster
-    Signatures(signatures::SignatureBenchArgs),
+    Signatures(SignatureBenchArgs),
     /// Measure votes in new local clusters, without and with a committee
     Local(local::LocalArgs),
     /// Measure the decisions of a federation in a new local cluster
-    Federation(federation::FederationBenchArgs),
+    Federation(FederationBenchArgs),
     /// Simulate gossip among mirrors, and compare it with Raft and PBFT
     Gossip(gossip::GossipBenchArgs),
 }
@@ -119,6 +91,57 @@ struct VotesArgs {
     save: Option<PathBuf>,
 }
 
+#[derive(Debug, Args)]
+struct ApprovalBenchArgs {
+    /// The number of approvals to measure
+    #[arg(long, value_name = "N", default_value_t = 300, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    approvals: u32,
+    /// The number of other approvals that are pending meanwhile; one run for each number
+    #[arg(long, value_name = "N", value_delimiter = ',', default_value = "0",
+          value_parser = clap::value_parser!(u32).range(0..=100_000))]
+    open: Vec<u32>,
+}
+
+#[derive(Debug, Args)]
+struct DecisionsArgs {
+    /// The number of agents that vote; one run for each number
+    #[arg(long, value_name = "N", value_delimiter = ',', default_value = "10,100",
+          value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    agents: Vec<u32>,
+    /// The number of decisions in a run
+    #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    decisions: u32,
+    /// The number of ballots in a request
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=256))]
+    batch: u32,
+    /// Cast the last ballots of all decisions at the same time
+    #[arg(long)]
+    together: bool,
+    /// Before the last ballots, wait until every node has applied all others
+    #[arg(long)]
+    settled: bool,
+}
+
+#[derive(Debug, Args)]
+struct SignatureBenchArgs {
+    /// The number of signatures to measure
+    #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    signatures: u32,
+}
+
+#[derive(Debug, Args)]
+struct FederationBenchArgs {
+    /// The number of bodies
+    #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u16).range(2..=100))]
+    bodies: u16,
+    /// The number of agents in each body
+    #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u16).range(2..=1_000))]
+    members: u16,
+    /// The number of decisions to measure
+    #[arg(long, value_name = "N", default_value_t = 5, value_parser = clap::value_parser!(u16).range(1..=1_000))]
+    decisions: u16,
+}
+
 /// The nodes to which ballots are sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum TargetChoice {
@@ -131,8 +154,21 @@ enum TargetChoice {
 pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(), Failure> {
     match &args.command {
         Some(BenchCommand::Local(args)) => return local::run(context, args).await,
-        Some(BenchCommand::Signatures(args)) => return signatures::run(context, args).await,
-        Some(BenchCommand::Federation(args)) => return federation::run(context, args).await,
+        Some(BenchCommand::Signatures(args)) => {
+            let run = local::with_committee(context, async |console, cluster| {
+                SignatureRun::measure(console, cluster, args.signatures).await
+            });
+            let runs = [run.await?];
+            return report::show(context, &runs);
+        }
+        Some(BenchCommand::Federation(args)) => {
+            let runs = local::with_committee(context, async |console, cluster| {
+                FederationRun::measure(console, cluster, args.bodies, args.members, args.decisions)
+                    .await
+            });
+            let runs = runs.await?;
+            return report::show(context, &runs);
+        }
         Some(BenchCommand::Gossip(args)) => return gossip::run(context, args),
         _ => {}
     }
@@ -162,8 +198,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         None => anyone,
     };
     let count = match &args.command {
-        Some(BenchCommand::Decisions(args)) => args.agents_max(),
-        Some(BenchCommand::Approvals(_)) => approvals::AGENTS,
+        Some(BenchCommand::Decisions(args)) => args.agents.iter().copied().max().unwrap_or(1),
+        Some(BenchCommand::Approvals(_)) => APPROVAL_AGENTS,
         Some(
             BenchCommand::Local(_)
             | BenchCommand::Federation(_)
@@ -175,9 +211,15 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let agents = TemporaryAgents::new(&client, PREFIX, count.into()).await?;
     let registrar = Registrar::new(&client, registrar_key).await?;
     let opened = OpenedProposals::default();
+    let of = Measurement {
+        client: &client,
+        agents: &agents,
+        opened: &opened,
+        pids: &args.pids,
+    };
     let mut stop = StopSignals::new()?;
     let measured = tokio::select! {
-        measured = measure(context, args, &client, &agents, &opened, &registrar) => measured,
+        measured = measure(context, args, of, &registrar) => measured,
         () = stop.asked() => Err(Failure::say(Exit::Failed, "interrupted")),
     };
     if measured.is_ok() && args.command.is_none() && args.votes.save.is_some() {
@@ -187,9 +229,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
             agents.host()?.id
         ));
     }
-    let cancelled = opened.cancel(context, &client).await;
+    let by = OrderSigner::default().keys(context.global.token_file.as_deref());
+    let cancelled = opened.cancel(&client, &by).await.map_err(Failure::from);
     let removed = tokio::select! {
-        removed = agents.remove(&mut context.console) => removed,
+        removed = agents.remove(&mut context.console) => removed.map_err(Failure::from),
         () = stop.asked() => context.console.note(STILL_REGISTERED),
     };
     measured.and(cancelled).and(removed)
@@ -198,26 +241,22 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
 async fn measure(
     context: &mut Context<'_>,
     args: &BenchArgs,
-    client: &Client,
-    agents: &TemporaryAgents<'_>,
-    opened: &OpenedProposals,
+    of: Measurement<'_>,
     registrar: &Registrar<'_>,
 ) -> Result<(), Failure> {
     let (console, kind) = (&mut context.console, AgentType::System);
     match &args.command {
         // Guests cannot approve.
         Some(BenchCommand::Approvals(_)) => {
-            agents.register_with(console, registrar, kind, 1).await?;
+            of.agents.register_with(console, registrar, kind, 1).await?;
         }
-        _ => agents.register(console, registrar, kind).await?,
+        _ => of.agents.register(console, registrar, kind).await?,
     }
-    let pids = &args.pids[..];
     match &args.command {
-        Some(BenchCommand::Decisions(args)) => {
-            decisions::run(context, client, agents, opened, pids, args).await
-        }
+        Some(BenchCommand::Decisions(args)) => decisions(context, of, args).await,
         Some(BenchCommand::Approvals(args)) => {
-            approvals::run(context, client, agents, opened, pids, args).await
+            let runs = ApprovalRun::measure(console, of, args.approvals, &args.open).await?;
+            report::show(context, &runs)
         }
         Some(
             BenchCommand::Local(_)
@@ -225,31 +264,39 @@ async fn measure(
             | BenchCommand::Signatures(_)
             | BenchCommand::Gossip(_),
         )
-        | None => votes(context, client, agents, opened, pids, &args.votes).await,
+        | None => votes(context, of, &args.votes).await,
     }
 }
 
-/// Returns the agents of earlier measurements, without guests, and the number of all other agents.
-async fn registered(client: &Client) -> Result<(Vec<String>, usize), Failure> {
-    let agents = client.agents().await?.into_iter();
-    let agents = agents.filter(|agent| agent.status != Standing::Removed);
-    let is_temporary = |agent: &Agent| agent.agent_id.as_str().starts_with(PREFIX);
-    let (left, others): (Vec<_>, Vec<_>) = agents.partition(is_temporary);
-    let left = left.into_iter().filter(|agent| agent.weight > 0);
-    Ok((
-        left.map(|agent| agent.agent_id.into()).collect(),
-        others.len(),
-    ))
+async fn decisions(
+    context: &mut Context<'_>,
+    of: Measurement<'_>,
+    args: &DecisionsArgs,
+) -> Result<(), Failure> {
+    let settled = context.global.endpoint.iter().filter(|_| args.settled);
+    let settled = settled.map(|endpoint| context.client_of(endpoint));
+    let plan = DecisionPlan {
+        agents: &args.agents,
+        decisions: args.decisions,
+        batch: args.batch,
+        together: args.together,
+        settled: &settled.collect::<Result<Vec<_>, _>>()?,
+    };
+    let runs = plan.measure(&mut context.console, of).await?;
+    report::show(context, &runs)
 }
 
 async fn votes(
     context: &mut Context<'_>,
-    client: &Client,
-    agents: &TemporaryAgents<'_>,
-    opened: &OpenedProposals,
-    pids: &[u32],
+    of: Measurement<'_>,
     args: &VotesArgs,
 ) -> Result<(), Failure> {
+    let Measurement {
+        client,
+        agents,
+        opened,
+        pids,
+    } = of;
     let ballots = BallotPlan {
         ballots: usize::try_from(args.ballots).map_err(Failure::failed)?,
         batch: usize::try_from(args.batch).map_err(Failure::failed)?,
@@ -277,25 +324,14 @@ async fn votes(
             batch: args.batch,
             pids,
         };
-        let began = Instant::now();
-        let before = readings(client, &members).await;
-        let mut run = BallotRun::new(args.batch, load.fire(bodies).await?);
-        let after = readings(client, &members).await;
-        run.bottleneck = bottleneck(&before, &after, began.elapsed().as_secs_f64());
-        runs.push(run);
+        runs.push(BallotRun::measure(client, &members, &load, bodies).await?);
     }
     if let Some(path) = &args.markdown {
         report::append_markdown(path, &runs)?;
     }
-    report::show(context, report::HEADING, &runs, BallotRun::row)?;
+    report::show(context, &runs)?;
     let mut lines = runs.iter().filter_map(BallotRun::bottleneck_line);
     lines.try_for_each(|line| context.console.note(line))
-}
-
-async fn readings(client: &Client, members: &[Member]) -> Vec<NodeReading> {
-    let reports = read_nodes(client, members).await.into_iter();
-    // A node that does not answer is not among the busy ones.
-    reports.flatten().map(|report| report.reading()).collect()
 }
 
 /// The addresses that the ballots go to.
@@ -305,25 +341,11 @@ async fn targets(
     choice: TargetChoice,
 ) -> Result<Vec<LoadTarget>, Failure> {
     let authority = context.authority()?;
-    let target = |endpoint: &str| LoadTarget::parse(endpoint, authority.as_deref());
+    let target = |endpoint: &str| Ok(LoadTarget::parse(endpoint, authority.as_deref())?);
     if choice == TargetChoice::Spread {
         return client.endpoints().map(target).collect();
     }
     Ok(vec![target(&leader_of(client).await?)?])
-}
-
-/// The URL of the leader's API.
-async fn leader_of(client: &Client) -> Result<String, Failure> {
-    let status = client.status().await?.value;
-    let leader = status.leader.and_then(|leader| status.member(leader));
-    let leader =
-        leader.ok_or_else(|| Failure::say(Exit::Unreachable, "the cluster has no leader"))?;
-    Ok(client.endpoint_of(&leader.api_address))
-}
-
-/// A time in whole microseconds.
-fn us(duration: Duration) -> u64 {
-    u64::try_from(duration.as_micros()).unwrap_or(u64::MAX)
 }
 
 fn save(path: &Path, bodies: &[bytes::Bytes]) -> Result<(), Failure> {
@@ -336,4 +358,20 @@ fn save(path: &Path, bodies: &[bytes::Bytes]) -> Result<(), Failure> {
         file.flush()
     };
     write().map_err(Failure::context(format!("cannot write {}", path.display())))
+}
+
+impl From<BenchError> for Failure {
+    fn from(error: BenchError) -> Self {
+        let text = error.to_string();
+        match error {
+            BenchError::Client(error) => error.into(),
+            BenchError::Relay(error) => error.into(),
+            BenchError::StayOpen { source, .. } => Self::from(*source).noting(&text),
+            BenchError::Settings(_) => Self::new(Exit::Usage, error),
+            BenchError::Unexpected(_) => Self::failed(error),
+            BenchError::NoLeader | BenchError::Connect { .. } => {
+                Self::new(Exit::Unreachable, error)
+            }
+        }
+    }
 }

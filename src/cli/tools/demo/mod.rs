@@ -24,7 +24,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_client::Client;
+use aegis_client::{Client, Registrar};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
@@ -34,7 +34,9 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
-use crate::operator::registrar::{Registrar, TRIAL_AGENTS, TrialAgent};
+use crate::operator::registrar::{
+    TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents,
+};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -254,10 +256,8 @@ impl Demo<'_> {
         parties::show(console, first, &voters, self.calls).await?;
         let newest = self.check_certificates(console, &genesis, &certified)?;
         replay.covered(&genesis, newest).await?;
-        let guests = registrar.register_trial_agents(&keys, TRIAL_AGENTS).await?;
-        let newcomer = registrar
-            .register_newcomer(&self.folder.newcomer_key())
-            .await?;
+        let guests = register_trial_agents(&registrar, &keys, TRIAL_AGENTS).await?;
+        let newcomer = register_newcomer(&registrar, &self.folder.newcomer_key()).await?;
         console.note(format_args!(
             "the demonstration took {:.1} s",
             began.elapsed().as_secs_f32()

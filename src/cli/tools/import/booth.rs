@@ -1,6 +1,7 @@
 //! Holds an imported election in a cluster: registers the voters, and creates the proposal and the ballots.
 
-use aegis_client::{Client, VoterInput};
+use aegis_client::temporary::TemporaryAgents;
+use aegis_client::{Client, Registrar, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_crypto::claims::AgentType;
 use aegis_elections::{Election, FileRanking};
@@ -10,10 +11,8 @@ use serde_json::{Value, json};
 
 use super::{ImportArgs, RankedMethod};
 use crate::connection::context::Context;
-use crate::operator::registrar::Registrar;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::Failure;
-use crate::tools::temporary::TemporaryAgents;
 
 pub(super) struct Booth<'b> {
     client: &'b Client,
@@ -167,8 +166,8 @@ impl<'b> Booth<'b> {
         let Some(proposal) = self.proposal else {
             return Ok(None);
         };
-        let is_cancelled = self.voters.cancel(proposal).await.map_err(|failure| {
-            failure.advise(format_args!(
+        let is_cancelled = self.voters.cancel(proposal).await.map_err(|error| {
+            Failure::from(error).advise(format_args!(
                 "{proposal} is still open, and will miss its quorum; to end it now, run: \
                  `aegis proposals cancel {proposal}`"
             ))
@@ -178,6 +177,6 @@ impl<'b> Booth<'b> {
 
     /// Removes the voters. Their keys exist only in this process.
     pub(super) async fn remove_voters(&self, console: &mut Console) -> Result<(), Failure> {
-        self.voters.remove(console).await
+        Ok(self.voters.remove(console).await?)
     }
 }

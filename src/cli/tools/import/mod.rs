@@ -10,6 +10,7 @@ use std::path::PathBuf;
 
 use aegis_answers::results::ProposalResults;
 use aegis_client::Client;
+use aegis_client::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
@@ -21,7 +22,6 @@ use crate::connection::orders::REGISTRAR_KEY;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::tools::count::{ElectionFileArgs, remarks, seats};
-use crate::tools::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
 use crate::voter::sheet;
 use booth::Booth;
 

@@ -1,45 +1,20 @@
 //! Rules for approvals. The owners of a space set them to say in advance who approves what.
 
-use aegis_answers::approval_rules::{self, ApprovalRuleAnswer, RuledRequest};
+use aegis_answers::approval_rules::{self, ApprovalRuleAnswer};
 use aegis_client::Client;
 use aegis_explain::approval::listed;
 use aegis_explain::time::local;
-use aegis_ledger::{Name, Principal};
+use aegis_ledger::Name;
 use clap::Args;
 
 use crate::connection::context::{Context, show_list};
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
 #[derive(Debug, Args)]
 pub(super) struct RulesArgs {
     /// Show only this rule, and who may act without approvals in an emergency
     rule: Option<Name>,
-}
-
-/// Reads what a rule asks of a request, and how many approvals it needs. The node that answers may lie, but all nodes
-/// compare a request with the rule that it names. So it is enough to check that the request names the rule.
-pub(crate) async fn request_under(
-    client: &Client,
-    rule: &Name,
-    requester: &Principal,
-) -> Result<(RuledRequest, u32), Failure> {
-    let request = client
-        .approval_rule(rule, Some(requester))
-        .await?
-        .value
-        .request;
-    let request = request.filter(|it| it.metadata["aegis"]["rule"]["name"] == rule.as_str());
-    let request = request.ok_or_else(|| {
-        let what = format!("the node's answer is not a request under the rule {rule}");
-        Failure::say(Exit::Failed, what).advise("nobody was asked; try another node")
-    })?;
-    let (need, _) = request.quorum.split_once('/').unwrap_or_default();
-    let need = need.parse();
-    let need = need.map_err(Failure::context(
-        "the node's answer about the approval rule",
-    ))?;
-    Ok((request, need))
 }
 
 pub(super) async fn run(

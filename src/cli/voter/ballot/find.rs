@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_answers::proposals::{Proposal, SecretRoundStage};
-use aegis_client::{Client, ClientError};
+use aegis_client::{Client, ClientError, home, trusted};
 use aegis_crypto::SeatCount;
 use aegis_crypto::secret::EncryptedBallot;
 use aegis_explain::repeated_round;
@@ -16,9 +16,7 @@ use futures::future::join_all;
 use serde_json::json;
 
 use super::has_code;
-use crate::auditor::verify;
 use crate::connection::context::Context;
-use crate::connection::home;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::voter::encryption::CommitteeArgs;
@@ -64,12 +62,12 @@ pub(super) async fn run(context: &mut Context<'_>, args: &FindArgs) -> Result<()
     let trusted = args.committee.trusted();
     let (found, needed) = match args.bundle.as_deref().zip(trusted) {
         Some((bundle, trusted)) => {
-            let finding = in_bundle(context, bundle, trusted, args.proposal, &agent)?;
+            let finding = in_bundle(bundle, trusted, args.proposal, &agent)?;
             (vec![("bundle".to_owned(), finding)], 1)
         }
         None => {
             let nodes = Nodes::find(&client).await?;
-            let known = trusted.map(|(genesis, foundings)| verify::liars_max(genesis, foundings));
+            let known = trusted.map(|(genesis, foundings)| trusted::liars_max(genesis, foundings));
             let liars = nodes.liars.max(known.transpose()?.flatten().unwrap_or(0));
             if nodes.named <= liars {
                 context.console.note(format_args!(
@@ -89,13 +87,12 @@ pub(super) async fn run(context: &mut Context<'_>, args: &FindArgs) -> Result<()
 }
 
 fn in_bundle(
-    context: &mut Context<'_>,
     bundle: &Path,
     (genesis, foundings): (&Path, &[PathBuf]),
     proposal: ProposalNo,
     voter: &AgentId,
 ) -> Result<Finding, Failure> {
-    let statement = verify::proven(&mut context.console, bundle, genesis, foundings)?;
+    let statement = trusted::proven(bundle, genesis, foundings)?;
     if statement.proposal != proposal {
         let problem = format_args!("the bundle is about {}, not {proposal}", statement.proposal);
         return Err(Failure::say(Exit::Negative, problem));

@@ -2,13 +2,14 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::tiers;
+use aegis_explain::sums::split_sum;
 use aegis_ledger::{RequiredTier, TIER_AMOUNT_MAX, TierSet};
 use serde_json::{Map, Value};
 
 use super::drafting::FieldError;
 use super::fields::ProposalFields;
-use super::sums::{split_sum, written_sum};
 use crate::api::{Api, ApiError, read_if_visible};
+use crate::numbers::written_sum;
 use crate::shell::Shell;
 
 /// The sets of tiers for which the form has a field, each with the sum in the reader's window.

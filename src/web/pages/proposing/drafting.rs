@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share, ratio_of};
+use aegis_explain::sums::{TypedSum, split_sum};
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_ledger::{AnswerVisibility, REPEATS_MAX, TieRule};
@@ -11,7 +12,6 @@ use serde_json::{Map, Value, json};
 
 use super::choices::{CATEGORIES, Choices, MAJORITIES, RANKINGS, UNTIL, words};
 use super::fields::{CHOSEN_MAX, ProposalFields};
-use super::sums::{TypedSum, split_sum};
 
 pub(super) const TITLE_CHARS_MAX: usize = 200;
 /// The methods whose result follows from the sums of the ballots. No others can be secret.

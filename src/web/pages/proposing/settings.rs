@@ -11,8 +11,8 @@ use serde_json::Value;
 use super::choices::{
     CATEGORIES, Choices, MAJORITIES, OTHER_METHODS, RANKINGS, RESULTS, STARTS, TIES, counted, words,
 };
-use super::sums::written_sum;
 use crate::moment::Moment;
+use crate::numbers::written_sum;
 use crate::people::{Names, Person};
 
 /// A line in the list of settings.

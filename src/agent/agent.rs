@@ -1,0 +1,580 @@
+//! The MCP tools with which a model acts as an agent.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
+use aegis_answers::{Target, Time};
+use aegis_client::encryption::{self, CommitteeSource};
+use aegis_client::follow::{self, EventFollower};
+use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
+use aegis_client::{
+    ApprovalRequest, CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering,
+};
+use aegis_crypto::claims::AgentType;
+use aegis_crypto::{Digest, SecretKey};
+use aegis_explain::{OptionLabels, SECRET_VOTE, answer};
+use aegis_gate::{RequiredApprovals, TrustedFiles, use_up};
+use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{
+    AgentId, BallotAnswer, Choice, CountingSettings, Principal, ProposalNo, ProposalType, Standing,
+    Status, TieRule,
+};
+use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
+use http::request::Parts;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value, json};
+use tokio::sync::OnceCell;
+use tokio::time::{Instant, timeout_at};
+
+use super::arguments::{self, unquote};
+use super::drafts::{DraftAction, DraftLookup, SharedAction};
+use super::reading;
+use super::run::{self, ModelRun};
+use super::tools::{
+    ApprovalAnswer, ApprovalArguments, Awaited, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions,
+    NewProposal, Nothing, Use, Vote, schema,
+};
+use super::views;
+use crate::error::{AgentError, wrong};
+
+/// The default wait for a decision. Most MCP clients wait longer than this for a tool.
+const WAIT: Duration = Duration::from_secs(45);
+const WAIT_MAX: Duration = Duration::from_secs(300);
+/// The longest wait for the certificate of a receipt.
+const RECEIPT_PATIENCE: Duration = Duration::from_secs(30);
+/// The default time that approvers have to answer, in seconds.
+const WITHIN_S: u64 = 1_800;
+/// The most open proposals that are checked for whether the agent still has to vote.
+const OPEN_MAX: usize = 50;
+/// The fields of a proposal document that are not strings.
+const STRUCTURED: [&str; 10] = [
+    "budget",
+    "content",
+    "electorate",
+    "evidence",
+    "impact",
+    "max_rounds",
+    "metadata",
+    "open",
+    "options",
+    "voting_period_s",
+];
+
+/// The agent that a model acts as.
+pub struct ModelAgent {
+    pub client: Client,
+    pub id: AgentId,
+    pub key: SecretKey,
+    pub orderer: CommandKeys,
+    pub powers: ModelPermissions,
+    pub trust: TrustedFiles,
+    /// Converts a call of one of [`READ_TOOLS`] to the path and query of a request.
+    pub tool_request: fn(&str, &Map<String, Value>) -> Result<String, String>,
+    /// Writes the text that the model gets for an error.
+    pub explain: fn(AgentError) -> String,
+    /// The longest time that a node may delay an answer until something changes (long polling).
+    pub longest_wait: Duration,
+    pub session: ModelSession,
+}
+
+/// What the tools remember between calls.
+#[derive(Default)]
+pub struct ModelSession {
+    /// Set once a node has confirmed that a model may act as this agent.
+    admitted: OnceCell<()>,
+    /// The approvals that the model has read: a digest of their content for each id.
+    shown: Mutex<BTreeMap<ProposalNo, Digest>>,
+}
+
+impl Tools for ModelAgent {
+    fn instructions(&self) -> String {
+        format!("You act as the agent `{}`. {INSTRUCTIONS}", self.id)
+    }
+
+    fn tools(&self) -> Vec<Tool> {
+        self.powers.tools()
+    }
+
+    fn has(&self, name: &str) -> bool {
+        self.powers.has(name)
+    }
+
+    fn call<'t>(
+        &'t self,
+        name: &'t str,
+        arguments: Map<String, Value>,
+        _: Option<&'t Parts>,
+    ) -> BoxFuture<'t, CallToolResult> {
+        async move {
+            let done = match name {
+                // The model wrote this command itself, so the result is not marked as untrusted text.
+                "use_approval" => self
+                    .use_approval(arguments)
+                    .await
+                    .map(CallToolResult::structured),
+                name => self.carry_out(name, arguments).await.map(answered),
+            };
+            done.unwrap_or_else(|error| failed((self.explain)(error)))
+        }
+        .boxed()
+    }
+}
+
+impl ModelAgent {
+    /// Checks that a model may act as this agent. A successful check is not repeated.
+    pub async fn admit(&self) -> Result<(), AgentError> {
+        self.admit_by(&self.client).await
+    }
+
+    async fn admit_by(&self, client: &Client) -> Result<(), AgentError> {
+        let check = async || {
+            let known = client.agent(&self.id).await?;
+            if known.r#type == AgentType::Human {
+                return Err(AgentError::Person(self.id.clone()));
+            }
+            if known.status != Standing::Active {
+                let (id, standing) = (self.id.clone(), known.status.to_string());
+                return Err(AgentError::Inactive { id, standing });
+            }
+            Ok(())
+        };
+        self.session.admitted.get_or_try_init(check).await.copied()
+    }
+
+    async fn carry_out(
+        &self,
+        name: &str,
+        mut arguments: Map<String, Value>,
+    ) -> Result<Value, AgentError> {
+        if DRAFT_TOOLS.contains(&name) {
+            return self.work_on_drafts(name, arguments).await;
+        }
+        self.admit().await?;
+        match name {
+            "what_needs_me" => {
+                let Nothing {} = read(name, arguments)?;
+                self.what_needs_me().await
+            }
+            "wait_for_decision" => self.wait(read(name, arguments)?).await,
+            "request_approval" => self.ask(read(name, arguments)?).await,
+            "vote" => self.vote(read(name, arguments)?).await,
+            "answer_approval" => self.answer(read(name, arguments)?).await,
+            "propose" => {
+                let proposal: NewProposal = read(name, arguments)?;
+                Ok(self
+                    .submit(&proposal.document().map_err(wrong)?.to_string())
+                    .await?)
+            }
+            "look_up" => {
+                let LookedUp { id } = read(name, arguments)?;
+                let shown = match self.approval(&id).await? {
+                    Some(approval) => self.show(&approval),
+                    None => reading::look_up(&self.client, &id).await?,
+                };
+                Ok(reading::with_advice(&self.client, &self.id, &id, shown).await)
+            }
+            "browse" => {
+                let wanted: Browsed = read(name, arguments)?;
+                if wanted.kind == "approvals" {
+                    let pending = answering::pending(&self.client, None).await?;
+                    let shown = pending.iter().map(|(_, approval)| self.show(approval));
+                    return Ok(json!({"approvals": shown.collect::<Vec<_>>()}));
+                }
+                reading::browse(&self.client, &wanted).await
+            }
+            name if READ_TOOLS.contains(&name) => {
+                let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
+                let answer: Value = self.client.fetch(&Target::raw(path)).await?.read()?;
+                self.note_shown(&answer);
+                Ok(answer)
+            }
+            // The remaining tool takes a complete proposal document.
+            _ => {
+                unquote(&mut arguments, &STRUCTURED);
+                self.submit(&Value::Object(arguments).to_string()).await
+            }
+        }
+    }
+
+    async fn work_on_drafts(
+        &self,
+        name: &str,
+        arguments: Map<String, Value>,
+    ) -> Result<Value, AgentError> {
+        // These tools must work without a majority.
+        self.admit_by(&self.client.reading_stale()).await?;
+        let drafts = self.client.drafts_as(self.signer()).await?;
+        match name {
+            "read_draft" => read::<DraftLookup>(name, arguments)?.read(drafts).await,
+            "shared" => {
+                read::<SharedAction>(name, arguments)?
+                    .carry_out(drafts)
+                    .await
+            }
+            _ => {
+                let action: DraftAction = read(name, arguments)?;
+                action.carry_out(&self.client, drafts).await
+            }
+        }
+    }
+
+    fn signer(&self) -> Signer<'_> {
+        Signer {
+            id: &self.id,
+            key: &self.key,
+        }
+    }
+
+    async fn submit(&self, document: &str) -> Result<Value, AgentError> {
+        let document = document_of(&self.client, Some(&self.id), document).await?;
+        let answer = match self.client.submit_signed(&document, self.signer()).await {
+            Ok(answer) => answer,
+            Err(error) => {
+                let tiered = TieredDocument::after(&self.client, error, &document).await?;
+                self.client
+                    .submit_signed(&tiered.text, self.signer())
+                    .await?
+            }
+        };
+        Ok(answer.raw.read()?)
+    }
+
+    /// Returns the approval with this id, or `None` if the id belongs to something else.
+    async fn approval(&self, id: &str) -> Result<Option<ApprovalDetails>, AgentError> {
+        if !id.starts_with("prop_") {
+            return Ok(None);
+        }
+        match self.client.approval(id).await {
+            Ok(answer) => Ok(Some(answer.value)),
+            Err(error) if error.refusal().is_some() => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Formats an approval for the model, and records that the model has read it. Only then may the model answer it.
+    fn show(&self, approval: &ApprovalDetails) -> Value {
+        let mut shown = self
+            .session
+            .shown
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        shown.insert(*approval.approval_id, question(approval));
+        views::approval(approval)
+    }
+
+    /// Records the approvals in a node's answer as read, since the model gets that answer unchanged.
+    fn note_shown(&self, answer: &Value) {
+        let listed = answer["approvals"].as_array().into_iter().flatten();
+        for value in listed.chain([answer]) {
+            if let Ok(approval) = ApprovalDetails::deserialize(value) {
+                self.show(&approval);
+            }
+        }
+    }
+
+    async fn what_needs_me(&self) -> Result<Value, AgentError> {
+        let approvals = answering::pending(&self.client, Some(&self.id)).await?;
+        let approvals = approvals.iter().map(|(_, approval)| self.show(approval));
+        let approvals: Vec<_> = approvals.collect();
+        let query = ProposalQuery::of_status(Status::Voting);
+        let mut open = self.client.all_proposals(&query).await?;
+        open.retain(|open| open.r#type != ProposalType::Approval);
+        let mut votes = Vec::new();
+        for proposal in open.iter().take(OPEN_MAX) {
+            if self.is_awaited(*proposal.proposal_id).await? {
+                votes.push(json!({
+                    "id": proposal.proposal_id,
+                    "title": proposal.title,
+                    "until": proposal.state.voting_deadline.map(Time::timestamp),
+                }));
+            }
+        }
+        let not_looked_at = open.len().saturating_sub(OPEN_MAX);
+        Ok(
+            json!({"approvals": approvals, "votes": votes, "proposals_not_looked_at": not_looked_at}),
+        )
+    }
+
+    /// Returns true if the agent may vote on an open proposal, and has not voted in this round.
+    async fn is_awaited(&self, proposal: ProposalNo) -> Result<bool, AgentError> {
+        match self.client.elector(proposal, &self.id).await {
+            Ok(_) => {}
+            // The agent is not an elector, or voting has just ended.
+            Err(error) if error.refusal().is_some() => return Ok(false),
+            Err(error) => return Err(error.into()),
+        }
+        let ballot = CheckedBallotForm::read(&self.client, proposal).await?;
+        let cast = self.client.votes_of(&self.id, Some(proposal)).await?;
+        Ok(cast.iter().all(|cast| cast.round != ballot.form.round))
+    }
+
+    async fn wait(&self, awaited: Awaited) -> Result<Value, AgentError> {
+        let seconds = awaited.seconds.map(Duration::from_secs);
+        let end = Instant::now() + seconds.unwrap_or(WAIT).min(WAIT_MAX);
+        if let Some(approval) = self.approval(&awaited.id).await? {
+            let approval = self.wait_for_approval(approval, end).await?;
+            let mut answer = self.show(&approval);
+            answer["decided"] = json!(approval.status != ApprovalStatus::Pending);
+            answer["approved"] = json!(matches!(
+                approval.status.known(),
+                Some(ApprovalStatus::Approved | ApprovalStatus::Used)
+            ));
+            answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
+            return Ok(answer);
+        }
+        let has_committee = self
+            .client
+            .has_committee(&self.client.genesis().await?)
+            .await?;
+        // The position in the events is read before the proposal, so that no event in between is missed.
+        let from = follow::now(&self.client).await?;
+        let mut news = EventFollower::new(&self.client, from).about(&awaited.id);
+        loop {
+            let answer = self.client.results(&awaited.id).await?;
+            let is_open = answer.results.status.known().is_some_and(Status::is_active);
+            let is_decided = answer.certified || (!has_committee && !is_open);
+            let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
+            if is_decided || !has_time {
+                let results: Value = answer.raw.read()?;
+                return Ok(json!({"decided": is_decided, "results": results}));
+            }
+        }
+    }
+
+    async fn wait_for_approval(
+        &self,
+        mut approval: ApprovalDetails,
+        end: Instant,
+    ) -> Result<ApprovalDetails, AgentError> {
+        while approval.status == ApprovalStatus::Pending {
+            let left = end.saturating_duration_since(Instant::now()).as_secs();
+            if left == 0 {
+                break;
+            }
+            let (id, wait) = (
+                approval.approval_id,
+                self.longest_wait.min(Duration::from_secs(left)),
+            );
+            approval = self.client.approval_on_change(id, wait).await?.value;
+        }
+        Ok(approval)
+    }
+
+    async fn ask(&self, request: ApprovalArguments) -> Result<Value, AgentError> {
+        // Checks first whether a receipt could be verified, so that nobody is asked for an approval that could not be
+        // used.
+        self.trust.begin(&self.client).await?;
+        let (asked, need, mut metadata) = match &request.rule {
+            Some(rule) if request.approvers.is_empty() && request.need.is_none() => {
+                let rule = rule
+                    .parse()
+                    .map_err(|error| wrong(format!("`rule`: {error}")))?;
+                let requester = Principal::Agent(self.id.clone());
+                let ruled = RequiredApprovals::under_rule(&self.client, &rule, &requester).await?;
+                let approvers = ruled.approvers.iter().map(ToString::to_string);
+                (approvers.collect(), ruled.need, ruled.metadata)
+            }
+            Some(_) => return Err(wrong("with `rule`, leave out `approvers` and `need`")),
+            None => {
+                let named = u64::try_from(request.approvers.len()).unwrap_or(u64::MAX);
+                let need = request.need.unwrap_or(named);
+                if named == 0 || need > named {
+                    let what = format!("`need` is {need}, but `approvers` names {named}");
+                    return Err(wrong(what));
+                }
+                let need = u32::try_from(need).map_err(wrong)?;
+                (request.approvers, need, json!({}))
+            }
+        };
+        let run = ModelRun::draw();
+        let asking = ApprovalRequest {
+            requester: self.id.as_str(),
+            title: &request.title,
+            reason: &request.reason,
+            action: &request.action,
+            approvers: &asked,
+            need,
+            within_s: request.within.unwrap_or(WITHIN_S),
+            run_sha256: run.sha256(&self.key),
+        };
+        let mut document = asking.document()?;
+        metadata["nonce"] = json!(run.nonce);
+        document["metadata"] = metadata;
+        self.submit(&document.to_string()).await
+    }
+
+    async fn use_approval(&self, arguments: Map<String, Value>) -> Result<Value, AgentError> {
+        let wanted: Use = read("use_approval", arguments)?;
+        self.admit().await?;
+        let id: ProposalNo = wanted
+            .id
+            .parse()
+            .map_err(|error| wrong(format!("`id`: {error}")))?;
+        let document = self.client.document(id).await?;
+        let digest = Digest::of(&document.body);
+        if !run::is_own(&document.body, self.id.as_str(), &self.key) {
+            return Err(wrong(format!(
+                "you have not requested {id} with request_approval, so you cannot use it"
+            )));
+        }
+        let approval = self.client.approval(id).await?;
+        if approval.status != ApprovalStatus::Approved {
+            return Err(wrong(format!(
+                "{id} is {}; do not carry out its action",
+                approval.status
+            )));
+        }
+        let trust = self.trust.begin(&self.client).await?;
+        if let Some(trust) = &trust {
+            trust
+                .check(&self.client, id, digest, RECEIPT_PATIENCE)
+                .await?;
+        }
+        use_up(&self.orderer, &self.client, trust.as_ref(), id).await?;
+        let document: Value = document.read()?;
+        Ok(json!({"go": true, "action": document["content"]["action"]}))
+    }
+
+    async fn vote(&self, vote: Vote) -> Result<Value, AgentError> {
+        let ballot = CheckedBallotForm::read(&self.client, &vote.id).await?;
+        let of = |name: &'static str| move |error| wrong(format!("`{name}`: {error}"));
+        let labels = OptionLabels::of_document(&ballot.document.body);
+        let said = answer::read(&[vote.answer], &ballot.terms.method, &labels);
+        let said = said.map_err(of("answer"))?;
+        let confidence = vote.confidence.unwrap_or(1.0).to_string();
+        let confidence = answer::parse_confidence(&confidence).map_err(of("confidence"))?;
+        encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
+        let trust = &self.trust;
+        let source = || CommitteeSource::read(trust.genesis.as_deref(), &trust.foundings);
+        let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
+        let reason = ballot.reason(vote.reason.as_deref());
+        let answer = VoterInput {
+            said,
+            confidence,
+            justification: reason.as_deref(),
+            again: true,
+        };
+        let receipt = self
+            .signer()
+            .cast(&self.client, &ballot.form, &answer)
+            .await?;
+        let mut receipt: Value = receipt.raw.read()?;
+        if let BallotAnswer::Encrypted(encrypted) = &answer.said {
+            receipt["code"] = json!(encrypted.code());
+            receipt["ballots"] = json!(SECRET_VOTE);
+        }
+        Ok(receipt)
+    }
+
+    async fn answer(&self, given: ApprovalAnswer) -> Result<Value, AgentError> {
+        let (ballot, approval) = answering::read(&self.client, &given.id).await?;
+        let shown = {
+            let shown = self
+                .session
+                .shown
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
+            shown.get(&approval.approval_id.0).copied()
+        };
+        if shown != Some(question(&approval)) {
+            return Err(wrong(format!(
+                "first read {} with look_up and judge its action, then answer",
+                approval.approval_id
+            )));
+        }
+        let choice = match given.approve {
+            true => Choice::For,
+            false => Choice::Against,
+        };
+        let reason = ballot.reason(given.reason.as_deref());
+        let answer = VoterInput {
+            justification: reason.as_deref(),
+            again: true,
+            ..VoterInput::plain(choice)
+        };
+        let receipt = self
+            .signer()
+            .cast(&self.client, &ballot.form, &answer)
+            .await?;
+        Ok(receipt.raw.read()?)
+    }
+}
+
+/// Returns a digest of the part of an approval that its approvers judge.
+fn question(approval: &ApprovalDetails) -> Digest {
+    let ApprovalDetails {
+        title,
+        description,
+        requester,
+        use_until,
+        ..
+    } = approval;
+    let action = views::action(approval);
+    Digest::of(json!([title, description, requester, action, use_until]).to_string())
+}
+
+impl NewProposal {
+    /// Builds the document of a proposal that opens for voting at once.
+    fn document(&self) -> Result<Value, String> {
+        let threshold = self
+            .threshold
+            .as_deref()
+            .map(|typed| parse_share(typed).ok_or("`threshold` must be a share like 4/5"));
+        let method = self.method.as_deref().unwrap_or("plurality");
+        let mut draft = ProposalDraft {
+            title: self.title.clone(),
+            description: self.description.as_ref().unwrap_or(&self.title).clone(),
+            method: self.options.as_ref().map(|_| method.to_owned()),
+            counting: CountingSettings {
+                seats: self.seats.unwrap_or(1),
+                choose: self.choose,
+                tie: match self.undecided_tie {
+                    Some(true) => TieRule::Undecided,
+                    _ => TieRule::ById,
+                },
+                ..CountingSettings::default()
+            },
+            threshold: threshold.transpose()?,
+            electorate: self.voters.as_ref().map(|voters| json!(voters)),
+            period_s: self.hours.map(|hours| hours.saturating_mul(3_600)),
+            opens_at_once: true,
+            ..ProposalDraft::default()
+        };
+        let options = self
+            .options
+            .iter()
+            .flatten()
+            .map(|name| TypedOption::new(name, None));
+        add_options(&mut draft, &options.collect::<Result<Vec<_>, _>>()?)?;
+        Ok(draft.into_document())
+    }
+}
+
+fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Result<T, AgentError> {
+    arguments::read(&schema(tool), arguments).map_err(wrong)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_model_proposes_an_election_with_labels() {
+        let arguments = json!({"title": "Board", "options": ["Arm, Ada", "Bo"], "method": "approval", "seats": "2",
+            "choose": 1, "undecided_tie": true});
+        let proposal: NewProposal =
+            read("propose", arguments.as_object().unwrap().clone()).unwrap();
+        let expected = json!({
+            "title": "Board", "description": "Board", "type": "decision", "open": true, "method": "approval",
+            "options": ["option-01", "option-02"], "content": {"alternatives": ["Arm, Ada", "Bo"]},
+            "metadata": {"aegis": {"seats": 2, "choose": 1, "tie": "undecided"}},
+        });
+        assert_eq!(proposal.document(), Ok(expected));
+    }
+}

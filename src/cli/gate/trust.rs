@@ -1,0 +1,31 @@
+//! The options with which the receipt of an approval is verified.
+
+use std::path::PathBuf;
+
+use aegis_gate::TrustedFiles;
+use clap::Args;
+
+/// Options for verifying the receipt of an approval.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct TrustArgs {
+    /// The cluster's genesis document, from someone you trust. It is needed to verify that an approval is genuine
+    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    genesis: Option<PathBuf>,
+    /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
+    /// Repeat the option for each file
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
+    accept_founding: Vec<PathBuf>,
+    /// Accept approvals from a cluster without a committee, whose nodes could forge them
+    #[arg(long, hide_short_help = true)]
+    accept_uncertified: bool,
+}
+
+impl TrustArgs {
+    pub(crate) fn files(&self) -> TrustedFiles {
+        TrustedFiles {
+            genesis: self.genesis.clone(),
+            foundings: self.accept_founding.clone(),
+            accepts_uncertified: self.accept_uncertified,
+        }
+    }
+}

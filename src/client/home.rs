@@ -1,0 +1,85 @@
+//! The space in which a client works, and the ids of its agents.
+
+use aegis_ledger::{AgentId, DEFAULT_SPACE, Principal, SpaceId};
+use uuid::Uuid;
+
+use crate::error::ClientError;
+use crate::nodes::Client;
+
+/// Makes a random part of an id.
+pub fn drawn() -> String {
+    let drawn = Uuid::new_v4().simple().to_string();
+    drawn.chars().take(16).collect()
+}
+
+/// Returns the id of the client's space, or `None` for the space `default`.
+pub async fn current(client: &Client) -> Result<Option<SpaceId>, ClientError> {
+    match client.space() {
+        None => Ok(None),
+        Some(name) if name.as_str() == DEFAULT_SPACE => Ok(None),
+        Some(name) => Ok(Some(client.space_named(name).await?.value.id)),
+    }
+}
+
+/// Returns the space of an agent, or `None` for the space `default`. An id may look as if it began with a space's id,
+/// so this asks the cluster whether the space exists.
+pub async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<SpaceId>, ClientError> {
+    let Some(id) = agent.space() else {
+        return Ok(None);
+    };
+    let spaces = client.spaces().await?;
+    let is_there = spaces.iter().any(|space| space.id == id);
+    Ok(Some(id).filter(|_| is_there))
+}
+
+/// Makes the id of a new agent in the client's space. It begins with the space's id; the rest is random if no id is
+/// given.
+pub async fn new_id(client: &Client, given: Option<&AgentId>) -> Result<AgentId, ClientError> {
+    let space = current(client).await?;
+    let id = match (space, given) {
+        (None, Some(id)) => return Ok(id.clone()),
+        (None, None) => return Err(ClientError::NoAgentId),
+        (Some(space), Some(id)) => format!("{space}.{id}"),
+        (Some(space), None) => format!("{space}.{}", drawn()),
+    };
+    id.parse().map_err(ClientError::IdInSpace)
+}
+
+/// Completes the id of an agent like [`agent`], if the user typed one.
+pub async fn agent_if_any(
+    client: &Client,
+    id: Option<&AgentId>,
+) -> Result<Option<AgentId>, ClientError> {
+    match id {
+        Some(id) => agent(client, id).await.map(Some),
+        None => Ok(None),
+    }
+}
+
+/// Completes the author in a filter like [`agent`]. The administrator is an author too, but has no id.
+pub async fn author(client: &Client, typed: Option<&str>) -> Result<Option<String>, ClientError> {
+    match typed.map(Principal::named) {
+        Some(Ok(Principal::Agent(id))) => Ok(Some(agent(client, &id).await?.to_string())),
+        _ => Ok(typed.map(str::to_owned)),
+    }
+}
+
+/// Completes an id that a user typed: in the client's space, `bea` is short for `9f2c01d4e8a7b365.bea`.
+pub async fn agent(client: &Client, id: &AgentId) -> Result<AgentId, ClientError> {
+    let space = match id.space() {
+        Some(_) => None,
+        None => current(client).await?,
+    };
+    let Some(space) = space else {
+        return Ok(id.clone());
+    };
+    let member: AgentId = format!("{space}.{id}")
+        .parse()
+        .map_err(ClientError::IdInSpace)?;
+    match client.agent(&member).await {
+        Ok(_) => Ok(member),
+        // The id may belong to an agent of the space `default`.
+        Err(refused) if refused.refusal() == Some("unknown_agent") => Ok(id.clone()),
+        Err(error) => Err(error),
+    }
+}

@@ -1,0 +1,119 @@
+//! Makes the document of a proposal from what its author has written.
+
+mod drafts;
+mod options;
+mod threshold;
+mod tiers;
+
+use std::collections::BTreeMap;
+
+use aegis_crypto::canonicalize;
+use aegis_ledger::{AgentId, Document, Level};
+use serde_json::value::{RawValue, to_raw_value};
+use uuid::Uuid;
+
+use crate::error::{ClientError, ProposingError};
+use crate::home;
+use crate::nodes::Client;
+use crate::submit::DOCUMENT_DEPTH_MAX;
+pub use drafts::{check_draft, document_of_draft};
+pub use options::{TypedOption, add_labelled, add_options};
+pub use tiers::TieredDocument;
+
+/// The longest document that the API accepts, in bytes.
+pub const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
+
+/// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
+/// and the threshold and the number of rounds if the category needs them.
+pub async fn document_of(
+    client: &Client,
+    author: Option<&AgentId>,
+    text: &str,
+) -> Result<String, ClientError> {
+    let document = canonical(text)?;
+    if document.len() > DOCUMENT_BYTES_MAX {
+        let (found, allowed) = (document.len(), DOCUMENT_BYTES_MAX);
+        return Err(ProposingError::TooLong { found, allowed }.into());
+    }
+    let space = match author {
+        Some(id) => home::of_agent(client, id).await?,
+        None => home::current(client).await?,
+    };
+    let document = match space {
+        Some(space) => Document::with_space(&document, &space),
+        None => document,
+    };
+    check_level(client, &document).await?;
+    let document = threshold::complete(client, document).await?;
+    // A document that leaves no room for a salt is still accepted.
+    let salted = with_salt(&document).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
+    canonical(&salted.unwrap_or(document))
+}
+
+/// Adds a random `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
+/// the digest, which stays. Returns `None` if the document has a salt or is malformed.
+fn with_salt(document: &str) -> Option<String> {
+    type Members = BTreeMap<String, Box<RawValue>>;
+    let mut members: Members = serde_json::from_str(document).ok()?;
+    let metadata = members.get("metadata").map_or("null", |value| value.get());
+    let metadata: Option<Members> = serde_json::from_str(metadata).ok()?;
+    let mut metadata = metadata.unwrap_or_default();
+    if metadata.contains_key("salt") {
+        return None;
+    }
+    let salt = Uuid::new_v4().simple().to_string();
+    metadata.insert("salt".to_owned(), to_raw_value(&salt).ok()?);
+    members.insert("metadata".to_owned(), to_raw_value(&metadata).ok()?);
+    serde_json::to_string(&members).ok()
+}
+
+/// Converts a document to canonical form.
+pub fn canonical(text: &str) -> Result<String, ClientError> {
+    let canonical = canonicalize(text, DOCUMENT_DEPTH_MAX);
+    canonical.map_err(|source| {
+        let text = text.to_owned();
+        ProposingError::Json { text, source }.into()
+    })
+}
+
+/// Fails if the cluster does not know a document's settings for the count. Below level 3 it would ignore them.
+async fn check_level(client: &Client, document: &str) -> Result<(), ClientError> {
+    let settings = Document::read(document).map(|document| document.counting().to_json());
+    let names: Vec<_> = settings
+        .iter()
+        .flatten()
+        .map(|(name, _)| format!("`{name}`"))
+        .collect();
+    if names.is_empty() {
+        return Ok(());
+    }
+    let (level, needed) = (
+        client.status().await?.value.level()?.number,
+        Level::Six.number(),
+    );
+    if level >= needed {
+        return Ok(());
+    }
+    Err(ProposingError::LevelTooLow {
+        level,
+        needed,
+        settings: names,
+    }
+    .into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_salt_is_random_and_changes_nothing_else() {
+        let document = r#"{"content":{"sum":1.50},"metadata":{"aegis":{"results":"secret"}}}"#;
+        let salted = with_salt(document).unwrap();
+        let (before, _) = salted.split_once(r#","salt":""#).unwrap();
+        assert_eq!(format!("{before}}}}}"), document);
+        assert_ne!(with_salt(document).unwrap(), salted);
+        assert_eq!(with_salt(&salted), None);
+        assert_eq!(with_salt(r#"{"metadata":7}"#), None);
+    }
+}

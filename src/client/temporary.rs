@@ -1,0 +1,190 @@
+//! Temporary agents, which vote only while one command runs: the voters of an election file, or of a measurement.
+//!
+//! They are guests of the first one, so no other proposal asks them or waits for them, even if the command is killed
+//! before it can remove them. Their keys are never stored.
+
+use aegis_crypto::SecretKey;
+use aegis_crypto::claims::AgentType;
+use aegis_ledger::{AgentId, BATCH_MAX, Genesis, Level, Principal, ProposalNo, Step};
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use serde_json::Value;
+use uuid::Uuid;
+
+use crate::commands::{CommandSigner, SigningRules};
+use crate::error::ClientError;
+use crate::nodes::Client;
+use crate::registering::Registrar;
+use crate::reporter::Reporter;
+use crate::statements::{NewAgent, Signer};
+
+/// The first cluster level that supports guests.
+pub const LEVEL_OF_GUESTS: Level = Level::Two;
+/// The message for a user who interrupts the removal of the agents.
+pub const STILL_REGISTERED: &str = "interrupted: some of the temporary voters stay registered. They are guests, who vote \
+     on nothing else; `aegis agent remove ID --guests` removes them.";
+/// How many requests are sent at the same time.
+const IN_FLIGHT: usize = 64;
+
+/// An agent whose key exists only while the command runs.
+pub struct TemporaryAgent {
+    pub id: AgentId,
+    pub key: SecretKey,
+}
+
+impl TemporaryAgent {
+    pub const fn signer(&self) -> Signer<'_> {
+        Signer {
+            id: &self.id,
+            key: &self.key,
+        }
+    }
+}
+
+/// The agents of one command. The first is the host of the others, and the author of their proposals.
+pub struct TemporaryAgents<'c> {
+    client: &'c Client,
+    genesis: Genesis,
+    /// Whether the cluster accepts only signed commands.
+    signs: bool,
+    all: Vec<TemporaryAgent>,
+}
+
+impl<'c> TemporaryAgents<'c> {
+    /// Makes keys and ids, like `bench-1f00a2b3` and `bench-1f00a2b3:1`. Nobody is registered yet.
+    pub async fn new(client: &'c Client, prefix: &str, count: u64) -> Result<Self, ClientError> {
+        let run = Uuid::new_v4().simple().to_string();
+        let host = format!("{prefix}-{}", &run[..8]);
+        let agents = (0..count).map(|number| {
+            let id = match number {
+                0 => host.clone(),
+                number => format!("{host}:{number}"),
+            };
+            let id = id.parse().expect("it is plain ASCII and short");
+            let key = SecretKey::generate();
+            key.map(|key| TemporaryAgent { id, key })
+                .map_err(ClientError::NewKey)
+        });
+        let genesis = client.genesis().await?;
+        Ok(Self {
+            client,
+            signs: client.has_committee(&genesis).await?,
+            genesis,
+            all: agents.collect::<Result<_, ClientError>>()?,
+        })
+    }
+
+    pub fn all(&self) -> &[TemporaryAgent] {
+        &self.all
+    }
+
+    pub fn host(&self) -> Result<&TemporaryAgent, ClientError> {
+        self.all.first().ok_or(ClientError::NoVoters)
+    }
+
+    pub const fn genesis(&self) -> &Genesis {
+        &self.genesis
+    }
+
+    /// Registers all of the agents: as guests, or as ordinary agents if the cluster does not support guests yet.
+    pub async fn register(
+        &self,
+        reporter: &mut dyn Reporter,
+        registrar: &Registrar<'_>,
+        agent_type: AgentType,
+    ) -> Result<(), ClientError> {
+        let knows_guests = level(self.client).await? >= LEVEL_OF_GUESTS.number();
+        let weight = u32::from(!knows_guests);
+        self.register_with(reporter, registrar, agent_type, weight)
+            .await
+    }
+
+    /// Registers all of the agents with this voting weight.
+    pub async fn register_with(
+        &self,
+        reporter: &mut dyn Reporter,
+        registrar: &Registrar<'_>,
+        agent_type: AgentType,
+        weight: u32,
+    ) -> Result<(), ClientError> {
+        let agent = |agent: &TemporaryAgent| NewAgent {
+            id: agent.id.clone(),
+            name: format!("Voter {}", agent.id),
+            agent_type,
+            weight,
+        };
+        let mut progress = reporter.begin("voters registered", count(&self.all));
+        let mut registered = 0;
+        for batch in self.all.chunks(BATCH_MAX) {
+            let agents: Vec<_> = batch.iter().map(|one| (agent(one), &one.key)).collect();
+            registrar.register(&agents).await?;
+            registered += count(batch);
+            progress(registered)?;
+        }
+        Ok(())
+    }
+
+    /// Submits a proposal in the host's name.
+    pub async fn propose(&self, document: &Value) -> Result<ProposalNo, ClientError> {
+        let (document, host) = (document.to_string(), self.host()?.signer());
+        Ok(*self
+            .client
+            .submit_signed(&document, host)
+            .await?
+            .proposal_id)
+    }
+
+    /// Takes a step of a proposal's lifecycle, such as cancelling it, in the host's name.
+    pub async fn step(&self, proposal: ProposalNo, step: Step) -> Result<(), ClientError> {
+        let signer = self.signer(self.host()?);
+        self.client.step(proposal, step, signer.as_ref()).await?;
+        Ok(())
+    }
+
+    /// An agent signs its commands only if the cluster has a committee. Otherwise the token is enough.
+    fn signer<'a>(&self, agent: &'a TemporaryAgent) -> Option<CommandSigner<'a>> {
+        let rules = SigningRules {
+            cluster_id: self.genesis.cluster_id(),
+            has_committee: self.signs,
+        };
+        let by = Principal::Agent(agent.id.clone());
+        self.signs.then(|| rules.signer(by, &agent.key))
+    }
+
+    /// Cancels a proposal. Returns false if it has ended before.
+    pub async fn cancel(&self, proposal: ProposalNo) -> Result<bool, ClientError> {
+        match self.step(proposal, Step::Cancel).await {
+            Ok(()) => Ok(true),
+            Err(failure) if failure.refusal() == Some("illegal_transition") => Ok(false),
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Removes all of the agents. Each one signs its own removal, so that none has to wait for another.
+    pub async fn remove(&self, reporter: &mut dyn Reporter) -> Result<(), ClientError> {
+        let removals = self.all.iter().map(|agent| async move {
+            let signer = self.signer(agent);
+            match self.client.remove_agent(&agent.id, signer.as_ref()).await {
+                // An unknown agent was not registered yet.
+                Err(error) if error.refusal() != Some("unknown_agent") => Err(error),
+                _ => Ok(()),
+            }
+        });
+        let mut progress = reporter.begin("voters removed", count(&self.all));
+        let removals = stream::iter(removals).buffer_unordered(IN_FLIGHT);
+        let removals = removals.zip(stream::iter(1..));
+        removals
+            .map(|(removed, number)| removed.and_then(|()| progress(number)))
+            .try_collect()
+            .await
+    }
+}
+
+fn count<T>(items: &[T]) -> u64 {
+    u64::try_from(items.len()).unwrap_or(u64::MAX)
+}
+
+/// The level that the cluster is at.
+pub async fn level(client: &Client) -> Result<u32, ClientError> {
+    let status = client.status().await?.value;
+    Ok(status.level()?.number)
+}
