@@ -15,23 +15,16 @@ use crate::nodes::Client;
 /// The number of proposals or votes in a page. They can have long texts.
 const PAGE: usize = 100;
 
-/// What a cluster has stored about an agent.
-#[derive(Debug, Default)]
-pub struct AgentExport {
-    /// Objects with the members `kind` and `record`. Records stay untyped, so that they also have the fields that this
-    /// version does not know.
-    pub records: Vec<Value>,
-    /// The kinds of records that the caller may not read.
-    pub withheld: Vec<&'static str>,
-}
-
 impl Client {
-    /// Reads all records that name an agent. This takes several requests for each proposal.
-    pub async fn export_agent(&self, id: &AgentId) -> Result<AgentExport, ClientError> {
+    /// Reads all records that name an agent, as objects with the members `kind` and `record`. Records stay untyped, so
+    /// that they also have the fields that this version does not know.
+    ///
+    /// This needs the administrator's token, and several requests for each proposal.
+    pub async fn export_agent(&self, id: &AgentId) -> Result<Vec<Value>, ClientError> {
         let mut found = Collector {
             client: self,
             id: id.as_str(),
-            export: AgentExport::default(),
+            records: Vec::new(),
         };
         found.keep("agent", self.fetch(&agents::READ.of(id)).await?.read()?);
         let written = ProposalQuery {
@@ -55,10 +48,7 @@ impl Client {
             )
             .await?;
         found
-            .list(
-                "erasure",
-                erasures::LIST.target().largest_pages().with("agent", id),
-            )
+            .list("erasure", erasures::LIST.target().largest_pages())
             .await?;
         found
             .list("token", tokens::LIST.target().largest_pages())
@@ -66,7 +56,7 @@ impl Client {
         found
             .list("draft", drafts::LIST.target().largest_pages())
             .await?;
-        if let Some(record) = found.read("invitation", invitations::READ.of(id)).await? {
+        if let Some(record) = found.read(invitations::READ.of(id)).await? {
             found.keep("invitation", record);
         }
         // Agents can appeal, report and comment without a vote of their own.
@@ -74,90 +64,50 @@ impl Client {
             found.about(proposal.proposal_id.0).await?;
         }
         found.audit_entries().await?;
-        Ok(found.export)
+        Ok(found.records)
     }
 }
 
 struct Collector<'a> {
     client: &'a Client,
     id: &'a str,
-    export: AgentExport,
+    records: Vec<Value>,
 }
 
 impl Collector<'_> {
     fn keep(&mut self, kind: &str, record: Value) {
         if names(&record, self.id) {
-            self.export
-                .records
-                .push(json!({"kind": kind, "record": record}));
+            self.records.push(json!({"kind": kind, "record": record}));
         }
     }
 
-    /// Returns `None` if there is no such record, if an older node lacks the route, or if the caller may not use it.
-    fn available<T>(
-        &mut self,
-        kind: &'static str,
-        answer: Result<T, ClientError>,
-    ) -> Result<Option<T>, ClientError> {
-        match answer {
-            Err(ClientError::Refused(problem)) if matches!(problem.status, 404 | 410) => Ok(None),
-            Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => {
-                if !self.export.withheld.contains(&kind) {
-                    self.export.withheld.push(kind);
-                }
-                Ok(None)
-            }
-            answer => answer.map(Some),
-        }
+    async fn read<A>(&self, target: Target<A>) -> Result<Option<Value>, ClientError> {
+        let answer = existing(self.client.fetch(&target).await)?;
+        answer.map(|answer| answer.read()).transpose()
     }
 
-    async fn read<A>(
-        &mut self,
-        kind: &'static str,
-        target: Target<A>,
-    ) -> Result<Option<Value>, ClientError> {
-        let answer = self.client.fetch(&target).await;
-        self.available(kind, answer)?
-            .map(|answer| answer.read())
-            .transpose()
-    }
-
-    async fn items<P: Page>(
-        &mut self,
-        kind: &'static str,
-        list: Target<P>,
-    ) -> Result<Vec<Value>, ClientError> {
-        let items = self.client.fetch_all(&list).await;
-        let items = self.available(kind, items)?.unwrap_or_default();
+    async fn items<P: Page>(&self, list: Target<P>) -> Result<Vec<Value>, ClientError> {
+        let items = existing(self.client.fetch_all(&list).await)?.unwrap_or_default();
         items
             .iter()
             .map(|item| parsed(item.get().as_bytes()))
             .collect()
     }
 
-    async fn list<P: Page>(
-        &mut self,
-        kind: &'static str,
-        list: Target<P>,
-    ) -> Result<(), ClientError> {
-        for record in self.items(kind, list).await? {
+    async fn list<P: Page>(&mut self, kind: &str, list: Target<P>) -> Result<(), ClientError> {
+        for record in self.items(list).await? {
             self.keep(kind, record);
         }
         Ok(())
     }
 
     async fn about(&mut self, proposal: ProposalNo) -> Result<(), ClientError> {
-        let appeal = self.read("appeal", governance::APPEAL.of(proposal)).await?;
-        let report = self
-            .read("report", governance::EFFECTIVENESS.of(proposal))
-            .await?;
+        let appeal = self.read(governance::APPEAL.of(proposal)).await?;
+        let report = self.read(governance::EFFECTIVENESS.of(proposal)).await?;
         let evidence = self
-            .items(
-                "evidence",
-                governance::EVIDENCE.of(proposal).largest_pages(),
-            )
+            .items(governance::EVIDENCE.of(proposal).largest_pages())
             .await?;
-        let thread = self.read("comment", comments::THREAD.of(proposal)).await?;
+        let thread = self.read(comments::THREAD.of(proposal)).await?;
         let comments = thread.and_then(|thread| thread["comments"].as_array().cloned());
         for (kind, records) in [
             ("appeal", Vec::from_iter(appeal)),
@@ -189,6 +139,14 @@ impl Collector<'_> {
             }
         }
         Ok(())
+    }
+}
+
+/// Returns `None` if there is no such record, or if an older node lacks the route.
+fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
+    match answer {
+        Err(ClientError::Refused(problem)) if matches!(problem.status, 404 | 410) => Ok(None),
+        answer => answer.map(Some),
     }
 }
 

@@ -67,7 +67,6 @@ pub use command_keys::{CommandKey, CommandKeys};
 pub use commands::{ActReceipt, CommandSigner, SigningRules};
 pub use drafts::DraftClient;
 pub use error::{ClientError, CommandKeyError, ProposingError, TrustError};
-pub use export::AgentExport;
 pub use nodes::{AnswerStream, Client, NodeAnswer};
 pub use pause::{pause_for, until_answered};
 pub use registering::Registrar;

@@ -8,6 +8,7 @@ use serde_json::json;
 
 use crate::keys::secret;
 use crate::orders::{inviting, spending, using};
+use crate::rules::standard;
 use crate::scene::*;
 
 /// An operation that was carried out.
@@ -47,20 +48,35 @@ pub fn played() -> Vec<Played> {
     operations.map(play).collect()
 }
 
-/// Carries out the operation whose effect this one takes back or changes.
+/// Carries out an operation that the sample of this kind takes back or makes stricter.
 fn prepare(scene: &mut Scene, kind: &str) {
-    let (earlier, by) = match kind {
+    let (administrator, owner) = (TestCaller::Administrator, TestCaller::Agent(OWNER));
+    let agent = scene.id(scene.place, ITSELF);
+    let (by, earlier) = match kind {
         "revoke_delegation" | "revoke_all" | "delegate_until" => {
-            ("delegate", TestCaller::Agent(MEMBER))
+            (TestCaller::Agent(MEMBER), sample(scene, "delegate"))
         }
-        "leave_group" => ("join_group", TestCaller::Administrator),
-        "dismiss_operator" => ("appoint_operator", TestCaller::Administrator),
-        "resume_erasure" => ("suspend_erasure", TestCaller::Administrator),
-        "allow_any_approvers" => ("require_approval_rules", TestCaller::Agent(OWNER)),
+        "delegate" => {
+            let (scope, to) = (DelegationScope::All, agent);
+            (TestCaller::Agent(MEMBER), act(acts::Delegate { scope, to }))
+        }
+        "grant_role" => {
+            let role = Role::Owner;
+            (administrator, act(acts::GrantRole { agent, role }))
+        }
+        "install_policy" => {
+            let policy = standard(|policy| policy.threshold = "0.5".parse().unwrap());
+            let (policy, category) = (Box::new(policy), None);
+            (administrator, act(acts::InstallPolicy { policy, category }))
+        }
+        "leave_group" => (administrator, sample(scene, "join_group")),
+        "dismiss_operator" => (administrator, sample(scene, "appoint_operator")),
+        "resume_erasure" => (administrator, sample(scene, "suspend_erasure")),
+        "allow_any_approvers" => (owner, sample(scene, "require_approval_rules")),
+        "set_tiers" => (owner, sample(scene, "end_tiers")),
         _ => return,
     };
-    let call = sample(scene, earlier);
-    assert_eq!(scene.ask(scene.place, by, call), DONE, "{earlier}");
+    assert_eq!(scene.ask(scene.place, by, earlier), DONE, "{kind}");
 }
 
 /// Returns the status that a proposal must have for an operation. Returns `None` if there must be no proposal yet.
@@ -130,7 +146,7 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }
         "delegate_until" => {
             let to = scene.id(place, *OTHER_ELECTORS.start());
-            let until = LedgerTime(scene.world.now + 1_000_000);
+            let until = LedgerTime(scene.world.now * 2);
             let scope = DelegationScope::All;
             act(acts::DelegateUntil { scope, to, until })
         }
@@ -228,15 +244,15 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }),
         "limit_space" => act(acts::LimitSpace {
             space: "club".parse().unwrap(),
-            members: None,
+            members: Some(1_000),
             open_proposals: None,
             ballots_a_day: None,
             megabytes: None,
         }),
         "choose_policy" => act(acts::ChoosePolicy {
             space,
-            category: Category::Standard,
-            policy: None,
+            category: Category::Significant,
+            policy: Some("critical".parse().unwrap()),
         }),
         "rename_agent" => {
             let name = format!("New {MARK}");

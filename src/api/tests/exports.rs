@@ -3,26 +3,26 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use aegis_client::{AgentExport, Client};
+use aegis_client::Client;
 use aegis_ledger::duties::Person;
 use aegis_ledger::*;
 use aegis_testkit::samples::played;
 use aegis_testkit::scene::{AUTHOR, STRANGER, Scene};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::node::TestNodeState;
 use crate::world::*;
 
-async fn export(world: &ApiWorld, token: Option<&str>, agent: &AgentId) -> AgentExport {
+async fn export(world: &ApiWorld, agent: &AgentId) -> Vec<Value> {
     drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
     let endpoints = [format!("http://{}", world.address)];
-    let token = token.map(|token| token.to_owned().into());
-    let client = Client::new(&endpoints, token.as_ref(), None, Duration::from_secs(60)).unwrap();
+    let token = ADMIN.to_owned().into();
+    let client = Client::new(&endpoints, Some(&token), None, Duration::from_secs(60)).unwrap();
     client.export_agent(agent).await.unwrap()
 }
 
-fn has(export: &AgentExport, kind: &str) -> bool {
-    export.records.iter().any(|record| record["kind"] == kind)
+fn has(export: &[Value], kind: &str) -> bool {
+    export.iter().any(|record| record["kind"] == kind)
 }
 
 /// Returns the agents of the scene's space whose ids are in a row.
@@ -42,10 +42,15 @@ async fn an_export_has_the_rows_that_the_tables_declare() {
     for played in played() {
         let (kind, scene) = (played.operation.kind, &played.after);
         let world = ApiWorld::new().await;
+        let mut later = scene.world.again();
+        // Nobody reads the evidence of a hidden vote before its end.
+        while kind == "analyse" && later.status(scene.proposal) == Status::Voting {
+            later.end_round(scene.proposal);
+        }
         *world.node.state.lock().unwrap() = TestNodeState {
-            ledger: scene.world.again().ledger,
-            tables: scene.world.tables.clone(),
-            index: scene.world.index,
+            ledger: later.ledger,
+            tables: later.tables,
+            index: later.index,
         };
         let tables = &scene.world.tables;
         for (table, key, value) in tables.written_since(&played.before.world.tables) {
@@ -57,8 +62,7 @@ async fn an_export_has_the_rows_that_the_tables_declare() {
                 Person::Exported(exported) => {
                     let mut is_found = false;
                     for agent in &agents {
-                        is_found =
-                            is_found || has(&export(&world, Some(ADMIN), agent).await, exported);
+                        is_found = is_found || has(&export(&world, agent).await, exported);
                     }
                     wrong.extend(
                         (!is_found).then(|| format!("no {exported} for {table:?} after {kind}")),
@@ -73,7 +77,7 @@ async fn an_export_has_the_rows_that_the_tables_declare() {
 /// Drafts and comments are stored outside of the tables. So are the folders of the registrar and the notifier, which no
 /// node can read.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_export_has_drafts_and_comments_and_names_what_the_caller_may_not_read() {
+async fn an_export_has_drafts_and_comments() {
     let world = ApiWorld::with_agents(2).await;
     let token = world.token("a1").await;
     let proposal = world.propose().await;
@@ -82,9 +86,8 @@ async fn an_export_has_drafts_and_comments_and_names_what_the_caller_may_not_rea
         let reply = request.send().await;
         assert!(reply.status.is_success(), "{reply:?}");
     }
-    let own = export(&world, Some(&token), &id(1)).await;
+    let own = export(&world, &id(1)).await;
     assert!(has(&own, "draft") && has(&own, "comment"), "{own:?}");
-    assert_eq!(own.withheld, ["token"]);
-    let other = export(&world, Some(ADMIN), &id(2)).await;
+    let other = export(&world, &id(2)).await;
     assert!(!has(&other, "draft") && !has(&other, "comment") && !has(&other, "token"));
 }

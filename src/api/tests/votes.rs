@@ -323,8 +323,10 @@ async fn refused_votes_have_a_status_and_a_code() {
         .refuses(ballot(2, &claims).to_string(), 401, "bad_signature")
         .await;
     // The following errors need the ledger's state.
-    world.cast(1, &proposal, "for").await;
+    let [first, _] = contradicting(&world, 1, &proposal, ["for", "against"]).await;
+    world.post("/votes").json(&first).send().await.ok(201);
     let mut claims = world.vote(1, &proposal, "against").await;
+    claims.seq = Some(1);
     // This ballot contradicts the first one, which is no longer counted.
     let contradicts = world.post("/votes").json(&ballot(1, &claims)).send().await;
     contradicts.problem(409, "already_voted");

@@ -238,16 +238,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         }
         AgentCommand::Export { id, out } => {
             let id = home::agent(&client, id).await?;
-            let export = client.export_agent(&id).await?;
-            let lines: String = export.records.iter().map(|it| format!("{it}\n")).collect();
+            let records = client.export_agent(&id).await?;
+            let lines: String = records.iter().map(|it| format!("{it}\n")).collect();
             secret::create(out, &lines).map_err(Failure::failed)?;
-            if !export.withheld.is_empty() {
-                context.console.note(format_args!(
-                    "The export lacks the records that you may not read: {}. An administrator's token can read them.",
-                    export.withheld.join(", ")
-                ))?;
-            }
-            let count = export.records.len();
+            let count = records.len();
             context.console.line(format_args!(
                 "wrote {count} records about {id} to {}",
                 out.display()

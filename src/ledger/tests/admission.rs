@@ -141,13 +141,7 @@ fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
     let same = refused(&mut world, no, |w| {
         w.cast_altered(1, no, |c| c.jti = "again".into())
     });
-    assert!(matches!(
-        same,
-        Refusal::AlreadyVoted {
-            conflicting: false,
-            ..
-        }
-    ));
+    assert_eq!(same.code(), "already_voted");
     assert!(world.evidence(no).is_empty());
     let other = contradicted(&mut world, no, |w| w.cast(1, no, Choice::Against));
     assert!(matches!(

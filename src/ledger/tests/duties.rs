@@ -178,9 +178,10 @@ fn readers_learn_nothing_from_the_answers_of_a_hidden_vote() {
         wrong.extend(revealing(&scenes));
     }
     assert_eq!(scenes[0].world.view(scenes[0].proposal).record.round, 2);
-    // `tally` ends the vote, and a founding names the audit log, which differs.
+    // `tally` ends the vote, and the others use the hash of the audit log, which differs.
     let operations = OperationSpec::all().map(|operation| operation.kind);
-    let operations = operations.filter(|kind| !["tally", "found_committee"].contains(kind));
+    let operations =
+        operations.filter(|kind| !["tally", "found_committee", "create_space"].contains(kind));
     for kind in operations.filter(|kind| status_for(kind) == Some(Status::Voting)) {
         let after = scenes.each_ref().map(|scene| {
             let mut scene = scene.again();

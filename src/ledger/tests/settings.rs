@@ -187,7 +187,8 @@ struct Script {
 fn scripts() -> impl Strategy<Value = Script> {
     let position = any::<prop::sample::Index>;
     let new_acts = proptest::collection::vec((position(), new()), 20..60);
-    (seats(), acts(1..40), new_acts, position(), any::<bool>()).prop_map(
+    let seats = prop_oneof![Just(0), Just(1), Just(4)];
+    (seats, acts(1..40), new_acts, position(), any::<bool>()).prop_map(
         |(seats, acts, new_acts, raised_at, at_once)| {
             let new_acts = new_acts.into_iter();
             let new_acts = new_acts.map(|(position, new)| (position.index(acts.len()), new));

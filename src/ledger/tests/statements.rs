@@ -7,7 +7,10 @@ use serde_json::{Value, json};
 
 /// Creates an approved proposal with three voters, one of whom has also signed a contradicting ballot.
 fn world() -> World {
-    let mut world = World::with_committee(4).and_agents(3).and_equal_seqs();
+    let mut world = World::with_committee(4)
+        .at_least(Level::Two)
+        .and_agents(3)
+        .and_equal_seqs();
     let no = world.propose();
     for (voter, choice) in [(1, Choice::For), (2, Choice::Against)] {
         world.now += 1_000;
@@ -40,8 +43,8 @@ fn a_statement_has_the_documented_fields() {
         r#""delegated":"0","excluded":"1","flagged":"1","options":{"heads":"0","power":"0"},"#,
         r#""rules":{"budget":"0","electorate_size":"3","max_rounds":"1","#,
         r#""method":"simple_majority","options":[],"#,
-        r#""policy":{"name":"standard","version":"1"},"power_total":"3000000000","#,
-        r#""quorum_required":"1","tally_version":"1","threshold":"0.501"}}"#
+        r#""policy":{"name":"standard","version":"2"},"power_total":"3000000000","#,
+        r#""quorum_required":"1","tally_version":"2","threshold":"0.5"}}"#
     );
     // Computes the evidence digest as the documentation of the module `statement` describes it.
     let evidence = {

@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn the_waiting_orders_in_a_released_list_are_read() {
-        let path = Path::new("tests/data/released/9009866/erased-0b593bcf.ndjson");
+        let path = Path::new("../../tests/data/released/9009866/erased-0b593bcf.ndjson");
         let orders = read_list(path).unwrap().unwrap().into_iter();
         let states = orders.map(|(no, order)| (no.0, order.state, order.suspended.is_some()));
         let waiting = ErasureState::Waiting;

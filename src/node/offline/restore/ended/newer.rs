@@ -22,6 +22,18 @@ use crate::offline::members;
 use crate::offline::members::SavedMember;
 use crate::offline::restore::proposals::is_cancelled;
 
+/// The operations whose effects no comparison of tables shows. A restore lists them from the audit log.
+const UNCOMPARED: [&str; 8] = [
+    "rule",
+    "resume",
+    "reset_reputations",
+    "correct_time",
+    "refuse_deciders",
+    "allow_secret_votes",
+    "allow_signers",
+    "set_logo",
+];
+
 pub(in crate::offline::restore) enum NewerData {
     State(Box<LaterState>),
     Audit(Vec<AuditEntry>),
@@ -34,6 +46,8 @@ pub(in crate::offline::restore) struct LaterState {
     cancelled: BTreeSet<ProposalNo>,
     /// Hashes of the audit entries, in order.
     audit: Vec<Digest>,
+    /// The audit entries of the operations in [`UNCOMPARED`].
+    uncompared: Vec<AuditEntry>,
     /// Orders to erase texts.
     erased: Vec<(ErasureNo, ErasureRecord)>,
     core: CoreRecord,
@@ -54,7 +68,11 @@ impl LaterState {
             self.cancelled
                 .extend(is_cancelled(&proposal).then_some(proposal.no));
         } else if table == Table::Audit {
-            self.audit.push(AuditEntry::decode(value)?.hash);
+            let entry = AuditEntry::decode(value)?;
+            self.audit.push(entry.hash);
+            if entry.outcome == "ok" && UNCOMPARED.contains(&entry.kind.as_str()) {
+                self.uncompared.push(entry);
+            }
         } else if table == Table::Erasures {
             self.erased
                 .push((ErasureNo(number(key)?), ErasureRecord::decode(value)?));
@@ -80,6 +98,11 @@ impl LaterState {
         approvals::compare(states, core.level, found)?;
         spaces::compare(states, found)?;
         decided::compare(states, genesis, found)?;
+        let later = self
+            .uncompared
+            .iter()
+            .filter(|it| it.seq >= core.audit_entries);
+        found.left.extend(audit::listed(later));
         for table in Table::ALL {
             if let Treatment::Named(words) = treatment(table)
                 && rows(before, table)? != rows(&self.tables, table)?

@@ -15,6 +15,9 @@ use super::invitations::compare_invitations;
 use super::tables::{RowPair, States};
 use super::{EndedRight, LaterChanges, RepeatedRow, number};
 
+/// At this time, only refused keys still cannot decide.
+const FAR_FUTURE: LedgerTime = LedgerTime(u64::MAX - 1);
+
 pub(super) fn compare(
     states: States<'_>,
     core: &CoreRecord,
@@ -240,6 +243,18 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
                 proof: after.proof.clone(),
             },
         });
+    }
+    let refused = |agent: &AgentRecord, kid: &Kid| !agent.can_decide_with(kid, FAR_FUTURE);
+    let newly_refused =
+        |kid: &Kid| kept.contains(kid) && refused(after, kid) && !refused(before, kid);
+    // Only the agent can refuse a key, so the restore revokes it, unless the agent has no other.
+    for kid in before.kids().filter(newly_refused) {
+        match before.kids().count() > ended.len() + 1 {
+            true => ended.push(kid),
+            false => found.left.push(format!(
+                "{id} has refused its only key, which somebody else added; it repeats that: aegis act refuse-key {id} {kid}"
+            )),
+        }
     }
     found
         .endings
