@@ -32,4 +32,4 @@ pub use statements::{
     unattested,
 };
 pub use tables::{BatchTables, Tables};
-pub use world::{Log, START_MS, World, accept_all_signatures, needed};
+pub use world::{Log, START_MS, World, accept_all_signatures};

@@ -407,11 +407,3 @@ pub fn accept_all_signatures() -> Signatures {
     }
     Signatures::of(std::sync::Arc::new(TrustedSignatures))
 }
-
-pub fn needed() -> Level {
-    if std::env::var("NEEDED").is_ok() {
-        level_under_test()
-    } else {
-        Level::LATEST
-    }
-}

@@ -233,9 +233,9 @@ async fn an_export_of_the_audit_log_repeats_the_lowest_role_and_names_the_others
     }
     let [repeated, left] = restore(&mut cluster, "~/audit.ndjson").await;
     assert_eq!(repeated, ["role manager of a1, who is reader now"]);
-    assert_eq!(left.len(), 2, "{left:#?}");
+    assert_eq!(left.len(), 1, "{left:#?}");
     assert!(
-        left.iter().all(|it| it.starts_with("grant_role by")),
+        left[0].starts_with("grant_role by administrator 2 times since"),
         "{left:#?}"
     );
 }

@@ -1,6 +1,6 @@
 //! Advice: what it finds, and what it must not depend on.
 
-use aegis_ledger::{Act, Category, Command, Entry, Ordered, Policy, Principal, Step, acts};
+use aegis_ledger::{Act, Category, Command, Entry, Level, Ordered, Policy, Principal, Step, acts};
 use serde_json::{Value, json};
 
 use crate::spaces::BoardClient;
@@ -10,7 +10,7 @@ const DAY_MS: u64 = 86_400_000;
 
 async fn world(agents: u32) -> ApiWorld {
     let world = ApiWorld::with_agents(agents).await;
-    world.at_least(needed());
+    world.at_least(Level::Four);
     world
 }
 
@@ -264,7 +264,7 @@ async fn hidden_answers_erased_texts_and_other_spaces_make_no_difference() {
 #[tokio::test]
 async fn a_hidden_result_is_no_precedent_until_it_is_certified() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.at_least(needed());
+    world.at_least(Level::Four);
     let hidden = json!({"open": true, "metadata": {"aegis": {"results": "at_end"}}});
     let hidden = world.propose_with(hidden).await;
     world.cast(1, &hidden, "against").await;

@@ -481,7 +481,7 @@ async fn administrator_operations_refuse_other_callers() {
 async fn an_agent_can_sign_with_any_of_its_valid_keys() {
     const PHONE: u32 = 50;
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     let proposal = world.propose().await;
     let vote = async |choice| {
         let vote = ballot(PHONE, &world.vote(1, &proposal, choice).await);

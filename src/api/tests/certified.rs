@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use aegis_crypto::{Certificate, Digest, SeatNo};
 use aegis_ledger::{
-    Command, Entry, INCLUSION_GRACE_MS, OmittedBallot, Ordered, Principal, ProposalNo, Receipt,
-    Statement, Status, Step,
+    Command, Entry, INCLUSION_GRACE_MS, Level, OmittedBallot, Ordered, Principal, ProposalNo,
+    Receipt, Statement, Status, Step,
 };
 use serde_json::json;
 use tokio::time::timeout;
@@ -215,7 +215,7 @@ async fn a_decision_is_not_executed_before_its_certificate() {
 /// A world in which `a1` asks `a2` for the approval `prop_1`.
 pub async fn with_an_approval() -> ApiWorld {
     let world = ApiWorld::with_committee(4, 2).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     let mut document = json!({
         "type": "approval", "title": "Deploy", "description": "", "electorate": ["a2"], "quorum": "1/1",
         "content": {"requester": "a1", "run_sha256": Digest::of("drawn"), "action": {}},

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use aegis_ledger::{Change, Table, key};
+use aegis_ledger::{Change, Level, Table, key};
 use futures::{SinkExt as _, StreamExt as _};
 use http::{Method, StatusCode};
 use serde_json::{Value, json};
@@ -684,7 +684,7 @@ async fn events_need_a_token_if_reads_do() {
 #[tokio::test]
 async fn only_members_get_events_of_a_private_space() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     let create = json!({"space": "board", "public": false});
     world.admin("/spaces", &create).await.done();
     let agent = json!({"space": "board", "name": "B", "type": "human", "public_key": jwk(11)});

@@ -1,5 +1,6 @@
 //! Looks over HTTP: who sees them, how logos are served, and where host names lead.
 
+use aegis_ledger::Level;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
@@ -50,7 +51,7 @@ async fn only_members_see_the_look_of_a_private_space() {
 async fn a_host_name_redirects_to_the_public_url() {
     let public_url = Some("https://aegis.example".to_owned());
     let world = ApiWorld::with_settings(|settings| settings.public_url = public_url).await;
-    world.at_least(needed());
+    world.at_least(Level::Six);
     for (space, public) in [("board", false), ("club", true), ("aegis", true)] {
         let create = json!({"space": space, "public": public});
         world.admin("/spaces", &create).await.done();

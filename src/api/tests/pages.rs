@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_crypto::{Digest, Typ, jws};
-use aegis_ledger::{Act, BallotAnswer, Command, Entry, Ordered, Principal, acts};
+use aegis_ledger::{Act, BallotAnswer, Command, Entry, Level, Ordered, Principal, acts};
 use futures::future::join_all;
 use serde_json::{Value, json};
 
@@ -251,7 +251,7 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 #[tokio::test]
 async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(needed());
+    world.at_least(Level::Four);
     let delegation = world.post("/delegations").token(&world.token("a1").await);
     delegation.json(&json!({"to": "a2"})).send().await.done();
     let proposal = world.propose_with(json!({
@@ -282,7 +282,7 @@ async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
 #[tokio::test]
 async fn a_result_says_what_was_erased() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.at_least(needed());
+    world.at_least(Level::Four);
     let proposal = world.propose().await;
     let mut claims = world.vote(1, &proposal, "against").await;
     claims.justification_sha256 = Some(Digest::of("Too far"));

@@ -726,7 +726,7 @@ async fn unknown_proposals_are_not_found() {
 #[tokio::test]
 async fn a_large_refused_proposal_leaves_a_small_log_entry() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(needed());
+    world.at_least(Level::Three);
     let body = json!({
         "title": "Refused", "description": "", "type": "decision", "open": true,
         "content": {"text": "x".repeat(50_000)}, "electorate": ["nobody"],

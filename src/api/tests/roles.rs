@@ -17,7 +17,7 @@ async fn bearer(world: &ApiWorld, role: &str) -> String {
 #[tokio::test]
 async fn operations_accept_only_the_documented_roles() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     world.propose().await;
     let appoint = world.admin("/agents/a2/operator", &json!({})).await;
     appoint.done();
@@ -63,7 +63,7 @@ async fn operations_accept_only_the_documented_roles() {
 #[tokio::test]
 async fn role_tokens_cannot_submit_proposals() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     let token = bearer(&world, "operator").await;
     let refused = world
         .post("/proposals")
@@ -86,7 +86,7 @@ async fn role_tokens_cannot_submit_proposals() {
 #[tokio::test]
 async fn a_reader_token_allows_reads() {
     let world = ApiWorld::with_settings(|settings| settings.reads_need_token = true).await;
-    world.at_least(needed());
+    world.at_least(Level::Two);
     let token = bearer(&world, "reader").await;
     world
         .get("/proposals")

@@ -43,7 +43,7 @@ async fn titles_texts_reasons_and_agents_are_found() {
     assert_eq!(places(&found), [place("title", "New benches")]);
     let refused = world.get("/search?q=bench&in=reasons").send().await;
     refused.problem(409, "level_too_low");
-    world.at_least(needed());
+    world.at_least(Level::Four);
 
     vote_because(&world, 1, &first, "A bench in the shade").await;
     vote_because(&world, 2, &first, "Too many Bänche?").await;
@@ -101,7 +101,7 @@ async fn titles_texts_reasons_and_agents_are_found() {
 async fn strangers_find_nothing_of_a_private_space() {
     let board = BoardClient::new().await;
     let (world, plain) = (&board.world, ApiWorld::with_agents(2).await);
-    plain.at_least(needed());
+    plain.at_least(Level::Four);
     for world in [world, &plain] {
         world.propose_with(json!({"title": "Where?"})).await;
     }

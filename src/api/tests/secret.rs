@@ -85,7 +85,7 @@ impl ApiWorld {
     /// A cluster that allows secret votes and has joint keys.
     async fn with_secret_votes() -> (Self, SeatSecrets) {
         let world = Self::with_committee(SEATS, VOTERS).await;
-        world.at_least(needed());
+        world.at_least(Level::Five);
         let change = json!({
             "type": "configuration_change", "content": {"experiments.secret_ballots": true}, "open": true,
         });
@@ -353,7 +353,7 @@ async fn a_vote_is_secret_only_where_that_is_possible() {
     let reply = world.admin("/proposals", &setting).await;
     reply.problem(409, "level_too_low");
 
-    world.at_least(needed());
+    world.at_least(Level::Five);
     let reply = world.admin("/proposals", &secret).await;
     let detail = reply.problem(422, "invalid_field");
     assert!(detail.contains("experiments.secret_ballots"), "{detail}");

@@ -1,6 +1,7 @@
 //! Spaces over HTTP: members can work in them, and others cannot even notice a private space.
 
 use aegis_crypto::claims::VoteClaims;
+use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::client::ServerReply;
@@ -21,7 +22,7 @@ impl BoardClient {
     /// A node with the agents `a1` and `a2`, and a private space with three members.
     pub async fn new() -> Self {
         let world = ApiWorld::with_agents(2).await;
-        world.at_least(needed());
+        world.at_least(Level::Two);
         let create = json!({"space": "board", "public": false});
         world.admin("/spaces", &create).await.done();
         let spaces = world.get("/spaces").token(ADMIN).send().await.ok(200);

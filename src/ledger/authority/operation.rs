@@ -345,12 +345,6 @@ impl From<&OperationSpec> for Permission {
 }
 
 impl OperationSpec {
-    /// Returns all operations.
-    pub fn all() -> impl Iterator<Item = &'static Self> {
-        let steps = STEPS.iter().map(|(_, step)| step);
-        crate::OPERATIONS.iter().chain(steps).chain(crate::Act::ALL)
-    }
-
     /// Returns the description of a step.
     pub(crate) fn of_step(step: Step) -> &'static Self {
         let found = STEPS.iter().find(|(known, _)| *known == step);

@@ -9,7 +9,7 @@ use aegis_crypto::secret::PartialDecryption;
 use aegis_crypto::{Digest, Hasher, Jwk};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::OperationSpec;
+use crate::authority::operation::{OperationSpec, STEPS};
 use crate::authority::requests::RequestKey;
 use crate::documents::ballot::Ballot;
 use crate::documents::signed_ballot::BallotHint;
@@ -96,7 +96,7 @@ impl Entry {
 /// The maximum number of agents or ballots in one command.
 pub const BATCH_MAX: usize = 256;
 
-/// The descriptions of all commands except [steps](crate::STEPS) and [acts](Act::ALL).
+/// The descriptions of all commands except [steps](STEPS) and [acts](Act::ALL).
 pub const OPERATIONS: [OperationSpec; 9] = [
     proposals::PROPOSE,
     casting::CAST,
@@ -108,6 +108,14 @@ pub const OPERATIONS: [OperationSpec; 9] = [
     tokens::REVOKE,
     founding::FOUND,
 ];
+
+impl OperationSpec {
+    /// Returns all operations.
+    pub fn all() -> impl Iterator<Item = &'static Self> {
+        let steps = STEPS.iter().map(|(_, step)| step);
+        OPERATIONS.iter().chain(steps).chain(Act::ALL)
+    }
+}
 
 /// A command. New variants are appended, and none are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use serde_json::json;
 use crate::history::*;
 
 fn world() -> World {
-    World::with_committee(4).at_least(needed()).and_agents(3)
+    World::with_committee(4).at_least(Level::Two).and_agents(3)
 }
 
 /// Casts a ballot with or without a `seq`.

@@ -15,7 +15,7 @@ const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 fn world(seats: u32) -> World {
     World::with_committee(seats)
-        .at_least(needed())
+        .at_least(Level::Six)
         .and_agents(3)
 }
 

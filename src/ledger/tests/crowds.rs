@@ -11,7 +11,7 @@ const CROWD: u32 = 2_500;
 
 /// Creates a cluster at the newest level with `count` agents.
 fn crowd(count: u32) -> World {
-    let mut world = World::new().at_least(needed());
+    let mut world = World::new().at_least(Level::Six);
     let all: Vec<u32> = (1..=count).collect();
     for some in all.chunks(BATCH_MAX) {
         let registrations = some.iter().map(|n| unattested(*n)).collect();
@@ -205,7 +205,7 @@ fn raising_the_level_creates_summaries_of_all_agents() {
     assert_eq!(world.tables.rows(Table::AgentSummaries), 0);
     world.restart();
     let no = world.propose();
-    let mut world = world.at_least(needed());
+    let mut world = world.at_least(Level::Six);
     assert_eq!(world.tables.rows(Table::AgentSummaries), 4);
     world.restart();
     // This proposal opened before the level rose, and closes after it.

@@ -114,7 +114,7 @@ fn a_decision_goes_through_all_steps_up_to_its_report() {
 /// Auditors want to know when something was changed, and by which decision.
 #[test]
 fn automatic_changes_have_their_own_audit_entry() {
-    let mut world = World::with_committee(4).and_agents(3).at_least(needed());
+    let mut world = World::with_committee(4).and_agents(3).at_least(Level::Six);
     let no = approve(&mut world, configuration(&json!({"mode": "calm"})));
     world.wait_s(5 * DAY_S);
     assert_eq!(parameter(&world, "mode").as_deref(), Some("\"calm\""));

@@ -72,7 +72,7 @@ fn from_level_2_delegates_without_a_vote_pass_votes_on() {
     let without_the_second = json!({"electorate": ["a1", "a3"]});
     for (mut world, expected) in [
         (World::at(Level::One).and_agents(3), None),
-        (World::with_agents(3).at_least(needed()), Some(1)),
+        (World::with_agents(3).at_least(Level::Six), Some(1)),
     ] {
         chain(&mut world, 1..3);
         let no = world.propose_with(without_the_second.clone()).unwrap();
@@ -166,7 +166,7 @@ fn at_level_1_a_ballot_counts_along_at_most_16_delegations() {
 #[test]
 fn the_maximum_length_applies_to_both_ends_of_a_chain() {
     for from_its_end in [true, false] {
-        let mut world = World::with_agents(20).at_least(needed());
+        let mut world = World::with_agents(20).at_least(Level::Six);
         let mut links: Vec<u32> = (1..=16).collect();
         if from_its_end {
             links.reverse();
@@ -229,7 +229,7 @@ fn from_level_6_on_a_circle_is_called_a_circle() {
     chain(&mut world, 1..17);
     let refusal = world.act(agent(2), delegate("all", 1)).unwrap_err();
     assert!(refusal.to_string().contains("more than 16 times"));
-    let mut world = world.at_least(needed());
+    let mut world = world.at_least(Level::Six);
     let circle = |through| {
         format!(
             "{} has delegated to you{through}; this would be a circle",
@@ -656,7 +656,7 @@ proptest! {
 
 #[test]
 fn a_delegation_applies_to_votes_that_open_before_its_end() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let until = LedgerTime(world.now + 60_000);
     let ends = |to, until| {
         let scope = "type:decision".parse().unwrap();

@@ -77,7 +77,7 @@ fn decided(world: &mut World, reasons: &[&str]) -> (ProposalNo, Vec<VoteId>) {
 
 #[test]
 fn erasing_one_reason_keeps_the_same_words_of_others() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let salted = salted("because", [7; 16]);
     let (no, votes) = decided(&mut world, &["because", &salted, "because"]);
     after_days(&mut world, 30);
@@ -111,7 +111,7 @@ fn erasing_one_reason_keeps_the_same_words_of_others() {
 
 #[test]
 fn reasons_stay_until_the_decision_is_final() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
     world.tick_at(world.now + 6 * DAY_MS);
     let no = world
@@ -138,7 +138,7 @@ fn reasons_stay_until_the_decision_is_final() {
 
 #[test]
 fn an_order_can_be_suspended_resumed_and_withdrawn() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let (_, votes) = decided(&mut world, &["mine", "yours"]);
     after_days(&mut world, 30);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
@@ -185,7 +185,7 @@ fn an_order_can_be_suspended_resumed_and_withdrawn() {
 
 #[test]
 fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let no = world
         .propose_with(json!({
             "title": "Ann's sick leave", "description": "She has the flu", "justification": "J",
@@ -224,7 +224,7 @@ fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
 
 #[test]
 fn a_rule_erases_old_texts_after_its_period() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let (first, old) = decided(&mut world, &["old", "old"]);
     after_days(&mut world, 60);
     let (second, new) = decided(&mut world, &["new", "new"]);
@@ -286,7 +286,7 @@ fn reasons_from_before_level_4_get_rows_of_their_own() {
 
 #[test]
 fn members_of_other_spaces_cannot_see_or_touch_an_order() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let create = acts::CreateSpace {
         space: "board".parse().unwrap(),
         public: false,
@@ -330,7 +330,7 @@ fn members_of_other_spaces_cannot_see_or_touch_an_order() {
 
 #[test]
 fn the_shortest_rule_does_not_keep_the_leader_busy() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let act = acts::SetRetention {
         space: "default".parse().unwrap(),
         category: Category::Standard,
@@ -350,7 +350,7 @@ fn the_shortest_rule_does_not_keep_the_leader_busy() {
 
 #[test]
 fn all_texts_of_a_proposal_are_erased_also_later_ones() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let no = world
         .propose_with(json!({"title": "(erased)", "description": "secret", "target": "Ann"}))
         .unwrap();
@@ -467,7 +467,7 @@ fn erase_proposal(world: &mut World, proposal: ProposalNo) -> ErasureNo {
 
 #[test]
 fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
-    let mut world = World::with_agents(3).at_least(needed());
+    let mut world = World::with_agents(3).at_least(Level::Six);
     let document = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
     let draft = world.propose_document(agent(1), document).unwrap();
     let long = json!({"voting_period_s": 100 * 86_400});
@@ -524,7 +524,7 @@ pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]
 
 #[test]
 fn a_restore_keeps_orders_that_wait_or_were_suspended_or_withdrawn() {
-    let mut world = World::with_agents(5).at_least(needed());
+    let mut world = World::with_agents(5).at_least(Level::Six);
     let (_, votes) = decided(&mut world, &["1", "2", "3", "4", "5"]);
     after_days(&mut world, 30);
     let [withdrawn, suspended, done] = [1, 2, 3].map(|n| erase(&mut world, agent(n), n).unwrap());

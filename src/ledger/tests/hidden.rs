@@ -13,7 +13,7 @@ const DIGESTS: [Table; 3] = [Table::Core, Table::Audit, Table::Tree];
 fn world(seats: u32, voters: u32, policy: Policy) -> World {
     let mut world = World::with_committee(seats)
         .and_agents(voters)
-        .at_least(needed());
+        .at_least(Level::Six);
     world.install(policy).unwrap();
     world
 }

@@ -24,7 +24,7 @@ struct Club {
 
 impl Club {
     fn new() -> Self {
-        let mut world = World::with_committee(4).at_least(needed());
+        let mut world = World::with_committee(4).at_least(Level::Six);
         let (space, public): (Name, _) = ("club".parse().unwrap(), false);
         let create = acts::CreateSpace {
             space: space.clone(),

@@ -434,7 +434,7 @@ fn at_most_64_proposals_close_in_one_entry_in_deadline_order() {
 
 #[test]
 fn tokens_of_roles_can_have_a_name_and_an_expiry() {
-    let mut world = World::with_agents(1).at_least(needed());
+    let mut world = World::with_agents(1).at_least(Level::Six);
     let now = LedgerTime(world.now);
     let grant = TokenGrant {
         holder: TokenHolder::Role(TokenRole::Operator),

@@ -186,7 +186,7 @@ impl SeatWorld for World {
     fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
         let mut world = Self::with_committee(seats)
             .and_agents(voters)
-            .at_least(needed());
+            .at_least(Level::Six);
         world.install(policy).unwrap();
         let allow = acts::AllowSecretVotes {};
         world.act(Principal::Administrator, allow.into()).unwrap();

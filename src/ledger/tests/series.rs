@@ -47,7 +47,7 @@ fn each_vote_of_a_series_is_a_separate_proposal() {
     for seats in [0, 4] {
         let mut world = World::with_committee(seats)
             .and_agents(3)
-            .at_least(needed());
+            .at_least(Level::Six);
         let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 3})).unwrap();
         let (start, mut no, mut digests) = (world.now, first, Vec::new());
         for number in 1..=3_u32 {
@@ -91,7 +91,7 @@ fn each_vote_of_a_series_is_a_separate_proposal() {
 
 #[test]
 fn cancelling_the_next_vote_ends_the_series() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let proposal = series(&world, first).next.unwrap();
     let step = Step::Cancel;
@@ -108,7 +108,7 @@ fn cancelling_the_next_vote_ends_the_series() {
 
 #[test]
 fn a_series_ends_when_its_author_leaves() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let next = series(&world, first).next.unwrap();
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
@@ -123,7 +123,7 @@ fn a_series_ends_when_its_author_leaves() {
 /// If a vote cannot open, or its time passes while the cluster is down, the series continues with the next one.
 #[test]
 fn a_series_continues_after_a_missed_vote() {
-    let mut world = World::with_agents(1).at_least(needed());
+    let mut world = World::with_agents(1).at_least(Level::Six);
     let start = world.now;
     let repeats = json!({"every": {"weeks": 1}, "times": 9});
     let raw = document(repeats).to_string();
@@ -152,7 +152,7 @@ fn a_series_continues_after_a_missed_vote() {
 /// Without this rule an author could open all votes of a series at once.
 #[test]
 fn the_next_vote_opens_early_only_if_the_previous_one_is_closed() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let next = series(&world, first).next.unwrap();
     let open = |world: &mut World| {
@@ -170,7 +170,7 @@ fn the_next_vote_opens_early_only_if_the_previous_one_is_closed() {
 
 #[test]
 fn a_series_ends_when_votes_last_longer_than_its_interval() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let mut daily = document(json!({"every": {"days": 1}, "times": 99}));
     daily["voting_period_s"] = json!(null);
     let quick = |seconds: u64| standard(|policy| policy.voting_period_s = seconds);
@@ -197,7 +197,7 @@ fn a_series_ends_when_votes_last_longer_than_its_interval() {
 #[test]
 fn a_correction_of_time_reschedules_a_series() {
     const YEAR_MS: u64 = 52 * WEEK_MS;
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let start = world.now;
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 99})).unwrap();
     world.approve(first, 1..=2);
@@ -221,7 +221,7 @@ fn a_correction_of_time_reschedules_a_series() {
 /// The thousandth vote would be beyond the last year of the calendar, but the series ends long before.
 #[test]
 fn a_series_can_have_intervals_of_many_months() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let until = "2099-01-01T00:00:00Z";
     let rarely = json!({"every": {"months": 100}, "until": until});
     let first = propose(&mut world, 1, rarely).unwrap();
@@ -230,7 +230,7 @@ fn a_series_can_have_intervals_of_many_months() {
 
 #[test]
 fn a_series_without_an_end_is_refused() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let until = |ms: u64| json!(LedgerTime(world.now + ms).rfc3339());
     let (late, early) = (until(2_000 * WEEK_MS), until(0));
     let week = json!({"weeks": 1});

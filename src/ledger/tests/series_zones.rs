@@ -29,7 +29,7 @@ fn propose(world: &mut World, change: impl FnOnce(&mut Value)) -> Result<Proposa
 
 #[test]
 fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     let first = world.now + HOUR_MS;
     let mut next = Some(propose(&mut world, |_| ()).unwrap());
     for expected in [0, WEEK_MS - HOUR_MS, 2 * WEEK_MS - HOUR_MS, 3 * WEEK_MS] {
@@ -49,7 +49,7 @@ fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
 
 #[test]
 fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
-    let mut world = World::with_agents(2).at_least(needed());
+    let mut world = World::with_agents(2).at_least(Level::Six);
     for (pointer, value, expected) in [
         ("/repeats", Value::Null, "days, weeks or months"),
         (

@@ -93,13 +93,13 @@ fn signers_need_level_6_the_experiment_and_four_seats() {
         "unknown field",
     );
 
-    let (mut small, allow) = (world(3).at_least(needed()), acts::AllowSigners {});
+    let (mut small, allow) = (world(3).at_least(Level::Six), acts::AllowSigners {});
     small
         .act(Principal::Administrator, allow.clone().into())
         .unwrap();
     assert_refused(submit(&mut small), "at least 4 seats");
 
-    let mut world = world(4).at_least(needed());
+    let mut world = world(4).at_least(Level::Six);
     assert_refused(submit(&mut world), "are an experiment");
     world.set_parameter(SIGNERS_PARAMETER, json!(true), 3);
     let late = world.act(Principal::Administrator, allow.into());

@@ -68,7 +68,7 @@ impl Signing {
 
     /// Adds five agents to an empty cluster, and allows signers.
     pub fn in_world(world: World) -> Self {
-        let mut world = world.and_agents(5).at_least(needed());
+        let mut world = world.and_agents(5).at_least(Level::Six);
         let allow = acts::AllowSigners {}.into();
         world.act(Principal::Administrator, allow).unwrap();
         Self {
