@@ -7,7 +7,7 @@ use std::hint::black_box;
 use std::num::NonZeroUsize;
 
 use aegis_crypto::claims::VoteClaims;
-use aegis_crypto::{Jws, Typ};
+use aegis_crypto::{Digest, Jws, Typ};
 use aegis_ledger::analysis::{PanelCriteria, VOTERS_MAX};
 use aegis_ledger::count::{self, OptionNo, Weight};
 use aegis_ledger::*;

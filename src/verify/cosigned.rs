@@ -81,9 +81,8 @@ fn time_of(line: &SignatureLine) -> Option<Timestamp> {
 
 #[cfg(test)]
 mod tests {
-    use aegis_crypto::SecretKey;
     use aegis_crypto::note::cosigned_text;
-    use aegis_testkit::MadeLog;
+    use aegis_testkit::{MadeLog, secret};
 
     use super::*;
 
@@ -94,7 +93,7 @@ mod tests {
         let body = CheckpointBody::new(log_origin(&cluster, 7), 1, Digest::ZERO, Vec::new());
         let text = body.unwrap().to_text();
         let lines = signers.iter().map(|&(seat, time_s)| {
-            let key = SecretKey::from_seed(&[seat; 32]);
+            let key = secret(seat.into());
             let keys = SeatKeys::new(&cluster, 7, &format!("node-{seat}"), key.public()).unwrap();
             let signature = key.sign(cosigned_text(&text, time_s).as_bytes());
             keys.seat.line_at(time_s, &signature)

@@ -38,7 +38,7 @@ fn thresholds_are_exact_on_both_sides() {
         (500, 500, "standard", Status::Rejected),
     ] {
         let mut world = World::new().at_least(Level::Two);
-        let plain: Vec<_> = (1..=favour + against).map(|n| unattested(n)).collect();
+        let plain: Vec<_> = (1..=favour + against).map(unattested).collect();
         for batch in plain.chunks(BATCH_MAX) {
             world.register(batch.to_vec());
         }

@@ -70,7 +70,7 @@ impl SpendingHistory {
             proposals: Vec::new(),
         };
         assert!(history.enter(Principal::System, Command::RaiseLevel { to: Level::LATEST }));
-        let agents = (1..=VOTERS).map(|n| unattested(n)).collect();
+        let agents = (1..=VOTERS).map(unattested).collect();
         assert!(history.enter(Principal::Administrator, Command::RegisterAgents(agents)));
         history
     }
