@@ -203,6 +203,7 @@ async fn a_weaker_policy_and_a_rollback_are_warned_of() {
 /// Plays a history that differs in hidden answers, erased texts and another space. Returns the bytes of some advice.
 async fn advice_beside(answer: &str, erased: &str, elsewhere: &str) -> Vec<String> {
     let board = BoardClient::new().await;
+    board.world.at_least(Level::Four);
     let world = &board.world;
     let roof = json!({"title": "New roof", "content": {"amount": 50}, "open": true});
     let text =

@@ -15,6 +15,7 @@ const LOGO: &[u8] = b"RIFF\x11\0\0\0WEBPVP8L\x05\0\0\0\x2f\0\0\0\0";
 #[tokio::test]
 async fn only_members_see_the_look_of_a_private_space() {
     let board = BoardClient::new().await;
+    board.world.at_least(Level::Six);
     let world = &board.world;
     let look = json!({"title": "Süd <b>", "colour": "#800000", "footer": "Xylophone Road"});
     world.admin("/spaces/board/look", &look).await.done();

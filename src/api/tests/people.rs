@@ -1,5 +1,6 @@
 //! Members by name: the list follows every change, and shows nothing of a private space to others.
 
+use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::spaces::BoardClient;
@@ -16,6 +17,7 @@ fn names(list: &Value) -> Vec<&str> {
 }
 
 async fn change(board: &BoardClient, member: usize, what: &str, body: Value) {
+    board.world.at_least(Level::Three);
     let path = format!("/agents/{}/{what}", board.members[member].0);
     board.world.admin(&path, &body).await.done();
 }
