@@ -204,7 +204,7 @@ fn the_maximum_length_applies_to_both_ends_of_a_chain() {
 
 #[test]
 fn delegations_that_form_a_cycle_are_refused() {
-    let mut world = World::with_agents(4);
+    let mut world = World::with_agents(4).at_least(Level::Six);
     world.refuse(agent(1), delegate("all", 1), "delegation_cycle");
     chain(&mut world, 1..3);
     for scope in ["all", "type:decision", "category:emergency"] {

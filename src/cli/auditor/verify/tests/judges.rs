@@ -284,6 +284,7 @@ fn the_documentation_names_every_field_of_a_bundle() {
         "counting",
         "formats/README",
         "formats/audit-entry",
+        "formats/committees",
         "policies",
         "secret-format",
     ];
