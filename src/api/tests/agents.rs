@@ -547,3 +547,12 @@ async fn token_changes_apply_on_all_nodes_at_once() {
     propose(issued).await.ok(201);
     propose(ended).await.problem(401, "unauthenticated");
 }
+
+#[tokio::test]
+async fn level_1_refuses_the_weight_0() {
+    let world = ApiWorld::at(Level::One).await;
+    let mut body = attested(&world, 1);
+    body["weight"] = json!(0);
+    let reply = world.admin("/agents", &body).await;
+    reply.problem(422, "invalid_field");
+}

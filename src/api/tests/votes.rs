@@ -680,3 +680,14 @@ async fn removed_agents_cannot_vote() {
     let reply = world.post("/votes").json(&ballot(1, &claims)).send().await;
     reply.problem(403, "not_eligible");
 }
+
+#[tokio::test]
+async fn level_1_refuses_a_confidence_with_an_exponent() {
+    let world = ApiWorld::at(Level::One).await;
+    world.register(2);
+    let proposal = world.propose().await;
+    let mut claims = world.vote(1, &proposal, "for").await;
+    claims.confidence = "1e-1".into();
+    let body = ballot(1, &claims).to_string();
+    world.refuses(body, 409, "level_too_low").await;
+}

@@ -142,6 +142,17 @@ fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
         w.cast_altered(1, no, |c| c.jti = "again".into())
     });
     assert_eq!(same.code(), "already_voted");
+    assert!(
+        matches!(
+            same,
+            Refusal::Outranked { .. }
+                | Refusal::AlreadyVoted {
+                    conflicting: false,
+                    ..
+                }
+        ),
+        "{same:?}"
+    );
     assert!(world.evidence(no).is_empty());
     let other = contradicted(&mut world, no, |w| w.cast(1, no, Choice::Against));
     assert!(matches!(
@@ -339,4 +350,21 @@ fn level_1_refuses_a_confidence_that_later_levels_round() {
             |world: &mut World| world.cast_altered(1, no, |c| c.confidence = confidence.into());
         assert_eq!(refused(&mut world, no, cast).code(), "invalid_confidence");
     }
+}
+
+#[test]
+fn at_level_1_the_same_answer_signed_again_is_no_conflict() {
+    let mut world = World::at(Level::One).and_agents(3);
+    let no = world.propose();
+    world.cast(1, no, Choice::For).unwrap();
+    let same = refused(&mut world, no, |w| {
+        w.cast_altered(1, no, |c| c.jti = "again".into())
+    });
+    assert!(matches!(
+        same,
+        Refusal::AlreadyVoted {
+            conflicting: false,
+            ..
+        }
+    ));
 }
