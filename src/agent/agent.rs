@@ -83,7 +83,7 @@ pub struct ModelAgent {
     pub session: ModelSession,
 }
 
-/// What the tools remember between calls.
+/// The state that the tools keep between calls.
 #[derive(Default)]
 pub struct ModelSession {
     /// Set once a node has confirmed that a model may act as this agent.

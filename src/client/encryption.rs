@@ -13,7 +13,7 @@ use crate::error::{ClientError, TrustError};
 use crate::nodes::Client;
 use crate::trusted::trusted_documents;
 
-/// Where the keys of the committee come from.
+/// The source of the committee's public keys.
 pub enum CommitteeSource {
     /// A genesis document, and the foundings that the voter accepts.
     Trusted(Box<Genesis>, Vec<Founding>),

@@ -9,7 +9,7 @@ use http::{Response, StatusCode};
 /// The prefix of every problem's `type`. The code follows.
 const TYPE_PREFIX: &str = "urn:aegis:problem:";
 
-/// Why a connection or a request's body is refused before any route sees it.
+/// The reason for which the server refuses a connection or a request's body before it calls a route.
 #[derive(Debug, thiserror::Error)]
 pub enum HttpRefusal {
     #[error(

@@ -1,4 +1,4 @@
-//! What the tests and benchmarks of several crates share: keys, signed statements, and a ledger with tables in memory.
+//! Fixtures for tests and benchmarks: keys, signed statements, and a ledger with tables in memory.
 //! No program depends on this crate.
 
 #![allow(

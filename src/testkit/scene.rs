@@ -15,7 +15,7 @@ use crate::world::World;
 
 /// A word in every text of the scene.
 pub const MARK: &str = "zzzzzzzzzzzz";
-/// What the Base64 of a text with [`MARK`] contains, wherever the word begins.
+/// If a text contains [`MARK`] at any offset, its Base64 encoding contains this string.
 const MARK_IN_BASE64: &str = "enp6enp6enp6";
 
 /// Whether the bytes contain a text of the scene, also inside a signed statement.

@@ -1,4 +1,4 @@
-//! What each [table](crate::Table) and each [operation](crate::OperationSpec) declares about erasures, hidden votes,
+//! Each [table](crate::Table) and each [operation](crate::OperationSpec) declares its duties towards erasures, hidden votes,
 //! exports and restores. Tests play a sample of every operation, and compare the tables with these declarations.
 
 /// Whether a table has texts that people wrote.
@@ -36,7 +36,7 @@ pub enum Person {
     Omitted(&'static str),
 }
 
-/// What `aegis restore --newer` does about an operation that was carried out after the snapshot.
+/// `aegis restore --newer` treats an operation from after the snapshot in one of these ways.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AfterRestore {
     /// The restore repeats what the operation has taken away, and reports the rest.

@@ -480,7 +480,7 @@ pub struct PlayedHistory {
     pub answers: Vec<Answer>,
 }
 
-/// How the cluster of a history begins.
+/// The committee and the level with which a random history starts.
 #[derive(Clone, Copy, Debug)]
 pub struct Beginning {
     /// The size of the committee; 0 means that there is none.

@@ -1,4 +1,4 @@
-//! Why the folder of a cluster cannot be used or changed.
+//! Errors that occur when a cluster's folder is read or changed.
 
 use std::io;
 use std::path::PathBuf;

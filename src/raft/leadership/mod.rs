@@ -1,4 +1,4 @@
-//! Who leads, and what a leader does besides replicating.
+//! Leadership, and the leader's tasks other than replication.
 
 pub(crate) mod chores;
 pub(crate) mod failover;

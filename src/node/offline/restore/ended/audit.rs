@@ -43,7 +43,7 @@ const DELEGATING: [&str; 4] = [
     "revoke_all",
 ];
 
-/// Kinds of later versions are not harmless.
+/// Returns false for unknown kinds, so that a restore lists the commands of later versions.
 fn is_harmless(kind: &str) -> bool {
     OWN_HISTORY.contains(&kind)
         || OperationSpec::all()

@@ -15,7 +15,7 @@ use super::invitations::compare_invitations;
 use super::tables::{RowPair, States};
 use super::{EndedRight, LaterChanges, RepeatedRow, number};
 
-/// At this time, only refused keys still cannot decide.
+/// A time after every waiting period. A key that cannot decide even then was refused.
 const FAR_FUTURE: LedgerTime = LedgerTime(u64::MAX - 1);
 
 pub(super) fn compare(
