@@ -20,6 +20,8 @@ pub struct World {
     pub events: Vec<EventKind>,
     /// The entries that were applied, if a test records them for a replay.
     pub log: Option<Log>,
+    /// The answers to the entries in `log`.
+    pub answers: Vec<Answer>,
     /// The `seq` of all ballots.
     seq: Option<u64>,
 }
@@ -64,8 +66,21 @@ impl World {
             now: START_MS,
             events: Vec::new(),
             log: None,
+            answers: Vec::new(),
             seq: None,
         }
+    }
+
+    /// Like [`Self::empty`], but records the entries and their answers.
+    pub fn recording(genesis: Genesis) -> Self {
+        Self {
+            log: Some(Log::new()),
+            ..Self::empty(genesis)
+        }
+    }
+
+    pub const fn recorded(&self) -> &Log {
+        self.log.as_ref().unwrap()
     }
 
     /// Raises the cluster to this level, unless it has a higher one.
@@ -118,6 +133,9 @@ impl World {
         self.tables.write(applied.changes);
         self.events
             .extend(applied.events.into_iter().map(|event| event.kind));
+        if self.log.is_some() {
+            self.answers.push(applied.answer.clone());
+        }
         applied.answer
     }
 
@@ -317,6 +335,7 @@ impl World {
             tables: self.tables.clone(),
             events: Vec::new(),
             log: None,
+            answers: Vec::new(),
             ..*self
         }
     }
@@ -371,6 +390,15 @@ impl World {
     pub fn certify(&mut self, ordinal: u64) {
         let envelope = self.certificate(ordinal);
         self.record(ordinal, envelope).unwrap();
+    }
+
+    /// Certifies the closings that wait for a certificate and have a statement.
+    pub fn certify_waiting(&mut self) {
+        for (ordinal, _) in query::uncertified(&self.tables, None, 100).unwrap().items {
+            if self.statement(ordinal.0).is_some() {
+                self.certify(ordinal.0);
+            }
+        }
     }
 
     /// Proposes a change of the committee, and opens its voting.
