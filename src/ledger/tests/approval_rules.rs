@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::approvals::document;
-use crate::history::check;
+use crate::driver::check;
 
 const OWNER: u32 = 7;
 const MANAGER: u32 = 8;

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use serde_json::json;
 
 use crate::approvals::{ask, document};
-use crate::history::check;
+use crate::driver::check;
 
 /// The agents that agent 1 asks for approval. The others decide who is suspended.
 const ASKED: [u32; 4] = [2, 3, 4, 5];

@@ -8,7 +8,8 @@ use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
-use crate::history::*;
+use crate::driver::check;
+use crate::random_acts::*;
 
 fn world() -> World {
     World::with_committee(4).at_least(Level::Two).and_agents(3)
@@ -163,7 +164,7 @@ fn a_refused_request_changes_only_the_record_of_requests() {
         |(seats, level, acts)| {
             let mut world = World::empty(genesis_with(seats));
             let level = level.max(Level::Two);
-            for (now, entry) in play(Beginning { seats, level }, &acts).log {
+            for (now, entry) in play(Beginning { seats, level }, &acts).log.unwrap() {
                 // Carry out everything that is due first, so it is not attributed to the request.
                 world.tick_at(now);
                 while world.ledger.next_due().is_some_and(|due| due.0 < now) {

@@ -6,8 +6,9 @@ use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::{ActWithKey, Beginning, PlayedHistory, acts, beginnings, check, play_with};
-use crate::replay::{ReplayInterruption, replay};
+use crate::driver::check;
+use crate::random_acts::{ActWithKey, Beginning, acts, beginnings, play_with};
+use crate::replay::assert_replicas_agree;
 use crate::walk::recount_every_closing;
 
 const HOUR_MS: u64 = 3_600_000;
@@ -160,19 +161,19 @@ pub fn play_with_wrong_clocks(
     acts: &[ActWithKey],
     from: usize,
     until: usize,
-) -> PlayedHistory {
-    play_with(beginning, acts, |played, position| {
+) -> World {
+    play_with(beginning, acts, |world, position| {
         if position == from {
-            played.enter(raising(Level::Two));
-            played.world.now += YEAR_MS;
+            world.apply(raising(Level::Two));
+            world.now += YEAR_MS;
         }
         if position == until {
-            played.world.now -= YEAR_MS;
-            let wrong_time = ledger_time(&played.world);
-            played.administer(Act::CorrectTime(acts::CorrectTime {
-                ledger_time: wrong_time,
-            }));
-            assert_eq!(ledger_time(&played.world), LedgerTime(played.world.now));
+            world.now -= YEAR_MS;
+            let correct = acts::CorrectTime {
+                ledger_time: ledger_time(world),
+            };
+            world.act(Principal::Administrator, correct.into()).unwrap();
+            assert_eq!(ledger_time(world), LedgerTime(world.now));
         }
     })
 }
@@ -195,8 +196,7 @@ fn replicas_agree_whenever_time_is_corrected() {
         |(beginning, acts, ahead_from, corrected_at, batch)| {
             let from = ahead_from.index(acts.len());
             let until = from + corrected_at.index(acts.len() - from);
-            let played = play_with_wrong_clocks(beginning, &acts, from, until);
-            let world = &played.world;
+            let world = &play_with_wrong_clocks(beginning, &acts, from, until);
             let now = ledger_time(world);
             let page = query::proposals(&world.tables, &Default::default(), None, 1_000);
             for view in page.unwrap().items {
@@ -207,18 +207,8 @@ fn replicas_agree_whenever_time_is_corrected() {
                 let month = now.plus_s(31 * 86_400);
                 prop_assert!(record.next_at <= Some(month), "{:?}", record);
             }
-            recount_every_closing(beginning.seats, played.log.clone())?;
-            let first = replay(&world.genesis, &played.log, 1, ReplayInterruption::Nothing);
-            prop_assert_eq!(&first.tables, &world.tables);
-            for between in [
-                ReplayInterruption::Nothing,
-                ReplayInterruption::Restart,
-                ReplayInterruption::Snapshot,
-            ] {
-                let again = replay(&world.genesis, &played.log, batch, between);
-                prop_assert_eq!(&again, &first, "{:?} after each {}", between, batch);
-            }
-            Ok(())
+            assert_replicas_agree(world, batch);
+            recount_every_closing(beginning.seats, world.recorded().clone())
         },
     );
 }

@@ -8,7 +8,7 @@ use aegis_ledger::*;
 use aegis_testkit::*;
 use serde_json::{Value, json};
 
-use crate::history::forge;
+use crate::random_acts::forge;
 
 fn jwk(n: u32) -> Value {
     serde_json::to_value(Jwk::from(secret(n).public())).unwrap()

@@ -8,8 +8,9 @@ use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::json;
 
-use crate::history::{Beginning, acts, check, levels, play_with};
-use crate::replay::{ReplayInterruption, replay};
+use crate::driver::check;
+use crate::random_acts::{Beginning, acts, levels, play_with};
+use crate::replay::assert_replicas_agree;
 use crate::seats::SeatWorld as _;
 use crate::walk::recount_every_closing;
 
@@ -240,31 +241,16 @@ fn replicas_agree_whenever_the_first_committee_is_founded() {
         || (levels(), acts(1..100), position(), 2..9_usize),
         |(level, acts, founded_at, batch)| {
             let at = founded_at.index(acts.len());
-            let played = play_with(Beginning { seats: 0, level }, &acts, |played, position| {
+            let world = play_with(Beginning { seats: 0, level }, &acts, |world, position| {
                 if position == at {
-                    played.enter(raising(Level::Two));
-                    let statements = vec![sign(&claims(&played.world), ADMINISTRATOR)];
-                    played.enter(Entry {
-                        principal: Principal::Administrator,
-                        request: None,
-                        command: Command::FoundCommittee { statements },
-                    });
-                    assert!(played.world.ledger.committee().is_some());
+                    world.apply(raising(Level::Two));
+                    let statements = vec![sign(&claims(world), ADMINISTRATOR)];
+                    world.admin(Command::FoundCommittee { statements }).unwrap();
+                    assert!(world.ledger.committee().is_some());
                 }
             });
-            recount_every_closing(0, played.log.clone())?;
-            let genesis = &played.world.genesis;
-            let first = replay(genesis, &played.log, 1, ReplayInterruption::Nothing);
-            prop_assert_eq!(&first.tables, &played.world.tables);
-            for between in [
-                ReplayInterruption::Nothing,
-                ReplayInterruption::Restart,
-                ReplayInterruption::Snapshot,
-            ] {
-                let again = replay(genesis, &played.log, batch, between);
-                prop_assert_eq!(&again, &first, "{:?} after each {}", between, batch);
-            }
-            Ok(())
+            assert_replicas_agree(&world, batch);
+            recount_every_closing(0, world.log.unwrap())
         },
     );
 }

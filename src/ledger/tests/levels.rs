@@ -7,7 +7,8 @@ use proptest::prelude::*;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::history::*;
+use crate::driver::check;
+use crate::random_acts::*;
 use crate::replay::*;
 
 /// A log as (timestamp, entry).
@@ -111,38 +112,19 @@ fn replicas_agree_whenever_the_level_rises() {
         |(beginning, acts, raised_at, batch)| {
             let raised_at = raised_at.index(acts.len());
             let mut rises_at = 0;
-            let raised = play_with(beginning, &acts, |played, position| {
+            let raised = play_with(beginning, &acts, |world, position| {
                 if position == raised_at {
-                    rises_at = played.log.len();
-                    played.enter(raising(Level::LATEST));
+                    rises_at = world.recorded().len();
+                    world.apply(raising(Level::LATEST));
                 }
             });
-            let plain = play(beginning, &acts);
-            let genesis = &raised.world.genesis;
-            let before = replay(
-                genesis,
-                &raised.log[..rises_at].to_vec(),
-                batch,
-                ReplayInterruption::Nothing,
-            );
-            let same = replay(
-                genesis,
-                &plain.log[..rises_at].to_vec(),
-                1,
-                ReplayInterruption::Nothing,
-            );
-            prop_assert_eq!(before.trace, same.trace);
-            let first = replay(genesis, &raised.log, 1, ReplayInterruption::Nothing);
-            prop_assert_eq!(&first.tables, &raised.world.tables);
-            prop_assert_eq!(first.ledger.core().level, Level::LATEST);
-            for between in [
-                ReplayInterruption::Nothing,
-                ReplayInterruption::Restart,
-                ReplayInterruption::Snapshot,
-            ] {
-                let again = replay(genesis, &raised.log, batch, between);
-                prop_assert_eq!(&again, &first, "{:?} after each {}", between, batch);
-            }
+            let trace = |world: &World, batch| {
+                let before = world.recorded()[..rises_at].to_vec();
+                replay(&world.genesis, &before, batch, ReplayInterruption::Nothing).trace
+            };
+            prop_assert_eq!(trace(&raised, batch), trace(&play(beginning, &acts), 1));
+            prop_assert_eq!(raised.level(), Level::LATEST);
+            assert_replicas_agree(&raised, batch);
             Ok(())
         },
     );

@@ -7,7 +7,7 @@ use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::forge;
+use crate::random_acts::forge;
 
 /// Creates a cluster with a committee of four, three attested voters, the attested oracle a4, and a5, which is not
 /// attested. a1 has a draft.

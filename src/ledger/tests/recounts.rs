@@ -4,7 +4,8 @@ use aegis_crypto::{Digest, PublicKey, Signatures};
 use aegis_ledger::*;
 use aegis_testkit::*;
 
-use crate::history::*;
+use crate::driver::check;
+use crate::random_acts::*;
 
 /// The input of a recount.
 #[derive(Clone)]
@@ -65,7 +66,7 @@ fn recounts_agree_with_the_ledger() {
     check(
         || (beginnings(), acts(1..80)),
         |(beginning, acts)| {
-            let world = play(beginning, &acts).world;
+            let world = play(beginning, &acts);
             let proposals =
                 query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
             for view in proposals.items {

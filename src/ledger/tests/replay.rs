@@ -2,8 +2,7 @@
 
 use aegis_crypto::{Digest, Hasher};
 use aegis_ledger::*;
-use aegis_testkit::Log;
-use aegis_testkit::{BatchTables, Tables};
+use aegis_testkit::{BatchTables, Log, Tables, World};
 
 /// What happens between two batches of a replay.
 #[derive(Clone, Copy, Debug)]
@@ -27,7 +26,7 @@ pub struct ReplayResult {
 }
 
 /// Returns the incarnation that [`replay`] takes for a real restore at this log index: it changes the tables first.
-pub const fn incarnation(index: u64) -> u64 {
+const fn incarnation(index: u64) -> u64 {
     1_000_000 + index
 }
 
@@ -40,6 +39,15 @@ pub fn restore(tables: &mut Tables) {
     let mut core = query::core(tables).unwrap();
     core.skip_numbers(1, 0);
     tables.write(vec![core.put(Vec::new())]);
+}
+
+/// Restores a cluster from a snapshot of this moment, in a way that [`replay`] repeats.
+pub fn restore_in_place(world: &mut World) {
+    restore(&mut world.tables);
+    world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap();
+    let (incarnation, head) = (incarnation(world.index + 1), world.ledger.core().audit_head);
+    let restored = Command::Restored { incarnation, head };
+    world.run(Principal::System, restored).unwrap();
 }
 
 /// Adds the result of a log entry to the digest.
@@ -133,5 +141,20 @@ pub fn replay(
         answers,
         events,
         trace,
+    }
+}
+
+/// Checks that a cluster's log produces the same bytes however it is replayed: entry by entry, in batches, with
+/// restarts, and from snapshots.
+pub fn assert_replicas_agree(world: &World, batch: usize) {
+    use ReplayInterruption::{Nothing, Restart, Snapshot};
+    let first = replay(&world.genesis, world.recorded(), 1, Nothing);
+    assert_eq!(first.tables, world.tables);
+    assert_eq!(first.ledger, world.ledger);
+    assert_eq!(first.answers, world.answers);
+    assert_eq!(first.events, world.events);
+    for between in [Nothing, Restart, Snapshot] {
+        let again = replay(&world.genesis, world.recorded(), batch, between);
+        assert_eq!(again, first, "{between:?} after each {batch}");
     }
 }

@@ -8,7 +8,8 @@ use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::{acts, beginnings, check, play};
+use crate::driver::check;
+use crate::random_acts::{acts, beginnings, play};
 
 const ALL: PanelCriteria = PanelCriteria {
     answers_min: 1,
@@ -48,7 +49,7 @@ fn a_sample_has_the_same_agreement_as_in_the_whole_panel() {
     check(
         || (beginnings(), acts(1..80), 1..4_usize, 0..5_u32),
         |(beginning, acts, voters_max, seed)| {
-            let tables = play(beginning, &acts).world.tables;
+            let tables = play(beginning, &acts).tables;
             if !decisions_are_last(&tables) {
                 return Ok(());
             }

@@ -15,6 +15,7 @@ use aegis_testkit::*;
 use serde_json::json;
 
 use crate::contested::contest;
+use crate::driver::{SEED, chosen_seed};
 use crate::lying_seats::LyingDealer;
 use crate::seats::{SEAT_KEYS, SeatWorld as _, Seats, seat_key, signed_step};
 
@@ -398,8 +399,7 @@ impl Simulation {
 
 #[test]
 fn only_certified_sums_are_decrypted_and_every_vote_ends() {
-    let chosen = std::env::var("AEGIS_LEDGER_SEED").ok();
-    let chosen: Option<u64> = chosen.map(|seed| seed.parse().unwrap());
+    let chosen = chosen_seed();
     let (mut decided, mut repeated) = (0, 0);
     for seed in chosen.map_or(0..HISTORIES, |seed| seed..seed + 1) {
         let (seats, liars) = if seed % 8 < 6 { (4, 1) } else { (7, 2) };
@@ -411,8 +411,7 @@ fn only_certified_sums_are_decrypted_and_every_vote_ends() {
             let repeated = if is_forked { 0 } else { simulation.finish() };
             (simulation.forks[0].check_results(), repeated)
         });
-        let history =
-            history.unwrap_or_else(|_| panic!("repeat this with AEGIS_LEDGER_SEED={seed}"));
+        let history = history.unwrap_or_else(|_| panic!("repeat this with {SEED}={seed}"));
         (decided, repeated) = (decided + history.0, repeated + history.1);
     }
     assert!(

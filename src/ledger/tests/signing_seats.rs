@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::secret::{SigningNonces, SigningSession};
-use aegis_crypto::{Digest, PublicKey};
+use aegis_crypto::{Digest, PublicKey, canonicalize};
 use aegis_ledger::query::{DecisionVerifier, SignatureState, SigningAction, SigningTask};
 use aegis_ledger::*;
 use aegis_testkit::*;
@@ -47,6 +47,43 @@ pub fn document_of(proposal: &SignerProposal<'_>) -> Value {
     let fields = serde_json::to_string(&proposal.fields().unwrap()).unwrap();
     let mut document: Value = serde_json::from_str(&fields).unwrap();
     (document["title"], document["description"]) = (json!("T"), json!("D"));
+    document
+}
+
+/// Returns the document with which a relay asks its body about a new proposal of the parent.
+pub fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
+    let world = &cluster.world;
+    let parent =
+        json!({"title": "T", "description": scene::MARK, "type": "decision", "content": {}});
+    let parent = canonicalize(&parent.to_string(), 16).unwrap();
+    let vote = BodyVote {
+        voter: id(9),
+        cluster: Digest::of("parent"),
+        proposal: ProposalNo(world.index),
+        round: 1,
+        document_sha256: Digest::of(&parent),
+        terms: Terms {
+            policy: "{}".to_owned(),
+            method: "simple_majority".to_owned(),
+            threshold: "1/2".to_owned(),
+            power: "equal".to_owned(),
+            max_rounds: 1,
+            critical: false,
+            options: Vec::new(),
+            budget: 0,
+            electorate_root: Digest::ZERO,
+            deadline_ms: world.now + 1_000_000,
+            joint_key: None,
+        },
+    };
+    let copied = vote.copy(&parent, LedgerTime(world.now)).unwrap();
+    let mut document = json!(copied.document);
+    let signer = json!({"name": "prod", "definition": cluster.signer().defined_by.to_string()});
+    document["metadata"] = json!({"aegis": {"signer": signer}});
+    (document["type"], document["open"]) = (json!("decision"), json!(true));
+    (document["electorate"], document["content"]) =
+        (json!(definition.people), json!(copied.content));
+    document["content"]["sign"] = json!({"ballot": {"vote": vote}});
     document
 }
 

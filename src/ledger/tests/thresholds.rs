@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::{Value, json};
 
-use crate::history::check;
+use crate::driver::check;
 
 const DAY_S: u64 = 86_400;
 const ELECTORS: u32 = 5;

@@ -8,7 +8,8 @@ use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 
-use crate::history::*;
+use crate::driver::check;
+use crate::random_acts::*;
 
 fn every_proposal(world: &World) -> Vec<ProposalRecord> {
     let page = query::proposals(&world.tables, &Default::default(), None, 1_000).unwrap();
@@ -66,7 +67,7 @@ fn status_changes_follow_the_table_of_transitions() {
             let mut statuses: BTreeMap<ProposalNo, Status> = BTreeMap::new();
             let world = walk(
                 beginning.seats,
-                play(beginning, &acts).log,
+                play(beginning, &acts).log.unwrap(),
                 |_, _, events| {
                     for event in events {
                         match event {
@@ -105,7 +106,7 @@ fn automatic_steps_happen_once_and_in_order() {
         |(beginning, acts)| {
             let world = walk(
                 beginning.seats,
-                play(beginning, &acts).log,
+                play(beginning, &acts).log.unwrap(),
                 |before, world, events| {
                     let now = query::core(&world.tables).unwrap().time;
                     let waited: BTreeMap<_, _> = before
@@ -156,7 +157,7 @@ fn recounts_agree_with_the_statements_of_random_histories() {
     check(
         || (prop_oneof![Just(1), Just(4)], levels(), acts(1..120)),
         |(seats, level, acts)| {
-            recount_every_closing(seats, play(Beginning { seats, level }, &acts).log)
+            recount_every_closing(seats, play(Beginning { seats, level }, &acts).log.unwrap())
         },
     );
 }

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use aegis_crypto::Digest;
 use aegis_crypto::claims::AgentType;
-use aegis_crypto::{Digest, canonicalize};
 use aegis_ledger::query::SignatureState;
 use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
-use serde_json::{Value, json};
 
+use crate::driver::{Model, check_model};
 use crate::erasures::{after_days, all_orders};
-use crate::history::check_first;
-use crate::replay::{ReplayInterruption, incarnation, replay, restore};
+use crate::replay::restore_in_place;
 use crate::seats::SeatWorld as _;
 use crate::signing_seats::*;
 
@@ -40,24 +39,6 @@ enum SignerStep {
     ReplaceSeat,
 }
 
-fn steps() -> impl Strategy<Value = (bool, Vec<SignerStep>)> {
-    let sides = proptest::sample::select(&["ff", "fff", "faf", "aaa", "f"][..]);
-    let request = (0..3_usize, any::<bool>());
-    let step = prop_oneof![
-        6 => sides.prop_map(SignerStep::Ask),
-        2 => Just(SignerStep::Define),
-        1 => Just(SignerStep::End),
-        2 => request.prop_map(|(back, is_built_in)| SignerStep::RequestSignature { back, is_built_in }),
-        2 => (0..3_usize).prop_map(SignerStep::Erase),
-        3 => (0..4_u8).prop_map(SignerStep::Contribute),
-        2 => Just(SignerStep::Work),
-        2 => (1..10_u64).prop_map(SignerStep::WaitDays),
-        1 => Just(SignerStep::Restore),
-        1 => Just(SignerStep::ReplaceSeat),
-    ];
-    (any::<bool>(), proptest::collection::vec(step, 6..14))
-}
-
 struct SignerHistory {
     cluster: Signing,
     definition: SignerDefinition,
@@ -67,8 +48,41 @@ struct SignerHistory {
     replaced_seats: u8,
 }
 
-impl SignerHistory {
-    fn new(is_body: bool) -> Self {
+impl Model for SignerHistory {
+    /// Whether the signer is a body.
+    type Start = bool;
+    type Step = SignerStep;
+
+    const HISTORIES_MAX: usize = 12;
+    const UNCOUNTED: &[&str] = &[
+        "Define",
+        "End",
+        "Contribute",
+        "Work",
+        "WaitDays",
+        "Restore",
+        "ReplaceSeat",
+    ];
+
+    fn histories() -> impl Strategy<Value = (bool, Vec<SignerStep>)> {
+        let sides = proptest::sample::select(&["ff", "fff", "faf", "aaa", "f"][..]);
+        let request = (0..3_usize, any::<bool>());
+        let step = prop_oneof![
+            6 => sides.prop_map(SignerStep::Ask),
+            2 => Just(SignerStep::Define),
+            1 => Just(SignerStep::End),
+            2 => request.prop_map(|(back, is_built_in)| SignerStep::RequestSignature { back, is_built_in }),
+            2 => (0..3_usize).prop_map(SignerStep::Erase),
+            3 => (0..4_u8).prop_map(SignerStep::Contribute),
+            2 => Just(SignerStep::Work),
+            2 => (1..10_u64).prop_map(SignerStep::WaitDays),
+            1 => Just(SignerStep::Restore),
+            1 => Just(SignerStep::ReplaceSeat),
+        ];
+        (any::<bool>(), proptest::collection::vec(step, 6..14))
+    }
+
+    fn begin(is_body: bool) -> Self {
         let mut definition = definition(2, &[1, 2, 3], None);
         if is_body {
             definition.kind = SignerKind::Ballot(BallotSettings {
@@ -77,23 +91,25 @@ impl SignerHistory {
                 secret: false,
             });
         }
-        let mut world = World::empty(genesis_with(4));
-        world.log = Some(Vec::new());
         let mut history = Self {
-            cluster: Signing::in_world(world),
+            cluster: Signing::in_world(World::recording(genesis_with(4))),
             definition,
             proposals: Vec::new(),
             supported: BTreeSet::new(),
             replaced_seats: 0,
         };
-        history.step(SignerStep::Define);
+        history.step(&SignerStep::Define);
         history
     }
 
-    fn step(&mut self, step: SignerStep) {
+    fn world(&self) -> &World {
+        &self.cluster.world
+    }
+
+    fn step(&mut self, step: &SignerStep) {
         let cluster = &mut self.cluster;
         let earlier = |back: usize| self.proposals[self.proposals.len().saturating_sub(back + 1)];
-        match step {
+        match *step {
             SignerStep::Ask(_) | SignerStep::End if cluster.find_signer().is_none() => {}
             SignerStep::Ask(sides) => self.ask(sides),
             SignerStep::Define => {
@@ -121,14 +137,7 @@ impl SignerHistory {
                 assert_eq!(cluster.world.tables.rows(Table::Signings), 0);
             }
             SignerStep::WaitDays(days) => after_days(&mut cluster.world, days),
-            SignerStep::Restore => {
-                let world = &mut cluster.world;
-                restore(&mut world.tables);
-                world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap();
-                let (incarnation, head) = (incarnation(world.index + 1), Digest::ZERO);
-                let restored = Command::Restored { incarnation, head };
-                world.run(Principal::System, restored).unwrap();
-            }
+            SignerStep::Restore => restore_in_place(&mut cluster.world),
             SignerStep::ReplaceSeat => {
                 cluster.work();
                 let (seat, world) = (self.replaced_seats, &mut cluster.world);
@@ -137,8 +146,15 @@ impl SignerHistory {
                 self.replaced_seats += 1;
             }
         }
+        self.assert_invariants();
     }
 
+    fn finish(&mut self) {
+        self.step(&SignerStep::Work);
+    }
+}
+
+impl SignerHistory {
     fn change(&mut self, subject: &SignerSubject) {
         let no = self.cluster.submit(Principal::Administrator, subject);
         let no = no.unwrap();
@@ -205,59 +221,7 @@ fn registration() -> SignerSubject {
     )))
 }
 
-/// Returns the document with which a relay asks its body about a new proposal of the parent.
-fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
-    let world = &cluster.world;
-    let parent = json!({"title": "T", "description": "D", "type": "decision", "content": {}});
-    let parent = canonicalize(&parent.to_string(), 16).unwrap();
-    let vote = BodyVote {
-        voter: id(9),
-        cluster: Digest::of("parent"),
-        proposal: ProposalNo(world.index),
-        round: 1,
-        document_sha256: Digest::of(&parent),
-        terms: Terms {
-            policy: "{}".to_owned(),
-            method: "simple_majority".to_owned(),
-            threshold: "1/2".to_owned(),
-            power: "equal".to_owned(),
-            max_rounds: 1,
-            critical: false,
-            options: Vec::new(),
-            budget: 0,
-            electorate_root: Digest::ZERO,
-            deadline_ms: world.now + 1_000_000,
-            joint_key: None,
-        },
-    };
-    let copied = vote.copy(&parent, LedgerTime(world.now)).unwrap();
-    let mut document = json!(copied.document);
-    let signer = json!({"name": "prod", "definition": cluster.signer().defined_by.to_string()});
-    document["metadata"] = json!({"aegis": {"signer": signer}});
-    (document["type"], document["open"]) = (json!("decision"), json!(true));
-    (document["electorate"], document["content"]) =
-        (json!(definition.people), json!(copied.content));
-    document["content"]["sign"] = json!({"ballot": {"vote": vote}});
-    document
-}
-
 #[test]
 fn signers_and_bodies_sign_only_what_their_people_support_in_every_replay() {
-    check_first(12, steps, |(is_body, steps)| {
-        let mut history = SignerHistory::new(is_body);
-        for step in steps.into_iter().chain([SignerStep::Work]) {
-            history.step(step);
-            history.assert_invariants();
-        }
-        let world = history.cluster.world;
-        let again = replay(
-            &world.genesis,
-            &world.log.unwrap(),
-            7,
-            ReplayInterruption::Snapshot,
-        );
-        prop_assert_eq!(&again.tables, &world.tables);
-        prop_assert_eq!(&again.ledger, &world.ledger);
-        Ok(())
-    });
+    check_model::<SignerHistory>();
 }

@@ -1,8 +1,6 @@
 //! Tests determinism with random histories. A log must produce the same tables, ledger and answers however it is
 //! replayed: at once or in batches, with restarts at any point, from snapshots, and in another process. The results
 //! must also agree with naive models of the rules.
-//!
-//! The seeds are fixed, so each run checks the same histories. A failure shows its seed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,45 +9,62 @@ use aegis_testkit::World;
 use proptest::prelude::*;
 
 use crate::clocks::play_with_wrong_clocks;
-use crate::history::*;
+use crate::driver::*;
 use crate::naive;
+use crate::random_acts::*;
 use crate::replay::*;
 
 fn histories() -> impl Strategy<Value = Vec<ActWithKey>> {
     acts(1..80)
 }
 
-/// Generates histories for clusters at every level, with and without a committee.
-fn all_histories() -> impl Strategy<Value = (Beginning, Vec<ActWithKey>)> {
-    (beginnings(), histories())
+/// Returns the cluster after the history with `count` acts that a seed generates.
+fn played(seed: u64, count: usize) -> World {
+    play(beginning_of(seed), &drawn(seed, acts(count..count + 1)))
+}
+
+struct AnyActs(World);
+
+impl Model for AnyActs {
+    type Start = Beginning;
+    type Step = ActWithKey;
+
+    const UNCOUNTED: &[&str] = &["Wait", "Await"];
+
+    fn histories() -> impl Strategy<Value = (Beginning, Vec<ActWithKey>)> {
+        (beginnings(), histories())
+    }
+
+    fn kind((act, _): &ActWithKey) -> String {
+        match act {
+            RandomAct::Order { act, .. } => variant_of(act),
+            act => variant_of(act),
+        }
+    }
+
+    fn begin(beginning: Beginning) -> Self {
+        Self(play(beginning, &[]))
+    }
+
+    fn world(&self) -> &World {
+        &self.0
+    }
+
+    fn step(&mut self, act: &ActWithKey) {
+        play_act(&mut self.0, act);
+    }
+
+    fn finish(&mut self) {
+        check_tallies(&self.0);
+        check_counters(&self.0);
+        let core = self.0.ledger.core();
+        assert_eq!(core.statuses.iter().sum::<u64>(), core.proposals);
+    }
 }
 
 #[test]
-fn all_replays_produce_the_same_bytes() {
-    check(
-        || (all_histories(), 2..9_usize),
-        |((beginning, acts), batch)| {
-            let PlayedHistory {
-                world,
-                log,
-                answers,
-            } = play(beginning, &acts);
-            let first = replay(&world.genesis, &log, 1, ReplayInterruption::Nothing);
-            prop_assert_eq!(&first.tables, &world.tables);
-            prop_assert_eq!(&first.ledger, &world.ledger);
-            prop_assert_eq!(&first.answers, &answers);
-            prop_assert_eq!(&first.events, &world.events);
-            for between in [
-                ReplayInterruption::Nothing,
-                ReplayInterruption::Restart,
-                ReplayInterruption::Snapshot,
-            ] {
-                let again = replay(&world.genesis, &log, batch, between);
-                prop_assert_eq!(&again, &first, "{:?} after each {}", between, batch);
-            }
-            Ok(())
-        },
-    );
+fn tallies_equal_a_naive_count_and_all_replays_produce_the_same_bytes() {
+    check_model::<AnyActs>();
 }
 
 /// Runs this test in another process, which replays the same histories in batches of another size, and compares the
@@ -58,10 +73,15 @@ fn all_replays_produce_the_same_bytes() {
 fn two_processes_with_different_batches_agree() {
     const BATCH: &str = "AEGIS_LEDGER_REPLAY_BATCH";
     let replay_all = |batch: usize| -> Vec<String> {
-        let some = seeds().into_iter().take(6);
+        let some = seeds().take(6);
         some.map(|seed| {
-            let PlayedHistory { world, log, .. } = play(beginning_of(seed), &drawn(seed, 120));
-            let replayed = replay(&world.genesis, &log, batch, ReplayInterruption::Nothing);
+            let world = played(seed, 120);
+            let replayed = replay(
+                &world.genesis,
+                world.recorded(),
+                batch,
+                ReplayInterruption::Nothing,
+            );
             let (state, trace) = (replayed.tables.digest(), replayed.trace);
             format!("replayed seed {seed}: state {state}, trace {trace}")
         })
@@ -75,7 +95,7 @@ fn two_processes_with_different_batches_agree() {
     }
     let child = std::process::Command::new(std::env::current_exe().unwrap())
         .args(["--exact", "--nocapture"])
-        .arg("histories::two_processes_with_different_batches_agree")
+        .arg("histories::any_acts::two_processes_with_different_batches_agree")
         .env(BATCH, "7")
         .output()
         .unwrap();
@@ -98,35 +118,35 @@ fn say(line: &str) {
     println!("{line}");
 }
 
-#[test]
-fn tallies_equal_a_naive_count() {
-    check(all_histories, |(beginning, acts)| {
-        let world = play(beginning, &acts).world;
-        let proposals = query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
-        for view in proposals.items {
-            let naive = naive::tally(&world, &view.record);
-            prop_assert_eq!(view.tally, naive, "{:?}", view.record);
-            // Other tests check the results of votes on options. A ruling or a cancellation does not follow from the
-            // ballots.
-            if let (Some(closed), Some(rules)) = (&view.record.closed, view.record.rules())
-                && closed.outcome != Outcome::Cancelled
-                && has_sides(&view.record)
-                && naive.outcome(&rules) != Outcome::Escalated
-            {
-                prop_assert_eq!(naive.outcome(&rules), closed.outcome);
-            }
+fn check_tallies(world: &World) {
+    let proposals = query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
+    for view in proposals.items {
+        let naive = naive::tally(world, &view.record);
+        assert_eq!(view.tally, naive, "{:?}", view.record);
+        // Other tests check the results of votes on options. A ruling or a cancellation does not follow from the
+        // ballots.
+        if let (Some(closed), Some(rules)) = (&view.record.closed, view.record.rules())
+            && closed.outcome != Outcome::Cancelled
+            && has_sides(&view.record)
+            && naive.outcome(&rules) != Outcome::Escalated
+        {
+            assert_eq!(naive.outcome(&rules), closed.outcome);
         }
-        let verdict = query::verify_audit(&world.tables).unwrap();
-        prop_assert_eq!(verdict.fault, None);
-        let core = query::core(&world.tables).unwrap();
-        prop_assert_eq!(verdict.entries, core.audit_entries);
-        prop_assert_eq!(core.statuses.iter().sum::<u64>(), core.proposals);
-        prop_assert_eq!(
-            world.tables.rows(Table::Open),
-            world.ledger.open_proposals()
-        );
-        Ok(())
-    });
+    }
+}
+
+pub fn check_counters(world: &World) {
+    let tables = &world.tables;
+    let (verdict, core) = (
+        query::verify_audit(tables).unwrap(),
+        query::core(tables).unwrap(),
+    );
+    assert_eq!((verdict.fault, verdict.entries), (None, core.audit_entries));
+    assert_eq!(
+        core.statuses.iter().sum::<u64>(),
+        tables.rows(Table::Proposals) as u64
+    );
+    assert_eq!(tables.rows(Table::Open), world.ledger.open_proposals());
 }
 
 fn has_sides(record: &ProposalRecord) -> bool {
@@ -139,9 +159,9 @@ fn a_request_with_an_idempotency_key_runs_once_a_day() {
     check(
         || (beginnings(), prop_oneof![histories(), requests()]),
         |(beginning, acts)| {
-            let played = play(beginning, &acts);
+            let world = play(beginning, &acts);
             let mut first: BTreeMap<_, (aegis_crypto::Digest, &Answer)> = BTreeMap::new();
-            for ((_, entry), answer) in played.log.iter().zip(&played.answers) {
+            for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
                 let is_ballot_or_own =
                     matches!(entry.principal, Principal::Voters | Principal::System);
                 let ignores_key = answer.level >= Level::Seven && is_ballot_or_own;
@@ -173,9 +193,9 @@ fn contradicting_ballots_leave_evidence() {
     check(
         || (beginnings(), prop_oneof![histories(), conflicting_votes()]),
         |(beginning, acts)| {
-            let played = play(beginning, &acts);
-            let tables = &played.world.tables;
-            for ((_, entry), answer) in played.log.iter().zip(&played.answers) {
+            let world = play(beginning, &acts);
+            let tables = &world.tables;
+            for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
                 let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) =
                     (&entry.command, &answer.outcome)
                 else {
@@ -204,16 +224,12 @@ fn contradicting_ballots_leave_evidence() {
                     let Some(counted) = counted else {
                         continue;
                     };
-                    let evidence = played.world.evidence(other.proposal);
+                    let evidence = world.evidence(other.proposal);
                     let kept = evidence.iter().any(|piece| {
                         piece.kind == EvidenceKind::Equivocation
                             && of_round.iter().any(|(vote, _)| *vote == piece.ballot)
                     });
-                    prop_assert!(
-                        kept || agrees(&played.world, &other, counted),
-                        "{:?}",
-                        receipt
-                    );
+                    prop_assert!(kept || agrees(&world, &other, counted), "{:?}", receipt);
                 }
             }
             Ok(())
@@ -237,18 +253,14 @@ fn agrees(world: &World, ballot: &CheckedBallot, counted: &BallotRecord) -> bool
     changes || Marks::read(&ballot.said, &frozen, credits).unwrap() == counted.marks
 }
 
-/// Random histories prove little if they reach few states. Over all seeds, each of these states must occur.
 #[test]
 fn random_histories_reach_all_important_states() {
-    if std::env::var(SEED).is_ok() {
-        return;
-    }
     let mut reached = BTreeSet::new();
     for seed in seeds() {
         // One history is long enough to complete a subtree of the audit entries.
         let count = if seed == 1 { 400 } else { 240 };
-        let played = play(beginning_of(seed), &drawn(seed, count));
-        let tables = &played.world.tables;
+        let world = played(seed, count);
+        let tables = &world.tables;
         for entry in query::audit(tables, 0, 10_000).unwrap().items {
             reached.insert(format!("{} {}", entry.kind, entry.outcome));
         }
@@ -257,11 +269,11 @@ fn random_histories_reach_all_important_states() {
                 reached.insert(format!("rows of {}", table.name()));
             }
         }
-        reached.extend(describe_events(&played.world.events));
+        reached.extend(describe_events(&world.events));
         let proposals = query::proposals(tables, &Default::default(), None, 1_000).unwrap();
         reached.extend(proposals.items.iter().flat_map(describe_round));
-        for (at, answer) in played.answers.iter().enumerate() {
-            let entry = &played.log[at].1;
+        for (at, answer) in world.answers.iter().enumerate() {
+            let entry = &world.recorded()[at].1;
             if answer.index.0 <= at as u64 {
                 reached.insert("a repeated answer".to_owned());
             }
@@ -296,8 +308,9 @@ fn random_histories_reach_all_important_states() {
     }
     // Histories in which the clocks were ahead.
     for seed in 1..=8 {
-        let corrected = play_with_wrong_clocks(beginning_of(seed), &drawn(seed, 90), 30, 60);
-        reached.extend(describe_events(&corrected.world.events));
+        let corrected =
+            play_with_wrong_clocks(beginning_of(seed), &drawn(seed, acts(90..91)), 30, 60);
+        reached.extend(describe_events(&corrected.events));
     }
     // These histories have only the commands of level 1. Other tests cover the tables of later levels.
     let tables = Table::ALL.into_iter().filter(|it| it.is_in_all_versions());
@@ -305,14 +318,12 @@ fn random_histories_reach_all_important_states() {
     let steps = TRANSITIONS
         .iter()
         .filter(|step| ![Cause::Doubt, Cause::Withdrawal].contains(&step.cause));
-    let missed: Vec<_> = TO_REACH
+    let expected = TO_REACH
         .iter()
         .map(|reach| (*reach).to_owned())
         .chain(tables.map(|table| format!("rows of {}", table.name())))
-        .chain(steps.map(|step| moved(step.from, step.to)))
-        .filter(|reach| !reached.contains(reach))
-        .collect();
-    assert!(missed.is_empty(), "missed {missed:?} of {reached:?}");
+        .chain(steps.map(|step| moved(step.from, step.to)));
+    assert_reached(expected, &reached);
 }
 
 fn moved(from: Status, to: Status) -> String {

@@ -10,8 +10,9 @@ use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::history::RandomAct;
-use crate::history::*;
+use super::commands::{CommandWriter, principal};
+use super::generators::*;
+use super::newest;
 
 /// The change that a document asks for.
 #[derive(Clone, Copy, Debug)]
@@ -331,7 +332,7 @@ pub fn ballot_answer(frozen: &FrozenTerms, choice: Choice, pick: u8) -> BallotAn
     }
 }
 
-impl PlayedHistory {
+impl CommandWriter<'_> {
     /// Returns the document that asks for a change.
     pub fn asked(&self, asked: &RequestedChange) -> Option<Value> {
         let (kind, content) = match asked {
@@ -364,7 +365,7 @@ impl PlayedHistory {
             RequestedChange::Rollback => {
                 let done = [Status::Executed, Status::Monitoring, Status::Closed];
                 document["action"] = json!("rollback");
-                document["target"] = json!(self.newest(&done)?.to_string());
+                document["target"] = json!(newest(self.world, &done, 0)?.to_string());
             }
             _ => {}
         }
@@ -377,7 +378,7 @@ impl PlayedHistory {
         let mut ledger_act = given_act.ledger_act;
         let mut found = None;
         while let Some(statuses) = subjects(ledger_act).filter(|_| !given_act.on_any_proposal) {
-            found = self.newest(statuses);
+            found = newest(self.world, statuses, 0);
             if found.is_some() {
                 break;
             }

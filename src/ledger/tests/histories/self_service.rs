@@ -1,15 +1,14 @@
 //! Random histories of invitations and looks, compared with a naive model of who may ask for what.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::history::{check, seeds};
+use crate::driver::{Model, Reached, check_model};
 use crate::looks::{set_logo, set_title};
-use crate::replay::{ReplayInterruption, replay};
 
 /// A person: the index of their space in [`SPACES`], and their number in that space.
 type PersonNo = (usize, u32);
@@ -47,36 +46,6 @@ enum ServiceStep {
     Look(Option<PersonNo>, LookPart),
 }
 
-fn steps() -> impl Strategy<Value = Vec<(PersonNo, ServiceStep)>> {
-    let space = || prop_oneof![1 => Just(0), 8 => Just(1), 1 => Just(2)];
-    let by = move || proptest::option::weighted(0.7, (space(), 0..3_u32));
-    let role = prop_oneof![9 => Just(Role::Member), 1 => Just(Role::Owner)];
-    let weight = prop_oneof![3 => Just(1), 1 => Just(2)];
-    let request = (by(), any::<bool>(), role, weight);
-    let request = request.prop_map(|(asker, adds_key, role, weight)| LinkRequest {
-        asker,
-        adds_key,
-        role,
-        weight,
-    });
-    let part = prop_oneof![
-        Just(LookPart::Title),
-        proptest::option::of(40..44_usize).prop_map(LookPart::Logo),
-        proptest::option::of(Just("vote.example.org")).prop_map(LookPart::HostName),
-    ];
-    let step = prop_oneof![
-        1 => select(&[1, 7, 30][..]).prop_map(ServiceStep::WaitDays),
-        16 => request.prop_map(ServiceStep::Invite),
-        2 => Just(ServiceStep::Revoke),
-        2 => Just(ServiceStep::Refuse),
-        10 => select(&[0, 0, 0, 1][..]).prop_map(ServiceStep::Open),
-        3 => select(&Role::ALL[..]).prop_map(ServiceStep::Grant),
-        1 => Just(ServiceStep::Remove),
-        5 => (by(), part).prop_map(|(by, part)| ServiceStep::Look(by, part)),
-    ];
-    proptest::collection::vec(((space(), 0..6_u32), step), 60..120)
-}
-
 #[derive(Clone, Default)]
 struct NaivePerson {
     /// `None` unless the person is a member.
@@ -93,22 +62,70 @@ struct NaivePerson {
 
 struct ServiceHistory {
     world: World,
-    log: Log,
     people: BTreeMap<PersonNo, NaivePerson>,
     /// The space that has the host name.
     host: Option<usize>,
+    reached: Reached,
 }
 
-impl ServiceHistory {
+/// The kinds of links, by whether a member has asked for them, whether they add a key, and whether they work.
+const LINKS: [&str; 8] = [
+    "the operator's link to join fails",
+    "the operator's link to join works",
+    "the operator's link for a key fails",
+    "the operator's link for a key works",
+    "a member's link to join fails",
+    "a member's link to join works",
+    "a member's link for a key fails",
+    "a member's link for a key works",
+];
+
+impl Model for ServiceHistory {
+    type Start = ();
+    type Step = (ServiceStep, PersonNo);
+
+    const UNCOUNTED: &[&str] = &["WaitDays"];
+    const TO_REACH: &[&str] = &LINKS;
+
+    fn histories() -> impl Strategy<Value = ((), Vec<Self::Step>)> {
+        let space = || prop_oneof![1 => Just(0), 8 => Just(1), 1 => Just(2)];
+        let by = move || proptest::option::weighted(0.7, (space(), 0..3_u32));
+        let role = prop_oneof![9 => Just(Role::Member), 1 => Just(Role::Owner)];
+        let weight = prop_oneof![3 => Just(1), 1 => Just(2)];
+        let request = (by(), any::<bool>(), role, weight);
+        let request = request.prop_map(|(asker, adds_key, role, weight)| LinkRequest {
+            asker,
+            adds_key,
+            role,
+            weight,
+        });
+        let part = prop_oneof![
+            Just(LookPart::Title),
+            proptest::option::of(40..44_usize).prop_map(LookPart::Logo),
+            proptest::option::of(Just("vote.example.org")).prop_map(LookPart::HostName),
+        ];
+        let step = prop_oneof![
+            1 => select(&[1, 7, 30][..]).prop_map(ServiceStep::WaitDays),
+            16 => request.prop_map(ServiceStep::Invite),
+            2 => Just(ServiceStep::Revoke),
+            2 => Just(ServiceStep::Refuse),
+            10 => select(&[0, 0, 0, 1][..]).prop_map(ServiceStep::Open),
+            3 => select(&Role::ALL[..]).prop_map(ServiceStep::Grant),
+            1 => Just(ServiceStep::Remove),
+            5 => (by(), part).prop_map(|(by, part)| ServiceStep::Look(by, part)),
+        ];
+        let step = ((space(), 0..6_u32), step).prop_map(|(who, step)| (step, who));
+        (Just(()), proptest::collection::vec(step, 60..120))
+    }
+
     /// Creates the spaces, each with an owner, a manager and a member.
-    fn new() -> Self {
+    fn begin((): ()) -> Self {
         let mut history = Self {
-            world: World::empty(genesis_with(0)),
-            log: Log::new(),
+            world: World::recording(genesis_with(0)).at_least(Level::LATEST),
             people: BTreeMap::new(),
             host: None,
+            reached: Reached::new(),
         };
-        assert!(history.enter(Principal::System, Command::RaiseLevel { to: Level::LATEST }));
         for name in &SPACES[1..] {
             let (space, public) = (name.parse().unwrap(), false);
             assert!(history.act(
@@ -125,25 +142,35 @@ impl ServiceHistory {
         for space in 0..SPACES.len() {
             for (n, role) in (0..).zip([Role::Owner, Role::Manager, Role::Member]) {
                 for step in [invite, ServiceStep::Open(0), ServiceStep::Grant(role)] {
-                    assert_eq!(history.step((space, n), step), (true, true));
+                    assert!(history.take((space, n), step));
                 }
             }
         }
         history
     }
 
-    fn enter(&mut self, principal: Principal, command: Command) -> bool {
-        let entry = Entry {
-            principal,
-            request: None,
-            command,
-        };
-        self.log.push((self.world.now, entry.clone()));
-        self.world.apply(entry).outcome.is_ok()
+    fn world(&self) -> &World {
+        &self.world
     }
 
+    fn step(&mut self, &(step, who): &Self::Step) {
+        let open = self.people.get(&who).and_then(|person| person.open);
+        let is_done = self.take(who, step);
+        if let (ServiceStep::Open(0), Some((request, _))) = (step, open) {
+            let bits = [request.asker.is_some(), request.adds_key, is_done].map(usize::from);
+            self.reached
+                .insert(LINKS[4 * bits[0] + 2 * bits[1] + bits[2]]);
+        }
+    }
+
+    fn reached(&self) -> Reached {
+        self.reached.clone()
+    }
+}
+
+impl ServiceHistory {
     fn act(&mut self, by: Principal, act: impl Into<Act>) -> bool {
-        self.enter(by, Command::Act(act.into()))
+        self.world.act(by, act.into()).is_ok()
     }
 
     fn id(&self, (space, n): PersonNo) -> AgentId {
@@ -170,8 +197,8 @@ impl ServiceHistory {
         })
     }
 
-    /// Takes a step. Returns whether the ledger has accepted it, and whether the model allows it.
-    fn step(&mut self, who: PersonNo, step: ServiceStep) -> (bool, bool) {
+    /// Returns whether the ledger accepts a step, which it must do if and only if the model allows it.
+    fn take(&mut self, who: PersonNo, step: ServiceStep) -> bool {
         let before = self.people.get(&who).cloned().unwrap_or_default();
         let (mut after, agent, now) = (before.clone(), self.id(who), self.world.now);
         let is_member = before.role.is_some();
@@ -204,14 +231,15 @@ impl ServiceHistory {
             ServiceStep::Remove => {
                 after.role = None;
                 let remove = Command::RemoveAgent { agent };
-                (self.enter(Principal::Administrator, remove), is_member)
+                (self.world.admin(remove).is_ok(), is_member)
             }
             ServiceStep::Look(by, part) => self.change_look(who.0, by, part),
         };
-        if is_allowed {
+        assert_eq!(is_done, is_allowed);
+        if is_done {
             self.people.insert(who, after);
         }
-        (is_done, is_allowed)
+        is_done
     }
 
     fn invite(
@@ -287,26 +315,5 @@ impl ServiceHistory {
 
 #[test]
 fn invitations_and_looks_follow_the_model_in_every_replay() {
-    let reached = std::cell::RefCell::new(BTreeSet::new());
-    check(steps, |steps| {
-        let mut history = ServiceHistory::new();
-        for (who, step) in steps {
-            let open = history.people.get(&who).and_then(|person| person.open);
-            let (is_done, is_allowed) = history.step(who, step);
-            prop_assert_eq!(is_done, is_allowed, "{:?} for {:?}", step, who);
-            if let (ServiceStep::Open(0), Some((request, _))) = (step, open) {
-                let kind = (request.asker.is_some(), request.adds_key, is_done);
-                reached.borrow_mut().insert(kind);
-            }
-        }
-        let ServiceHistory { world, log, .. } = history;
-        for between in [ReplayInterruption::Restart, ReplayInterruption::Snapshot] {
-            let again = replay(&world.genesis, &log, 7, between);
-            prop_assert_eq!(&again.tables, &world.tables);
-            prop_assert_eq!(&again.ledger, &world.ledger);
-        }
-        Ok(())
-    });
-    // Links of owners and of the operator, to join and for a key, have worked and have failed.
-    assert!(reached.borrow().len() == 8 || seeds().len() == 1);
+    check_model::<ServiceHistory>();
 }

@@ -2,21 +2,22 @@
 //! answers, delegations with an end, limits of spaces, deleted guests, restores, and short entries for refused
 //! proposals.
 //!
-//! Each history mixes these acts with those of [`crate::history`]. The cluster rises from level 2 to level 3 at a
+//! Each history mixes these acts with those of [`crate::random_acts`]. The cluster rises from level 2 to level 3 at a
 //! random position.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::claims::{ProposalClaims, VoteClaims};
-use aegis_crypto::{Digest, Jwk, Signatures, Typ, jws};
+use aegis_crypto::{Digest, Signatures, Typ, jws};
 use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::history::*;
-use crate::random_acts::{ballot_answer, choices};
-use crate::replay::*;
+use super::any_acts::check_counters;
+use crate::driver::{Model, Reached, check_model};
+use crate::random_acts::*;
+use crate::replay::restore_in_place;
 
 const DAY_MS: u64 = 86_400_000;
 const YEAR_MS: u64 = 365 * DAY_MS;
@@ -26,9 +27,11 @@ const GUESTS: u32 = 3;
 /// The number of members of the private space.
 const MEMBERS: u32 = 4;
 
-/// An act of level 3, which happens before an act of the history.
 #[derive(Clone, Debug)]
-enum New {
+enum SettingsStep {
+    /// An act that level 1 knows.
+    Older(ActWithKey),
+    Rise,
     Propose(Planned),
     /// Several people vote on one of the newest proposals.
     Vote {
@@ -128,7 +131,7 @@ fn planned() -> impl Strategy<Value = Planned> {
     })
 }
 
-fn new() -> impl Strategy<Value = New> {
+fn of_level_3() -> impl Strategy<Value = SettingsStep> {
     let reason_len =
         prop_oneof![4 => Just(0_usize), 1 => Just(30), 1 => Just(1_000), 2 => Just(40_000)];
     let vote = (who(), 0..4_usize, 0..4_usize, reason_len);
@@ -139,30 +142,30 @@ fn new() -> impl Strategy<Value = New> {
         proptest::option::of(0..2_u32),
     );
     prop_oneof![
-        16 => planned().prop_map(New::Propose),
-        24 => vote.prop_map(|(who, proposal, choice, reason_len)| New::Vote {
+        16 => planned().prop_map(SettingsStep::Propose),
+        24 => vote.prop_map(|(who, proposal, choice, reason_len)| SettingsStep::Vote {
             who,
             proposal,
             choice,
             reason_len,
         }),
         6 => (1..7_u32, 1..7_u32, 0..3_usize, prop_oneof![Just(0_u64), 1..90_000_u64]).prop_map(
-            |(from, to, scope, lasts_s)| New::Delegate { from, to, scope, lasts_s }
+            |(from, to, scope, lasts_s)| SettingsStep::Delegate { from, to, scope, lasts_s }
         ),
-        4 => (0..4_usize, step).prop_map(|(proposal, step)| New::Step { proposal, step }),
-        3 => (0..PARTIES).prop_map(New::Invite),
-        1 => (0..PARTIES, 1..=GUESTS).prop_map(|(party, guest)| New::Rekey(party, guest)),
+        4 => (0..4_usize, step).prop_map(|(proposal, step)| SettingsStep::Step { proposal, step }),
+        3 => (0..PARTIES).prop_map(SettingsStep::Invite),
+        1 => (0..PARTIES, 1..=GUESTS).prop_map(|(party, guest)| SettingsStep::Rekey(party, guest)),
         3 => (0..PARTIES, proptest::option::weighted(0.3, 1..=GUESTS))
-            .prop_map(|(party, guest)| New::Dismiss(party, guest)),
-        3 => limit.prop_map(|(open_proposals, ballots_a_day, megabytes)| New::Limit {
+            .prop_map(|(party, guest)| SettingsStep::Dismiss(party, guest)),
+        3 => limit.prop_map(|(open_proposals, ballots_a_day, megabytes)| SettingsStep::Limit {
             open_proposals,
             ballots_a_day,
             megabytes,
         }),
-        1 => (1..6_u32).prop_map(New::Rename),
-        1 => Just(New::Restore),
-        1 => Just(New::Ahead),
-        2 => Just(New::Correct),
+        1 => (1..6_u32).prop_map(SettingsStep::Rename),
+        1 => Just(SettingsStep::Restore),
+        1 => Just(SettingsStep::Ahead),
+        2 => Just(SettingsStep::Correct),
     ]
 }
 
@@ -174,136 +177,123 @@ const INTERVALS: [(&str, u32, u64); 5] = [
     ("months", 1, 31 * 86_400),
 ];
 
-/// A history with the acts of level 3.
-#[derive(Clone, Debug)]
-struct Script {
-    seats: u32,
-    acts: Vec<ActWithKey>,
-    new_acts: Vec<(usize, New)>,
-    /// The cluster rises to level 3 before the act with this index.
-    raised_at: usize,
+/// Lets guests vote on a proposal that names their host.
+fn election() -> [SettingsStep; 2] {
+    let planned = Planned {
+        by: VoterGroup::Agents(1),
+        opens_in_s: None,
+        repeats: None,
+        ends_at_time: false,
+        is_hidden: false,
+        is_unknown: false,
+        method: usize::MAX,
+        asks_guests: Some(0),
+    };
+    let vote = SettingsStep::Vote {
+        who: VoterGroup::Guests(0),
+        proposal: 0,
+        choice: SPLIT,
+        reason_len: 0,
+    };
+    [SettingsStep::Propose(planned), vote]
 }
 
-fn scripts() -> impl Strategy<Value = Script> {
+fn steps() -> impl Strategy<Value = Vec<SettingsStep>> {
     let position = any::<prop::sample::Index>;
-    let new_acts = proptest::collection::vec((position(), new()), 20..60);
-    let seats = prop_oneof![Just(0), Just(1), Just(4)];
-    (seats, acts(1..40), new_acts, position(), any::<bool>()).prop_map(
-        |(seats, acts, new_acts, raised_at, at_once)| {
-            let new_acts = new_acts.into_iter();
-            let new_acts = new_acts.map(|(position, new)| (position.index(acts.len()), new));
-            Script {
-                new_acts: new_acts.collect(),
-                raised_at: if at_once {
-                    0
-                } else {
-                    raised_at.index(acts.len())
-                },
-                seats,
-                acts,
+    let newer = proptest::collection::vec((position(), of_level_3()), 20..60);
+    (acts(1..40), newer, position(), any::<bool>()).prop_map(|(acts, newer, raised_at, at_once)| {
+        let (count, mut steps) = (acts.len(), Vec::new());
+        let raised_at = if at_once { 0 } else { raised_at.index(count) };
+        for (position, act) in acts.into_iter().enumerate() {
+            steps.extend((position == raised_at).then_some(SettingsStep::Rise));
+            // This comes late, since policies can be installed only before the first proposal.
+            if position == 5 {
+                steps.extend(election());
             }
-        },
-    )
+            let here = newer.iter().filter(|(at, _)| at.index(count) == position);
+            steps.extend(here.map(|(_, step)| step.clone()));
+            steps.push(SettingsStep::Older(act));
+        }
+        steps.extend([SettingsStep::Correct, SettingsStep::Dismiss(0, None)]);
+        steps
+    })
 }
-
-/// The interesting situations that occurred. The test fails if one of [`TO_REACH`] never occurs.
-type ReachedSituations = BTreeSet<&'static str>;
 
 struct Player {
+    world: World,
     is_ahead: bool,
-    reached: ReachedSituations,
+    reached: Reached,
 }
 
-impl Player {
-    fn play(script: &Script) -> (PlayedHistory, ReachedSituations) {
-        let mut player = Self {
-            is_ahead: false,
-            reached: ReachedSituations::new(),
-        };
-        let mut played = play_with(
-            Beginning {
-                seats: script.seats,
-                level: Level::One,
-            },
-            &script.acts,
-            |played, position| {
-                if position == 0 {
-                    player.begin(played);
-                }
-                if position == script.raised_at {
-                    played.enter(raising(Level::Three));
-                }
-                // This comes late, since policies can be installed only before the first proposal.
-                if position == 5 {
-                    player.hold_election(played);
-                }
-                for (_, new) in script.new_acts.iter().filter(|(at, _)| *at == position) {
-                    player.happen(played, new);
-                }
-            },
-        );
-        player.happen(&mut played, &New::Correct);
-        player.happen(&mut played, &New::Dismiss(0, None));
-        player.run_down(&mut played);
-        (played, player.reached)
+impl Model for Player {
+    /// The size of the committee.
+    type Start = u32;
+    type Step = SettingsStep;
+
+    const UNCOUNTED: &[&str] = &["Rise", "Limit", "Rename", "Restore", "Ahead", "Correct"];
+    const TO_REACH: &[&str] = &[
+        "a ballot on a vote that outlived a restore",
+        "a ballot without room",
+        "a guest that is forgotten",
+        "a hidden answer",
+        "a series that ended early",
+        "a shortened refusal",
+        "a vote that could not open",
+        "a vote that recurs",
+        "a vote with a delegate for a time",
+        "time that was set right",
+    ];
+
+    fn histories() -> impl Strategy<Value = (u32, Vec<SettingsStep>)> {
+        (prop_oneof![Just(0), Just(1), Just(4)], steps())
     }
 
     /// Creates a private space with a few members, and the first guests.
-    fn begin(&mut self, played: &mut PlayedHistory) {
-        played.enter(raising(Level::Two));
-        let create = acts::CreateSpace {
-            space: board(),
-            public: false,
-        };
-        played.administer(create.into());
-        let members = (1..=MEMBERS).filter_map(|n| member(&played.world, n));
-        let members: Vec<_> = members.collect();
-        register(played, &members, 1);
-        self.happen(played, &New::Invite(0));
+    fn begin(seats: u32) -> Self {
+        let level = Level::One;
+        let mut world = play(Beginning { seats, level }, &[]).at_least(Level::Two);
+        let (space, public) = (board(), false);
+        administer(
+            &mut world,
+            Ordered::Act(acts::CreateSpace { space, public }.into()),
+        );
+        let members = people(&world, VoterGroup::Members(MEMBERS));
+        register(&mut world, &members, 1);
+        invite(&mut world, 0);
+        Self {
+            world,
+            is_ahead: false,
+            reached: Reached::new(),
+        }
     }
 
-    /// Lets guests vote on a proposal that names their host.
-    fn hold_election(&mut self, played: &mut PlayedHistory) {
-        let planned = Planned {
-            by: VoterGroup::Agents(1),
-            opens_in_s: None,
-            repeats: None,
-            ends_at_time: false,
-            is_hidden: false,
-            is_unknown: false,
-            method: usize::MAX,
-            asks_guests: Some(0),
-        };
-        self.happen(played, &New::Propose(planned));
-        let vote = New::Vote {
-            who: VoterGroup::Guests(0),
-            proposal: 0,
-            choice: SPLIT,
-            reason_len: 0,
-        };
-        self.happen(played, &vote);
+    fn world(&self) -> &World {
+        &self.world
     }
 
-    fn happen(&mut self, played: &mut PlayedHistory, new: &New) {
-        let is_level_three = played.world.ledger.core().level >= Level::Three;
-        match new {
-            New::Propose(planned) => self.propose(played, planned),
-            New::Vote {
+    fn step(&mut self, step: &SettingsStep) {
+        let world = &mut self.world;
+        let is_level_three = world.level() >= Level::Three;
+        match step {
+            SettingsStep::Older(act) => play_act(world, act),
+            SettingsStep::Rise => drop(world.apply(raising(Level::Three))),
+            SettingsStep::Propose(planned) => self.propose(planned),
+            SettingsStep::Vote {
                 who,
                 proposal,
                 choice,
                 reason_len,
             } => {
-                let open = newest(&played.world, &[Status::Voting], *proposal);
-                let people = people(&played.world, *who);
+                let open = newest(world, &[Status::Voting], *proposal);
+                let people = people(world, *who);
                 let ballots = people.iter().zip(0..).filter_map(|(person, n)| {
                     let choice = Choice::ALL[if *choice == SPLIT { n % 2 } else { *choice }];
-                    Some(ballot(&played.world, person, open?, choice, *reason_len))
+                    Some(ballot(world, person, open?, choice, *reason_len))
                 });
                 let ballots = ballots.collect();
-                enter(played, Principal::Voters, Command::Cast(ballots));
+                drop(world.run(Principal::Voters, Command::Cast(ballots)));
             }
-            New::Delegate {
+            SettingsStep::Delegate {
                 from,
                 to,
                 scope,
@@ -316,28 +306,19 @@ impl Player {
                         DelegationScope::Type(ProposalType::Decision),
                     ][*scope],
                     to: id(*to),
-                    until: LedgerTime(played.world.now).plus_s(*lasts_s),
+                    until: LedgerTime(world.now).plus_s(*lasts_s),
                 };
-                let from = AgentKeyNo {
-                    id: id(*from),
-                    key: *from,
-                };
-                if order(played, &from, Ordered::Act(delegate.into())) {
-                    self.reached.insert("a delegation with an end");
-                }
+                drop(world.act(agent(*from), delegate.into()));
             }
-            New::Step { proposal, step } => {
+            SettingsStep::Step { proposal, step } => {
                 let drafts = [Status::Draft, Status::Review];
-                if let Some(proposal) = newest(&played.world, &drafts, *proposal) {
+                if let Some(proposal) = newest(world, &drafts, *proposal) {
                     let step = *step;
-                    administer(played, Ordered::Step { proposal, step });
+                    administer(world, Ordered::Step { proposal, step });
                 }
             }
-            New::Invite(party) => {
-                let guests: Vec<_> = (0..=GUESTS).map(|n| guest(*party, n)).collect();
-                register(played, &guests, 0);
-            }
-            New::Rekey(party, n) => {
+            SettingsStep::Invite(party) => invite(world, *party),
+            SettingsStep::Rekey(party, n) => {
                 let guest = guest(*party, *n);
                 let other = AgentKeyNo {
                     key: guest.key + 1_000,
@@ -348,26 +329,26 @@ impl Player {
                     attestation,
                     proof,
                     ..
-                } = registration(&played.world, &other, 0);
+                } = registration(world, &other, 0);
                 let replace = Command::ReplaceKey {
                     agent: guest.id.clone(),
                     key,
                     attestation,
                     proof,
                 };
-                enter(played, Principal::Agent(guest.id), replace);
+                drop(world.run(Principal::Agent(guest.id), replace));
             }
-            New::Dismiss(party, only) => {
+            SettingsStep::Dismiss(party, only) => {
                 let guests = match only {
                     Some(n) => *n..=*n,
                     None => 0..=GUESTS,
                 };
                 for n in guests {
                     let agent = guest(*party, n).id;
-                    administer(played, Ordered::RemoveAgent { agent });
+                    administer(world, Ordered::RemoveAgent { agent });
                 }
             }
-            New::Limit {
+            SettingsStep::Limit {
                 open_proposals,
                 ballots_a_day,
                 megabytes,
@@ -379,41 +360,53 @@ impl Player {
                     ballots_a_day: *ballots_a_day,
                     megabytes: *megabytes,
                 };
-                played.administer(limit.into());
+                administer(world, Ordered::Act(limit.into()));
             }
-            New::Rename(n) if is_level_three => {
+            SettingsStep::Rename(n) if is_level_three => {
                 let rename = acts::RenameAgent {
                     agent: id(*n),
-                    name: format!("Agent {n} of {}", played.log.len()),
+                    name: format!("Agent {n} of {}", world.index),
                 };
-                played.administer(rename.into());
+                administer(world, Ordered::Act(rename.into()));
             }
-            New::Restore => {
-                restore(&mut played.world.tables);
-                let (tables, genesis) = (&played.world.tables, &played.world.genesis);
-                played.world.ledger = Ledger::load(tables, genesis).unwrap();
-                let head = played.world.ledger.core().audit_head;
-                let incarnation = incarnation(played.world.index + 1);
-                let restored = Command::Restored { incarnation, head };
-                enter(played, Principal::System, restored);
-            }
-            New::Ahead if !self.is_ahead => {
+            SettingsStep::Restore => restore_in_place(world),
+            SettingsStep::Ahead if !self.is_ahead => {
                 self.is_ahead = true;
-                played.world.now += YEAR_MS;
+                world.now += YEAR_MS;
             }
-            New::Correct if self.is_ahead => {
+            SettingsStep::Correct if self.is_ahead => {
                 self.is_ahead = false;
-                played.world.now -= YEAR_MS;
-                let ledger_time = played.world.ledger.core().time;
-                played.administer(acts::CorrectTime { ledger_time }.into());
+                world.now -= YEAR_MS;
+                let ledger_time = world.ledger.core().time;
+                administer(
+                    world,
+                    Ordered::Act(acts::CorrectTime { ledger_time }.into()),
+                );
                 self.reached.insert("time that was set right");
             }
-            New::Delegate { .. } | New::Rename(_) | New::Ahead | New::Correct => {}
+            SettingsStep::Delegate { .. }
+            | SettingsStep::Rename(_)
+            | SettingsStep::Ahead
+            | SettingsStep::Correct => {}
         }
     }
 
-    fn propose(&mut self, played: &mut PlayedHistory, planned: &Planned) {
-        let world = &played.world;
+    fn finish(&mut self) {
+        run_down(&mut self.world);
+        check_counters(&self.world);
+        for check in [check_series, check_hidden, check_quotas, check_ballots] {
+            check(&self.world, &mut self.reached);
+        }
+    }
+
+    fn reached(&self) -> Reached {
+        self.reached.clone()
+    }
+}
+
+impl Player {
+    fn propose(&mut self, planned: &Planned) {
+        let world = &self.world;
         let Some(author) = people(world, planned.by).into_iter().next() else {
             return;
         };
@@ -428,7 +421,7 @@ impl Player {
             aud: world.genesis.cluster_id(),
             sub: author.id.to_string(),
             digest: Digest::of(&document),
-            jti: played.log.len().to_string(),
+            jti: world.index.to_string(),
             iat: (world.now / 1_000) as i64,
             exp: None,
         };
@@ -451,17 +444,14 @@ impl Player {
             self.reached.insert("a shortened refusal");
             entry = short;
         }
-        played.enter(entry);
-        let Some(Ok(Receipt::Proposed { proposal, .. })) =
-            played.answers.last().map(|answer| &answer.outcome)
-        else {
-            return;
-        };
-        self.check_delegates(&played.world, *proposal);
+        if let Ok(Receipt::Proposed { proposal, .. }) = self.world.apply(entry).outcome {
+            self.check_delegates(proposal);
+        }
     }
 
     /// Checks that every elector with a delegate has given a delegation whose end has not passed.
-    fn check_delegates(&mut self, world: &World, no: ProposalNo) {
+    fn check_delegates(&mut self, no: ProposalNo) {
+        let world = &self.world;
         let electorate = query::electorate(&world.tables, no).unwrap();
         let electors = electorate.into_iter().flat_map(|all| all.electors);
         for elector in electors.filter(|elector| elector.delegate.is_some()) {
@@ -477,66 +467,28 @@ impl Player {
             }
         }
     }
+}
 
-    /// Certifies all closings, and lets time pass until no automatic step is left.
-    fn run_down(&mut self, played: &mut PlayedHistory) {
-        for _ in 0..2_000 {
-            let waiting = query::uncertified(&played.world.tables, None, 1).unwrap();
-            let waiting = waiting.items.first().map(|(ordinal, _)| *ordinal);
-            if let Some(ordinal) = waiting.filter(|it| played.world.statement(it.0).is_some()) {
-                let record = Command::RecordCertificate {
-                    ordinal,
-                    envelope: played.world.certificate(ordinal.0),
-                    omitted: Vec::new(),
-                };
-                enter(played, Principal::System, record);
-                continue;
-            }
-            let Some(due) = played.world.ledger.next_due() else {
-                return;
-            };
-            played.world.now = played.world.now.max(due.0 + 1);
-            enter(played, Principal::System, Command::Tick);
+/// Certifies all closings, and lets time pass until no automatic step is left.
+fn run_down(world: &mut World) {
+    for _ in 0..2_000 {
+        let waiting = query::uncertified(&world.tables, None, 1).unwrap();
+        let waiting = waiting.items.first().map(|(ordinal, _)| ordinal.0);
+        match (waiting, world.ledger.next_due()) {
+            (Some(ordinal), _) if world.statement(ordinal).is_some() => world.certify(ordinal),
+            (_, Some(due)) => world.tick_at(world.now.max(due.0 + 1)),
+            (_, None) => return,
         }
-        panic!(
-            "something goes on for ever: {:?}",
-            played.world.ledger.next_due()
-        );
     }
+    panic!("something goes on for ever: {:?}", world.ledger.next_due());
 }
 
-fn enter(played: &mut PlayedHistory, principal: Principal, command: Command) -> bool {
-    played.enter(Entry {
-        principal,
-        request: None,
-        command,
+/// Gives a command that the ledger may refuse. It is signed if the cluster has a committee.
+fn administer(world: &mut World, order: Ordered) {
+    drop(match world.ledger.committee() {
+        Some(_) => world.administer(order),
+        None => world.admin(order.into()),
     });
-    let last = played.answers.last().unwrap();
-    last.outcome.is_ok()
-}
-
-/// Gives a command. It is signed if the cluster has a committee.
-fn order(played: &mut PlayedHistory, by: &AgentKeyNo, order: Ordered) -> bool {
-    let principal = match by.key {
-        ADMINISTRATOR => Principal::Administrator,
-        _ => Principal::Agent(by.id.clone()),
-    };
-    let command = match played.world.ledger.committee() {
-        Some(_) => {
-            let claims = played.world.order(&principal, &order);
-            signed(order, by.key, &claims)
-        }
-        None => order.into(),
-    };
-    enter(played, principal, command)
-}
-
-fn administer(played: &mut PlayedHistory, ordered: Ordered) -> bool {
-    let by = AgentKeyNo {
-        id: id(0),
-        key: ADMINISTRATOR,
-    };
-    order(played, &by, ordered)
 }
 
 fn board() -> Name {
@@ -574,35 +526,20 @@ fn people(world: &World, who: VoterGroup) -> Vec<AgentKeyNo> {
 fn registration(world: &World, person: &AgentKeyNo, weight: u32) -> Registration {
     let registration = Registration {
         id: Some(person.id.clone()),
-        key: Jwk::from(secret(person.key).public()),
         weight,
         ..unattested(person.key)
     };
-    let claims = world.claims(&registration);
-    let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();
-    Registration {
-        attestation: signed(REGISTRAR),
-        proof: signed(person.key),
-        ..registration
-    }
+    attest(&world.genesis, registration, person.key)
 }
 
-fn register(played: &mut PlayedHistory, people: &[AgentKeyNo], weight: u32) {
-    let all = people.iter();
-    let all = all.map(|person| registration(&played.world, person, weight));
-    let register = Command::RegisterAgents(all.collect());
-    enter(played, Principal::Administrator, register);
+fn register(world: &mut World, people: &[AgentKeyNo], weight: u32) {
+    let all = people.iter().map(|it| registration(world, it, weight));
+    world.register(all.collect());
 }
 
-/// Returns one of the newest proposals in these statuses.
-fn newest(world: &World, statuses: &[Status], position: usize) -> Option<ProposalNo> {
-    let filter = query::ProposalFilter {
-        statuses: statuses.to_vec(),
-        ..Default::default()
-    };
-    let page = query::proposals(&world.tables, &filter, None, 4).unwrap();
-    let found = page.items.get(position).or(page.items.first());
-    found.map(|view| view.record.no)
+fn invite(world: &mut World, party: u32) {
+    let guests: Vec<_> = (0..=GUESTS).map(|n| guest(party, n)).collect();
+    register(world, &guests, 0);
 }
 
 fn document(world: &World, planned: &Planned, author: &AgentKeyNo) -> Value {
@@ -679,12 +616,12 @@ fn all_proposals(world: &World) -> BTreeMap<ProposalNo, query::ProposalView> {
 }
 
 /// Checks that each vote has at most one successor, and that a series has no more votes than its author asked for.
-fn check_series(world: &World, reached: &mut ReachedSituations) -> Result<(), TestCaseError> {
+fn check_series(world: &World, reached: &mut Reached) {
     let all = all_proposals(world);
     let mut votes: BTreeMap<ProposalNo, u32> = BTreeMap::new();
     for (no, view) in &all {
         if let Some(refusal) = &view.schedule.unopened {
-            prop_assert_eq!(view.record.status, Status::Expired, "{}", refusal);
+            assert_eq!(view.record.status, Status::Expired, "{refusal}");
             reached.insert("a vote that could not open");
         }
         let Some(series) = &view.schedule.series else {
@@ -692,33 +629,32 @@ fn check_series(world: &World, reached: &mut ReachedSituations) -> Result<(), Te
         };
         let repeats = settings_of(world, *no).repeats.unwrap();
         *votes.entry(series.first).or_default() += 1;
-        prop_assert!(repeats.times.is_none_or(|times| series.place <= times));
+        assert!(repeats.times.is_none_or(|times| series.place <= times));
         match series.before {
-            None => prop_assert_eq!((series.first, series.place), (*no, 1)),
+            None => assert_eq!((series.first, series.place), (*no, 1)),
             Some(before) => {
                 let before = &all[&before];
                 let previous = before.schedule.series.as_ref().unwrap();
-                prop_assert_eq!(previous.next, Some(*no));
-                prop_assert!(previous.place < series.place);
-                prop_assert_eq!(before.record.digest, view.record.digest);
-                prop_assert_eq!(&before.record.author, &view.record.author);
+                assert_eq!(previous.next, Some(*no));
+                assert!(previous.place < series.place);
+                assert_eq!(before.record.digest, view.record.digest);
+                assert_eq!(&before.record.author, &view.record.author);
                 reached.insert("a vote that recurs");
             }
         }
         if let Some(next) = series.next {
             let next = all[&next].schedule.series.as_ref();
-            prop_assert_eq!(next.and_then(|next| next.before), Some(*no));
+            assert_eq!(next.and_then(|next| next.before), Some(*no));
         }
         if series.ended.is_some() {
             reached.insert("a series that ended early");
         }
     }
-    prop_assert!(votes.values().all(|votes| *votes <= 5), "{:?}", votes);
-    Ok(())
+    assert!(votes.values().all(|votes| *votes <= 5), "{votes:?}");
 }
 
 /// Checks that events contain no hidden answers.
-fn check_hidden(world: &World, reached: &mut ReachedSituations) -> Result<(), TestCaseError> {
+fn check_hidden(world: &World, reached: &mut Reached) {
     // Evidence of these kinds is found while voting is open, and says something about an answer.
     let telling = [
         EvidenceKind::ExtremeConfidence,
@@ -728,13 +664,13 @@ fn check_hidden(world: &World, reached: &mut ReachedSituations) -> Result<(), Te
     let is_hidden = |no: ProposalNo| settings_of(world, no).results == AnswerVisibility::AtEnd;
     for event in &world.events {
         if let EventKind::EvidenceFound { proposal, kind, .. } = event {
-            prop_assert!(!telling.contains(kind) || !is_hidden(*proposal));
+            assert!(!telling.contains(kind) || !is_hidden(*proposal));
         }
         let EventKind::VoteCast { vote, marks, .. } = event else {
             continue;
         };
         let is_hidden = is_hidden(vote.proposal);
-        prop_assert_eq!(*marks == Marks::Hidden, is_hidden);
+        assert_eq!(*marks == Marks::Hidden, is_hidden);
         if is_hidden {
             reached.insert("a hidden answer");
         }
@@ -742,16 +678,12 @@ fn check_hidden(world: &World, reached: &mut ReachedSituations) -> Result<(), Te
             reached.insert("a ballot on a vote that outlived a restore");
         }
     }
-    Ok(())
 }
 
 /// Checks that everybody can vote once a day on each proposal, even if the space has reached its limits.
-fn check_quotas(
-    played: &PlayedHistory,
-    reached: &mut ReachedSituations,
-) -> Result<(), TestCaseError> {
+fn check_quotas(world: &World, reached: &mut Reached) {
     let mut cast = BTreeSet::new();
-    for ((_, entry), answer) in played.log.iter().zip(&played.answers) {
+    for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
         let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) =
             (&entry.command, &answer.outcome)
         else {
@@ -767,20 +699,19 @@ fn check_quotas(
                     cast.insert(today);
                 }
                 Err(Refusal::PolicyViolation { rule, .. }) if answer.level >= Level::Three => {
-                    prop_assert_eq!(rule, "quota");
+                    assert_eq!(rule, "quota");
                     let reason_len = ballot.justification.as_ref().map_or(0, String::len);
-                    prop_assert!(reason_len > 1_000 || cast.contains(&today), "{:?}", today);
+                    assert!(reason_len > 1_000 || cast.contains(&today), "{today:?}");
                     reached.insert("a ballot without room");
                 }
                 Err(_) => {}
             }
         }
     }
-    Ok(())
 }
 
 /// Checks that the key of every ballot is known, even if the voter is a deleted guest.
-fn check_ballots(world: &World, reached: &mut ReachedSituations) -> Result<(), TestCaseError> {
+fn check_ballots(world: &World, reached: &mut Reached) {
     let (tables, genesis) = (&world.tables, &world.genesis);
     if tables.rows(Table::GuestKeys) > 0 {
         reached.insert("a guest that is forgotten");
@@ -790,69 +721,12 @@ fn check_ballots(world: &World, reached: &mut ReachedSituations) -> Result<(), T
             let kid = CheckedBallot::parse(&ballot.jws).unwrap().kid;
             let key =
                 query::agent_key(tables, genesis, &ballot.voter, &kid, &Signatures::default());
-            prop_assert!(key.unwrap().is_some(), "{} of {}", vote, ballot.voter);
+            assert!(key.unwrap().is_some(), "{vote} of {}", ballot.voter);
         }
     }
-    Ok(())
 }
-
-fn check_tables(world: &World) -> Result<(), TestCaseError> {
-    let tables = &world.tables;
-    prop_assert_eq!(query::verify_audit(tables).unwrap().fault, None);
-    let core = query::core(tables).unwrap();
-    let proposals = u64::try_from(tables.rows(Table::Proposals)).unwrap();
-    prop_assert_eq!(core.statuses.iter().sum::<u64>(), proposals);
-    prop_assert_eq!(tables.rows(Table::Open), world.ledger.open_proposals());
-    Ok(())
-}
-
-const TO_REACH: &[&str] = &[
-    "a ballot on a vote that outlived a restore",
-    "a ballot without room",
-    "a delegation with an end",
-    "a guest that is forgotten",
-    "a hidden answer",
-    "a series that ended early",
-    "a shortened refusal",
-    "a vote that could not open",
-    "a vote that recurs",
-    "a vote with a delegate for a time",
-    "time that was set right",
-];
 
 #[test]
 fn replicas_agree_on_the_features_of_level_3() {
-    let all = std::cell::RefCell::new(ReachedSituations::new());
-    check(
-        || (scripts(), 2..9_usize),
-        |(script, batch)| {
-            let (played, mut reached) = Player::play(&script);
-            let world = &played.world;
-            let first = replay(&world.genesis, &played.log, 1, ReplayInterruption::Nothing);
-            prop_assert_eq!(&first.tables, &world.tables);
-            prop_assert_eq!(&first.ledger, &world.ledger);
-            prop_assert_eq!(&first.answers, &played.answers);
-            for between in [
-                ReplayInterruption::Nothing,
-                ReplayInterruption::Restart,
-                ReplayInterruption::Snapshot,
-            ] {
-                let again = replay(&world.genesis, &played.log, batch, between);
-                prop_assert_eq!(&again, &first, "{:?} after each {}", between, batch);
-            }
-            check_tables(world)?;
-            check_series(world, &mut reached)?;
-            check_hidden(world, &mut reached)?;
-            check_quotas(&played, &mut reached)?;
-            check_ballots(world, &mut reached)?;
-            all.borrow_mut().extend(reached);
-            Ok(())
-        },
-    );
-    let all = all.into_inner();
-    let missed: Vec<_> = TO_REACH.iter().filter(|it| !all.contains(*it)).collect();
-    assert!(
-        missed.is_empty() || std::env::var(SEED).is_ok(),
-        "missed {missed:?}"
-    );
+    check_model::<Player>();
 }
