@@ -335,12 +335,15 @@ async fn three_levels_across_two_clusters_reach_the_result_of_a_hand_count() {
             .unwrap()
             .contains("1 for, 2 against, of 3 members")
     );
-    eventually("the relay has skipped the hidden vote", async || {
-        read(&folder.path().join("north.log"))
-            .contains("skipped: a body cannot vote in a secret")
-            .then_some(())
-    })
-    .await;
+    let skips_the_hidden_vote = async |log: &str| {
+        eventually("the relay has skipped the hidden vote", async || {
+            read(&folder.path().join(log))
+                .contains("skipped: a body cannot vote in a secret")
+                .then_some(())
+        })
+        .await;
+    };
+    skips_the_hidden_vote("north.log").await;
 
     region.save_bundle(&of_region, "north.bundle").await;
     team.save_bundle(&of_team, "team.bundle").await;
@@ -403,6 +406,8 @@ async fn three_levels_across_two_clusters_reach_the_result_of_a_hand_count() {
     .concat();
     let _watched = region.start(&as_agent(&serve, clerk), "watched.log");
     let probes = Probes::in_log(&folder.path().join("watched.log")).await;
+    // If the parent stopped while the relay reads that vote, the task `votes:north` would be behind too.
+    skips_the_hidden_vote("watched.log").await;
     probes.until_ready().await;
     drop(upper);
     probes.until_behind(&["parent:north"]).await;
