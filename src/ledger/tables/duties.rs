@@ -8,6 +8,8 @@ pub enum Texts {
     None,
     /// Orders to erase texts remove them.
     Erased,
+    /// Orders to erase texts remove all but these.
+    ErasedExcept(&'static str),
     /// They stay, for this reason.
     Kept(&'static str),
 }

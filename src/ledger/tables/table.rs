@@ -60,7 +60,8 @@ tables! {
     /// Agents by id.
     Agents = 1, "agents", One, texts: Kept("a name can be changed"), answers: None, person: Exported("agent");
     /// Proposals by number.
-    Proposals = 2, "proposals", One, texts: Erased, answers: OfProposal, person: Exported("proposal");
+    Proposals = 2, "proposals", One,
+        texts: ErasedExcept("the values that a change of parameters sets"), answers: OfProposal, person: Exported("proposal");
     /// The numbers of proposals that are not closed yet; values are empty.
     Open = 3, "open_proposals", One, texts: None, answers: None, person: None;
     /// The exact bytes of documents, by proposal number.
@@ -82,9 +83,10 @@ tables! {
     Tokens = 11, "tokens", One, texts: None, answers: None, person: Exported("token");
     /// Answers to requests with an idempotency key, by principal and key.
     Requests = 12, "requests", One,
-        texts: None, answers: Shown("only the sender gets an answer again"), person: Omitted("deleted after a short time");
+        texts: Kept("a refusal can quote a wrong value"), answers: Shown("only the sender gets an answer again"),
+        person: Omitted("a later request deletes an expired row");
     /// When requests with an idempotency key expire.
-    RequestExpiry = 13, "request_expiry", One, texts: None, answers: None, person: Omitted("deleted after a short time");
+    RequestExpiry = 13, "request_expiry", One, texts: None, answers: None, person: Omitted("a later request deletes an expired row");
     /// Evidence of misbehaviour by agent, proposal, round and kind.
     Evidence = 14, "evidence", One, texts: None, answers: OfProposal, person: Exported("evidence");
     /// Events by log index and number.
@@ -170,7 +172,7 @@ tables! {
     /// Rules that erase texts automatically, by space and category.
     Retention = 52, "retention_rules", Four, texts: None, answers: None, person: Omitted("a rule of the group");
     /// How far reasons were moved from [`Self::Justifications`] to [`Self::Texts`]: one record.
-    MovedReasons = 53, "moved_reasons", Four, texts: None, answers: None, person: None;
+    MovedReasons = 53, "moved_reasons", Four, texts: None, answers: Shown("no route reads it"), person: None;
     /// Nodes that have removed erased texts from their files, by node number.
     CleanedNodes = 54, "cleaned_nodes", Four, texts: None, answers: None, person: None;
     /// The committee's joint keys that are being made, ready or in use, by number.

@@ -120,8 +120,7 @@ fn the_samples_and_stories_write_every_table() {
 fn texts_are_only_where_declared() {
     let mut with_texts: BTreeSet<_> = STATES.iter().flat_map(|state| marked(state)).collect();
     with_texts.retain(|table| table.texts() == Texts::None);
-    // The declaration overlooks that a refusal can quote a wrong value.
-    assert_eq!(with_texts, [Table::Requests].into());
+    assert_eq!(with_texts, BTreeSet::new());
 }
 
 #[test]
@@ -136,10 +135,10 @@ fn erasures_remove_texts_as_declared() {
         .map(|(name, world)| (name, erase_story(world)));
     let mut wrong = Vec::new();
     for (name, world) in samples.chain(stories) {
-        let left = marked(&world.tables).filter(|it| it.texts() == Texts::Erased);
+        let left = marked(&world.tables).filter(|it| !matches!(it.texts(), Texts::Kept(_)));
         wrong.extend(left.map(|table| format!("{table:?} keeps a text after {name}")));
     }
-    // The declaration overlooks that the effect in a proposal's record has the values of parameters.
+    // This is the declared exception.
     assert_eq!(
         wrong,
         ["Proposals keeps a text after changes of the cluster"]
@@ -261,11 +260,6 @@ fn readers_learn_nothing_from_a_hidden_vote_before_its_result_is_certified() {
             shown.extend(revealing([one, other]).map(|table| (name, table)));
         }
     }
-    let expected = [
-        // Everybody may read encrypted ballots.
-        ("a secret election", Table::Ballots),
-        // The declaration overlooks that the row has the digest of the last deleted reason. No route reads it.
-        ("an election of level 3", Table::MovedReasons),
-    ];
-    assert_eq!(shown, expected.into());
+    // Everybody may read encrypted ballots.
+    assert_eq!(shown, [("a secret election", Table::Ballots)].into());
 }
