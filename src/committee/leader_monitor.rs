@@ -20,7 +20,8 @@ const SUBMISSIONS_MIN: u32 = 3;
 pub struct LeaderReport {
     /// The time of this node's clock.
     pub now: LedgerTime,
-    /// The leader that this node follows; `None` if it knows none, leads itself, or is behind.
+    /// The leader that this node follows; `None` if it knows none, leads itself, or is behind, and while an outage keeps
+    /// the leader from its work.
     pub leader: Option<Leader>,
     /// True if the node still has many committed entries to apply, so its ledger is out of date.
     pub is_behind: bool,

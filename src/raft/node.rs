@@ -29,6 +29,7 @@ use crate::clock::check::{ClockError, ClockOffsets};
 use crate::clock::watch::{ClockWatch, others};
 use crate::leader_access::{LeaderAccess, RaftLeadership};
 use crate::leadership::chores::LeaderChores;
+use crate::leadership::contact::LeaderContacts;
 use crate::leadership::failover::Failover;
 use crate::leadership::leaderless::{ConfirmedCommit, LeaderCheck};
 use crate::leadership::reach::LeaderReach;
@@ -244,6 +245,7 @@ impl RaftNode {
             clock_tolerance: settings.clock_tolerance,
             admission: Arc::clone(&admission),
             observer: Arc::clone(&observer),
+            contacts: LeaderContacts::default(),
             forks: ForkWatch::default(),
             hashes: HistoryHashes {
                 core: core.clone(),
@@ -349,6 +351,16 @@ impl RaftNode {
     #[must_use]
     pub fn disk_stall(&self) -> Option<Duration> {
         self.unfinished.stall()
+    }
+
+    /// Returns false if this node knows a reason why even an honest leader could commit nothing: it has not been heard for
+    /// the time of an election, too few voters answer, or this node's disk has stalled.
+    #[must_use]
+    pub fn could_commit(&self, leader: NodeId) -> bool {
+        let (contacts, leaderless) = (&self.handlers.screening.contacts, self.leaderless.borrow());
+        contacts.was_heard_within(leader, 2 * self.settings.election_timeout_max)
+            && (leaderless.as_ref()).is_none_or(|it| it.answering.len() > it.silent.len())
+            && self.disk_stall().is_none()
     }
 
     /// Returns for how long this node has lacked entries that its leader has reported as committed. A linearizable read
@@ -616,11 +628,9 @@ impl LeadershipWatcher {
             };
             let before = leadership.send_replace(current);
             if before.leader != current.leader {
-                tracing::info!(
-                    leader = current.leader,
-                    term = current.term,
-                    "leader changed"
-                );
+                // `current.term` is that of the vote on disk, which can be older than the leader's.
+                let term = self.core.metrics().borrow_watched().current_term;
+                tracing::info!(leader = current.leader, term, "leader changed");
                 self.roster.set_leader(current.leader);
                 self.observer.leader_changed(current.leader);
             }

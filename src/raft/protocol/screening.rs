@@ -17,6 +17,7 @@ use openraft::raft::AppendEntriesRequest;
 use crate::admission::Admission;
 use crate::apply::state::Core;
 use crate::clock::Clock;
+use crate::leadership::contact::LeaderContacts;
 use crate::observer::Observer;
 use crate::protocol::fork::{self, ForkWatch, HistoryHashes};
 use crate::record;
@@ -52,6 +53,7 @@ pub(crate) struct Screening {
     pub(crate) clock_tolerance: Duration,
     pub(crate) admission: Arc<dyn Admission>,
     pub(crate) observer: Arc<dyn Observer>,
+    pub(crate) contacts: LeaderContacts,
     pub(crate) forks: ForkWatch,
     pub(crate) hashes: HistoryHashes,
 }
@@ -132,6 +134,7 @@ impl Screening {
         let request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
         self.check_leader(from, &request.vote, INQUIRY_TIMEOUT)
             .await?;
+        self.contacts.record(from);
         if let Some(committed) = self.contradicted_commit(&request).await? {
             self.forks.record(request.vote, committed.index);
             return Err(forked(from).into());
