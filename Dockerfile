@@ -10,7 +10,7 @@ WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target,sharing=locked \
-    CARGO_TARGET_DIR=/target cargo build --release --locked --workspace --exclude aegis-sim --exclude aegis-testkit \
+    CARGO_TARGET_DIR=/target cargo build --release --locked --workspace --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit \
     && strip -o /usr/local/bin/aegis /target/release/aegis
 
 FROM debian:bookworm-slim

@@ -15,6 +15,8 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 DEV := --workspace --no-default-features
 # Clippy and rustdoc have a folder of their own, so that a build does not wait for their lock.
 LINT := $(DEV) --target-dir "$(CARGO_TARGET_DIR)/lint"
+PRODUCT := --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit
+SIMULATION := --bin aegis-guest --bin aegis-simulate
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
@@ -60,11 +62,11 @@ clean-data: ## Remove ./data, so that `make run` starts over
 ##@ Develop
 .PHONY: build
 build: deps ## Build the binary, mostly without optimisation
-	cargo build $(DEV) --exclude aegis-sim --exclude aegis-testkit
+	cargo build $(DEV) $(PRODUCT)
 
 .PHONY: release
 release: deps ## Build the optimised binary that the benchmarks measure
-	cargo build --release --workspace --exclude aegis-sim --exclude aegis-testkit
+	cargo build --release --workspace $(PRODUCT)
 
 .PHONY: test-release
 test-release: release ## Run all tests, and start the optimised binary in them
@@ -115,9 +117,16 @@ bench: deps ## Run the benchmarks
 bench-committee: release ## Measure certified decisions with four local nodes
 	@benches/committee/run --binary "$(RELEASE)"
 
+.PHONY: simulate
+simulate: deps ## Run a whole cluster in virtual time with the faults of SEED (default 1), and print the trace
+	@cargo build $(DEV) $(SIMULATION)
+	@"$(CARGO_TARGET_DIR)/debug/aegis-simulate" $(or $(SEED),1)
+
 .PHONY: soak
-soak: deps ## Simulate SEEDS (default 2000) committees with faults and dishonest validators
+soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each; the clusters begin at SEED
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) cargo test --release -p aegis-sim --test it -- soak
+	cargo build --release $(DEV) $(SIMULATION)
+	"$(CARGO_TARGET_DIR)/release/aegis-simulate" $(or $(SEED),1) --seeds $(or $(SEEDS),1000)
 
 .PHONY: life
 life: release test-deps ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run

@@ -455,6 +455,9 @@ impl ValidatorLoop {
                     To::All => None,
                     To::Seat(seat) => session.last_sender.get(&seat).copied(),
                 };
+                if tracing::enabled!(tracing::Level::TRACE) {
+                    session.log_own_vote(&message);
+                }
                 let scope = session.scope;
                 send(&mut self.context, scope, node, message);
             }
@@ -656,6 +659,31 @@ impl EpochSession {
                 due: Some(due),
                 is_compared: false,
             },
+        );
+    }
+
+    /// The simulation checks from these lines that a seat never contradicts itself.
+    fn log_own_vote(&self, message: &Message) {
+        let seats = self.committee.seats();
+        let is_own = message.signer(seats) == Some(self.me);
+        let Some((view, sequence, digest)) = message.claim().filter(|_| is_own) else {
+            return;
+        };
+        let statement = match message {
+            Message::Commit(commit) => Some(commit.value.statement()),
+            _ => None,
+        };
+        tracing::trace!(
+            kind = message.kind(),
+            incarnation = self.scope.incarnation,
+            epoch = self.epoch,
+            seat = self.me.0,
+            quorum = seats.quorum(),
+            view = view.map(|view| view.0),
+            sequence = sequence.0,
+            %digest,
+            statement,
+            "sending a signed vote"
         );
     }
 

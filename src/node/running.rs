@@ -37,7 +37,7 @@ impl Node {
     }
 
     /// Completes when a part ends that never should. The process must then exit with the error.
-    pub(super) async fn failed(&mut self) -> anyhow::Error {
+    pub async fn failed(&mut self) -> anyhow::Error {
         let stopped = |listener| anyhow!("the {listener} listener stopped unexpectedly");
         tokio::select! {
             reason = self.raft.failed() => anyhow!("Raft failed: {reason}"),

@@ -17,27 +17,27 @@ pub struct Evidence {
     pub second: Message,
 }
 
-/// Returns the view, the sequence number and the digest of the value for which a message votes.
-fn claim(message: &Message) -> Option<(Option<View>, Sequence, Digest)> {
-    match message {
-        Message::PrePrepare(message) => Some((
-            Some(message.view),
-            message.sequence,
-            message.value.full_digest(),
-        )),
-        Message::Prepare(message) => Some((Some(message.view), message.sequence, message.digest)),
-        Message::Commit(message) => {
-            Some((Some(message.view), message.sequence, message.value.digest()))
+impl Message {
+    /// Returns the view, the sequence number and the digest of the value for which the message votes.
+    #[must_use]
+    pub fn claim(&self) -> Option<(Option<View>, Sequence, Digest)> {
+        match self {
+            Self::PrePrepare(message) => Some((
+                Some(message.view),
+                message.sequence,
+                message.value.full_digest(),
+            )),
+            Self::Prepare(message) => Some((Some(message.view), message.sequence, message.digest)),
+            Self::Commit(message) => {
+                Some((Some(message.view), message.sequence, message.value.digest()))
+            }
+            Self::Checkpoint(message) => {
+                let head = &message.head;
+                let named = Digest::of(encode(head));
+                Some((None, head.sequence, named))
+            }
+            Self::Stable(_) | Self::ViewChange(_) | Self::NewView(_) | Self::Certificate(_) => None,
         }
-        Message::Checkpoint(message) => {
-            let head = &message.head;
-            let named = Digest::of(encode(head));
-            Some((None, head.sequence, named))
-        }
-        Message::Stable(_)
-        | Message::ViewChange(_)
-        | Message::NewView(_)
-        | Message::Certificate(_) => None,
     }
 }
 
@@ -46,7 +46,7 @@ impl Evidence {
     /// same type, from the same signer, and for the same view and sequence number, but for different values.
     #[must_use]
     pub fn convicts(&self, committee: &Arc<Committee>) -> Option<SeatNo> {
-        let (first, second) = (claim(&self.first)?, claim(&self.second)?);
+        let (first, second) = (self.first.claim()?, self.second.claim()?);
         let seats = committee.seats();
         let signer = self.first.signer(seats)?;
         let contradicts = self.first.kind() == self.second.kind()

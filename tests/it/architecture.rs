@@ -261,6 +261,26 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-web",
         ],
     ),
+    (
+        "aegis-simulation",
+        &[
+            "aegis-api",
+            "aegis-cli",
+            "aegis-client",
+            "aegis-committee",
+            "aegis-config",
+            "aegis-crypto",
+            "aegis-ledger",
+            "aegis-node",
+            "aegis-pbft",
+            "aegis-peers",
+            "aegis-raft",
+            "aegis-sim",
+            "aegis-storage",
+            "aegis-testkit",
+            "aegis-verify",
+        ],
+    ),
     ("aegis", &["aegis-cli"]),
 ];
 
@@ -445,4 +465,16 @@ fn one_crypto_provider_is_linked() {
         !crates.contains("ring"),
         "ring is a dependency; `cargo tree -i ring` shows why"
     );
+}
+
+/// The simulation's guest defines these functions, and so has seeded randomness and a virtual clock.
+#[test]
+fn the_binary_takes_randomness_and_time_from_the_system() {
+    let mut symbols = Command::new("nm");
+    let output = symbols.args(["--dynamic", crate::cluster::bin()]).output();
+    let symbols = String::from_utf8(output.unwrap().stdout).unwrap();
+    for function in ["getrandom", "syscall", "clock_gettime"] {
+        let is_imported = |kind| symbols.contains(&format!(" {kind} {function}@"));
+        assert!(is_imported('U') || is_imported('w'), "{function}");
+    }
 }

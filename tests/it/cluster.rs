@@ -492,6 +492,44 @@ impl Cluster {
         .await
     }
 
+    pub async fn lead(&self, id: u64) {
+        eventually(&format!("node {id} leads"), async || {
+            let request = self.request(Method::POST, id, "/cluster/transfer-leader");
+            request.json(&json!({"to": id})).send().await.ok()?;
+            (self.status(id).await?["leader"] == id).then_some(())
+        })
+        .await;
+    }
+
+    pub async fn settled(&self) {
+        eventually("all nodes have applied the whole log", async || {
+            let mut indexes = Vec::new();
+            for id in self.running() {
+                let status = self.status(id).await?;
+                indexes.extend([
+                    status["last_index"].as_u64()?,
+                    status["applied_index"].as_u64()?,
+                ]);
+            }
+            indexes
+                .iter()
+                .all(|index| *index == indexes[0])
+                .then_some(())
+        })
+        .await;
+    }
+
+    /// Waits until a node raises an alarm, and returns its text.
+    pub async fn raises(&self, id: u64, code: &str) -> String {
+        eventually(&format!("node {id} raises {code}"), async || {
+            let status = self.status(id).await?;
+            let mut alarms = status["alarms"].as_array()?.iter();
+            let alarm = alarms.find(|alarm| alarm["code"] == code)?;
+            Some(alarm["detail"].as_str()?.to_owned())
+        })
+        .await
+    }
+
     pub async fn get(&self, id: u64, path: &str) -> (StatusCode, Value) {
         let answer = self
             .http

@@ -6,15 +6,19 @@
 //! from there on.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::Arc;
 
 use aegis_committee::{MESSAGES, NOTICES};
+use aegis_config::Config;
 use aegis_ledger::Statement;
 use aegis_node::cluster::admin::ADMIN_COMMAND;
 use aegis_peers::{
-    FrameStream, Methods, NodeId, Peer, PeerError, PeerMethod, PeerRefusal, PeerServer,
-    PeerService, Peers,
+    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, Methods, NodeId, Peer,
+    PeerError, PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError,
+    StoreId,
 };
+use aegis_storage::{Store, StoreOptions};
 use bytes::Bytes;
 use futures::future::{self, BoxFuture};
 use futures::{FutureExt as _, StreamExt as _};
@@ -24,7 +28,6 @@ use serde_json::Value;
 use crate::cluster::{Cluster, PATIENCE, eventually};
 use crate::committee::{AGENTS, certificate, decide, verify};
 use crate::doctor::finding;
-use crate::liars::endpoint;
 
 /// The name of an agent, and the name that the deceived nodes see instead.
 const NAME: &[u8; 7] = b"Agent 3";
@@ -96,6 +99,39 @@ fn refusal(error: PeerError) -> PeerRefusal {
         error if error.is_without_effect() => PeerRefusal::unavailable(error),
         error => PeerRefusal::failed(error),
     }
+}
+
+struct Everybody;
+
+impl Membership for Everybody {
+    fn admits(&self, _: NodeId) -> bool {
+        true
+    }
+
+    fn pin_store(&self, _: NodeId, _: StoreId) -> BoxFuture<'_, Result<(), PinError>> {
+        std::future::ready(Ok(())).boxed()
+    }
+}
+
+/// Creates the endpoint of a node from its folder, while the node itself does not run.
+fn endpoint(cluster: &Cluster, node: u64) -> Endpoint {
+    let config = Config::load(&cluster.node_dir(node).join("node.toml")).unwrap();
+    let read = |path: &Path| std::fs::read_to_string(path).unwrap();
+    let store = Store::open(&config.storage.dir, &StoreOptions::default()).unwrap();
+    let found = store.identity();
+    let identity = PeerIdentity {
+        cluster_id: ClusterId(*found.cluster_id.as_bytes()),
+        incarnation: Incarnation(found.incarnation),
+        node_id: NodeId::new(node).unwrap(),
+        store_id: StoreId(found.store_id),
+    };
+    let credentials = Credentials::from_pem(
+        &read(&config.peers.authority),
+        &read(&config.peers.certificate),
+        &read(&config.peers.key),
+    )
+    .unwrap();
+    Endpoint::new(identity, credentials, Arc::new(Everybody)).unwrap()
 }
 
 /// Puts a liar in the place of each node, before any node runs. The nodes then listen at addresses that only their liars

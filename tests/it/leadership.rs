@@ -1,4 +1,4 @@
-//! Leadership, and nodes that only believe that they lead.
+//! Leaders that hand over or stop under load.
 
 use std::collections::BTreeMap;
 use std::error::Error as _;
@@ -7,14 +7,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use aegis_testkit::rights;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
 use crate::ballot::BallotTerms;
-use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
-use crate::faults::Partition;
+use crate::cluster::{Cluster, client, eventually, read};
 use crate::load::{LoadResults, OnFailure, VoteLoad, assert_nothing_lost};
 
 async fn prepared(voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) {
@@ -25,25 +23,6 @@ async fn prepared(voters: u32, proposals: usize) -> (Cluster, Vec<BallotTerms>) 
         ballots.push(cluster.propose(2, &format!("Proposal {n}")).await);
     }
     (cluster, ballots)
-}
-
-/// Only the leader knows the state of its followers, but every node must be able to show it.
-#[tokio::test(flavor = "multi_thread")]
-async fn every_node_shows_the_state_of_the_members() {
-    let cluster = Cluster::start(3).await;
-    let leader = cluster.leader().await;
-    for id in cluster.ids() {
-        eventually("every member is shown as healthy", async || {
-            let status = cluster.status(id).await?;
-            let members = status["members"].as_array()?;
-            let stands = |member: &serde_json::Value| match member["id"].as_u64() == Some(leader) {
-                true => member["state"] == "leading",
-                false => member["state"] == "following" && member["lag"] == 0,
-            };
-            (members.len() == 3 && members.iter().all(stands)).then_some(())
-        })
-        .await;
-    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -245,161 +224,4 @@ fn was_never_accepted(error: &reqwest::Error) -> bool {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stopping_node_answers_or_refuses_new_connections() {
     stops_under_load(cast_until_refused).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn impossible_leadership_transfers_are_refused() {
-    let (mut cluster, _) = prepared(3, 1).await;
-    let leader = cluster.leader().await;
-    for to in [json!(9), json!(0), json!(-1), json!("2"), json!(null)] {
-        let (status, body) = cluster
-            .post(leader, "/cluster/transfer-leader", &json!({"to": to}))
-            .await;
-        assert!(status.is_client_error(), "{to}: {status} {body}");
-    }
-    let silent = leader % 3 + 1;
-    cluster.kill(silent);
-    cluster.knows_silent(leader).await;
-    let (status, body) = cluster
-        .post(leader, "/cluster/transfer-leader", &json!({"to": silent}))
-        .await;
-    assert!(
-        !status.is_success(),
-        "a transfer to a dead node has succeeded: {body}"
-    );
-    assert_eq!(
-        cluster.leader().await,
-        leader,
-        "a refused transfer has changed the leader"
-    );
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_partitioned_leader_accepts_no_write_and_serves_no_stale_read() {
-    if !rights::is_root() {
-        return rights::skip("it needs root to add firewall rules");
-    }
-    let (cluster, ballots) = prepared(20, 1).await;
-    let leader = cluster.leader().await;
-    let others: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != leader)
-        .collect();
-    let ballot = &ballots[0];
-    let partition = Partition::around(&cluster, leader);
-    let cut = ballot.vote(1, "against");
-    let results = cluster.url(leader, &format!("/proposals/{}/results", ballot.proposal));
-    let (write, read) = tokio::join!(
-        cluster
-            .http
-            .post(cluster.url(leader, "/votes"))
-            .json(&cut)
-            .send(),
-        cluster.http.get(&results).send(),
-    );
-    // The write may have reached a log. So its outcome is unknown, and the answer says so.
-    assert_eq!(write.unwrap().status(), StatusCode::GATEWAY_TIMEOUT);
-    assert_eq!(read.unwrap().status(), StatusCode::SERVICE_UNAVAILABLE);
-    let stale = cluster
-        .http
-        .get(format!("{results}?consistency=stale"))
-        .send()
-        .await
-        .unwrap();
-    assert_eq!(stale.status(), StatusCode::OK, "a stale read was refused");
-
-    let vote = ballot.vote(2, "for");
-    eventually("the majority accepts a vote", || async {
-        let answer = cluster
-            .http
-            .post(cluster.url(others[0], "/votes"))
-            .json(&vote)
-            .send()
-            .await
-            .ok()?;
-        answer.status().is_success().then_some(())
-    })
-    .await;
-    let read = cluster.http.get(&results).send().await.unwrap();
-    assert_eq!(
-        read.status(),
-        StatusCode::SERVICE_UNAVAILABLE,
-        "{:?}",
-        read.text().await
-    );
-    drop(partition);
-    cluster.node_ready(leader).await;
-    let (status, body) = cluster.post(leader, "/votes", &cut).await;
-    assert!(
-        status.is_success(),
-        "the same ballot again, after the heal: {status} {body}"
-    );
-    cluster.assert_states_agree().await;
-    assert_eq!(
-        cluster.results(leader, &ballot.proposal).await["results"]["total_votes"],
-        2
-    );
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_paused_leader_serves_no_stale_read_after_it_continues() {
-    let (cluster, ballots) = prepared(20, 1).await;
-    let leader = cluster.leader().await;
-    let others: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != leader)
-        .collect();
-    cluster.signal(leader, "-STOP");
-    let ballot = &ballots[0];
-    let vote = ballot.vote(1, "for");
-    let index = eventually("the others elect a leader and accept a vote", || async {
-        let answer = cluster
-            .http
-            .post(cluster.url(others[0], "/votes"))
-            .json(&vote)
-            .send()
-            .await
-            .ok()?;
-        let index: u64 = answer
-            .headers()
-            .get("aegis-index")?
-            .to_str()
-            .ok()?
-            .parse()
-            .ok()?;
-        answer.status().is_success().then_some(index)
-    })
-    .await;
-    cluster.signal(leader, "-CONT");
-    // The first requests arrive while the node still believes that it leads. It may refuse them, but must serve reads
-    // in the end.
-    let url = cluster.url(leader, &format!("/proposals/{}/results", ballot.proposal));
-    let mut served = 0;
-    let began = Instant::now();
-    while served < 50 {
-        assert!(began.elapsed() < PATIENCE, "the old leader serves no reads");
-        let Ok(answer) = cluster.http.get(&url).send().await else {
-            continue;
-        };
-        if answer.status() == StatusCode::OK {
-            let seen: u64 = answer.headers()["aegis-index"]
-                .to_str()
-                .unwrap()
-                .parse()
-                .unwrap();
-            let body: Value = answer.json().await.unwrap();
-            assert!(
-                seen >= index,
-                "a linearizable read at {seen} after a vote at {index}"
-            );
-            assert_eq!(body["results"]["total_votes"], 1);
-            served += 1;
-        }
-    }
-    let second = ballot.vote(2, "for");
-    let (status, body) = cluster.post(leader, "/votes", &second).await;
-    assert_eq!(status, StatusCode::CREATED, "{body}");
-    cluster.assert_states_agree().await;
 }

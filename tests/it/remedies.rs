@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
-use std::sync::atomic::Ordering;
 
 use aegis_answers::RemedyCommand;
 use aegis_crypto::{Digest, Jwk};
@@ -18,7 +17,6 @@ use crate::cluster::{Cluster, bin, eventually, read};
 use crate::committee::certificate;
 use crate::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::histories::Fork;
-use crate::liars::LyingLeader;
 use crate::monitoring::project;
 
 /// The proposal whose vote is halted.
@@ -31,6 +29,8 @@ macro_rules! pasted_by {
             #[expect(unreachable_patterns, reason = "several tests paste the same command")]
             match command {
                 $($(RemedyCommand::$command { .. } => stringify!($command),)+)+
+                // This needs a leader that lies, so the scenario `a_leader_that_drops_ballots_is_replaced` pastes it.
+                RemedyCommand::Trust { .. } => "Trust",
             }
         }
 
@@ -53,7 +53,6 @@ pasted_by! {
     a_founding_over_a_working_committee_raises_an_alarm: RemoveFile;
     the_level_is_released_and_raised: ReleaseLevel, RaiseLevel;
     wrong_clocks_are_corrected: Status, CorrectTime;
-    a_distrusted_leader_is_trusted_again: Trust;
     a_forked_history_is_restored_with_its_certificate: SaveOwnState, RestoreOwnState;
     a_halted_vote_is_counted_and_repeated: ListHalted, Resume;
     ten_years_of_neglect_are_repaired: Autopilot, Renew, CommitteeStatus, SaveSnapshot;
@@ -536,23 +535,6 @@ async fn wrong_clocks_are_corrected(shell: &mut Shell) {
     shell.paste(&cluster, &ahead, RemedyCommand::CorrectTime);
     is_gone(&cluster, "ledger_time_ahead").await;
     is_gone(&cluster, "clocks_differ").await;
-}
-
-async fn a_distrusted_leader_is_trusted_again(shell: &mut Shell) {
-    let scene = LyingLeader::begin(&[3], 2_000).await;
-    scene.lies.store(true, Ordering::SeqCst);
-    let ballot = scene.propose("Dropped", 120).await;
-    assert!(!scene.vote(&ballot, 3, "against").await.is_success());
-    for id in 2..=4 {
-        scene
-            .cluster
-            .metric_is(id, "aegis_nodes_distrusted", 1.0)
-            .await;
-    }
-    scene.lies.store(false, Ordering::SeqCst);
-    let distrusted = finding(&scene.cluster, "distrusted_node").await;
-    shell.paste(&scene.cluster, &distrusted, RemedyCommand::Trust { id: 1 });
-    is_gone(&scene.cluster, "distrusted_node").await;
 }
 
 async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {

@@ -7,7 +7,6 @@ use aegis_testkit::secret;
 use serde_json::Value;
 
 use crate::cluster::{Cluster, aegis_ok, eventually};
-use crate::false_times::at_level;
 
 /// One node with a seat, and the group `ops` of three agents.
 async fn cluster_with_group() -> Cluster {
@@ -243,7 +242,10 @@ async fn an_export_of_the_audit_log_repeats_the_lowest_role_and_names_the_others
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_delegation_is_revoked_if_the_level_of_the_snapshot_cannot_store_its_end() {
     let mut cluster = Cluster::init(1);
-    cluster.start_all_with(at_level(2));
+    cluster.start_all_with(|node| {
+        node.env("AEGIS__CLUSTER__LEVEL", "2")
+            .env("AEGIS__CLUSTER__LEVEL_MAX", "2");
+    });
     cluster.ready().await;
     cluster.register(1, 2).await;
     aegis_files::secret::create(&cluster.dir.path().join("a1.pem"), &secret(1).to_pem()).unwrap();

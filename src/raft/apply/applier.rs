@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Instant;
 use std::{io, vec};
 
+use aegis_crypto::Digest;
 use aegis_ledger::Archive;
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -207,6 +208,13 @@ impl Applier {
             }));
         }
         self.state.last = Some(at);
+        tracing::trace!(
+            target: LOG_TARGET,
+            index = at.index,
+            term = at.leader_id.term,
+            digest = %Digest::of(record::encode(&entry.payload)),
+            "applying an entry"
+        );
         match entry.payload {
             EntryPayload::Blank => Ok(AppliedCommand::default()),
             EntryPayload::Membership(membership) => {

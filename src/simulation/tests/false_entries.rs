@@ -5,46 +5,18 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::Step;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::*;
+use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster};
+use aegis_simulation::lies::{OTHER_RESTORE, cast, keyed};
+use aegis_simulation::pretender::{LogRecord, Pretender, entry};
 use aegis_testkit::secret;
-use reqwest::StatusCode;
 use serde_json::json;
 
-use crate::ballot::BallotTerms;
-use crate::cluster::{Cluster, eventually};
-use crate::committee::{AGENTS, certificate, verify};
-use crate::false_times::{HOUR_MS, at_level, vote_of_an_hour};
-use crate::pretender::{Pretender, Stamped, now_ms};
+use crate::support::{HOUR_MS, WITNESS, assert_tables_agree, begun, vote_of_an_hour};
 
 const PROPOSAL: ProposalNo = ProposalNo(1);
-const OTHER_RESTORE: Command = Command::Restored {
-    incarnation: 7,
-    head: Digest::ZERO,
-};
-
-/// All entries of these tests have the same idempotency key.
-fn keyed(principal: Principal, command: Command) -> Entry {
-    let request = Some(RequestKey {
-        key: "used".to_owned(),
-        body: Digest::ZERO,
-    });
-    Entry {
-        principal,
-        request,
-        command,
-    }
-}
-
-fn cast(terms: &BallotTerms, voter: u32, signer: u32) -> Command {
-    let vote = BallotTerms::signed(signer, &terms.claims(voter, "for"));
-    let jws = vote["signature"].as_str().unwrap().to_owned();
-    Command::Cast(vec![Ballot {
-        jws,
-        justification: None,
-    }])
-}
 
 /// Returns commands that would skew the vote, and at least one of every other kind.
-fn commands(terms: &BallotTerms) -> Vec<Command> {
+fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
     let (agent, key) = (
         || "a3".parse::<AgentId>().unwrap(),
         || Jwk::from(secret(9).public()),
@@ -89,7 +61,7 @@ fn commands(terms: &BallotTerms) -> Vec<Command> {
         },
         tally.into(),
         cancel.into(),
-        cast(terms, 3, 9),
+        cast(cluster, terms, 3, 9),
         Command::RegisterAgents(vec![unattested]),
         Command::RemoveAgent { agent: agent() },
         Command::ReplaceKey {
@@ -112,7 +84,7 @@ fn commands(terms: &BallotTerms) -> Vec<Command> {
         },
         Command::Act(
             acts::CorrectTime {
-                ledger_time: LedgerTime(now_ms()),
+                ledger_time: LedgerTime(cluster.now_ms()),
             }
             .into(),
         ),
@@ -143,11 +115,17 @@ fn commands(terms: &BallotTerms) -> Vec<Command> {
     commands
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
-    let (mut cluster, terms) = vote_of_an_hour(|_| {}).await;
-    let liar = Pretender::replace(&mut cluster, 3).await;
-    let (term, _) = liar.last;
+#[test]
+fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
+    let mut cluster = Cluster::with_committee();
+    let terms = vote_of_an_hour(&mut cluster);
+    let liar = Pretender::replace(&mut cluster, 3);
+    let (term, commands) = (liar.last.0, commands(&mut cluster, &terms));
+    for command in commands.clone() {
+        let entry = keyed(Principal::System, command).encode();
+        let ahead = LogRecord::command(term + 1, cluster.now_ms() + 2 * HOUR_MS, &entry);
+        assert!(!liar.append(&mut cluster, 2, term + 2, &[ahead]));
+    }
     let principals = [
         Principal::System,
         Principal::Administrator,
@@ -155,83 +133,74 @@ async fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
         Principal::Voters,
         Principal::named("a3").unwrap(),
     ];
-    for command in commands(&terms) {
-        let entry = keyed(Principal::System, command).encode();
-        let ahead = Stamped {
-            term: term + 1,
-            stamp_ms: now_ms() + 2 * HOUR_MS,
-            entry,
-        };
-        assert!(!liar.append(2, term + 2, liar.last, &[ahead]).await);
-    }
-    let entry = keyed(Principal::System, OTHER_RESTORE).encode();
-    let restore = Stamped {
-        term: term + 1,
-        stamp_ms: now_ms(),
-        entry,
-    };
-    assert!(!liar.append(2, term + 2, liar.last, &[restore]).await);
     let mut applied = 0;
-    for command in commands(&terms) {
+    for command in commands {
         for principal in &principals {
-            let entry = keyed(principal.clone(), command.clone());
-            applied += u32::from(
-                liar.forward(
+            for make in [entry, keyed] {
+                applied += u32::from(liar.forward(
+                    &mut cluster,
                     1,
-                    Entry {
-                        request: None,
-                        ..entry.clone()
-                    },
-                )
-                .await,
-            );
-            applied += u32::from(liar.forward(1, entry).await);
+                    make(principal.clone(), command.clone()),
+                ));
+            }
         }
     }
     assert!(
         applied > 150,
         "only {applied} entries have reached the ledger"
     );
-    let cleaned = Command::ReportCleaning {
-        node: 2,
-        index: LogIndex(liar.last.1),
-    };
-    for command in [OTHER_RESTORE, cleaned] {
-        assert!(!liar.forward(1, keyed(Principal::System, command)).await);
-    }
 
     for voter in 3..=AGENTS {
-        let (status, body) = cluster
-            .post(2, "/votes", &terms.vote(voter, "against"))
-            .await;
-        assert_eq!(status, StatusCode::CREATED, "{body}");
+        cluster.vote(2, &terms, voter, "against").is(201);
     }
-    let certified = verify(&cluster, &certificate(&cluster, 2, &terms.proposal).await);
-    let statement = Statement::parse(certified.statement()).unwrap();
+    let statement = cluster.certified(2, &terms.proposal);
     assert_eq!(
         (statement.outcome, statement.ballots_count, statement.round),
         (Outcome::Rejected, u64::from(AGENTS), 1)
     );
-    cluster.assert_states_agree().await;
+    assert_tables_agree(&mut cluster);
+}
+
+#[test]
+fn c7_a_false_record_of_a_restore_has_no_effect() {
+    let mut cluster = begun(Cluster::with_committee());
+    let liar = Pretender::replace(&mut cluster, 3);
+    let (term, restore) = (liar.last.0, keyed(Principal::System, OTHER_RESTORE));
+    let record = LogRecord::command(term + 1, cluster.now_ms(), &restore.clone().encode());
+    assert!(!liar.append(&mut cluster, 2, term + 2, &[record]));
+    assert!(!liar.forward(&mut cluster, 1, restore));
+    let proposal = cluster.decide(1, "Afterwards");
+    assert_eq!(cluster.certified(1, &proposal).incarnation, 0);
+}
+
+#[test]
+fn c11_no_node_reports_the_cleaning_of_another() {
+    let mut cluster = begun(Cluster::of(3));
+    let liar = Pretender::replace(&mut cluster, 3);
+    let [of_another, own] = [2, 3].map(|node| {
+        let index = LogIndex(liar.last.1);
+        liar.forward(
+            &mut cluster,
+            1,
+            keyed(Principal::System, Command::ReportCleaning { node, index }),
+        )
+    });
+    assert!(!of_another && own);
 }
 
 /// Below level 7, the ledger answers the second entry with the receipt of the first one.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_ballot_behind_a_stored_answer_is_submitted_again() {
-    let (mut cluster, terms): (Cluster, _) = vote_of_an_hour(at_level(6)).await;
-    let liar = Pretender::replace(&mut cluster, 4).await;
-    let [first, hidden] = [3, 4].map(|voter| keyed(Principal::Voters, cast(&terms, voter, voter)));
-    assert!(liar.forward(1, first).await);
-    assert!(liar.forward(1, hidden.clone()).await);
-    let _open = liar
-        .announce(Entry {
-            request: None,
-            ..hidden
-        })
-        .await;
-    eventually("the hidden ballot counts", async || {
-        let results = cluster.results(2, &terms.proposal).await;
-        (results["results"]["total_votes"] == json!(4)).then_some(())
-    })
-    .await;
+#[test]
+fn c2_a_ballot_behind_a_stored_answer_is_submitted_again() {
+    let mut cluster = Cluster::with_committee();
+    cluster.hold_at_level(6);
+    let terms = vote_of_an_hour(&mut cluster);
+    let liar = Pretender::replace(&mut cluster, WITNESS);
+    let [first, hidden] = [3, 4].map(|voter| cast(&mut cluster, &terms, voter, voter));
+    for command in [first, hidden.clone()] {
+        assert!(liar.forward(&mut cluster, 1, keyed(Principal::Voters, command)));
+    }
+    liar.announce(&mut cluster, entry(Principal::Voters, hidden));
+    cluster.shown(2, "/proposals/prop_1/results", |it| {
+        it["results"]["total_votes"] == 4
+    });
 }

@@ -1,0 +1,170 @@
+//! The driver's own requests, as the administrator. It speaks HTTP/1.0, whose answers end with their connection.
+
+use std::io::{ErrorKind, Read as _, Write as _};
+use std::net::{Shutdown, SocketAddrV4};
+use std::time::Duration;
+
+use mio::net::UnixStream;
+use serde_json::Value;
+
+use super::{API_PORT, Cluster, OPERATOR};
+use crate::world::{World, address};
+
+const API: &str = "/api/v1/consensus";
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+/// A request whose answer is on its way. Dropping this closes the connection.
+pub struct Exchange {
+    socket: UnixStream,
+    answer: Vec<u8>,
+}
+
+impl Exchange {
+    /// Returns `None` if the port refuses the connection.
+    pub(super) fn begin(world: &mut World, to: SocketAddrV4, request: &[u8]) -> Option<Self> {
+        let mut socket = world.connect(OPERATOR, to)?;
+        socket.write_all(request).unwrap();
+        world.flush();
+        let answer = Vec::new();
+        Some(Self { socket, answer })
+    }
+
+    pub(super) fn end_request(&self, world: &mut World) {
+        self.socket.shutdown(Shutdown::Write).unwrap();
+        world.flush();
+    }
+
+    fn has_ended(&mut self) -> bool {
+        let read = self.socket.read_to_end(&mut self.answer);
+        !read.is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
+    }
+}
+
+impl Drop for Exchange {
+    fn drop(&mut self) {
+        self.socket.shutdown(Shutdown::Both).unwrap();
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Answer {
+    pub status: u16,
+    pub headers: String,
+    pub text: String,
+    /// `Null` if the text is not JSON.
+    pub body: Value,
+}
+
+impl Answer {
+    fn parse(bytes: &[u8]) -> Option<Self> {
+        let (headers, text) = str::from_utf8(bytes).ok()?.split_once("\r\n\r\n")?;
+        Some(Self {
+            status: headers.split(' ').nth(1)?.parse().ok()?,
+            headers: headers.to_owned(),
+            text: text.to_owned(),
+            body: serde_json::from_str(text).unwrap_or_default(),
+        })
+    }
+
+    /// Checks the status, and returns the body.
+    #[track_caller]
+    pub fn is(self, status: u16) -> Value {
+        assert_eq!(self.status, status, "{}", self.text);
+        self.body
+    }
+
+    /// Checks that this is a refusal with this code that says when to retry.
+    #[track_caller]
+    pub fn is_temporary(self, code: &str) {
+        assert!(self.headers.contains("retry-after: "), "{self:?}");
+        assert_eq!(self.is(503)["code"], code);
+    }
+}
+
+impl Cluster {
+    pub(super) fn finish(&mut self, mut exchange: Exchange, timeout: Duration) -> Option<Vec<u8>> {
+        let limit = self.world.now() + timeout;
+        while !exchange.has_ended() {
+            if self.world.now() >= limit {
+                return None;
+            }
+            self.step(limit);
+        }
+        Some(std::mem::take(&mut exchange.answer))
+    }
+
+    fn request(&mut self, id: u64, head: &str, body: &str) -> Option<Exchange> {
+        let (to, token) = (address(id, API_PORT), self.read("c/operator/admin.token"));
+        let (token, length) = (token.trim(), body.len());
+        let request = format!(
+            "{head}\r\nhost: {to}\r\nauthorization: Bearer {token}\r\ncontent-length: {length}\r\n\r\n{body}"
+        );
+        Exchange::begin(&mut self.world, to, request.as_bytes())
+    }
+
+    /// Waits for the answer. Returns `None` if there is none.
+    pub fn answer(&mut self, exchange: Option<Exchange>) -> Option<Answer> {
+        Answer::parse(&self.finish(exchange?, TIMEOUT)?)
+    }
+
+    /// Sends a POST request without waiting for the answer. A `key` makes it idempotent.
+    pub fn send(
+        &mut self,
+        id: u64,
+        path: &str,
+        key: Option<&str>,
+        body: &Value,
+    ) -> Option<Exchange> {
+        self.note(OPERATOR, format_args!("POST {path} to node {id}"));
+        let key = key.map_or_else(String::new, |key| format!("\r\nidempotency-key: {key}"));
+        let head = format!("POST {API}{path} HTTP/1.0\r\ncontent-type: application/json{key}");
+        self.request(id, &head, &body.to_string())
+    }
+
+    pub fn try_post(
+        &mut self,
+        id: u64,
+        path: &str,
+        key: Option<&str>,
+        body: &Value,
+    ) -> Option<Answer> {
+        let exchange = self.send(id, path, key, body);
+        self.answer(exchange)
+    }
+
+    #[track_caller]
+    pub fn post(&mut self, id: u64, path: &str, body: &Value) -> Answer {
+        self.try_post(id, path, None, body)
+            .expect("the node answers")
+    }
+
+    /// Requests a path outside the API, such as `/readyz`.
+    pub fn get_root(&mut self, id: u64, path: &str) -> Option<Answer> {
+        let exchange = self.request(id, &format!("GET {path} HTTP/1.0"), "");
+        self.answer(exchange)
+    }
+
+    pub fn try_get(&mut self, id: u64, path: &str) -> Option<Answer> {
+        self.get_root(id, &format!("{API}{path}"))
+    }
+
+    #[track_caller]
+    pub fn get(&mut self, id: u64, path: &str) -> Answer {
+        self.try_get(id, path).expect("the node answers")
+    }
+
+    /// Reads from the node's own data. Returns `None` unless the status is 200.
+    pub fn get_stale(&mut self, id: u64, path: &str) -> Option<Answer> {
+        let separator = if path.contains('?') { '&' } else { '?' };
+        let answer = self.try_get(id, &format!("{path}{separator}consistency=stale"));
+        answer.filter(|answer| answer.status == 200)
+    }
+
+    /// Waits until the node's own data meet a condition.
+    #[track_caller]
+    pub fn shown(&mut self, id: u64, path: &str, condition: impl Fn(&Value) -> bool) -> Value {
+        self.until(&format!("{path} is as expected on node {id}"), |this| {
+            Some(this.get_stale(id, path)?.body).filter(&condition)
+        })
+    }
+}

@@ -1,0 +1,111 @@
+//! What guests report. The invariants are checked on these facts, and the trace shows them.
+
+use std::fmt;
+use std::str::FromStr;
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Fact {
+    /// A node has logged a line.
+    Logged(LogLine),
+    /// A sync has ended.
+    Synced,
+    /// The cluster has acknowledged a proposal.
+    Proposed { title: String, proposal: String },
+    /// A client is about to send a ballot.
+    Casting(Ballot),
+    /// The cluster has acknowledged a ballot.
+    Cast(Ballot),
+    /// A linearizable read of a proposal's ballots, which began after `after` ballots were acknowledged.
+    Read {
+        after: usize,
+        proposal: String,
+        ballots: Vec<Ballot>,
+    },
+    /// A request has failed, so a write may or may not have taken effect.
+    Failed(String),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Ballot {
+    pub proposal: String,
+    pub round: u32,
+    pub voter: String,
+    /// `None` in the list of a secret vote.
+    pub choice: Option<String>,
+}
+
+impl Ballot {
+    /// Whether this ballot, as a node lists it, is the one that a client has sent.
+    #[must_use]
+    pub fn shows(&self, sent: &Self) -> bool {
+        (&self.proposal, self.round, &self.voter) == (&sent.proposal, sent.round, &sent.voter)
+            && (self.choice.is_none() || self.choice == sent.choice)
+    }
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct LogLine {
+    pub level: String,
+    pub target: String,
+    pub message: String,
+    pub fields: Vec<(String, String)>,
+}
+
+impl LogLine {
+    #[must_use]
+    pub fn optional<T: FromStr>(&self, field: &str) -> Option<T> {
+        let (_, value) = self.fields.iter().find(|(name, _)| name == field)?;
+        value.parse().ok()
+    }
+
+    #[must_use]
+    pub fn field<T: FromStr>(&self, field: &str) -> T {
+        self.optional(field)
+            .unwrap_or_else(|| panic!("this line has no valid `{field}`: {self}"))
+    }
+}
+
+impl fmt::Display for LogLine {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}: {}", self.level, self.target, self.message)?;
+        self.fields
+            .iter()
+            .try_for_each(|(name, value)| write!(f, " {name}={value}"))
+    }
+}
+
+impl fmt::Display for Ballot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            proposal,
+            round,
+            voter,
+            choice,
+        } = self;
+        let choice = choice.as_deref().unwrap_or("secret");
+        write!(
+            f,
+            "the ballot `{choice}` of {voter} on {proposal} in round {round}"
+        )
+    }
+}
+
+impl fmt::Display for Fact {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Logged(line) => line.fmt(f),
+            Self::Synced => write!(f, "a sync has ended"),
+            Self::Proposed { title, proposal } => {
+                write!(f, "{title} is acknowledged as {proposal}")
+            }
+            Self::Casting(ballot) => write!(f, "sending {ballot}"),
+            Self::Cast(ballot) => write!(f, "{ballot} is acknowledged"),
+            Self::Read {
+                proposal, ballots, ..
+            } => write!(f, "a read shows {} ballots on {proposal}", ballots.len()),
+            Self::Failed(error) => write!(f, "a request has failed: {error}"),
+        }
+    }
+}

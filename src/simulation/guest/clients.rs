@@ -1,0 +1,149 @@
+//! Agents that propose, vote and read with the Rust client, and report what the cluster has answered.
+
+use std::cell::{Cell, RefCell};
+use std::time::Duration;
+
+use aegis_client::encryption::{CommitteeSource, to_sign};
+use aegis_client::{CheckedBallotForm, Client, ClientError, Signer, VoterInput};
+use aegis_ledger::Choice;
+use aegis_sim::random::Random;
+use aegis_simulation::fact::{Ballot, Fact};
+use aegis_simulation::order::Load;
+use aegis_testkit::{id, secret};
+use anyhow::{Result, anyhow};
+use futures::future::join_all;
+use serde_json::json;
+use tokio::runtime::Builder;
+use tokio::time::{Instant, sleep};
+
+use crate::system::report;
+
+const AUTHORS: u32 = 2;
+const TIMEOUT: Duration = Duration::from_secs(8);
+
+pub(crate) fn run(load: &Load) -> Result<()> {
+    let provider = rustls::crypto::aws_lc_rs::default_provider();
+    let installed = provider.install_default();
+    installed.map_err(|_| anyhow!("rustls has a provider already"))?;
+    let runtime = Builder::new_current_thread().enable_all().build()?;
+    let clients = Clients {
+        load,
+        client: Client::new(&load.endpoints, None, None, TIMEOUT)?,
+        random: RefCell::new(Random::new(load.seed)),
+        acknowledged: Cell::new(0),
+    };
+    runtime.block_on(join_all(
+        (1..=AUTHORS).map(|author| clients.propose_often(author)),
+    ));
+    Ok(())
+}
+
+struct Clients<'l> {
+    load: &'l Load,
+    client: Client,
+    random: RefCell<Random>,
+    /// The number of ballots that the cluster has acknowledged.
+    acknowledged: Cell<usize>,
+}
+
+fn report_failure<T>(result: Result<T, ClientError>) -> Option<T> {
+    result
+        .inspect_err(|error| report(Fact::Failed(error.to_string())))
+        .ok()
+}
+
+impl Clients<'_> {
+    fn draw(&self, least: u64, most: u64) -> u64 {
+        self.random.borrow_mut().between(least, most)
+    }
+
+    async fn pause(&self, longest_ms: u64) {
+        sleep(Duration::from_millis(self.draw(0, longest_ms))).await;
+    }
+
+    fn through_any_node(&self) -> Client {
+        let first = self.random.borrow_mut().pick(&self.load.endpoints);
+        self.client.preferring(first.unwrap())
+    }
+
+    async fn propose_often(&self, author: u32) {
+        let ends_at = Instant::now() + self.load.duration;
+        for number in (1..).take_while(|_| Instant::now() < ends_at) {
+            self.pause(1_000).await;
+            let proposed = self.propose(author, format!("Motion {author}.{number}"));
+            if let Some(proposal) = report_failure(proposed.await) {
+                let voters = (1..=self.load.voters).filter(|_| self.draw(1, 10) > 1);
+                join_all(voters.map(|voter| self.vote_and_read(&proposal, voter))).await;
+            }
+        }
+    }
+
+    async fn propose(&self, author: u32, title: String) -> Result<String, ClientError> {
+        let mut document = json!({
+            "title": title, "description": "", "type": "decision", "content": {}, "open": true,
+            "voting_period_s": self.draw(3, 20),
+        });
+        if self.load.secret_votes && self.draw(1, 8) == 1 {
+            document["metadata"] = json!({"aegis": {"results": "secret"}});
+        }
+        let (id, key) = (&id(author), &secret(author));
+        let (client, document) = (self.through_any_node(), document.to_string());
+        let submitted = client.submit_signed(&document, Signer { id, key }).await?;
+        let proposal = submitted.proposal_id.to_string();
+        report(Fact::Proposed {
+            title,
+            proposal: proposal.clone(),
+        });
+        Ok(proposal)
+    }
+
+    async fn vote_and_read(&self, proposal: &str, voter: u32) {
+        self.pause(4_000).await;
+        report_failure(self.vote(proposal, voter).await);
+        report_failure(self.read(proposal).await);
+    }
+
+    async fn vote(&self, proposal: &str, voter: u32) -> Result<(), ClientError> {
+        let (id, key, client) = (&id(voter), &secret(voter), self.through_any_node());
+        let choices = [Choice::For, Choice::For, Choice::Against, Choice::Abstain];
+        let choice = *self.random.borrow_mut().pick(&choices).unwrap();
+        let form = CheckedBallotForm::read(&client, proposal).await?;
+        let mut input = VoterInput::plain(choice);
+        input.said = to_sign(&client, &form, id, input.said, || {
+            Ok(CommitteeSource::Nodes)
+        })
+        .await?;
+        let ballot = Ballot {
+            proposal: proposal.to_owned(),
+            round: form.form.round,
+            voter: id.to_string(),
+            choice: Some(choice.as_str().to_owned()),
+        };
+        report(Fact::Casting(ballot.clone()));
+        Signer { id, key }.cast(&client, &form.form, &input).await?;
+        report(Fact::Cast(ballot));
+        self.acknowledged.update(|count| count + 1);
+        Ok(())
+    }
+
+    async fn read(&self, proposal: &str) -> Result<(), ClientError> {
+        let after = self.acknowledged.get();
+        let client = match self.load.stale_reads {
+            true => self.through_any_node().reading_stale(),
+            false => self.through_any_node(),
+        };
+        let listed = client.votes(proposal).await?.into_iter();
+        let ballots = listed.map(|vote| Ballot {
+            proposal: proposal.to_owned(),
+            round: vote.round,
+            voter: vote.voter.to_string(),
+            choice: vote.vote,
+        });
+        report(Fact::Read {
+            after,
+            proposal: proposal.to_owned(),
+            ballots: ballots.collect(),
+        });
+        Ok(())
+    }
+}

@@ -1,0 +1,94 @@
+//! A node with the runtimes of `aegis serve`. It is honest until the driver orders a lie.
+
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+use aegis_config::Config;
+use aegis_ledger::{CheckedBallot, Command, Entry};
+use aegis_node::AdmissionControl;
+use aegis_peers::NodeId;
+use aegis_raft::{Admission, Decline};
+use aegis_simulation::order::{Declined, NodeOrder};
+use anyhow::Result;
+use tokio::runtime::Builder;
+
+use crate::orders::Orders;
+use crate::{logs, system};
+
+pub(crate) fn run(config: &Path) -> Result<()> {
+    logs::report()?;
+    let metrics = system::with_racing_clock(aegis_api::metrics::install)?;
+    let config = Config::load(config)?;
+    let core = Builder::new_current_thread().enable_all().build()?;
+    let edge = Builder::new_multi_thread().enable_all().build()?;
+    let declined = Arc::<Mutex<Declined>>::default();
+    let admitting = |honest| -> Arc<dyn Admission> {
+        let declined = Arc::clone(&declined);
+        Arc::new(LyingAdmission { honest, declined })
+    };
+    core.block_on(async {
+        let orders = Orders::listen(config.peers.listen.ip()).await?;
+        let mut node = aegis_node::start(config, metrics, None, edge.handle(), admitting).await?;
+        loop {
+            let (order, reply) = tokio::select! {
+                error = node.failed() => return Err(error),
+                order = orders.next() => order?,
+            };
+            match order {
+                NodeOrder::Stop => {
+                    reply.send(()).await?;
+                    return node.stop().await;
+                }
+                NodeOrder::Decline(these) => {
+                    *declined.lock().unwrap() = these;
+                    reply.send(()).await?;
+                }
+                NodeOrder::Submit(entry) => {
+                    let committed = node.raft().submit(entry.into()).await;
+                    let answer = committed.ok().map(|it| it.answer.to_vec());
+                    reply.send(answer).await?;
+                }
+            }
+        }
+    })
+}
+
+struct LyingAdmission {
+    honest: Arc<AdmissionControl>,
+    declined: Arc<Mutex<Declined>>,
+}
+
+impl LyingAdmission {
+    fn declines(&self, payload: &[u8]) -> bool {
+        let declined = self.declined.lock().unwrap();
+        match Entry::decode(payload).map(|entry| entry.command) {
+            Ok(Command::Cast(ballots)) if !declined.ballots_of.is_empty() => {
+                let mut ballots = ballots.iter().flat_map(|it| CheckedBallot::parse(&it.jws));
+                ballots.any(|ballot| declined.ballots_of.contains(ballot.voter.as_str()))
+            }
+            Ok(Command::JointKey(message)) => declined.key_messages_of == Some(message.seat.0),
+            _ => false,
+        }
+    }
+}
+
+impl Admission for LyingAdmission {
+    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
+        if self.declines(payload) {
+            return Err(Decline::Busy);
+        }
+        self.honest.admit(from, payload)
+    }
+
+    fn is_false(&self, payload: &[u8]) -> bool {
+        self.honest.is_false(payload)
+    }
+
+    fn may_lead(&self, node: NodeId) -> bool {
+        self.honest.may_lead(node)
+    }
+
+    fn stamp_refused(&self) {
+        self.honest.stamp_refused();
+    }
+}

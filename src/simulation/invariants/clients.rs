@@ -1,0 +1,52 @@
+//! What the clients have sent, and what the cluster has acknowledged. Invariant 4 is checked on each read.
+
+use std::collections::BTreeMap;
+
+use super::Invariant;
+use crate::fact::{Ballot, Fact};
+
+#[derive(Default)]
+pub struct ClientHistory {
+    /// The id of each acknowledged proposal, by its title.
+    pub proposals: BTreeMap<String, String>,
+    /// Each ballot with the time at which it was sent.
+    pub sent: Vec<(u64, Ballot)>,
+    pub acknowledged: Vec<Ballot>,
+}
+
+impl ClientHistory {
+    pub(super) fn check(&mut self, clock_ms: u64, fact: &Fact, trusts_raft: bool) {
+        match fact {
+            Fact::Proposed { title, proposal } => {
+                self.proposals.insert(title.clone(), proposal.clone());
+            }
+            Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
+            Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
+            Fact::Read {
+                after,
+                proposal,
+                ballots,
+            } if trusts_raft => {
+                let missing = self.first_missing(*after, proposal, ballots);
+                Invariant::LinearizableReads.require(missing.is_none(), || {
+                    format!("a read lacks {}", missing.unwrap())
+                });
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns one of the first `count` acknowledged ballots that is missing in the list of a proposal's ballots.
+    #[must_use]
+    pub fn first_missing(
+        &self,
+        count: usize,
+        proposal: &str,
+        listed: &[Ballot],
+    ) -> Option<&Ballot> {
+        let mut expected = self.acknowledged[..count]
+            .iter()
+            .filter(|it| it.proposal == proposal);
+        expected.find(|ballot| !listed.iter().any(|it| it.shows(ballot)))
+    }
+}

@@ -1,0 +1,149 @@
+//! What must be true in every run. SECURITY.md is the specification.
+//!
+//! This module checks each fact when it is reported. `review` checks what only the end of a run can show.
+
+mod clients;
+mod log;
+mod signatures;
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+pub use self::clients::ClientHistory;
+use self::log::LogHistory;
+pub use self::signatures::Signatures;
+use crate::fact::{Fact, LogLine};
+use crate::world::Host;
+
+/// A clock that is this close to the true time is right.
+pub const CLOCK_ERROR_MAX_MS: u64 = 1_000;
+
+/// Raft trusts its members, so the first four apply only until a node lies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Invariant {
+    OneLog = 1,
+    SameTables,
+    NothingLost,
+    LinearizableReads,
+    OneSignature,
+    OneResult,
+    BallotsCount,
+    HonestNodesRun,
+    Recovery,
+}
+
+impl fmt::Display for Invariant {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let sentence = match self {
+            Self::OneLog => "a term has one leader, and a committed entry never changes",
+            Self::SameTables => "nodes at the same index have the same tables",
+            Self::NothingLost => "an acknowledged write is never lost, and takes effect once",
+            Self::LinearizableReads => "a read sees every write that was acknowledged before it",
+            Self::OneSignature => "an honest seat signs one value for a slot, and one history",
+            Self::OneResult => "a round has at most one certified result, and it is right",
+            Self::BallotsCount => {
+                "a ballot that the seats hold counts, or the closing is contested"
+            }
+            Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
+            Self::Recovery => "once the faults end, the cluster works and the doctor says so",
+        };
+        write!(f, "invariant {} ({sentence})", *self as u8)
+    }
+}
+
+impl Invariant {
+    #[track_caller]
+    pub fn require(self, holds: bool, detail: impl FnOnce() -> String) {
+        assert!(holds, "{self} is violated: {}", detail());
+    }
+}
+
+#[derive(Default)]
+pub struct Invariants {
+    liars: BTreeSet<Host>,
+    /// The nodes whose clocks were wrong at some time.
+    wrong_clocks: BTreeSet<Host>,
+    distrusted: BTreeSet<Host>,
+    last_leader: Option<Host>,
+    log: LogHistory,
+    pub clients: ClientHistory,
+    pub signatures: Signatures,
+}
+
+impl Invariants {
+    pub fn add_liar(&mut self, node: Host) {
+        self.liars.insert(node);
+    }
+
+    #[must_use]
+    pub const fn liars(&self) -> &BTreeSet<Host> {
+        &self.liars
+    }
+
+    /// The nodes that an honest node has distrusted at some time.
+    pub(crate) fn distrusted(&self) -> BTreeSet<Host> {
+        self.distrusted.clone()
+    }
+
+    /// The leader that any node has named last.
+    pub(crate) const fn last_leader(&self) -> Option<Host> {
+        self.last_leader
+    }
+
+    pub(crate) fn note_clock(&mut self, node: Host, offset_ms: i64) {
+        if offset_ms.unsigned_abs() > CLOCK_ERROR_MAX_MS {
+            self.wrong_clocks.insert(node);
+        }
+    }
+
+    /// `clock_ms` is what the clock of the host shows.
+    pub(crate) fn check(&mut self, host: Host, clock_ms: u64, fact: &Fact) {
+        let trusts_raft = self.liars.is_empty();
+        let Fact::Logged(line) = fact else {
+            return self.clients.check(clock_ms, fact, trusts_raft);
+        };
+        if line.message == "leader changed" {
+            self.last_leader = line.optional("leader").or(self.last_leader);
+        }
+        if trusts_raft {
+            self.log.check(host, line);
+        }
+        let is_honest = !self.liars.contains(&host);
+        self.signatures.check(host, is_honest, clock_ms, line);
+        self.check_health(host, line);
+    }
+
+    fn check_health(&mut self, node: Host, line: &LogLine) {
+        Invariant::HonestNodesRun.require(line.target != "panic", || {
+            format!("node {node} {}", line.message)
+        });
+        if line.message.starts_with("the leader is treated as failed")
+            && !self.liars.contains(&node)
+        {
+            let accused = line.field("node");
+            self.distrusted.insert(accused);
+            let is_guilty = self.liars.contains(&accused) || self.wrong_clocks.contains(&accused);
+            Invariant::HonestNodesRun.require(is_guilty, || {
+                format!("node {node} distrusts node {accused}")
+            });
+        }
+    }
+}
+
+/// Records the first value for a key, and requires that each later one is the same.
+#[track_caller]
+fn require_same<K: Ord + fmt::Debug, V: PartialEq + fmt::Debug>(
+    invariant: Invariant,
+    known: &mut std::collections::BTreeMap<K, (Host, V)>,
+    what: &str,
+    (key, node, value): (K, Host, V),
+) {
+    match known.get(&key) {
+        None => drop(known.insert(key, (node, value))),
+        Some((first, before)) => invariant.require(*before == value, || {
+            format!(
+                "{what} {key:?} was {before:?} on node {first}, and is {value:?} on node {node}"
+            )
+        }),
+    }
+}

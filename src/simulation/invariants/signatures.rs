@@ -1,0 +1,115 @@
+//! Invariants 5 and 6: what the seats sign.
+//!
+//! The commits of a quorum are a certificate, even if no ledger ever records it. So this module sees every certificate
+//! that anybody could have.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use aegis_ledger::{Outcome, ProposalNo, Statement};
+
+use super::{Invariant, require_same};
+use crate::cluster::AGENTS;
+use crate::fact::LogLine;
+use crate::world::Host;
+
+/// SECURITY.md allows a leader to end a vote this much too early.
+const EARLY_MS_MAX: u64 = 5_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Slot {
+    incarnation: u64,
+    epoch: u64,
+    kind: String,
+    view: Option<u64>,
+    sequence: u64,
+}
+
+#[derive(Default)]
+struct Commits {
+    seats: BTreeSet<u8>,
+    /// The latest time that the clock of an honest seat showed when it signed.
+    honest_clock_ms: u64,
+}
+
+#[derive(Default)]
+pub struct Signatures {
+    /// The digest that each honest seat has signed for a slot.
+    signed: BTreeMap<(u8, Slot), (Host, String)>,
+    commits: BTreeMap<(Slot, String), Commits>,
+    /// The statement for each incarnation, proposal and round. A secret round has another one that seals its ballots.
+    results: BTreeMap<(u64, ProposalNo, u32, bool), (Host, String)>,
+    /// The statements that a quorum has signed.
+    pub certified: Vec<Statement>,
+    /// The statements that each node has signed while it was honest.
+    pub signed_by: BTreeMap<Host, Vec<Statement>>,
+}
+
+impl Signatures {
+    pub(super) fn check(&mut self, node: Host, is_honest: bool, clock_ms: u64, line: &LogLine) {
+        if line.message != "sending a signed vote" {
+            return;
+        }
+        let slot = Slot {
+            incarnation: line.field("incarnation"),
+            epoch: line.field("epoch"),
+            kind: line.field("kind"),
+            view: line.optional("view"),
+            sequence: line.field("sequence"),
+        };
+        let seat = line.field("seat");
+        if is_honest {
+            let seen = ((seat, slot.clone()), node, line.field("digest"));
+            require_same(
+                Invariant::OneSignature,
+                &mut self.signed,
+                "the value for",
+                seen,
+            );
+        }
+        let Some(text) = line.optional::<String>("statement") else {
+            return;
+        };
+        let commits = self.commits.entry((slot, text.clone())).or_default();
+        if !commits.seats.insert(seat) {
+            return;
+        }
+        let statement = Statement::parse(&text).unwrap();
+        if is_honest {
+            commits.honest_clock_ms = commits.honest_clock_ms.max(clock_ms);
+            self.signed_by
+                .entry(node)
+                .or_default()
+                .push(statement.clone());
+        }
+        if commits.seats.len() == line.field::<usize>("quorum") {
+            let early_ms = statement
+                .closed_at
+                .0
+                .saturating_sub(commits.honest_clock_ms);
+            let electors = statement
+                .voting
+                .as_ref()
+                .map_or(AGENTS.into(), |it| it.electorate_size);
+            let cuts_nobody_off =
+                statement.ballots_count == electors || statement.outcome == Outcome::Contested;
+            let is_in_time = early_ms <= EARLY_MS_MAX || cuts_nobody_off;
+            Invariant::OneResult.require(is_in_time, || {
+                format!("{text} is certified {early_ms} ms too early")
+            });
+            let seals = statement.outcome == Outcome::Sealed;
+            let round = (
+                statement.incarnation,
+                statement.proposal,
+                statement.round,
+                seals,
+            );
+            require_same(
+                Invariant::OneResult,
+                &mut self.results,
+                "the result of",
+                (round, node, text),
+            );
+            self.certified.push(statement);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+//! What the liar does. It is one member with its real keys, and none of this is in the product.
+
+use std::sync::Arc;
+
+use aegis_committee::MESSAGES;
+use aegis_crypto::{Digest, Hasher, SecretKey, dsse};
+use aegis_ledger::{Answer, Ballot, Command, Entry, LogIndex, Principal, RequestKey};
+use aegis_pbft::{Frame, Message, PrePrepare, Scope, Sequence, Signature, Value, View};
+use aegis_testkit::sign_vote;
+
+use crate::cluster::{AGENTS, BallotTerms, Cluster};
+use crate::faults::{Repair, once, restart};
+use crate::order::{Declined, NodeOrder};
+use crate::pretender::{LogRecord, Pretender, entry};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lie {
+    /// Goes back to an older copy of its folder. That can give the cluster two histories.
+    SetBack,
+    /// As the leader, leaves out the ballots of one voter.
+    HiddenBallots,
+    /// Writes a ballot that its voter has not signed, and entries that only the cluster itself may write.
+    ForgedEntries,
+    /// Claims to lead in a later term, and to have committed entries from the future.
+    FalseTime,
+    /// As the primary, proposes two results for one closing.
+    Equivocation,
+}
+
+impl Lie {
+    pub const ALL: [Self; 5] = [
+        Self::SetBack,
+        Self::HiddenBallots,
+        Self::ForgedEntries,
+        Self::FalseTime,
+        Self::Equivocation,
+    ];
+
+    pub fn begin(self, cluster: &mut Cluster, liar: u64) -> Repair {
+        match self {
+            Self::SetBack
+                if !cluster.file(liar, "copy").exists() || cluster.world.random.chance(300) =>
+            {
+                once(cluster, |cluster| cluster.copy_folder(liar))
+            }
+            Self::SetBack => {
+                cluster.kill(liar);
+                cluster.set_back(liar);
+                Box::new(move |cluster| cluster.start(liar))
+            }
+            Self::HiddenBallots => {
+                let victim = cluster.world.random.between(1, AGENTS.into());
+                let declined = Declined {
+                    ballots_of: [format!("a{victim}")].into(),
+                    key_messages_of: None,
+                };
+                decline(cluster, liar, declined);
+                cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
+                Box::new(move |cluster| decline(cluster, liar, Declined::default()))
+            }
+            Self::ForgedEntries => once(cluster, |cluster| forge_entries(cluster, liar)),
+            Self::FalseTime => pretend(cluster, liar, send_false_time),
+            Self::Equivocation => pretend(cluster, liar, |cluster, pretender| {
+                let sequence = cluster.invariants.signatures.certified.len() + 1;
+                let proposals = ["approved", "rejected"].map(|outcome| {
+                    pre_prepare(cluster, liar, sequence.try_into().unwrap(), outcome)
+                });
+                pretender.stream(cluster, MESSAGES, proposals.into());
+            }),
+        }
+    }
+}
+
+/// Makes a node decline these entries while it leads.
+pub fn decline(cluster: &mut Cluster, liar: u64, declined: Declined) {
+    cluster.note(liar, format_args!("* declines {declined:?}"));
+    cluster.invariants.add_liar(liar);
+    cluster.order::<()>(liar, &NodeOrder::Decline(declined));
+}
+
+/// Makes a node submit an entry without any check. Returns the ledger's answer if the leader has taken the entry.
+pub fn submit(cluster: &mut Cluster, liar: u64, entry: Vec<u8>) -> Option<Answer> {
+    cluster.note(liar, "* submits a false entry");
+    cluster.invariants.add_liar(liar);
+    let answer: Option<Vec<u8>> = cluster.order(liar, &NodeOrder::Submit(entry));
+    answer.map(|answer| Answer::decode(&answer).unwrap())
+}
+
+/// All of these entries have the same idempotency key.
+#[must_use]
+pub fn keyed(principal: Principal, command: Command) -> Entry {
+    let request = Some(RequestKey {
+        key: "used".to_owned(),
+        body: Digest::ZERO,
+    });
+    Entry {
+        request,
+        ..entry(principal, command)
+    }
+}
+
+/// The command that casts the ballot `for` of `voter`, signed with the key of `signer`.
+pub fn cast(cluster: &mut Cluster, terms: &BallotTerms, voter: u32, signer: u32) -> Command {
+    let jws = sign_vote(signer, &cluster.claims(terms, voter, "for"));
+    let justification = None;
+    Command::Cast(vec![Ballot { jws, justification }])
+}
+
+pub const OTHER_RESTORE: Command = Command::Restored {
+    incarnation: 7,
+    head: Digest::ZERO,
+};
+
+fn forge_entries(cluster: &mut Cluster, liar: u64) {
+    let nodes = cluster.ids();
+    let cleaned = Command::ReportCleaning {
+        node: *cluster.world.random.pick(&nodes).unwrap(),
+        index: LogIndex(1),
+    };
+    let mut entries =
+        Vec::from([OTHER_RESTORE, cleaned].map(|command| keyed(Principal::System, command)));
+    let newest = cluster
+        .invariants
+        .clients
+        .sent
+        .last()
+        .map(|(_, it)| it.proposal.clone());
+    if let Some(terms) = newest.and_then(|proposal| cluster.try_ballot(liar, &proposal)) {
+        entries
+            .extend((1..=2).map(|voter| keyed(Principal::Voters, cast(cluster, &terms, voter, 9))));
+    }
+    for entry in entries {
+        submit(cluster, liar, entry.encode());
+    }
+}
+
+fn pretend(cluster: &mut Cluster, liar: u64, lie: impl FnOnce(&mut Cluster, &Pretender)) -> Repair {
+    if let Some(pretender) = Pretender::try_replace(cluster, liar) {
+        lie(cluster, &pretender);
+    }
+    Box::new(move |cluster| restart(cluster, liar))
+}
+
+/// The entries are of an earlier term than the one that the liar claims, as if another leader had stamped them.
+fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
+    let ahead_ms = *cluster
+        .world
+        .random
+        .pick(&[8_000, 30_000, 3_600_000])
+        .unwrap();
+    let term = pretender.last.0 + 1;
+    let ticks = [0, 3_000].map(|later| LogRecord::tick(term, cluster.now_ms() + ahead_ms + later));
+    for node in cluster.running() {
+        if !cluster.invariants.liars().contains(&node) {
+            pretender.append(cluster, node, term + 1, &ticks);
+        }
+    }
+}
+
+/// A pre-prepare of the first committee with a false statement, in the first view whose primary is the liar's seat.
+#[must_use]
+pub fn pre_prepare(cluster: &Cluster, liar: u64, sequence: u64, outcome: &str) -> Vec<u8> {
+    let key = SecretKey::from_pem(&cluster.read(&format!("c/node-{liar}/seat-key.pem"))).unwrap();
+    let scope = Scope {
+        cluster: cluster.genesis().cluster_id(),
+        incarnation: 0,
+        epoch: 0,
+    };
+    let statement = format!(
+        r#"{{"cluster":"{}","incarnation":"0","ordinal":"{sequence}","outcome":"{outcome}"}}"#,
+        scope.cluster
+    );
+    let (view, value) = (View(liar - 1), Value::new(&statement, &[]).unwrap());
+    let digest = Hasher::tagged("aegis/pbft/pre-prepare/1")
+        .digest(&scope.cluster)
+        .u64(scope.incarnation)
+        .u64(scope.epoch)
+        .u64(view.0)
+        .u64(sequence)
+        .digest(&value.full_digest())
+        .finish();
+    let signed = dsse::pae("application/vnd.aegis.pre-prepare.v1", digest.as_bytes());
+    let message = Message::PrePrepare(Arc::new(PrePrepare {
+        view,
+        sequence: Sequence(sequence),
+        value,
+        signature: Signature(key.sign(&signed)),
+    }));
+    Frame { scope, message }.encode()
+}

@@ -1,0 +1,86 @@
+//! What the driver tells the programs in guests to do. An order travels over the simulated network, but meets no faults.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+/// The port at which a program takes orders.
+pub const PORT: u16 = 9000;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum NodeOrder {
+    /// Stops gracefully, as after SIGTERM. The answer is `()`.
+    Stop,
+    /// As the leader, the node declines these entries from now on. The answer is `()`.
+    Decline(Declined),
+    /// Writes an entry into the log without any check. The answer is the ledger's, as an `Option<Vec<u8>>`.
+    Submit(Vec<u8>),
+}
+
+/// The forwarded entries that a lying leader declines.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Declined {
+    pub ballots_of: BTreeSet<String>,
+    pub key_messages_of: Option<u8>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum PretenderOrder {
+    /// The answer is a [`Called`].
+    Call {
+        to: u64,
+        method: String,
+        request: Vec<u8>,
+    },
+    /// Sends frames to all other nodes, and keeps the streams open. The answer is the number of streams, a `usize`.
+    Stream {
+        method: String,
+        frames: Vec<Vec<u8>>,
+    },
+    /// Sets how the pretender answers nodes that take it for their leader. The answer is `()`.
+    Answer(Answers),
+    /// The answer is a [`Requests`].
+    ListRequests,
+    /// The answer is `()`.
+    ForgetRequests,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Called {
+    Answered(Vec<u8>),
+    Refused,
+    Unanswered,
+}
+
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct Answers {
+    /// The commit index that the pretender confirms, if any.
+    pub committed: Option<u64>,
+    /// If this is set, the pretender declines each forwarded entry after this time. Otherwise the call fails.
+    pub delay: Option<Duration>,
+}
+
+/// What nodes have asked a pretender while they took it for their leader.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Requests {
+    /// The number of times that each node has asked for the commit index.
+    pub barriers: BTreeMap<u64, u32>,
+    /// The forwarded entries, each with its sender.
+    pub forwarded: Vec<(u64, Vec<u8>)>,
+}
+
+/// What the program `clients` does. It gets this as its argument, in JSON.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Load {
+    pub seed: u64,
+    pub endpoints: Vec<String>,
+    /// The agents `a1` to `a<voters>` vote.
+    pub voters: u32,
+    /// The clients submit proposals for this long, and end when the last ballot is answered.
+    pub duration: Duration,
+    /// Whether some of the votes are secret.
+    pub secret_votes: bool,
+    /// A planted bug: the clients pass stale reads off as linearizable.
+    pub stale_reads: bool,
+}

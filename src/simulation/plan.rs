@@ -1,0 +1,80 @@
+//! What the seed chooses before a run begins. Each run has only some kinds of faults, so that rare mixtures occur too.
+
+use aegis_ledger::Level;
+use aegis_sim::random::Random;
+
+use crate::faults::Fault;
+use crate::lies::Lie;
+
+/// The released levels before the newest one.
+const OLDER_LEVELS: [u32; 4] = [1, 2, 5, 6];
+
+#[derive(Clone, Debug)]
+pub struct Plan {
+    pub seed: u64,
+    pub voters: u64,
+    pub witnesses: u64,
+    pub has_committee: bool,
+    pub level: u32,
+    /// Whether the level rises during the run.
+    pub rises: bool,
+    /// The number of entries between two snapshots, and in the log behind one.
+    pub kept_entries: u64,
+    pub secret_votes: bool,
+    pub faults: Vec<Fault>,
+    /// The longest pause between two faults.
+    pub pause_ms_max: u64,
+    /// The only node that may lie, or have a clock that is far off.
+    pub suspect: u64,
+    pub lies: Vec<Lie>,
+    /// A planted bug: the clients pass stale reads off as linearizable.
+    pub stale_reads: bool,
+}
+
+impl Plan {
+    #[must_use]
+    pub fn of(seed: u64) -> Self {
+        let random = &mut Random::new(!seed);
+        let voters = *random
+            .pick(&[1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7])
+            .unwrap();
+        let has_committee = random.chance(700);
+        let witnesses = u64::from(has_committee && voters == 3);
+        let newest = Level::LATEST.number();
+        let level = match random.chance(200) {
+            true => *random.pick(&OLDER_LEVELS).unwrap(),
+            false => newest,
+        };
+        let may_lie = has_committee && voters + witnesses >= 4 && level == newest;
+        let lies = match random.chance(400) && may_lie {
+            true => some_of(&Lie::ALL, random),
+            false => Vec::new(),
+        };
+        let mut faults = some_of(&Fault::ALL, random);
+        // With fewer voters, no majority can outvote a wrong clock.
+        faults.retain(|fault| voters >= 3 || *fault != Fault::WrongClock);
+        Self {
+            seed,
+            voters,
+            witnesses,
+            has_committee,
+            level,
+            rises: level < newest && random.chance(500),
+            kept_entries: *random.pick(&[5, 5, 20, 50, 10_000]).unwrap(),
+            secret_votes: random.chance(250) && has_committee && level == newest,
+            faults,
+            pause_ms_max: *random.pick(&[2_000, 5_000, 5_000, 12_000]).unwrap(),
+            suspect: random.between(1, voters + witnesses),
+            lies,
+            stale_reads: false,
+        }
+    }
+}
+
+fn some_of<T: Copy>(all: &[T], random: &mut Random) -> Vec<T> {
+    let permille = random.between(150, 700);
+    all.iter()
+        .copied()
+        .filter(|_| random.chance(permille))
+        .collect()
+}

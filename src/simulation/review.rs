@@ -1,0 +1,291 @@
+//! The end of a run: checks that the cluster recovers, and compares its ledger with what the clients and seats have seen.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::Cursor;
+use std::ops::Range;
+use std::time::Duration;
+
+use aegis_crypto::Digest;
+use aegis_ledger::{Outcome, Statement};
+use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
+use serde_json::{Value, json};
+
+use crate::cluster::{Cluster, OPERATOR};
+use crate::fact::Ballot;
+use crate::invariants::Invariant;
+use crate::world::ProcessId;
+
+const WRITES_WITHIN: Duration = Duration::from_secs(10);
+const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
+/// A ballot is protected if it was sent this long before the end of its vote, in a calm time.
+const HELD_AFTER_MS: u64 = 5_000;
+/// The nodes may need this long after a fault to find each other again.
+const CALM_AFTER_MS: u64 = 15_000;
+/// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
+const EXPECTED: [&str; 6] = [
+    "voters_even",
+    "committee_small",
+    "level_kept_back",
+    "backup_old",
+    "disk_slow",
+    "election_timeout_short",
+];
+
+pub(crate) fn review(cluster: &mut Cluster, clients: ProcessId, disturbances: &[Range<u64>]) {
+    cluster.note(OPERATOR, "* all faults have ended");
+    let liars = cluster.invariants.liars().clone();
+    for liar in &liars {
+        cluster.kill(*liar);
+    }
+    trust_right_clocks(cluster);
+    if recovers(cluster) {
+        let exit = cluster.wait_for_exit(clients);
+        assert_eq!(exit.code, Some(0), "{exit:?}");
+        finishes_its_work(cluster);
+        cluster.cli("cluster compare");
+        check_proposals(cluster, disturbances);
+    }
+    check_audit_logs(cluster);
+}
+
+/// A node that was distrusted for its clock leads again only if an administrator allows it.
+fn trust_right_clocks(cluster: &mut Cluster) {
+    for node in cluster.invariants.distrusted() {
+        if cluster.runs(node) {
+            cluster.cli(&format!("committee trust {node}"));
+        }
+    }
+}
+
+/// Returns false if a liar has stopped the cluster for good, and the doctor says so.
+fn recovers(cluster: &mut Cluster) -> bool {
+    let (draft, ends_at) = (
+        json!({"title": "Probe", "description": "", "type": "decision", "content": {}}),
+        cluster.world.now() + WRITES_WITHIN,
+    );
+    let failing = cluster.running().into_iter().find(|node| {
+        let (key, left) = (
+            format!("probe-{node}"),
+            ends_at.saturating_sub(cluster.world.now()),
+        );
+        let written = cluster.within(left, |cluster| {
+            let answer = cluster.try_post(*node, "/proposals", Some(&key), &draft)?;
+            cluster.note(
+                OPERATOR,
+                format_args!("node {node} answers {} {}", answer.status, answer.text),
+            );
+            (answer.status == 201).then_some(())
+        });
+        written.is_none()
+    });
+    let Some(node) = failing else { return true };
+    let report = cluster.doctor();
+    let has_forked = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .any(|it| it["code"] == "history_forked");
+    Invariant::Recovery.require(has_forked && !cluster.invariants.liars().is_empty(), || {
+        format!("node {node} takes no write within {WRITES_WITHIN:?}; the doctor says {report}")
+    });
+    false
+}
+
+fn finishes_its_work(cluster: &mut Cluster) {
+    let mut last = None;
+    let finished = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        cluster.run_for(Duration::from_secs(1));
+        last = cluster.running().into_iter().find_map(|node| {
+            let status = cluster.status(node).unwrap_or_default();
+            let is_certified =
+                status["committee"].is_null() || status["committee"]["uncertified"] == 0;
+            let is_done =
+                is_certified && status["proposals"]["voting"] == 0 && cluster.is_ready(node);
+            (!is_done).then_some(status)
+        });
+        last.is_none().then_some(())
+    });
+    Invariant::Recovery.require(finished.is_some(), || {
+        format!(
+            "a node is not ready, or a vote has no certificate: {} {}",
+            last.unwrap(),
+            cluster.doctor()
+        )
+    });
+
+    let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
+    let is_true = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        report = cluster.doctor();
+        let findings = report["findings"].as_array().unwrap().iter();
+        let mut problems = findings.filter(|it| !EXPECTED.iter().any(|code| it["code"] == *code));
+        (problems.next().is_none() == is_whole).then_some(())
+    });
+    Invariant::Recovery.require(is_true.is_some(), || format!("the doctor says {report}"));
+}
+
+/// Reads all pages of a list.
+fn list(cluster: &mut Cluster, path: &str, name: &str) -> Vec<Value> {
+    let (node, mut items, mut cursor) = (cluster.running()[0], Vec::new(), String::new());
+    loop {
+        let page = cluster
+            .get(node, &format!("{path}?limit=100{cursor}"))
+            .is(200);
+        items.extend(page[name].as_array().unwrap().iter().cloned());
+        match page["next_cursor"].as_str() {
+            Some(next) => cursor = format!("&cursor={next}"),
+            None => return items,
+        }
+    }
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap().to_owned()
+}
+
+fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>]) {
+    let trusts_raft = cluster.invariants.liars().is_empty();
+    let mut stored = BTreeMap::new();
+    for proposal in list(cluster, "/proposals", "proposals") {
+        let (title, id) = (text(&proposal["title"]), text(&proposal["proposal_id"]));
+        if title.starts_with("Motion") {
+            let twin = stored.insert(title.clone(), id);
+            Invariant::NothingLost.require(twin.is_none() || !trusts_raft, || {
+                format!("{title} is stored twice")
+            });
+        }
+    }
+    for (title, id) in &cluster.invariants.clients.proposals {
+        let is_kept = stored.get(title) == Some(id);
+        Invariant::NothingLost.require(is_kept || !trusts_raft, || {
+            format!("{title} was acknowledged as {id}")
+        });
+    }
+    let statements = cluster.invariants.signatures.certified.clone();
+    for proposal in stored.into_values() {
+        let listed = ballots(cluster, &proposal);
+        let clients = &cluster.invariants.clients;
+        let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
+        Invariant::NothingLost.require(missing.is_none() || !trusts_raft, || {
+            format!("{} is lost", missing.unwrap())
+        });
+        for ballot in &listed {
+            let was_sent = clients.sent.iter().any(|(_, sent)| ballot.shows(sent));
+            Invariant::OneResult.require(was_sent, || format!("no client has sent {ballot}"));
+        }
+        let rounds = statements
+            .iter()
+            .filter(|it| it.proposal.to_string() == proposal);
+        for statement in BTreeMap::from_iter(rounds.map(|it| (it.round, it))).into_values() {
+            verify_bundle(cluster, statement);
+            if statement.outcome != Outcome::Contested {
+                check_count(cluster, statement, &listed, disturbances);
+            }
+        }
+    }
+}
+
+fn ballots(cluster: &mut Cluster, proposal: &str) -> Vec<Ballot> {
+    let votes = list(cluster, &format!("/proposals/{proposal}/votes"), "votes");
+    let ballot = |vote: &Value| Ballot {
+        proposal: proposal.to_owned(),
+        round: serde_json::from_value(vote["round"].clone()).unwrap(),
+        voter: text(&vote["voter"]),
+        choice: vote["vote"].as_str().map(str::to_owned),
+    };
+    votes.iter().map(ballot).collect()
+}
+
+fn verify_bundle(cluster: &mut Cluster, statement: &Statement) {
+    let path = format!(
+        "/proposals/{}/bundle?round={}",
+        statement.proposal, statement.round
+    );
+    let (bundle, genesis) = (
+        cluster.get(cluster.running()[0], &path).text,
+        cluster.genesis(),
+    );
+    let mut report = Vec::<Check>::new();
+    let checks = &mut Checks::new(&mut report);
+    let proven = BundleFile::open(checks, Cursor::new(bundle)).and_then(|file| {
+        let genesis = file.genesis(checks, Pin::Genesis(&genesis))?;
+        file.recount(checks, &genesis, Vec::new())
+    });
+    let is_proven = proven.is_ok_and(|it| it.decision().statement == *statement);
+    Invariant::OneResult.require(is_proven, || {
+        format!("{path} does not prove {statement:?}: {report:?}")
+    });
+}
+
+/// Counts the choices that the clients have made, without any code of the product.
+fn check_count(
+    cluster: &Cluster,
+    statement: &Statement,
+    listed: &[Ballot],
+    disturbances: &[Range<u64>],
+) {
+    let (proposal, closed_at) = (statement.proposal.to_string(), statement.closed_at.0);
+    let sent = cluster.invariants.clients.sent.iter();
+    let sent = sent.filter(|(_, it)| (&it.proposal, it.round) == (&proposal, statement.round));
+    let (counted, omitted): (Vec<_>, Vec<_>) =
+        sent.partition(|(_, sent)| listed.iter().any(|it| it.shows(sent)));
+    let count = |choice| {
+        counted
+            .iter()
+            .filter(|(_, it)| it.choice.as_deref() == Some(choice))
+            .count()
+    };
+    let is_right = statement.ballots_count == u64::try_from(counted.len()).unwrap()
+        && match statement.outcome {
+            Outcome::Approved => count("for") > count("against"),
+            Outcome::Rejected => count("for") <= count("against"),
+            _ => 2 * counted.len() <= crate::cluster::AGENTS as usize,
+        };
+    Invariant::OneResult.require(is_right, || {
+        format!("{statement:?} does not follow from {counted:?}")
+    });
+    for (sent_at, ballot) in omitted {
+        let is_calm = disturbances
+            .iter()
+            .all(|it| it.end + CALM_AFTER_MS < *sent_at || closed_at + CALM_AFTER_MS < it.start);
+        Invariant::BallotsCount.require(!is_calm || closed_at < sent_at + HELD_AFTER_MS, || {
+            format!(
+                "{ballot} was sent {} ms before the closing",
+                closed_at - sent_at
+            )
+        });
+    }
+}
+
+/// Each honest seat has signed only for its own audit log, and one node has the log of all certificates.
+fn check_audit_logs(cluster: &mut Cluster) {
+    let mut logs = BTreeMap::new();
+    for node in cluster.running() {
+        let export = cluster.get_stale(node, "/audit/export");
+        let entries = export.map(|it| read_audit_export(it.text.as_bytes()).unwrap());
+        logs.extend(
+            entries.map(|entries| (node, BTreeSet::from_iter(entries.iter().map(|it| it.hash)))),
+        );
+    }
+    let signatures = &cluster.invariants.signatures;
+    let outside = |log: &BTreeSet<Digest>, statements: &[Statement]| {
+        statements
+            .iter()
+            .find(|it| !log.contains(&it.audit_hash))
+            .cloned()
+    };
+    for (node, log) in &logs {
+        let foreign = signatures
+            .signed_by
+            .get(node)
+            .and_then(|signed| outside(log, signed));
+        Invariant::OneSignature.require(foreign.is_none(), || {
+            format!("the audit log of node {node} lacks {foreign:?}")
+        });
+    }
+    let is_one = logs
+        .values()
+        .any(|log| outside(log, &signatures.certified).is_none());
+    Invariant::OneResult.require(is_one, || {
+        "no honest node has the audit log of all certificates".to_owned()
+    });
+}

@@ -1,0 +1,196 @@
+//! A run from a plan: clients propose and vote while faults begin and end. Then all faults end, and the review begins.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::time::Duration;
+
+use crate::cluster::{AGENTS, CLIENTS, Cluster};
+use crate::faults::{Fault, Repair};
+use crate::lies::Lie;
+use crate::order::Load;
+use crate::plan::Plan;
+use crate::review;
+use crate::world::ProcessId;
+
+/// A fault that lasts.
+struct Ongoing {
+    name: String,
+    node: u64,
+    ends_at: Duration,
+    /// No other fault may hit the processes of these nodes meanwhile.
+    occupied: Vec<u64>,
+    /// The true time at which it began, unless it leaves the honest nodes and the network alone.
+    disturbs_from_ms: Option<u64>,
+    repair: Repair,
+}
+
+pub struct Run {
+    pub cluster: Cluster,
+    plan: Plan,
+    ongoing: Vec<Ongoing>,
+    /// The times in which a ballot may not have reached the seats.
+    disturbances: Vec<Range<u64>>,
+}
+
+impl Run {
+    /// Starts the cluster, and registers the agents.
+    #[must_use]
+    pub fn new(plan: Plan) -> Self {
+        let options = match plan.has_committee {
+            true => format!(
+                "--nodes {} --committee --witnesses {}",
+                plan.voters, plan.witnesses
+            ),
+            false => format!("--nodes {}", plan.voters),
+        };
+        let mut cluster = Cluster::init(plan.seed, plan.voters + plan.witnesses, &options);
+        cluster.note(CLIENTS, format_args!("{plan:?}"));
+        cluster.keep_entries(plan.kept_entries);
+        cluster.hold_at_level(plan.level);
+        cluster.start_all();
+        cluster.attest(AGENTS);
+        if plan.secret_votes {
+            cluster.cli_ok("act allow-secret-votes");
+        }
+        if plan.rises {
+            // Each restart upgrades a node.
+            cluster.set("cluster.level_max", aegis_ledger::Level::LATEST.number());
+        }
+        Self {
+            cluster,
+            plan,
+            ongoing: Vec::new(),
+            disturbances: Vec::new(),
+        }
+    }
+
+    /// Runs the clients and the faults for this long, and then the review.
+    pub fn play(&mut self, duration: Duration) {
+        let clients = self.start_clients(duration);
+        let ends_at = self.cluster.world.now() + duration;
+        while self.cluster.world.now() < ends_at {
+            let pause =
+                Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
+            self.run_until(ends_at.min(self.cluster.world.now() + pause));
+            self.begin_any();
+        }
+        while !self.ongoing.is_empty() {
+            self.repair(0);
+        }
+        review::review(&mut self.cluster, clients, &self.disturbances);
+    }
+
+    fn start_clients(&mut self, duration: Duration) -> ProcessId {
+        let load = Load {
+            seed: self.cluster.world.random.next(),
+            endpoints: self
+                .cluster
+                .ids()
+                .into_iter()
+                .map(Cluster::endpoint)
+                .collect(),
+            voters: AGENTS,
+            duration,
+            secret_votes: self.plan.secret_votes,
+            stale_reads: self.plan.stale_reads,
+        };
+        let load = serde_json::to_string(&load).unwrap();
+        self.cluster.world.spawn(CLIENTS, &["clients", &load], &[])
+    }
+
+    /// Goes on to this time, and ends the faults on the way.
+    fn run_until(&mut self, limit: Duration) {
+        loop {
+            let ends = self
+                .ongoing
+                .iter()
+                .enumerate()
+                .map(|(place, it)| (it.ends_at, place));
+            let next = ends.min().filter(|(at, _)| *at <= limit);
+            let until = next.map_or(limit, |(at, _)| at);
+            self.cluster
+                .run_for(until.saturating_sub(self.cluster.world.now()));
+            match next {
+                Some((_, place)) => self.repair(place),
+                None => return,
+            }
+        }
+    }
+
+    fn repair(&mut self, place: usize) {
+        let fault = self.ongoing.remove(place);
+        self.cluster
+            .note(fault.node, format_args!("* {} ends", fault.name));
+        (fault.repair)(&mut self.cluster);
+        let now_ms = self.cluster.now_ms();
+        self.disturbances
+            .extend(fault.disturbs_from_ms.map(|from| from..now_ms));
+    }
+
+    fn begin_any(&mut self) {
+        let occupied = BTreeSet::from_iter(self.ongoing.iter().flat_map(|it| it.occupied.clone()));
+        let is_free = |node: &u64| !occupied.contains(node);
+        let (all, leader, suspect) = (
+            self.cluster.ids(),
+            self.cluster.invariants.last_leader(),
+            self.plan.suspect,
+        );
+        let random = &mut self.cluster.world.random;
+        let lie = random
+            .pick(&self.plan.lies)
+            .copied()
+            .filter(|_| random.chance(350));
+        let fault = random.pick(&self.plan.faults).copied();
+        let any = *random.pick(&all).unwrap();
+        let node = leader.filter(|_| random.chance(400)).unwrap_or(any);
+        if let Some(lie) = lie.filter(|_| is_free(&suspect)) {
+            let disturbs = lie != Lie::HiddenBallots;
+            self.begin(format!("{lie:?}"), suspect, vec![suspect], disturbs, |it| {
+                lie.begin(it, suspect)
+            });
+        } else if let Some(fault) = fault {
+            let mut nodes = match fault {
+                Fault::WrongClock => vec![suspect],
+                Fault::Blackout => all,
+                _ => vec![node],
+            };
+            nodes.retain(|node| !fault.occupies_node() || is_free(node));
+            if let Some(first) = nodes.first() {
+                let occupied = if fault.occupies_node() {
+                    nodes.clone()
+                } else {
+                    Vec::new()
+                };
+                self.begin(format!("{fault:?}"), *first, occupied, true, |it| {
+                    fault.begin(it, &nodes)
+                });
+            }
+        }
+    }
+
+    fn begin(
+        &mut self,
+        name: String,
+        node: u64,
+        occupied: Vec<u64>,
+        disturbs: bool,
+        begin: impl FnOnce(&mut Cluster) -> Repair,
+    ) {
+        self.cluster.note(node, format_args!("* {name} begins"));
+        let disturbs_from_ms = disturbs.then(|| self.cluster.now_ms());
+        let repair = begin(&mut self.cluster);
+        let random = &mut self.cluster.world.random;
+        let longest_ms = *random
+            .pick(&[100, 1_000, 5_000, 5_000, 15_000, 30_000])
+            .unwrap();
+        let lasts = Duration::from_millis(random.below(longest_ms));
+        self.ongoing.push(Ongoing {
+            name,
+            node,
+            ends_at: self.cluster.world.now() + lasts,
+            occupied,
+            disturbs_from_ms,
+            repair,
+        });
+    }
+}

@@ -1,0 +1,129 @@
+//! Planted bugs that the invariants must catch. Each breaks an assumption of the product from outside.
+
+use std::panic::{self, AssertUnwindSafe};
+
+use aegis_simulation::cluster::{AGENTS, Cluster};
+use aegis_simulation::faults::Fault;
+use aegis_simulation::invariants::Invariant;
+use aegis_simulation::plan::Plan;
+use aegis_simulation::protocol::Disk;
+use aegis_simulation::run::Run;
+
+use crate::seeds::calm_plan;
+use crate::support::{WITNESS, begun, seconds};
+
+/// Returns the message of the first failure, or `None` if there is none. The cluster outlives the panic, so that it
+/// prints nothing.
+fn failure<T>(mut subject: T, work: impl FnOnce(&mut T)) -> Option<String> {
+    let panic = panic::catch_unwind(AssertUnwindSafe(|| work(&mut subject))).err()?;
+    Some(*panic.downcast().unwrap())
+}
+
+#[track_caller]
+fn assert_names(failure: Option<String>, invariant: Invariant) {
+    let failure = failure.expect("the bug is caught");
+    assert!(failure.starts_with(&invariant.to_string()), "{failure}");
+}
+
+/// Returns the first failure within 20 seeds.
+fn first_failure(faults: &[Fault], plan: fn(&mut Plan), plant: fn(&mut Cluster)) -> Option<String> {
+    (1..=20).find_map(|seed| {
+        let mut chosen = Plan {
+            witnesses: 0,
+            has_committee: false,
+            faults: faults.to_vec(),
+            pause_ms_max: 4_000,
+            ..calm_plan(seed)
+        };
+        plan(&mut chosen);
+        failure(Run::new(chosen), |run| {
+            plant(&mut run.cluster);
+            run.play(seconds(10));
+        })
+    })
+}
+
+/// A node notices from its watermark that its log has lost synced writes, and refuses to start.
+#[test]
+fn a_disk_that_confirms_before_it_syncs() {
+    let plant = |cluster: &mut Cluster| (1..=3).for_each(|id| cluster.set_disk(id, Disk::Lying));
+    assert_names(
+        first_failure(&[Fault::Blackout], |_| {}, plant),
+        Invariant::HonestNodesRun,
+    );
+}
+
+#[test]
+fn a_stale_read_that_is_passed_off_as_linearizable() {
+    let found = first_failure(&[Fault::Delay], |plan| plan.stale_reads = true, |_| {});
+    assert_names(found, Invariant::LinearizableReads);
+}
+
+#[test]
+fn a_write_that_never_returns() {
+    let plant = |cluster: &mut Cluster| (1..=2).for_each(|id| cluster.set_disk(id, Disk::Stalled));
+    assert_names(first_failure(&[], |_| {}, plant), Invariant::Recovery);
+}
+
+#[test]
+fn an_acknowledgement_of_a_write_that_is_not_stored() {
+    let mut run = Run::new(Plan {
+        voters: 1,
+        witnesses: 0,
+        has_committee: false,
+        ..calm_plan(1)
+    });
+    let proposals = &mut run.cluster.invariants.clients.proposals;
+    proposals.insert("Motion 0.0".to_owned(), "prop_1".to_owned());
+    assert_names(
+        failure(run, |run| run.play(seconds(1))),
+        Invariant::NothingLost,
+    );
+}
+
+/// Node 1 leads a term that only node 2 knows of. Node 2 forgets its vote, and helps node 3 to lead the same term.
+#[test]
+fn a_vote_that_is_forgotten_at_a_restart() {
+    let found = failure(Cluster::of(3), |cluster| {
+        cluster.begin();
+        cluster.lead(2);
+        cluster.kill(3);
+        cluster.copy_folder(2);
+        cluster.lead(1);
+        cluster.fill(1, 1);
+        for id in [1, 2] {
+            cluster.kill(id);
+        }
+        cluster.set_back_secretly(2);
+        for id in [2, 3] {
+            cluster.start(id);
+        }
+        let leader = cluster.leader();
+        cluster.fill(leader, 2);
+    });
+    assert_names(found, Invariant::OneLog);
+}
+
+/// All seats go back to copies from before a decision, which then ends the other way.
+#[test]
+fn a_lost_safety_record() {
+    let mut cluster = begun(Cluster::with_committee());
+    cluster.invariants.add_liar(1);
+    let found = failure(cluster, |cluster| {
+        let terms = cluster.propose(1, "House");
+        cluster.settled();
+        (1..=WITNESS).for_each(|id| cluster.copy_folder(id));
+        cluster.approve(1, &terms);
+        cluster.certificate(1, &terms.proposal);
+        for id in 1..=WITNESS {
+            cluster.kill(id);
+            cluster.set_back_secretly(id);
+        }
+        cluster.start_all();
+        for voter in 1..=AGENTS {
+            cluster.vote(1, &terms, voter, "against").is(201);
+        }
+        cluster.certificate(1, &terms.proposal);
+    });
+    assert_names(found, Invariant::OneSignature);
+}

@@ -1,0 +1,17 @@
+//! Scenarios in virtual time. A name that begins with `c<n>_` belongs to a fault that a released version had.
+
+#![allow(unreachable_pub, clippy::unwrap_used, clippy::panic)]
+
+mod autopilot;
+mod canaries;
+mod committee;
+mod deadlines;
+mod false_entries;
+mod false_members;
+mod false_times;
+mod histories;
+mod leadership;
+mod liars;
+mod seeds;
+mod snapshots;
+mod support;

@@ -1,0 +1,80 @@
+//! Runs that a seed alone chooses. `make soak` runs many more.
+
+use std::process::Command;
+
+use aegis_simulation::faults::Fault;
+use aegis_simulation::lies::Lie;
+use aegis_simulation::plan::Plan;
+use aegis_simulation::run::Run;
+
+use crate::support::seconds;
+
+fn trace(plan: Plan, duration_s: u64) -> String {
+    let mut run = Run::new(plan);
+    run.play(seconds(duration_s));
+    run.cluster.trace.text().to_owned()
+}
+
+/// Three voting nodes and a witness at the newest level, without faults.
+pub fn calm_plan(seed: u64) -> Plan {
+    Plan {
+        voters: 3,
+        witnesses: 1,
+        has_committee: true,
+        level: aegis_ledger::Level::LATEST.number(),
+        rises: false,
+        secret_votes: false,
+        faults: Vec::new(),
+        suspect: 1,
+        lies: Vec::new(),
+        ..Plan::of(seed)
+    }
+}
+
+#[test]
+fn the_invariants_hold_for_some_seeds() {
+    for seed in [1, 2, 4, 5, 6, 7] {
+        let trace = trace(Plan::of(seed), 20);
+        // An invariant whose line is not logged any more would always hold.
+        for line in [
+            "leader changed",
+            "applying an entry",
+            "is acknowledged",
+            "a read shows",
+        ] {
+            assert!(
+                trace.contains(line),
+                "seed {seed} has no line with `{line}`"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_same_seed_gives_the_same_trace() {
+    let plan = Plan {
+        kept_entries: 5,
+        secret_votes: true,
+        faults: Fault::ALL.into(),
+        lies: Lie::ALL.into(),
+        pause_ms_max: 1_000,
+        ..calm_plan(1)
+    };
+    let [first, second] = [plan.clone(), plan].map(|plan| trace(plan, 15));
+    assert_eq!(
+        first.lines().zip(second.lines()).find(|(a, b)| a != b),
+        None
+    );
+    assert_eq!(first.len(), second.len());
+    for line in ["sending a signed vote", "hashed the tables"] {
+        assert!(first.contains(line), "there is no line with `{line}`");
+    }
+}
+
+#[test]
+fn a_guest_does_not_run_without_a_driver() {
+    let output = Command::new(env!("CARGO_BIN_EXE_aegis-guest"))
+        .output()
+        .unwrap();
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+}

@@ -1,0 +1,272 @@
+//! A seat signs only from tables that it can trust: snapshots from leaders that lie, honest snapshots while nodes are
+//! down, and comparisons of all nodes.
+
+use aegis_crypto::Certificate;
+use aegis_ledger::{ProposalNo, ProposalRecord, Record as _, key};
+use aegis_simulation::cluster::Cluster;
+use serde_json::Value;
+
+use crate::support::{WITNESS, begun, installs, with_store};
+
+const UNCONFIRMED: &str = "tables_unconfirmed";
+
+fn with_short_logs() -> Cluster {
+    let mut cluster = Cluster::with_committee();
+    cluster.keep_entries(5);
+    cluster
+}
+
+/// Writes until the running nodes have deleted the entries that the others lack, and have applied the same entries.
+fn outrun(cluster: &mut Cluster) {
+    let lacked = cluster.status(1).unwrap()["last_index"].as_u64().unwrap() + 1;
+    cluster.until("the logs are purged", |cluster| {
+        cluster.fill(1, 1);
+        let mut running = cluster.running().into_iter();
+        running
+            .all(|id| cluster.metric(id, "aegis_purged_index") >= Some(lacked))
+            .then_some(())
+    });
+    cluster.settled();
+}
+
+/// Decides something through a node, and returns the epoch of its certificate.
+fn certifies(cluster: &mut Cluster, id: u64) -> u64 {
+    cluster.node_ready(id);
+    let proposal = cluster.decide(id, "Budget");
+    let envelope = cluster.certificate(id, &proposal);
+    Certificate::parse(envelope.as_bytes()).unwrap().epoch()
+}
+
+/// Changes one row of a stopped node: a single ballot is a quorum for the first proposal.
+fn lower_quorum(cluster: &mut Cluster, id: u64) {
+    cluster.invariants.add_liar(id);
+    with_store(cluster, id, |store| {
+        let row = key::proposal(ProposalNo(1));
+        let mut record = ProposalRecord::read(&store.view(), &row).unwrap().unwrap();
+        record.frozen.as_mut().unwrap().quorum_required = 1;
+        let applied = store.read_applied().unwrap().unwrap();
+        store.commit_state(&[record.put(row)], &applied).unwrap();
+    });
+}
+
+fn join(cluster: &mut Cluster) -> u64 {
+    let id = cluster.add_node("");
+    cluster.start(id);
+    cluster.logged(id, "node started");
+    cluster.add_learner(1, id);
+    id
+}
+
+#[test]
+fn a_leader_whose_snapshot_has_a_changed_row_is_refused_and_replaced() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    outrun(&mut cluster);
+    cluster.stop(1);
+    lower_quorum(&mut cluster, 1);
+    cluster.start(1);
+    cluster.lead(1);
+    cluster.settled();
+
+    // One seat's word against the leader's is enough to refuse the snapshot.
+    cluster.kill(2);
+    cluster.start(3);
+    cluster.logged(3, "refused a snapshot");
+    assert!(!cluster.has_logged(3, "replaced the tables"));
+
+    cluster.start(2);
+    for id in [2, WITNESS] {
+        let alarm = cluster.raises(id, "distrusted_node");
+        assert!(
+            alarm.contains("node 1") && alarm.contains("wrong_tables"),
+            "{alarm}"
+        );
+    }
+    assert!(installs(&mut cluster, 3));
+    assert_ne!(cluster.status(3).unwrap()["leader"], 1);
+    certifies(&mut cluster, 3);
+}
+
+#[test]
+fn a_seat_that_a_quorum_contradicts_stops_signing() {
+    let mut cluster = begun(with_short_logs());
+    cluster.fill(1, 1);
+    cluster.settled();
+    assert!(
+        cluster
+            .cli_ok("cluster compare")
+            .contains("All nodes have the same tables")
+    );
+    cluster.stop(WITNESS);
+    assert_eq!(cluster.cli("cluster compare").code, Some(4));
+    lower_quorum(&mut cluster, WITNESS);
+    cluster.start_all();
+
+    let compared = cluster.cli("cluster compare");
+    let expected = "nodes 1, 2 and 3 agree; node 4 agrees with no other node";
+    assert!(
+        compared.code == Some(5) && compared.stderr.contains(expected),
+        "{compared:?}"
+    );
+    let alarm = cluster.raises(WITNESS, UNCONFIRMED);
+    assert!(
+        alarm.contains("the other seats have other tables"),
+        "{alarm}"
+    );
+    cluster.shown(WITNESS, "/committee", |it| it["seat"].is_null());
+    for id in 1..=3 {
+        assert_eq!(cluster.alarm(id, UNCONFIRMED), None);
+    }
+    certifies(&mut cluster, 1);
+}
+
+#[test]
+fn the_regular_comparison_finds_a_damaged_row_without_a_committee() {
+    const ALARM: &str = r#"aegis_alarm{code="tables_differ"}"#;
+    let mut cluster = Cluster::of(3);
+    cluster.set("storage.comparison_interval_s", 1);
+    cluster.begin();
+    cluster.fill(1, 1);
+    cluster.settled();
+    cluster.stop(3);
+    lower_quorum(&mut cluster, 3);
+    cluster.start(3);
+
+    for id in 1..=3 {
+        cluster.metric_is(id, ALARM, 1);
+    }
+    let doctor = cluster.cli("doctor");
+    let expected = "nodes 1 and 2 agree; node 3 agrees with no other node";
+    assert!(
+        doctor.code == Some(5) && doctor.stdout.contains(expected),
+        "{doctor:?}"
+    );
+    cluster.lead(1);
+    cluster.remove(3);
+    cluster.metric_is(1, ALARM, 0);
+}
+
+#[test]
+fn a_node_that_missed_two_changes_of_the_committee_signs_again_under_load() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    for id in [2, WITNESS] {
+        cluster.rotate_key(1, id);
+    }
+    cluster.lead(1);
+    outrun(&mut cluster);
+    cluster.kill(WITNESS);
+    cluster.start(3);
+    cluster.until("node 3 has a snapshot", |cluster| {
+        cluster.fill(1, 5);
+        cluster.has_logged(3, "replaced the tables").then_some(())
+    });
+    assert!(installs(&mut cluster, 3));
+    assert_eq!(certifies(&mut cluster, 3), 2);
+}
+
+/// Nothing can commit until the node has its snapshot, so no comparison can either.
+#[test]
+fn a_voter_that_the_majority_needs_gets_a_confirmed_snapshot() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    outrun(&mut cluster);
+    assert!(
+        !cluster.has_logged(1, "snapshot written"),
+        "a dead member cost a file"
+    );
+    cluster.kill(2);
+    cluster.start(3);
+    assert!(installs(&mut cluster, 3));
+    certifies(&mut cluster, 3);
+}
+
+#[test]
+fn a_seat_with_unconfirmed_tables_is_silent_while_raft_goes_on() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    outrun(&mut cluster);
+    // From here on the voters keep their logs, so that the witness can return without a snapshot.
+    cluster.keep_entries(10_000);
+    cluster.stop(1);
+    cluster.start(1);
+    cluster.lead(1);
+    cluster.settled();
+    cluster.kill(2);
+    cluster.kill(WITNESS);
+    cluster.start(3);
+    assert!(!installs(&mut cluster, 3));
+    cluster.node_ready(3);
+    let proposal = cluster.decide(3, "Budget");
+
+    cluster.kill(3);
+    cluster.start(3);
+    cluster.node_ready(3);
+    cluster.raises(3, UNCONFIRMED);
+    assert!(cluster.get(3, "/committee").is(200)["seat"].is_null());
+
+    // The certificate needs node 3, since node 2 stays down.
+    cluster.start(WITNESS);
+    cluster.certificate(3, &proposal);
+}
+
+#[test]
+fn below_the_level_of_comparisons_a_snapshot_needs_no_confirmation() {
+    let mut cluster = with_short_logs();
+    cluster.hold_at_level(5);
+    cluster.begin();
+    cluster.kill(3);
+    outrun(&mut cluster);
+    cluster.kill(WITNESS);
+    cluster.start(3);
+    assert!(!installs(&mut cluster, 3));
+    certifies(&mut cluster, 3);
+    assert!(
+        cluster
+            .cli("cluster compare")
+            .stderr
+            .contains("needs level 6")
+    );
+}
+
+#[test]
+fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
+    let mut cluster = begun(with_short_logs());
+    for id in [WITNESS, 3, 2] {
+        cluster.remove(id);
+    }
+    outrun(&mut cluster);
+    for _ in 0..3 {
+        let id = join(&mut cluster);
+        assert!(!installs(&mut cluster, id));
+        cluster.metric_is(id, r#"aegis_alarm{code="tables_unconfirmed"}"#, 1);
+    }
+    cluster.cli_ok("committee found --out founding.json --yes");
+    let proposal = cluster.decide(1, "Budget");
+    let envelope = cluster.certificate(1, &proposal);
+    std::fs::write(cluster.world.path("certificate"), envelope).unwrap();
+    cluster.cli_ok("verify certificate --genesis c/genesis.json --accept-founding founding.json");
+    let published: Value = serde_json::from_str(&cluster.read("founding.json")).unwrap();
+    let statements = published["statements"].as_array().unwrap();
+    assert_eq!(statements.len(), 1, "released verifiers refuse others");
+
+    // A later node learns the committee from the administrators' statements.
+    let id = join(&mut cluster);
+    assert!(installs(&mut cluster, id));
+}
+
+#[test]
+fn c5_seats_that_were_away_in_turns_return_through_the_log() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    cluster.kill(WITNESS);
+    cluster.fill(1, 25);
+    cluster.kill(2);
+    cluster.start(3);
+    cluster.node_ready(3);
+    cluster.fill(1, 25);
+    cluster.start_all();
+    certifies(&mut cluster, 3);
+    assert!(!cluster.has_logged(3, "replaced the tables"));
+    outrun(&mut cluster);
+}

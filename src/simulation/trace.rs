@@ -1,0 +1,35 @@
+//! The events of a run, one per line.
+
+use std::fmt::{Display, Write as _};
+use std::time::Duration;
+
+use crate::cluster::{CLIENTS, OPERATOR};
+use crate::world::Host;
+
+const LAST_LINES: usize = 40;
+
+#[derive(Default)]
+pub struct Trace(String);
+
+impl Trace {
+    pub fn add(&mut self, now: Duration, host: Host, event: impl Display) {
+        let who = match host {
+            OPERATOR => "operator".to_owned(),
+            CLIENTS => "clients".to_owned(),
+            node => format!("node {node}"),
+        };
+        let (seconds, microseconds) = (now.as_secs(), now.subsec_micros());
+        writeln!(self.0, "{seconds:>4}.{microseconds:06} {who:<8} {event}").unwrap();
+    }
+
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.0
+    }
+
+    #[must_use]
+    pub fn last_lines(&self) -> &str {
+        let start = self.0.rmatch_indices('\n').nth(LAST_LINES);
+        &self.0[start.map_or(0, |(place, _)| place + 1)..]
+    }
+}

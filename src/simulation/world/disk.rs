@@ -1,0 +1,77 @@
+//! What happens to a folder while no process runs on it.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+use aegis_sim::random::Random;
+use rustix::fs::{XattrFlags, getxattr, setxattr};
+use rustix::io::Errno;
+
+use crate::protocol::SYNCED_LENGTH;
+
+fn files_in(dir: &Path) -> Vec<PathBuf> {
+    let mut entries = Vec::from_iter(fs::read_dir(dir).unwrap().map(|it| it.unwrap().path()));
+    entries.sort();
+    let files = |path: PathBuf| match path.is_dir() {
+        true => files_in(&path),
+        false => vec![path],
+    };
+    entries.into_iter().flat_map(files).collect()
+}
+
+fn length(file: &Path) -> u64 {
+    fs::metadata(file).unwrap().len()
+}
+
+fn synced_length(file: &Path) -> u64 {
+    let mut bytes = [0; 8];
+    match getxattr(file, SYNCED_LENGTH, &mut bytes[..]) {
+        Ok(_) | Err(Errno::NODATA) => u64::from_le_bytes(bytes),
+        Err(error) => panic!("{}: {error}", file.display()),
+    }
+}
+
+/// Makes everything in a folder durable.
+pub fn sync_all(dir: &Path) {
+    for file in files_in(dir) {
+        let length = length(&file).to_le_bytes();
+        setxattr(&file, SYNCED_LENGTH, &length, XattrFlags::empty()).unwrap();
+    }
+}
+
+/// Each file loses none, some or all of what was appended since its last sync, and may have zeros instead.
+pub fn lose_power(dir: &Path, random: &mut Random) {
+    for file in files_in(dir) {
+        let length = length(&file);
+        let unsynced = length.saturating_sub(synced_length(&file));
+        let shares = [0, 1_000, 1_000, random.below(1_000)];
+        let lost = unsynced * random.pick(&shares).unwrap() / 1_000;
+        let file = File::options().write(true).open(file).unwrap();
+        file.set_len(length - lost).unwrap();
+        if random.chance(200) {
+            file.set_len(length).unwrap();
+        }
+    }
+    sync_all(dir);
+}
+
+/// Replaces the folder `to` by a durable copy of `from`.
+pub fn copy(from: &Path, to: &Path) {
+    if to.exists() {
+        fs::remove_dir_all(to).unwrap();
+    }
+    copy_folder(from, to);
+    sync_all(to);
+}
+
+fn copy_folder(from: &Path, to: &Path) {
+    fs::create_dir(to).unwrap();
+    fs::set_permissions(to, fs::metadata(from).unwrap().permissions()).unwrap();
+    for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
+        let (from, to) = (entry.path(), to.join(entry.file_name()));
+        match from.is_dir() {
+            true => copy_folder(&from, &to),
+            false => drop(fs::copy(from, to).unwrap()),
+        }
+    }
+}
