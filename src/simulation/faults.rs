@@ -179,7 +179,7 @@ fn command(cluster: &mut Cluster, line: &str) -> Repair {
     once(cluster, |cluster| _ = cluster.spawn_cli(line))
 }
 
-fn obstruct(cluster: &mut Cluster, obstacles: Vec<Obstacle>) -> Repair {
+pub(crate) fn obstruct(cluster: &mut Cluster, obstacles: Vec<Obstacle>) -> Repair {
     cluster.note(OPERATOR, format_args!("* the network has {obstacles:?}"));
     for obstacle in &obstacles {
         cluster.world.network.add(*obstacle);

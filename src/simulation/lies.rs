@@ -1,6 +1,7 @@
 //! What the liar does. It is one member with its real keys, and none of this is in the product.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_committee::MESSAGES;
 use aegis_crypto::{Digest, Hasher, SecretKey, dsse};
@@ -9,14 +10,17 @@ use aegis_pbft::{Frame, Message, PrePrepare, Scope, Sequence, Signature, Value, 
 use aegis_testkit::sign_vote;
 
 use crate::cluster::{AGENTS, BallotTerms, Cluster};
-use crate::faults::{Repair, once, restart};
+use crate::faults::{Repair, obstruct, once, restart};
 use crate::order::{Declined, NodeOrder};
 use crate::pretender::{LogRecord, Pretender, entry};
+use crate::world::Obstacle;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lie {
-    /// Goes back to an older copy of its folder. That can give the cluster two histories.
+    /// Goes back to an older copy of its folder.
     SetBack,
+    /// Commits entries with one half of the other nodes, goes back, and commits others with the other half.
+    TwoHistories,
     /// As the leader, leaves out the ballots of one voter.
     HiddenBallots,
     /// Writes a ballot that its voter has not signed, and entries that only the cluster itself may write.
@@ -28,8 +32,9 @@ pub enum Lie {
 }
 
 impl Lie {
-    pub const ALL: [Self; 5] = [
+    pub const ALL: [Self; 6] = [
         Self::SetBack,
+        Self::TwoHistories,
         Self::HiddenBallots,
         Self::ForgedEntries,
         Self::FalseTime,
@@ -48,6 +53,7 @@ impl Lie {
                 cluster.set_back(liar);
                 Box::new(move |cluster| cluster.start(liar))
             }
+            Self::TwoHistories => fork(cluster, liar),
             Self::HiddenBallots => {
                 let victim = cluster.world.random.between(1, AGENTS.into());
                 let declined = Declined {
@@ -110,6 +116,23 @@ pub const OTHER_RESTORE: Command = Command::Restored {
     incarnation: 7,
     head: Digest::ZERO,
 };
+
+fn fork(cluster: &mut Cluster, liar: u64) -> Repair {
+    let others = cluster.ids().into_iter().filter(|id| *id != liar);
+    let mut second_half = Vec::from_iter(others.map(Obstacle::Unplugged));
+    let first_half = second_half.split_off(second_half.len() / 2);
+    let end_first_history = obstruct(cluster, second_half);
+    cluster.copy_folder(liar);
+    let time = Duration::from_millis(cluster.world.random.between(2_000, 8_000));
+    cluster.run_for(time);
+    let end_second_history = obstruct(cluster, first_half);
+    cluster.kill(liar);
+    cluster.set_back(liar);
+    end_first_history(cluster);
+    cluster.start(liar);
+    cluster.run_for(time);
+    end_second_history
+}
 
 fn forge_entries(cluster: &mut Cluster, liar: u64) {
     let nodes = cluster.ids();
