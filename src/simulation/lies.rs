@@ -43,10 +43,8 @@ impl Lie {
 
     pub fn begin(self, cluster: &mut Cluster, liar: u64) -> Repair {
         match self {
-            Self::SetBack
-                if !cluster.file(liar, "copy").exists() || cluster.world.random.chance(300) =>
-            {
-                once(cluster, |cluster| cluster.copy_folder(liar))
+            Self::SetBack if cluster.world.random.chance(300) => {
+                once(cluster, |it| it.copy_folder(liar))
             }
             Self::SetBack => {
                 cluster.kill(liar);

@@ -5,12 +5,11 @@ use std::io::Cursor;
 use std::ops::Range;
 use std::time::Duration;
 
-use aegis_crypto::Digest;
 use aegis_ledger::{Outcome, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, OPERATOR};
+use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
 use crate::world::ProcessId;
@@ -21,6 +20,8 @@ const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 const HELD_AFTER_MS: u64 = 5_000;
 /// The nodes may need this long after a fault to find each other again.
 const CALM_AFTER_MS: u64 = 15_000;
+/// With fewer ballots, a secret vote has no quorum.
+const SECRET_BALLOTS_MIN: usize = 5;
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
 const EXPECTED: [&str; 6] = [
     "voters_even",
@@ -35,6 +36,7 @@ pub(crate) fn review(cluster: &mut Cluster, clients: ProcessId, disturbances: &[
     cluster.note(OPERATOR, "* all faults have ended");
     let liars = cluster.invariants.liars().clone();
     for liar in &liars {
+        catches_up(cluster, *liar);
         cluster.kill(*liar);
     }
     trust_right_clocks(cluster);
@@ -46,6 +48,17 @@ pub(crate) fn review(cluster: &mut Cluster, clients: ProcessId, disturbances: &[
         check_proposals(cluster, disturbances);
     }
     check_audit_logs(cluster);
+}
+
+/// The liar runs honest code again, but maybe from an older copy of its folder.
+fn catches_up(cluster: &mut Cluster, liar: u64) {
+    let caught_up = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        let has_forked = |node| cluster.has_logged(node, "the history has forked");
+        (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
+    });
+    Invariant::Recovery.require(caught_up.is_some(), || {
+        format!("node {liar} does not catch up")
+    });
 }
 
 /// A node that was distrusted for its clock leads again only if an administrator allows it.
@@ -234,11 +247,14 @@ fn check_count(
             .filter(|(_, it)| it.choice.as_deref() == Some(choice))
             .count()
     };
+    let is_secret = listed.iter().any(|it| it.choice.is_none());
     let is_right = statement.ballots_count == u64::try_from(counted.len()).unwrap()
         && match statement.outcome {
             Outcome::Approved => count("for") > count("against"),
             Outcome::Rejected => count("for") <= count("against"),
-            _ => 2 * counted.len() <= crate::cluster::AGENTS as usize,
+            Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
+            Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
+            _ => false,
         };
     Invariant::OneResult.require(is_right, || {
         format!("{statement:?} does not follow from {counted:?}")
@@ -256,36 +272,30 @@ fn check_count(
     }
 }
 
-/// Each honest seat has signed only for its own audit log, and one node has the log of all certificates.
+/// All that one honest seat has signed lies on one audit log, and so do all certificates. The log need not be the seat's
+/// own: a seat also commits a statement that a quorum has prepared.
 fn check_audit_logs(cluster: &mut Cluster) {
-    let mut logs = BTreeMap::new();
+    let mut logs = Vec::new();
     for node in cluster.running() {
         let export = cluster.get_stale(node, "/audit/export");
         let entries = export.map(|it| read_audit_export(it.text.as_bytes()).unwrap());
-        logs.extend(
-            entries.map(|entries| (node, BTreeSet::from_iter(entries.iter().map(|it| it.hash)))),
-        );
+        logs.extend(entries.map(|entries| BTreeSet::from_iter(entries.iter().map(|it| it.hash))));
     }
-    let signatures = &cluster.invariants.signatures;
-    let outside = |log: &BTreeSet<Digest>, statements: &[Statement]| {
-        statements
-            .iter()
-            .find(|it| !log.contains(&it.audit_hash))
-            .cloned()
+    let are_on_one_log = |statements: &[Statement]| {
+        logs.iter()
+            .any(|log| statements.iter().all(|it| log.contains(&it.audit_hash)))
     };
-    for (node, log) in &logs {
-        let foreign = signatures
+    let signatures = &cluster.invariants.signatures;
+    for node in cluster.running() {
+        let signed = signatures
             .signed_by
-            .get(node)
-            .and_then(|signed| outside(log, signed));
-        Invariant::OneSignature.require(foreign.is_none(), || {
-            format!("the audit log of node {node} lacks {foreign:?}")
+            .get(&node)
+            .map_or(&[][..], Vec::as_slice);
+        Invariant::OneSignature.require(are_on_one_log(signed), || {
+            format!("no audit log has all that node {node} has signed")
         });
     }
-    let is_one = logs
-        .values()
-        .any(|log| outside(log, &signatures.certified).is_none());
-    Invariant::OneResult.require(is_one, || {
-        "no honest node has the audit log of all certificates".to_owned()
+    Invariant::OneResult.require(are_on_one_log(&signatures.certified), || {
+        "no audit log has all certificates".to_owned()
     });
 }

@@ -52,6 +52,9 @@ impl Run {
         if plan.secret_votes {
             cluster.cli_ok("act allow-secret-votes");
         }
+        if plan.lies.contains(&Lie::SetBack) {
+            cluster.copy_folder(plan.suspect);
+        }
         if plan.rises {
             // Each restart upgrades a node.
             cluster.set("cluster.level_max", aegis_ledger::Level::LATEST.number());
