@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+/// The agents `a1` to `a5` vote.
+pub const AGENTS: u32 = 5;
 /// The port at which a program takes orders.
 pub const PORT: u16 = 9000;
 
@@ -75,8 +77,6 @@ pub struct Requests {
 pub struct Load {
     pub seed: u64,
     pub endpoints: Vec<String>,
-    /// The agents `a1` to `a<voters>` vote.
-    pub voters: u32,
     /// The clients submit proposals for this long, and end when the last ballot is answered.
     pub duration: Duration,
     /// Whether some of the votes are secret.

@@ -92,7 +92,6 @@ impl Run {
                 .into_iter()
                 .map(Cluster::endpoint)
                 .collect(),
-            voters: AGENTS,
             duration,
             secret_votes: self.plan.secret_votes,
             stale_reads: self.plan.stale_reads,

@@ -50,7 +50,10 @@ fn main() -> ExitCode {
     let duration = Duration::from_secs(arguments.seconds);
     let passed = match arguments.seeds {
         Some(count) => run_many(arguments.seed, count, duration),
-        None => run_one(arguments.seed, duration),
+        None => {
+            run_one(arguments.seed, duration);
+            true
+        }
     };
     if passed {
         ExitCode::SUCCESS
@@ -76,11 +79,10 @@ fn stay_on_core(number: usize) {
     }
 }
 
-fn run_one(seed: u64, duration: Duration) -> bool {
+fn run_one(seed: u64, duration: Duration) {
     let mut run = Run::new(Plan::of(seed));
     run.play(duration);
     print!("{}", run.cluster.trace.text());
-    true
 }
 
 fn try_seed(seed: u64, duration: Duration) -> Option<Passed> {

@@ -3,21 +3,13 @@
 use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
-use crate::cluster::{CLIENTS, OPERATOR};
-use crate::world::Host;
-
 const LAST_LINES: usize = 40;
 
 #[derive(Default)]
 pub struct Trace(String);
 
 impl Trace {
-    pub fn add(&mut self, now: Duration, host: Host, event: impl Display) {
-        let who = match host {
-            OPERATOR => "operator".to_owned(),
-            CLIENTS => "clients".to_owned(),
-            node => format!("node {node}"),
-        };
+    pub fn add(&mut self, now: Duration, who: &str, event: impl Display) {
         let (seconds, microseconds) = (now.as_secs(), now.subsec_micros());
         writeln!(self.0, "{seconds:>4}.{microseconds:06} {who:<8} {event}").unwrap();
     }

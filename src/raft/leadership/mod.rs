@@ -1,7 +1,6 @@
 //! Leadership, and the leader's tasks other than replication.
 
 pub(crate) mod chores;
-pub(crate) mod contact;
 pub(crate) mod failover;
 pub(crate) mod joint;
 pub(crate) mod leaderless;

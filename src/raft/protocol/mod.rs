@@ -1,5 +1,6 @@
 //! Sends entries and snapshots to other nodes, and checks those that arrive.
 
+pub(crate) mod contact;
 pub(crate) mod fork;
 pub(crate) mod network;
 pub(crate) mod rpc_error;

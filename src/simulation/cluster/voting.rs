@@ -7,10 +7,7 @@ use aegis_testkit::{secret, sign_vote};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Answer, Cluster};
-
-/// The number of agents that vote.
-pub const AGENTS: u32 = 5;
+use super::{AGENTS, Answer, Cluster};
 
 /// Everything that the voters of a round sign.
 #[derive(Clone, Debug, Deserialize)]

@@ -8,7 +8,7 @@ use aegis_client::{CheckedBallotForm, Client, ClientError, Signer, VoterInput};
 use aegis_ledger::Choice;
 use aegis_sim::random::Random;
 use aegis_simulation::fact::{Ballot, Fact};
-use aegis_simulation::order::Load;
+use aegis_simulation::order::{AGENTS, Load};
 use aegis_testkit::{id, secret};
 use anyhow::{Result, anyhow};
 use futures::future::join_all;
@@ -72,7 +72,7 @@ impl Clients<'_> {
             self.pause(1_000).await;
             let proposed = self.propose(author, format!("Motion {author}.{number}"));
             if let Some(proposal) = report_failure(proposed.await) {
-                let voters = (1..=self.load.voters).filter(|_| self.draw(1, 10) > 1);
+                let voters = (1..=AGENTS).filter(|_| self.draw(1, 10) > 1);
                 join_all(voters.map(|voter| self.vote_and_read(&proposal, voter))).await;
             }
         }

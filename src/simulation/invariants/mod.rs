@@ -6,7 +6,7 @@ mod clients;
 mod log;
 mod signatures;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 pub use self::clients::ClientHistory;
@@ -134,7 +134,7 @@ impl Invariants {
 #[track_caller]
 fn require_same<K: Ord + fmt::Debug, V: PartialEq + fmt::Debug>(
     invariant: Invariant,
-    known: &mut std::collections::BTreeMap<K, (Host, V)>,
+    known: &mut BTreeMap<K, (Host, V)>,
     what: &str,
     (key, node, value): (K, Host, V),
 ) {

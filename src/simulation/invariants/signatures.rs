@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_ledger::{Outcome, ProposalNo, Statement};
 
 use super::{Invariant, require_same};
-use crate::cluster::AGENTS;
 use crate::fact::LogLine;
+use crate::order::AGENTS;
 use crate::world::Host;
 
 /// SECURITY.md allows a leader to end a vote this much too early.

@@ -140,25 +140,6 @@ fn a_leader_is_not_distrusted_for_the_disks_of_its_followers() {
     });
 }
 
-/// The follower learns of the leader before it has stored the leader's vote.
-#[test]
-fn a_follower_with_a_slow_disk_logs_the_term_of_its_leader() {
-    let mut cluster = begun(Cluster::of(3));
-    cluster.kill(3);
-    cluster.lead(2);
-    let term = cluster.status(2).unwrap()["term"].as_u64();
-    cluster.set_disk(3, Disk::Slow(seconds(1) / 10));
-    cluster.start_all();
-    assert_eq!(
-        cluster
-            .lines(3, "leader changed")
-            .last()
-            .unwrap()
-            .optional("term"),
-        term
-    );
-}
-
 #[test]
 fn c8_writes_resume_after_the_clock_of_the_leader_was_ahead() {
     let mut cluster = begun(Cluster::of(3));

@@ -250,7 +250,9 @@ fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
     let statements = published["statements"].as_array().unwrap();
     assert_eq!(statements.len(), 1, "released verifiers refuse others");
 
-    // A later node learns the committee from the administrators' statements.
+    // A later node learns the committee from the administrators' statements. The new seats can confirm only a
+    // snapshot from after the founding.
+    outrun(&mut cluster);
     let id = join(&mut cluster);
     assert!(installs(&mut cluster, id));
 }

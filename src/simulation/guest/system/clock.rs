@@ -1,4 +1,4 @@
-//! Clocks and sleeps.
+//! The monotonic clock and the wall clock.
 
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64};
@@ -6,8 +6,6 @@ use std::time::Duration;
 
 use aegis_simulation::protocol::START;
 use libc::{c_int, c_void, clockid_t, time_t, timespec, timeval};
-
-use super::scheduler;
 
 /// What the monotonic clock shows at the start of a run. Code may subtract this much from an `Instant`.
 const UPTIME: Duration = Duration::from_secs(1_000_000);
@@ -90,32 +88,4 @@ extern "C" fn time(out: Option<&mut time_t>) -> time_t {
         *out = time;
     }
     time
-}
-
-#[unsafe(no_mangle)]
-unsafe extern "C" fn clock_nanosleep(
-    clock: clockid_t,
-    flags: c_int,
-    time: *const timespec,
-    _left: *mut timespec,
-) -> c_int {
-    // SAFETY: the caller passes a valid time.
-    let time = unsafe { &*time };
-    scheduler::sleep(match flags & libc::TIMER_ABSTIME {
-        0 => duration(time),
-        _ => until(clock, time),
-    });
-    0
-}
-
-#[unsafe(no_mangle)]
-unsafe extern "C" fn nanosleep(time: *const timespec, left: *mut timespec) -> c_int {
-    // SAFETY: the contracts are the same.
-    unsafe { clock_nanosleep(libc::CLOCK_MONOTONIC, 0, time, left) }
-}
-
-#[unsafe(no_mangle)]
-extern "C" fn usleep(microseconds: libc::useconds_t) -> c_int {
-    scheduler::sleep(Duration::from_micros(microseconds.into()));
-    0
 }

@@ -1,7 +1,6 @@
 //! Writes and syncs. Files are real, but a sync only takes time, and notes how much of the file survives a power loss.
 
 use std::os::fd::BorrowedFd;
-use std::sync::Mutex;
 use std::time::Duration;
 
 use aegis_simulation::fact::Fact;
@@ -9,27 +8,11 @@ use aegis_simulation::protocol::{Disk, SYNCED_LENGTH};
 use libc::{c_int, c_void, ssize_t};
 use rustix::fs::{FileType, XattrFlags, fsetxattr, fstat};
 
+use super::disk::{disk, stalled};
 use super::scheduler::{self, Wait};
 use super::{driver, fail};
 
 const FAST_SYNC_MAX: Duration = Duration::from_millis(2);
-
-static DISK: Mutex<Disk> = Mutex::new(Disk::Fast);
-
-fn disk() -> Disk {
-    *DISK.lock().unwrap()
-}
-
-/// The address at which syncs wait while the disk is stalled.
-fn stalled() -> usize {
-    (&raw const DISK).addr()
-}
-
-/// If the disk has changed, returns the address to wake.
-pub(super) fn set_disk(disk: Disk) -> Option<usize> {
-    let before = std::mem::replace(&mut *DISK.lock().unwrap(), disk);
-    (before != disk).then(stalled)
-}
 
 /// Returns `None` for a folder, a socket and the like.
 fn length_of_file(file: BorrowedFd<'_>) -> Option<u64> {

@@ -23,10 +23,12 @@ macro_rules! real {
 }
 
 mod clock;
+mod disk;
 mod driver;
 mod files;
 mod random;
 mod scheduler;
+mod sleeps;
 mod sockets;
 mod threads;
 

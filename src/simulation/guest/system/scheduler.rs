@@ -13,7 +13,7 @@ use aegis_sim::random::Random;
 use aegis_simulation::protocol::{Call, Turn};
 use libc::{c_int, c_long, pthread_t};
 
-use super::{clock, driver, files};
+use super::{clock, disk, driver};
 
 /// A busy guest ends its turn after this time, so that it cannot run ahead of the others.
 const TURN_MAX: Duration = Duration::from_millis(1);
@@ -201,7 +201,7 @@ impl Scheduler {
     fn begin(&mut self, turn: Turn) {
         clock::set(turn.now.max(clock::now()), turn.machine.clock_offset_ms);
         self.turn_ends_at = clock::now() + TURN_MAX;
-        if let Some(waiters) = files::set_disk(turn.machine.disk) {
+        if let Some(waiters) = disk::set_disk(turn.machine.disk) {
             self.wake(waiters, usize::MAX);
         }
     }
