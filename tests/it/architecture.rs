@@ -270,6 +270,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-committee",
             "aegis-config",
             "aegis-crypto",
+            "aegis-files",
             "aegis-ledger",
             "aegis-node",
             "aegis-pbft",

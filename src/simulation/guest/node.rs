@@ -18,6 +18,7 @@ use crate::{logs, system};
 pub(crate) fn run(config: &Path) -> Result<()> {
     logs::report()?;
     let metrics = system::with_racing_clock(aegis_api::metrics::install)?;
+    aegis_files::open_files::raise_limit()?;
     let config = Config::load(config)?;
     let core = Builder::new_current_thread().enable_all().build()?;
     let edge = Builder::new_multi_thread().enable_all().build()?;
