@@ -1,4 +1,4 @@
-//! What guests report. The invariants are checked on these facts, and the trace shows them.
+//! Guests report facts to the driver. The invariants are checked on them, and the trace shows them.
 
 use std::fmt;
 use std::str::FromStr;

@@ -1,4 +1,4 @@
-//! What can go wrong in a run, and what an operator does meanwhile.
+//! The faults of a random run, and the operator's commands during it.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::invariants::CLOCK_ERROR_MAX_MS;
 use crate::protocol::Disk;
 use crate::world::Obstacle;
 
-/// How long a crash waits for its moment.
+/// A crash waits at most this long for a chosen event, such as a sync.
 const MOMENT_WAIT: Duration = Duration::from_secs(2);
 
 /// Ends a fault.

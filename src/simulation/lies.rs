@@ -1,4 +1,4 @@
-//! What the liar does. It is one member with its real keys, and none of this is in the product.
+//! The lies of a random run. The liar is one member with its real keys, and none of this is in the product.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -54,11 +54,7 @@ impl Lie {
             Self::TwoHistories => fork(cluster, liar),
             Self::HiddenBallots => {
                 let victim = cluster.world.random.between(1, AGENTS.into());
-                let declined = Declined {
-                    ballots_of: [format!("a{victim}")].into(),
-                    key_messages_of: None,
-                };
-                decline(cluster, liar, declined);
+                decline(cluster, liar, Declined::ballots(victim));
                 cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
                 Box::new(move |cluster| decline(cluster, liar, Declined::default()))
             }

@@ -1,4 +1,4 @@
-//! What the driver tells the programs in guests to do. An order travels over the simulated network, but meets no faults.
+//! The driver sends orders to the programs in guests. They use the simulated network, but its obstacles do not stop them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -25,6 +25,17 @@ pub enum NodeOrder {
 pub struct Declined {
     pub ballots_of: BTreeSet<String>,
     pub key_messages_of: Option<u8>,
+}
+
+impl Declined {
+    /// Declines the ballots of the agent `a<voter>`.
+    #[must_use]
+    pub fn ballots(voter: u64) -> Self {
+        Self {
+            ballots_of: [format!("a{voter}")].into(),
+            key_messages_of: None,
+        }
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -63,7 +74,7 @@ pub struct Answers {
     pub delay: Option<Duration>,
 }
 
-/// What nodes have asked a pretender while they took it for their leader.
+/// The requests that nodes have sent a pretender while they took it for their leader.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Requests {
     /// The number of times that each node has asked for the commit index.
@@ -72,7 +83,7 @@ pub struct Requests {
     pub forwarded: Vec<(u64, Vec<u8>)>,
 }
 
-/// What the program `clients` does. It gets this as its argument, in JSON.
+/// The settings of the program `clients`, which gets them as its argument, in JSON.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Load {
     pub seed: u64,

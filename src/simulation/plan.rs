@@ -1,4 +1,4 @@
-//! What the seed chooses before a run begins. Each run has only some kinds of faults, so that rare mixtures occur too.
+//! The seed chooses a plan before a run begins. Each plan has only some kinds of faults, so that rare mixtures occur too.
 
 use aegis_ledger::Level;
 use aegis_sim::random::Random;

@@ -1,4 +1,4 @@
-//! What the driver and a guest say to each other. Only one of them runs at a time.
+//! The messages between the driver and a guest. Only one of them runs at a time.
 
 use std::io::{self, Read, Write};
 use std::net::SocketAddrV4;
@@ -40,7 +40,7 @@ pub struct Turn {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Machine {
-    /// How far the wall clock is ahead.
+    /// The wall clock is this far ahead of simulated time.
     pub clock_offset_ms: i64,
     pub disk: Disk,
 }

@@ -87,7 +87,7 @@ fn recovers(cluster: &mut Cluster) -> bool {
                 OPERATOR,
                 format_args!("node {node} answers {} {}", answer.status, answer.text),
             );
-            (answer.status == 201).then_some(())
+            (answer.status == 201 && cluster.world.now() <= ends_at).then_some(())
         });
         written.is_none()
     });

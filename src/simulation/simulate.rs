@@ -39,7 +39,7 @@ struct Arguments {
     seconds: u64,
 }
 
-/// What a seed that has passed adds to the summary.
+/// The figures of a successful run, for the summary.
 struct Passed {
     simulated: Duration,
     events: Vec<&'static str>,

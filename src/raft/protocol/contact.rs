@@ -1,4 +1,4 @@
-//! When leaders have last sent this node an append. Raft itself names a dead leader until the next one is elected.
+//! Records when each leader last sent this node an append. Raft itself names a dead leader until the next one is elected.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -120,7 +120,7 @@ impl Cluster {
         }
     }
 
-    /// What the clock of a host shows, in milliseconds since 1970.
+    /// Returns the wall clock of a host, in milliseconds since 1970.
     #[must_use]
     pub fn clock_ms(&self, host: Host) -> u64 {
         let now = u64::try_from((START + self.world.now()).as_millis()).unwrap();

@@ -25,7 +25,7 @@ pub const OPERATOR: Host = 100;
 pub const CLIENTS: Host = 101;
 pub const API_PORT: u16 = 8003;
 pub const PEER_PORT: u16 = 8004;
-/// How long a scenario waits for something that must happen.
+/// The timeout of a wait in a scenario, in virtual time.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
 #[derive(Default)]

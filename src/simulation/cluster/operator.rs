@@ -1,4 +1,4 @@
-//! What an operator does and looks at: commands, the status, alarms and metrics.
+//! Runs an operator's commands, and reads the status, alarms and metrics.
 
 use std::fs;
 

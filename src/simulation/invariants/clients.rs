@@ -1,4 +1,4 @@
-//! What the clients have sent, and what the cluster has acknowledged. Invariant 4 is checked on each read.
+//! Records the clients' writes and their acknowledgements. Invariant 4 is checked on each read.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What must be true in every run. SECURITY.md is the specification.
+//! These invariants must hold in every run. SECURITY.md is the specification.
 //!
 //! This module checks each fact when it is reported. `review` checks what only the end of a run can show.
 
@@ -96,7 +96,7 @@ impl Invariants {
         }
     }
 
-    /// `clock_ms` is what the clock of the host shows.
+    /// `clock_ms` is the wall clock of the host.
     pub(crate) fn check(&mut self, host: Host, clock_ms: u64, fact: &Fact) {
         let trusts_raft = self.liars.is_empty();
         let Fact::Logged(line) = fact else {

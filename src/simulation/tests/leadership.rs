@@ -166,11 +166,7 @@ fn c9_the_doctor_does_not_count_on_a_distrusted_node() {
     cluster.set("committee.complaint_ms", 2_000);
     set_seated(&cluster, 1, false);
     cluster.begin();
-    let declined = Declined {
-        ballots_of: ["a1".to_owned()].into(),
-        key_messages_of: None,
-    };
-    decline(&mut cluster, 1, declined);
+    decline(&mut cluster, 1, Declined::ballots(1));
     let terms = cluster.propose(2, "Dropped");
     cluster.vote(2, &terms, 1, "for");
     cluster.raises(3, "distrusted_node");

@@ -30,11 +30,7 @@ fn led_by_liar(complaint_ms: u64) -> Cluster {
 
 /// The liar leaves out the ballots of `a3`. This sends one against the proposal through an honest node.
 fn drop_ballot(cluster: &mut Cluster, terms: &BallotTerms) {
-    let declined = Declined {
-        ballots_of: ["a3".to_owned()].into(),
-        key_messages_of: None,
-    };
-    decline(cluster, LIAR, declined);
+    decline(cluster, LIAR, Declined::ballots(3));
     let answer = cluster.vote(2, terms, 3, "against");
     assert!(matches!(answer.status, 429 | 500..), "{answer:?}");
 }

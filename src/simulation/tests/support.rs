@@ -1,4 +1,4 @@
-//! What several scenarios need.
+//! Helpers that several scenarios share.
 
 use std::fs;
 use std::process::Command;

@@ -1,4 +1,4 @@
-//! What happens to a folder while no process runs on it.
+//! Copies a node's folder, or cuts its files as a power loss does.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};

@@ -56,7 +56,7 @@ struct End {
     socket: Option<UnixStream>,
     /// `None` for the driver itself.
     process: Option<ProcessId>,
-    /// What is on its way to this end, each with the time of its arrival. An empty segment ends the stream.
+    /// The segments on their way to this end, each with its time of arrival. An empty segment ends the stream.
     incoming: VecDeque<(Duration, Vec<u8>)>,
     has_sent_all: bool,
     has_received_all: bool,

@@ -17,7 +17,7 @@ use crate::protocol::{self, Call};
 /// A guest whose turn lasts this long in real time has a thread that spins, or waits in a way that is not simulated.
 const WATCHDOG: Duration = Duration::from_secs(120);
 
-/// How a process has ended.
+/// The exit code and the output of a process that has ended.
 #[derive(Clone, Debug)]
 pub struct Exit {
     /// `None` after a signal.

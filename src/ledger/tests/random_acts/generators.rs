@@ -109,7 +109,7 @@ pub struct BallotDetails {
     pub seq: Option<u64>,
 }
 
-/// How an agent is registered.
+/// The options of a registration.
 #[derive(Clone, Copy, Debug)]
 pub enum RegistrationForm {
     Plain,

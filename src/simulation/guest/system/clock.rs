@@ -7,7 +7,7 @@ use std::time::Duration;
 use aegis_simulation::protocol::START;
 use libc::{c_int, c_void, clockid_t, time_t, timespec, timeval};
 
-/// What the monotonic clock shows at the start of a run. Code may subtract this much from an `Instant`.
+/// The monotonic clock starts at this value. So code may subtract this much from an `Instant`.
 const UPTIME: Duration = Duration::from_secs(1_000_000);
 
 static NOW_NS: AtomicU64 = AtomicU64::new(0);
