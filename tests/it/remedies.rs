@@ -386,13 +386,15 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
         (cluster.status(1).await?["committee"]["silent_seats"] == json!([])).then_some(())
     })
     .await;
-    // The metric shows that node 1 has taken a sample since then.
-    cluster.attest(1).await;
-    let written = cluster.status(1).await.unwrap()["applied_index"].as_f64();
-    eventually("node 1 has seen the committee work", async || {
-        (cluster.metric(1, "aegis_applied_index").await >= written).then_some(())
-    })
-    .await;
+    // The metric shows that a sample has begun. It has ended once the next one has begun.
+    for agents in [1, 2] {
+        cluster.attest(agents).await;
+        let written = cluster.status(1).await.unwrap()["applied_index"].as_f64();
+        eventually("node 1 has seen the committee work", async || {
+            (cluster.metric(1, "aegis_applied_index").await >= written).then_some(())
+        })
+        .await;
+    }
     let seats = (1..=4).map(|n| {
         format!(
             " --seat 'node-{n}={}'",
