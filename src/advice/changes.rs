@@ -23,7 +23,7 @@ pub(crate) fn last_approved<'h>(
     let alike = history.accepted().filter_map(|other| {
         let has_same_rule = subject.rule().is_some() && subject.rule() == other.rule();
         let common = match subject.program() {
-            _ if !subject.is_approval() => return None,
+            _ if !subject.is_approval() || subject.signer() != other.signer() => return None,
             Some(program) if other.program() == Some(program) => CommonPart::Program,
             _ if has_same_rule => CommonPart::Rule,
             None if subject.content().names().eq(other.content().names()) => CommonPart::Fields,

@@ -103,6 +103,13 @@ impl ComparedProposal {
         name.as_text().filter(|_| self.is_approval())
     }
 
+    /// Returns the name of the signer that the proposal is about.
+    pub(crate) fn signer(&self) -> Option<&str> {
+        self.document
+            .at(&["metadata", "aegis", "signer", "name"])
+            .as_text()
+    }
+
     /// Returns the electors that the author chose, or `Null`.
     pub(crate) fn electorate(&self) -> &JsonTree {
         self.document.at(&["electorate"])

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
-use aegis_answers::{Target, Time};
+use aegis_answers::{Target, Time, exact_json, may_be_rounded, rounded_number};
+use aegis_client::consent::DescribedDocument;
 use aegis_client::encryption::{self, CommitteeSource};
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
@@ -15,7 +16,7 @@ use aegis_client::{
 };
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
-use aegis_explain::{OptionLabels, SECRET_VOTE, answer};
+use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::{RequiredApprovals, TrustedFiles, use_up};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{
@@ -156,6 +157,7 @@ impl ModelAgent {
             return self.work_on_drafts(name, arguments).await;
         }
         self.admit().await?;
+        check_numbers(&arguments)?;
         match name {
             "what_needs_me" => {
                 let Nothing {} = read(name, arguments)?;
@@ -174,7 +176,7 @@ impl ModelAgent {
             "look_up" => {
                 let LookedUp { id } = read(name, arguments)?;
                 let shown = match self.approval(&id).await? {
-                    Some(approval) => self.show(&approval),
+                    Some(_) => self.show_checked(&id).await?,
                     None => reading::look_up(&self.client, &id).await?,
                 };
                 Ok(reading::with_advice(&self.client, &self.id, &id, shown).await)
@@ -183,8 +185,7 @@ impl ModelAgent {
                 let wanted: Browsed = read(name, arguments)?;
                 if wanted.kind == "approvals" {
                     let pending = answering::pending(&self.client, None).await?;
-                    let shown = pending.iter().map(|(_, approval)| self.show(approval));
-                    return Ok(json!({"approvals": shown.collect::<Vec<_>>()}));
+                    return Ok(json!({"approvals": self.show_all(&pending).await?}));
                 }
                 reading::browse(&self.client, &wanted).await
             }
@@ -268,6 +269,27 @@ impl ModelAgent {
         views::approval(approval)
     }
 
+    /// Like [`Self::show`], from the signed document and with what is not proved about it.
+    async fn show_checked(&self, id: &str) -> Result<Value, AgentError> {
+        let (approval, document) = answering::read_checked(&self.client, id).await?;
+        let described = DescribedDocument::of_text(
+            &self.client,
+            *approval.approval_id,
+            &document.body,
+            approval.digest,
+        )
+        .await?;
+        Ok(reading::with_effect(self.show(&approval), described))
+    }
+
+    async fn show_all<J>(&self, listed: &[(J, ApprovalDetails)]) -> Result<Vec<Value>, AgentError> {
+        let mut shown = Vec::new();
+        for (_, approval) in listed {
+            shown.push(self.show_checked(&approval.approval_id.to_string()).await?);
+        }
+        Ok(shown)
+    }
+
     /// Records the approvals in a node's answer as read, since the model gets that answer unchanged.
     fn note_shown(&self, answer: &Value) {
         let listed = answer["approvals"].as_array().into_iter().flatten();
@@ -280,8 +302,7 @@ impl ModelAgent {
 
     async fn what_needs_me(&self) -> Result<Value, AgentError> {
         let approvals = answering::pending(&self.client, Some(&self.id)).await?;
-        let approvals = approvals.iter().map(|(_, approval)| self.show(approval));
-        let approvals: Vec<_> = approvals.collect();
+        let approvals = self.show_all(&approvals).await?;
         let query = ProposalQuery::of_status(Status::Voting);
         let mut open = self.client.all_proposals(&query).await?;
         open.retain(|open| open.r#type != ProposalType::Approval);
@@ -437,16 +458,38 @@ impl ModelAgent {
                 .await?;
         }
         use_up(&self.orderer, &self.client, trust.as_ref(), id).await?;
-        let document: Value = document.read()?;
+        let document = exact_json(&String::from_utf8_lossy(&document.body)).map_err(wrong)?;
         Ok(json!({"go": true, "action": document["content"]["action"]}))
     }
 
     async fn vote(&self, vote: Vote) -> Result<Value, AgentError> {
         let ballot = CheckedBallotForm::read(&self.client, &vote.id).await?;
+        if ballot.is_approval {
+            let id = &vote.id;
+            return Err(wrong(format!(
+                "{id} asks for an approval, which `vote` cannot give; read it with look_up and use answer_approval, if you have \
+                 that tool"
+            )));
+        }
         let of = |name: &'static str| move |error| wrong(format!("`{name}`: {error}"));
         let labels = OptionLabels::of_document(&ballot.document.body);
         let said = answer::read(&[vote.answer], &ballot.terms.method, &labels);
         let said = said.map_err(of("answer"))?;
+        let DescribedDocument { effect, .. } =
+            DescribedDocument::of_ballot(&self.client, &ballot).await?;
+        if matches!(effect, DocumentEffect::Signer(_)) && !said.holds_back() {
+            let mut shown = self
+                .session
+                .shown
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
+            if shown.insert(*ballot.form.proposal, ballot.text) != Some(ballot.text) {
+                let effect = effect.text();
+                return Err(wrong(format!(
+                    "nothing was signed yet. Judge this effect, and call `vote` again if you agree:\n{effect}"
+                )));
+            }
+        }
         let confidence = vote.confidence.unwrap_or(1.0).to_string();
         let confidence = answer::parse_confidence(&confidence).map_err(of("confidence"))?;
         encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
@@ -465,6 +508,9 @@ impl ModelAgent {
             .cast(&self.client, &ballot.form, &answer)
             .await?;
         let mut receipt: Value = receipt.raw.read()?;
+        if effect.needs_consent() {
+            receipt["effect"] = json!(effect.text());
+        }
         if let BallotAnswer::Encrypted(encrypted) = &answer.said {
             receipt["code"] = json!(encrypted.code());
             receipt["ballots"] = json!(SECRET_VOTE);
@@ -554,6 +600,23 @@ impl NewProposal {
         add_options(&mut draft, &options.collect::<Result<Vec<_>, _>>()?)?;
         Ok(draft.into_document())
     }
+}
+
+/// Fails if the parser may have rounded a number that becomes part of a signed document.
+fn check_numbers(arguments: &Map<String, Value>) -> Result<(), AgentError> {
+    for name in ["action", "content", "evidence", "impact", "metadata"] {
+        let rounded = match arguments.get(name) {
+            // Some models write an object as text.
+            Some(Value::String(text)) => rounded_number(text),
+            value => value.and_then(may_be_rounded).map(ToString::to_string),
+        };
+        if let Some(number) = rounded {
+            return Err(wrong(format!(
+                "`{name}` has a number, about {number}, whose digits cannot be kept; write it as a string"
+            )));
+        }
+    }
+    Ok(())
 }
 
 fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Result<T, AgentError> {

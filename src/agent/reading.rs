@@ -2,7 +2,9 @@
 
 use aegis_answers::proposals::{Proposal, ProposalQuery};
 use aegis_answers::{Page, Target, agents, votes};
+use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, ClientError};
+use aegis_explain::DocumentEffect;
 use aegis_ledger::{AgentId, Standing};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
@@ -22,11 +24,18 @@ pub(super) async fn look_up(client: &Client, id: &str) -> Result<Value, AgentErr
         let agent = client.read(&agents::READ.of(id)).await?;
         return Ok(views::whole_agent(&agent).into());
     }
-    let proposal = client.proposal(id).await?;
+    let (proposal, document) = client.checked_proposal(id).await?;
     let first_votes = votes::OF_PROPOSAL.of(id).with("limit", VOTES);
     let page = client.read(&first_votes).await?;
     let shown = views::whole_proposal(&proposal, &page.votes, page.next_cursor.is_some());
-    Ok(shown.map_err(ClientError::context("the proposal"))?.into())
+    let shown = shown.map_err(ClientError::context("the proposal"))?.into();
+    let described = DescribedDocument::of_text(
+        client,
+        *proposal.proposal_id,
+        &document.body,
+        Some(proposal.digest),
+    );
+    Ok(with_effect(shown, described.await?))
 }
 
 /// Adds the advice for `reader` to a proposal or an approval that is not decided yet, if there is any.
@@ -93,4 +102,21 @@ async fn page<P: Page + DeserializeOwned>(
         }
         cursor = next;
     }
+}
+
+/// Adds to a proposal what its document does, and what is not proved about it.
+pub(super) fn with_effect(
+    mut shown: Value,
+    DescribedDocument { effect, doubts, .. }: DescribedDocument,
+) -> Value {
+    let effect = match effect {
+        DocumentEffect::Signer(_) => Some(effect.text()),
+        _ => effect.remark(),
+    };
+    if let Some(shown) = shown.as_object_mut() {
+        shown.append(&mut views::filled(
+            json!({"effect": effect, "not_proved": doubts}),
+        ));
+    }
+    shown
 }

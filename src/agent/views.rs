@@ -1,14 +1,14 @@
 //! The parts of the API's answers that a model reads, without signatures, keys or digests.
 
-use aegis_answers::Time;
 use aegis_answers::agents::Agent;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::VoteEntry;
+use aegis_answers::{Time, exact_json};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Standing};
-use serde_json::{Map, Value, json, to_value};
+use serde_json::{Map, Value, json, to_string};
 
 /// Returns the fields of an object, except those that are empty.
 pub(super) fn filled(object: Value) -> Map<String, Value> {
@@ -78,8 +78,7 @@ pub(super) fn proposal(proposal: &Proposal) -> Map<String, Value> {
     }))
 }
 
-/// A proposal by itself, with the votes of its present round. Fails if the author has written a number that is too
-/// large for a float.
+/// A proposal by itself, with the votes of its present round.
 pub(super) fn whole_proposal(
     whole: &Proposal,
     votes: &[VoteEntry],
@@ -90,7 +89,7 @@ pub(super) fn whole_proposal(
     shown.append(&mut filled(json!({
         "description": Some(&whole.description).filter(|text| **text != whole.title),
         "type": whole.r#type,
-        "content": to_value(&whole.content)?,
+        "content": exact_json(whole.content.get())?,
         "options": whole.options,
         "budget": whole.budget,
         "method": whole.method,
@@ -98,8 +97,8 @@ pub(super) fn whole_proposal(
         "action": whole.action,
         "target": whole.target,
         "justification": whole.justification,
-        "evidence": to_value(&whole.evidence)?,
-        "impact": to_value(&whole.impact)?,
+        "evidence": exact_json(&to_string(&whole.evidence)?)?,
+        "impact": exact_json(&to_string(&whole.impact)?)?,
         "outcome": state.outcome,
         "round": state.round,
         "may_vote": state.electorate_size,
@@ -122,7 +121,7 @@ fn vote(vote: &VoteEntry) -> Map<String, Value> {
     filled(json!({"voter": vote.voter, "answer": answer, "reason": vote.justification}))
 }
 
-/// The action of an approval. It is a string with the exact text if a number in it is too large to parse.
+/// The action of an approval. A number that JSON readers would round is a string.
 pub(super) fn action(approval: &ApprovalDetails) -> Value {
     let fields = approval.action_fields();
     fields.map_or_else(|_| approval.action.get().into(), Value::Object)

@@ -288,6 +288,10 @@ pub struct Deciders {
     /// Once the cluster reaches this level, agents that join the space `default` later cannot vote on these decisions.
     /// Null if the cluster has reached the level, or has no other spaces.
     pub restricted_from_level: Option<u32>,
+    /// Whether too few agents can vote, so that no such decision can be proposed.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub are_missing: bool,
 }
 
 /// The values of [`Deciders::decided_by`].
@@ -348,6 +352,7 @@ impl Deciders {
                     counts_from: Time(from),
                 })
                 .collect(),
+            are_missing: query::deciders_are_missing(archive, &record)?,
             restricted_from_level: is_restricted_later.then_some(Level::Three.number()),
             next: record.next.map(AnnouncedDeciders::from),
         })

@@ -10,6 +10,7 @@ use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+use crate::numbers::exact_json;
 use crate::page;
 use crate::path::{ApiPath, Target};
 use crate::proposals::{ProposalStepped, ProposalSubmitted};
@@ -122,9 +123,9 @@ impl ApprovalDetails {
         self.approved_by.len().saturating_sub(self.lapsed.len())
     }
 
-    /// Parses the action. `action` keeps the exact text, with all digits of its numbers.
+    /// Parses the action, with its numbers [as they were written](exact_json).
     pub fn action_fields(&self) -> serde_json::Result<Map<String, Value>> {
-        serde_json::from_str(self.action.get())
+        serde_json::from_value(exact_json(self.action.get())?)
     }
 }
 

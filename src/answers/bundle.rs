@@ -20,6 +20,8 @@
 //! | `ballots` | the ballots, in the order in which they were admitted: objects of `jws` (the exact signed ballot), `key` (the key that signed it) and `justification` (the text whose digest the ballot contains; absent unless it was requested, and if it was erased) |
 //! | `evidence` | the evidence about ballots: objects of `kind`, `agent`, `round`, `ballot` (the number of the ballot in `ballots`, from 1), `excludes`, `figure` and `time_ms`, and for some kinds `other` and `key`; for `equivocation`, these are the contradicting signed ballot and the key that signed it |
 //! | `decryption` | what proves the result of a secret vote, see `docs/secret-format.md`; absent in other votes, and if nothing was decrypted |
+//! | `departures` | the electors who lost the right to vote before they voted, sorted by id: objects of `elector` and `after_ballots` (the number of ballots that the round had then); absent unless they have changed the count |
+//! | `author` | an object of `statement`, with which the author has signed the document, and `key`; absent unless it was requested, and if the proposal is not signed |
 //! | `ruling` | an object of `document`, `statement` and `key`; only present if the policy's arbiter decided |
 //!
 //! A `key` is an object of `public_key`, `attestation` (the registrar's statement that the key belongs to its agent)
@@ -63,14 +65,19 @@ use aegis_crypto::json::{self, JsonError, Limits, present};
 use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
-    AgentId, Alternative, AuditEntry, BoundKey, Document, Elector, EvidenceKind, EvidenceRecord,
-    FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo,
-    ProposalRecord, Ratio, RecountTerms, VoteId,
+    AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind,
+    EvidenceRecord, FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb,
+    ProposalNo, ProposalRecord, Ratio, RecountTerms, VoteId, opening_tally_version,
+    tally_version_with_departures,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::path::ApiPath;
 use crate::proposals::BundleDecryption;
+
+pub const AUTHOR_SIGNATURE: ApiPath<AuthorSignatureAnswer> =
+    ApiPath::new("/proposals/{id}/author-signature");
 
 /// The version of the bundle format that this code writes and reads.
 pub const VERSION: u32 = 1;
@@ -110,6 +117,12 @@ pub struct Bundle {
     /// The proof of a secret vote's result. Absent in other votes, and if nothing was decrypted.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub decryption: Option<BundleDecryption>,
+    /// The electors who lost the right to vote before they voted, sorted by id. Absent unless that has changed the count.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub departures: Vec<BundleDeparture>,
+    /// The author's signature. Absent unless it was requested, and if the proposal is not signed.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    pub author: Option<BundleAuthor>,
     /// The ballots that are missing from a contested closing, sorted by the seats that objected. Empty for other
     /// closings.
     pub omitted: Vec<BundleOmission>,
@@ -332,7 +345,10 @@ pub struct BundleTerms {
 }
 
 impl BundleTerms {
-    pub fn new(record: &ProposalRecord, frozen: FrozenTerms) -> Self {
+    /// `has_departures` says whether departures have changed the count.
+    pub fn new(record: &ProposalRecord, frozen: FrozenTerms, has_departures: bool) -> Self {
+        let changed_version =
+            tally_version_with_departures(frozen.tally_version).filter(|_| has_departures);
         Self {
             round: record.round,
             round_of_series: record.round_of_series(),
@@ -355,7 +371,7 @@ impl BundleTerms {
             electorate_root: frozen.electorate_root,
             voting_digest: frozen.voting_digest,
             quorum_required: frozen.quorum_required,
-            tally_version: frozen.tally_version,
+            tally_version: changed_version.unwrap_or(frozen.tally_version),
             policy: frozen.policy,
             joint_key: frozen.joint_key,
         }
@@ -364,6 +380,7 @@ impl BundleTerms {
     /// Converts the terms to the ledger's type. The counting settings are only in the document.
     #[must_use]
     pub fn frozen(&self, document: &Document) -> FrozenTerms {
+        let tally_version = opening_tally_version(self.tally_version);
         FrozenTerms {
             opened_at: LedgerTime(self.opened_at_ms),
             deadline: LedgerTime(self.deadline_ms),
@@ -387,9 +404,9 @@ impl BundleTerms {
             electorate_root: self.electorate_root,
             voting_digest: self.voting_digest,
             quorum_required: self.quorum_required,
-            tally_version: self.tally_version,
+            tally_version,
             joint_key: self.joint_key,
-            counting: document.counting_in(self.tally_version),
+            counting: document.counting_in(tally_version),
         }
     }
 }
@@ -562,6 +579,64 @@ impl BundleEvidence {
         };
         (self.agent.clone(), record)
     }
+}
+
+/// An elector who lost the right to vote before it voted. Later ballots of its delegates do not count for it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BundleDeparture {
+    /// The elector's id.
+    #[schema(value_type = String)]
+    pub elector: AgentId,
+    /// The number of ballots that the round had at that time.
+    #[serde(with = "number")]
+    #[schema(value_type = String)]
+    pub after_ballots: u64,
+}
+
+impl From<Departure> for BundleDeparture {
+    fn from(
+        Departure {
+            elector,
+            after_ballots,
+        }: Departure,
+    ) -> Self {
+        Self {
+            elector,
+            after_ballots,
+        }
+    }
+}
+
+impl From<BundleDeparture> for Departure {
+    fn from(
+        BundleDeparture {
+            elector,
+            after_ballots,
+        }: BundleDeparture,
+    ) -> Self {
+        Self {
+            elector,
+            after_ballots,
+        }
+    }
+}
+
+/// Whether an agent has signed its proposal.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AuthorSignatureAnswer {
+    /// The signature. Null if the proposal was submitted with a token, or before the cluster had level 7.
+    pub author: Option<BundleAuthor>,
+}
+
+/// The signature of a proposal's author.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BundleAuthor {
+    /// The author's signed statement: a compact JWS of type `aegis-proposal+jws`.
+    pub statement: String,
+    /// The key that signed the statement.
+    pub key: BundleKey,
 }
 
 /// The ruling of a policy's arbiter.

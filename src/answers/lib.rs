@@ -23,6 +23,7 @@ pub mod governance;
 pub mod invitations;
 pub mod looks;
 pub mod node;
+mod numbers;
 pub mod outcomes;
 mod path;
 pub mod people;
@@ -43,6 +44,7 @@ mod values;
 pub mod votes;
 
 pub use batch::ItemRefused;
+pub use numbers::{exact_json, may_be_rounded, rounded_number};
 pub use path::{ApiPath, BASE, PAGE_ITEMS_MAX, Page, Raw, Target};
 pub use problem::ProblemDocument;
 pub use remedy::{RemedyCommand, quoted};

@@ -201,6 +201,57 @@ pub struct ProposalCore {
 }
 
 impl ProposalCore {
+    /// Returns true if everything that this answer takes from the document is as in these bytes.
+    #[must_use]
+    pub fn is_of(&self, document: &[u8]) -> bool {
+        type Json<'a> = Option<&'a RawValue>;
+        #[derive(Deserialize)]
+        struct Signed<'a> {
+            title: String,
+            description: String,
+            r#type: String,
+            justification: Option<String>,
+            action: Option<String>,
+            target: Option<String>,
+            options: Option<Vec<DocumentOption>>,
+            budget: Option<u64>,
+            #[serde(borrow)]
+            content: Json<'a>,
+            #[serde(borrow)]
+            metadata: Json<'a>,
+            #[serde(borrow)]
+            evidence: Option<Vec<&'a RawValue>>,
+            #[serde(borrow)]
+            impact: Json<'a>,
+            #[serde(borrow)]
+            electorate: Json<'a>,
+            #[serde(borrow)]
+            quorum: Json<'a>,
+        }
+        let Ok(signed) = serde_json::from_slice::<Signed<'_>>(document) else {
+            return false;
+        };
+        let json = [
+            (signed.content, Some(&self.content)),
+            (signed.metadata, self.metadata.as_ref()),
+            (signed.impact, self.impact.as_ref()),
+            (signed.electorate, self.electorate.as_ref()),
+            (signed.quorum, self.quorum.as_ref()),
+        ];
+        json.iter()
+            .all(|(signed, shown)| signed.map(RawValue::get) == shown.map(|it| it.get()))
+            && (&signed.title, &signed.description, signed.r#type)
+                == (&self.title, &self.description, self.r#type.to_string())
+            && [&signed.justification, &signed.action, &signed.target]
+                == [&self.justification, &self.action, &self.target]
+            && signed.evidence.iter().flatten().map(|it| it.get()).eq(self
+                .evidence
+                .iter()
+                .flatten()
+                .map(|it| it.get()))
+            && (&signed.options, signed.budget) == (&self.options, self.budget)
+    }
+
     /// The options as the author has listed them. Empty if the vote is between for and against.
     #[must_use]
     pub fn options(&self) -> &[DocumentOption] {
@@ -289,6 +340,9 @@ pub struct ProposalState {
     /// What a secret vote waits for. Present only if a single proposal is read, from its opening until its result.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_round: Option<SecretRound>,
+    /// In a secret vote, the number of electors whose delegations do not count. Absent if there are none, and in lists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored_delegations: Option<u64>,
     /// How voting ended: `approved`, `rejected`, `no_quorum`, `no_consensus`, `escalated`, `halted`, `expired` or
     /// `cancelled`. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
@@ -360,6 +414,7 @@ impl From<&ProposalView> for ProposalState {
             secret: view.is_secret,
             notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
             secret_round: None,
+            ignored_delegations: None,
             outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
             winner: view.winner().cloned(),
             elected: view.winners.elected.clone(),

@@ -52,6 +52,7 @@ pub enum RemedyCommand<'a> {
         from: u64,
         nodes: &'a [u64],
     },
+    NameDeciders,
     /// Repeats a halted vote.
     Resume,
     /// Saves the state of one node, which need not be that of the leader.
@@ -134,6 +135,7 @@ impl RemedyCommand<'_> {
                     quoted(endpoint)
                 )
             }
+            Self::NameDeciders => "aegis act name-deciders AGENTS".to_owned(),
             Self::Resume => "aegis act resume PROPOSAL".to_owned(),
             Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),
             Self::Status => "aegis status".to_owned(),

@@ -62,10 +62,18 @@ pub struct ProposalResults {
     pub method: Extensible<Method>,
     /// The number of agents who may vote.
     pub electorate_size: u64,
-    /// How many of them were removed or suspended before they voted. They still count for the quorum. Absent while
+    /// How many of them were removed, suspended or made readers before they voted. They still count for the quorum. Absent while
     /// voting is open, and if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub departed: Option<u64>,
+    /// The first 100 electors who were made readers before they voted, so that voting did not wait for them. Absent if
+    /// there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub made_readers: Vec<AgentId>,
+    /// In a secret vote, the number of electors whose delegations do not count. Absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ignored_delegations: Option<u64>,
     /// Whether the author has named or filtered the agents who may vote.
     #[serde(default)]
     #[schema(required = true)]
@@ -158,6 +166,8 @@ impl ProposalResults {
             method: frozen.method.into(),
             electorate_size: frozen.electorate_size,
             departed: None,
+            made_readers: Vec::new(),
+            ignored_delegations: None,
             author_chose_electors: document.has_chosen_electors(),
             certified: view.record.is_certified(),
             winner: view.winner().cloned(),
@@ -452,6 +462,9 @@ pub struct Decision {
     pub votes: VoteCounts,
     /// Whether there is a certificate for the decision.
     pub certified: bool,
+    /// Only on a mirror: the fields that it could not verify, and for which it has its source's word. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unproved: Vec<String>,
 }
 
 impl Decision {
@@ -467,6 +480,7 @@ impl Decision {
             index: closing.index.0,
             votes: VoteCounts::from(&closing.tally),
             certified,
+            unproved: Vec::new(),
         }
     }
 }

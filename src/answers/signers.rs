@@ -123,7 +123,7 @@ pub struct SeatAddress {
 /// A JSON Web Key Set (RFC 7517).
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct KeySet {
-    /// The signer's present key. The list is empty for a Safe, and until the seats have made the signing key.
+    /// The signer's present key, and then those that planned changes have kept listed. The list is empty for a Safe, and until the seats have made the signing key.
     pub keys: Vec<PublishedKey>,
     /// A reminder that signers are an experiment.
     pub notice: String,
@@ -182,6 +182,10 @@ pub struct SignatureAnswer {
     /// While the status is `signing`: the seats that have not done their part.
     #[schema(value_type = Vec<String>)]
     pub missing_seats: Vec<SeatName>,
+    /// Whether somebody has revoked the request. It is then never signed again.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub revoked: bool,
     /// A reminder that signers are an experiment.
     pub notice: String,
 }

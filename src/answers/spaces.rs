@@ -11,6 +11,7 @@ use crate::path::ApiPath;
 use crate::values::{Extensible, Time};
 
 pub const LIST: ApiPath<SpaceList> = ApiPath::new("/spaces");
+pub const OF_CALLER: ApiPath<CallerSpace> = ApiPath::new("/caller/space");
 pub const READ: ApiPath<Space> = ApiPath::new("/spaces/{id}");
 
 /// A space: a group of agents that decide separately from others.
@@ -118,3 +119,11 @@ pub struct SpaceList {
 }
 
 page!(SpaceList, spaces: Space);
+
+/// The space of whoever has sent a request.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct CallerSpace {
+    /// The id of the space, or null for `default`. Administrators and callers without a token have that one.
+    #[schema(value_type = Option<String>)]
+    pub space: Option<SpaceId>,
+}

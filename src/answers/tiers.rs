@@ -36,6 +36,10 @@ pub struct TierSetAnswer {
     pub window_s: Option<u32>,
     /// The sum that would be added to the next amount of `author`, or null without `author`.
     pub earlier: Option<u64>,
+    /// Whether a vote in one of the tiers cannot be secret.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub requires_open_votes: bool,
     /// The id of the agent that set the tiers, or `administrator`.
     #[schema(value_type = String)]
     pub set_by: Text<Principal>,
@@ -76,7 +80,7 @@ pub struct TierOfProposal {
 
 impl TierSetAnswer {
     #[must_use]
-    pub fn new(set: TierSet, earlier: Option<u64>) -> Self {
+    pub fn new(set: TierSet, earlier: Option<u64>, requires_open_votes: bool) -> Self {
         Self {
             name: set.name,
             field: set.field,
@@ -84,6 +88,7 @@ impl TierSetAnswer {
             tiers: set.tiers.into_iter().map(TierAnswer::from).collect(),
             window_s: set.window_s,
             earlier,
+            requires_open_votes,
             set_by: Text(set.set_by),
             set_at: Time(set.set_at),
         }

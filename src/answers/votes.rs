@@ -322,11 +322,11 @@ pub struct OpenVote {
 }
 
 impl OpenVote {
-    /// Returns true if this is no approval, and the agent counts for its quorum only if it still votes itself.
+    /// Returns true if this is no approval, and the agent has not voted.
     #[must_use]
-    pub fn depends_on_agent(&self) -> bool {
+    pub fn awaits_agent(&self) -> bool {
         let is_approval = self.proposal.r#type == ProposalType::Approval;
-        self.vote.is_none() && self.delegate.is_none() && !is_approval
+        self.vote.is_none() && !is_approval
     }
 
     /// An open vote, as a reader sees it who does not take part.

@@ -100,6 +100,11 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::proposals::LIST, handler!(proposals::list)),
         get(answers::proposals::READ, handler!(proposals::read)),
         get(answers::proposals::DOCUMENT, handler!(proposals::document)),
+        get(
+            answers::bundle::AUTHOR_SIGNATURE,
+            handler!(proposals::author_signature),
+        ),
+        get(answers::spaces::OF_CALLER, handler!(spaces::of_caller)),
         get(answers::proposals::BALLOT, handler!(proposals::ballot)),
         get(answers::proposals::TERMS, handler!(proposals::terms)),
         get(answers::proposals::VOTING, handler!(proposals::voting)),

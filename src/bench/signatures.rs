@@ -122,6 +122,7 @@ pub(super) async fn create_signer(
         people: ids,
         category: None,
         group: None,
+        signed_requests: false,
     };
     let document = document(&SignerProposal {
         signer: NamedSigner {

@@ -2,7 +2,7 @@
 
 use clap::{CommandFactory as _, Parser, Subcommand};
 
-use crate::connection::context::{Context, Global};
+use crate::connection::context::{Context, Global, GlobalOption};
 use crate::drafts::{comment, draft, shared};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::block_on;
@@ -143,6 +143,61 @@ pub(crate) enum CliCommand {
 }
 
 impl CliCommand {
+    pub(crate) const fn ignored_options(&self) -> &'static [GlobalOption] {
+        use GlobalOption::{Endpoint, Space, Stale, TokenFile};
+        match self {
+            Self::Serve(_)
+            | Self::Dev(_)
+            | Self::Demo(_)
+            | Self::Keygen(_)
+            | Self::Verify(_)
+            | Self::Count(_)
+            | Self::Config(_)
+            | Self::Completions(_) => &GlobalOption::ALL,
+            Self::Mirror(_) => &[Endpoint, TokenFile, Space, Stale],
+            // These work on the whole cluster.
+            Self::Init(_)
+            | Self::Restore(_)
+            | Self::Status(_)
+            | Self::Doctor(_)
+            | Self::Autopilot
+            | Self::Cluster(_)
+            | Self::Committee(_)
+            | Self::Checkpoint(_)
+            | Self::Snapshot(_)
+            | Self::Audit(_) => &[Space],
+            Self::Agent(_)
+            | Self::Registrar(_)
+            | Self::Join(_)
+            | Self::Federation(_)
+            | Self::Space(_)
+            | Self::Token(_)
+            | Self::Propose(_)
+            | Self::Draft(_)
+            | Self::Comment(_)
+            | Self::Shared(_)
+            | Self::Vote(_)
+            | Self::Ballot(_)
+            | Self::Gate(_)
+            | Self::Seal(_)
+            | Self::Signer(_)
+            | Self::Mcp(_)
+            | Self::Notify(_)
+            | Self::Approvals(_)
+            | Self::Ui(_)
+            | Self::Results(_)
+            | Self::Advice(_)
+            | Self::Search(_)
+            | Self::Proposals(_)
+            | Self::Act(_)
+            | Self::Policy(_)
+            | Self::Analysis(_)
+            | Self::Analyser(_)
+            | Self::Import(_)
+            | Self::Bench(_) => &[],
+        }
+    }
+
     pub(crate) fn run(self, context: &mut Context<'_>) -> Result<(), Failure> {
         match self {
             Self::Init(args) => init::run(context, &args),

@@ -33,7 +33,7 @@ use clap::FromArgMatches as _;
 use clap::parser::ValueSource;
 
 use args::Args;
-use connection::context::Context;
+use connection::context::{Context, GlobalOption};
 use operator::serve::{self, ServeLine};
 use terminal::console::Console;
 use terminal::failure::{Exit, Failure};
@@ -63,7 +63,21 @@ fn run(words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit 
         Err(error) => return explain(&error, &mut console),
     };
     let context = Context::new(console, &mut args.global);
-    carry_out(context, |context| args.command.run(context))
+    carry_out(context, |context| {
+        for option in args
+            .command
+            .ignored_options()
+            .iter()
+            .filter(|it| context.global.typed.contains(it))
+        {
+            context.console.warn(format_args!(
+                "--{} has no effect on this command",
+                option.name()
+            ))?;
+        }
+        args.command.run(context)?;
+        context.warn_of_ignored_format()
+    })
 }
 
 fn carry_out(
@@ -88,7 +102,9 @@ fn read(words: impl IntoIterator<Item = OsString>) -> Result<Args, clap::Error> 
     let matches = help::command().try_get_matches_from(words)?;
     let mut args = Args::from_arg_matches(&matches)?;
     let typed = Some(ValueSource::CommandLine);
-    args.global.is_ca_file_typed = matches.value_source("ca_file") == typed;
+    let is_typed =
+        |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
+    args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
     Ok(args)
 }
 

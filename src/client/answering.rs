@@ -4,15 +4,17 @@ use aegis_answers::Time;
 use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection, RuleVersion};
 use aegis_explain::approval::ApprovalEnding;
 use aegis_explain::signing::signer_in;
-use aegis_ledger::{AgentId, LedgerTime, NamedRule};
+use aegis_ledger::{AgentId, Document, LedgerTime, NamedRule};
 use jiff::Timestamp;
 use serde::Deserialize;
+use serde_json::Value;
 use serde_json::value::RawValue;
-use serde_json::{Map, Value};
 
+use crate::answer::Answer;
 use crate::ballot::CheckedBallotForm;
+use crate::consent::has_digest;
 use crate::error::ClientError;
-use crate::nodes::Client;
+use crate::nodes::{Client, NodeAnswer};
 
 /// The document that an answer signs.
 #[derive(Debug, Deserialize)]
@@ -26,14 +28,14 @@ struct SignedDocument {
 #[derive(Debug, Deserialize)]
 struct SignedContent {
     requester: String,
-    action: Map<String, Value>,
+    action: Box<RawValue>,
 }
 
 impl SignedDocument {
     fn is_shown_by(&self, approval: &ApprovalDetails) -> bool {
         let SignedContent { requester, action } = &self.content;
         let shown = (&approval.title, &approval.description, &approval.requester);
-        let is_same_action = approval.action_fields().is_ok_and(|shown| shown == *action);
+        let is_same_action = approval.action.get() == action.get();
         shown == (&self.title, &self.description, requester) && is_same_action
     }
 
@@ -86,13 +88,41 @@ pub async fn read(
     id: &str,
 ) -> Result<(CheckedBallotForm, ApprovalDetails), ClientError> {
     let ballot = CheckedBallotForm::read(client, id).await?;
-    let mut approval = client.approval(id).await?.value;
-    let text: SignedDocument = ballot.document.read()?;
+    let approval = as_signed(client.approval(id).await?.value, id, &ballot.document)?;
+    Ok((ballot, approval))
+}
+
+/// Reads an approval with its document, also if nobody can answer it any more.
+pub async fn read_checked(
+    client: &Client,
+    id: &str,
+) -> Result<(Answer<ApprovalDetails>, NodeAnswer), ClientError> {
+    let Answer { value, raw } = client.approval(id).await?;
+    let document = client.document(id).await?;
+    if !has_digest(&document, value.digest) {
+        return Err(ClientError::OtherApproval);
+    }
+    let value = as_signed(value, id, &document)?;
+    Ok((Answer { value, raw }, document))
+}
+
+/// Fails unless a node's answer describes this document.
+fn as_signed(
+    mut approval: ApprovalDetails,
+    id: &str,
+    document: &NodeAnswer,
+) -> Result<ApprovalDetails, ClientError> {
+    let text: SignedDocument = document.read()?;
     // The signed document always has these settings; answers of older nodes lack them.
     (approval.use_until, approval.rule) = (text.use_until(), text.rule());
     approval.signer = text.metadata.as_ref().and_then(signer_in);
-    match text.is_shown_by(&approval) {
-        true => Ok((ballot, approval)),
+    let needed = Document::read(&String::from_utf8_lossy(&document.body))
+        .ok()
+        .and_then(|it| it.approvals_needed());
+    let is_same = approval.approval_id.to_string() == id
+        && needed.is_none_or(|(need, _)| need == approval.need);
+    match is_same && text.is_shown_by(&approval) {
+        true => Ok(approval),
         false => Err(ClientError::OtherApproval),
     }
 }

@@ -9,7 +9,7 @@ use aegis_answers::proposals::{BallotForm, KeyCertificateBody, SecretVoting, Vot
 use aegis_answers::votes::VoteRecorded;
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Committee, Digest};
-use aegis_ledger::{AgentId, BallotAnswer, KeyCertificate, Terms, salted};
+use aegis_ledger::{AgentId, BallotAnswer, KeyCertificate, ProposalType, Terms, salted};
 use serde::Deserialize;
 use serde_json::Value;
 use uuid::Uuid;
@@ -35,6 +35,8 @@ pub struct CheckedBallotForm {
     /// SHA-256 of the document.
     pub text: Digest,
     pub title: String,
+    /// Whether the document asks for an approval.
+    pub is_approval: bool,
     pub terms: Terms,
     /// Whether reasons are salted, so that nobody can guess them after they were erased.
     salts_reasons: bool,
@@ -50,6 +52,8 @@ pub struct CheckedBallotForm {
 #[derive(Deserialize)]
 struct ShownDocument {
     title: String,
+    #[serde(default)]
+    r#type: String,
     #[serde(default)]
     metadata: Value,
 }
@@ -168,6 +172,7 @@ impl CheckedBallotForm {
         } else {
             return Ok(Self {
                 choice_limit: shown.choice_limit(),
+                is_approval: shown.r#type == ProposalType::Approval.as_str(),
                 title: shown.title,
                 document,
                 form,

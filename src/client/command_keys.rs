@@ -36,6 +36,11 @@ pub struct CommandKey {
 }
 
 impl CommandKey {
+    /// Who signs, or `None` if the token is enough.
+    pub fn principal(&self) -> Option<&Principal> {
+        self.signer.as_ref().map(|(by, _)| by)
+    }
+
     pub fn signer(&self) -> Option<CommandSigner<'_>> {
         let (by, key) = self.signer.as_ref()?;
         Some(self.rules.signer(by.clone(), key))

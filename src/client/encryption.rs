@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::secret::{BallotSeed, EncryptedBallot};
 use aegis_crypto::{Certificate, Committee, Digest};
 use aegis_ledger::{AgentId, BallotAnswer, Founding, Genesis};
-use aegis_verify::Epochs;
+use aegis_verify::{EpochError, Epochs};
 
 use crate::ballot::CheckedBallotForm;
 use crate::committee_keys::{committee_changes, committee_of};
@@ -57,7 +57,10 @@ impl CommitteeSource {
         let Self::Trusted(genesis, foundings) = self else {
             return committee_of(client, None, epoch).await;
         };
-        let mut epochs = Epochs::of(genesis, foundings.clone()).map_err(ClientError::invalid)?;
+        let mut epochs = Epochs::of(genesis, foundings.clone()).map_err(|error| match error {
+            EpochError::NoCommittee => TrustError::UnknownCommittee(error).into(),
+            error => ClientError::invalid(error),
+        })?;
         if epochs.committee(epoch).is_err() {
             for envelope in committee_changes(client).await? {
                 // Older certificates decided on committees that are known already.

@@ -165,6 +165,9 @@ pub enum TrustError {
     Founding { path: PathBuf, source: AnyError },
     #[error("the key belongs to a committee that administrators have replaced")]
     ReplacedCommittee,
+    /// A node's answer contradicts a certificate, a signed text, or the answer of another node.
+    #[error("{0}")]
+    Forged(String),
     #[error(transparent)]
     UnknownCommittee(EpochError),
     #[error("{}", bundle.display())]
@@ -176,6 +179,12 @@ pub enum TrustError {
 }
 
 impl ClientError {
+    /// Whether the trusted documents do not lead to the committee that has signed something.
+    #[must_use]
+    pub const fn is_unknown_committee(&self) -> bool {
+        matches!(self, Self::Trust(TrustError::UnknownCommittee(_)))
+    }
+
     /// Puts `what` before the message of an error. For use with `map_err`.
     pub fn context<E: Into<AnyError>>(what: impl fmt::Display) -> impl FnOnce(E) -> Self {
         move |error| Self::Unusable {

@@ -22,6 +22,8 @@ mod command_keys;
 mod commands;
 mod committee;
 pub mod committee_keys;
+pub mod consent;
+pub mod definitions;
 pub mod download;
 mod drafts;
 pub mod encryption;

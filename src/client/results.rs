@@ -51,7 +51,20 @@ impl Client {
         round: Option<u32>,
         with_justifications: bool,
     ) -> Result<AnswerStream, ClientError> {
+        self.bundle_with(proposal, round, with_justifications, false)
+            .await
+    }
+
+    /// Like [`Self::bundle`], and also with the author's signature if that is asked for.
+    pub async fn bundle_with(
+        &self,
+        proposal: impl Display,
+        round: Option<u32>,
+        with_justifications: bool,
+        with_author_signature: bool,
+    ) -> Result<AnswerStream, ClientError> {
         let target = results::BUNDLE.of(proposal).with_some("round", round);
+        let target = target.with_some("author_signature", with_author_signature.then_some(true));
         let target = target.with_some("justifications", with_justifications.then_some(true));
         self.download(&target).await
     }

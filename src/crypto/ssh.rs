@@ -129,7 +129,7 @@ impl<'de> Deserialize<'de> for SshKey {
     }
 }
 
-/// A certificate with which the holder of a key can log in and get a terminal. It permits no forwarding.
+/// A certificate with which the holder of a key can log in and get a terminal.
 #[derive(Clone, Debug)]
 pub struct UserCertificate<'a> {
     pub nonce: Digest,
@@ -139,6 +139,8 @@ pub struct UserCertificate<'a> {
     pub key_id: String,
     /// There is exactly one login, since a certificate without any can be valid for all.
     pub login: &'a str,
+    /// Whether the holder can forward ports. Agents and X11 are never forwarded.
+    pub permits_forwarding: bool,
     pub valid_after_s: u64,
     pub valid_before_s: u64,
 }
@@ -148,7 +150,10 @@ impl UserCertificate<'_> {
     #[must_use]
     pub fn message(&self, authority: &PublicKey) -> Vec<u8> {
         let (critical_options, reserved) = ("", "");
-        let extensions = Wire::default().string("permit-pty").string("");
+        // OpenSSH needs the extensions in alphabetical order.
+        let forwarding = self.permits_forwarding.then_some("permit-port-forwarding");
+        let names = forwarding.into_iter().chain(["permit-pty"]);
+        let extensions = names.fold(Wire::default(), |wire, name| wire.string(name).string(""));
         let wire = Wire::default()
             .string(self.key.certificate_type())
             .string(self.nonce)
@@ -172,6 +177,34 @@ impl UserCertificate<'_> {
         let blob = Wire(self.message(authority)).signature(signature).0;
         format!("{} {}", self.key.certificate_type(), STANDARD.encode(blob))
     }
+}
+
+/// Returns a key revocation list for `RevokedKeys` of `sshd` (PROTOCOL.krl of OpenSSH). It revokes the certificates with these
+/// key ids under any authority, so it outlasts a change of the signing key.
+#[must_use]
+pub fn revocation_list(key_ids: &[String], now_s: u64) -> Vec<u8> {
+    const CERTIFICATES: [u8; 1] = [0x01];
+    const KEY_IDS: [u8; 1] = [0x23];
+    let (format, version, flags, reserved, comment, any_authority) =
+        (1_u32, now_s, 0_u64, "", "", "");
+    let header = Wire::default()
+        .raw(b"SSHKRL\n\0")
+        .raw(format.to_be_bytes())
+        .raw(version.to_be_bytes())
+        .raw(now_s.to_be_bytes())
+        .raw(flags.to_be_bytes())
+        .string(reserved)
+        .string(comment);
+    if key_ids.is_empty() {
+        return header.0;
+    }
+    let ids = key_ids.iter().fold(Wire::default(), Wire::string);
+    let section = Wire::default()
+        .string(any_authority)
+        .string(reserved)
+        .raw(KEY_IDS)
+        .string(ids.0);
+    header.raw(CERTIFICATES).string(section.0).0
 }
 
 /// A signature of a file, which `ssh-keygen -Y verify` checks.
@@ -301,6 +334,7 @@ mod tests {
             serial: 17,
             key_id: "prop_17".to_owned(),
             login: "root",
+            permits_forwarding: false,
             valid_after_s: 100,
             valid_before_s: 3_700,
         };

@@ -10,7 +10,7 @@ use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_crypto::Digest;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, NamedRule};
+use aegis_ledger::{AgentId, NamedRule, SignerDefinition};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 use unicode_width::UnicodeWidthChar as _;
@@ -40,11 +40,18 @@ pub const COMMAND: [(&str, &str); 12] = [
     ("secret_environment", "secrets"),
     ("environment", "environment"),
 ];
+/// The headings of a command, and of another action.
+const HEADINGS: [&str; 2] = ["this command will run:", "the requested action:"];
 /// This environment variable is shown last, since it is the longest and least important one.
 const PATH: &str = "PATH";
 
 /// Formats an approval: its status, the requested action, and the answers so far.
 pub fn shown(approval: &ApprovalDetails) -> String {
+    shown_beside(approval, None)
+}
+
+/// Like [`shown`]. If the approval changes a signer, the new definition is compared with `present`.
+pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinition>) -> String {
     let status = match approval.status.known() {
         // Nodes report this status for every approval that was not given, also if it was withdrawn or has expired.
         Some(ApprovalStatus::Refused) => "ended without approval".to_owned(),
@@ -66,16 +73,16 @@ pub fn shown(approval: &ApprovalDetails) -> String {
     );
     let headings = match approval.use_until.map(|until| local(until.timestamp())) {
         _ if is_over => ["the command:", "the requested action:"].map(str::to_owned),
-        None => ["this command will run:", "the requested action:"].map(str::to_owned),
+        None => HEADINGS.map(str::to_owned),
         Some(until) => ["this command may run later", "the requested action"]
             .map(|heading| format!("{heading}, once, until {until}:")),
     };
-    let subject = SubjectWords::of_approval(approval);
+    let subject = SubjectWords::of_approval(approval, present);
     text.push_str(&match (subject, approval.action_fields()) {
         (Some(subject), _) => signer_subject(&subject),
         (None, Ok(fields)) if fields.is_empty() => format!("{} none, or erased\n", headings[1]),
         (None, Ok(fields)) => action(&fields, &headings),
-        // A number can be too large to parse. The approvers then see the exact text.
+        // Only a faulty node sends an action that is no object.
         (None, Err(_)) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
     });
     if let Some(rule) = &approval.rule {
@@ -199,6 +206,24 @@ fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
     let heading = if is_command { of_command } else { of_others };
     let mut text = format!("{heading}\n");
     put_members(&mut text, 1, known.chain(others).collect());
+    text
+}
+
+/// Formats a command or another action that needs approval.
+pub(crate) fn requested_action(fields: &Map<String, Value>) -> String {
+    action(fields, &HEADINGS.map(str::to_owned))
+}
+
+/// Appends an author's fields to a text, as indented lines.
+pub(crate) fn fields_under(mut text: String, fields: &Map<String, Value>) -> String {
+    put_members(
+        &mut text,
+        1,
+        fields
+            .iter()
+            .map(|(name, value)| (named(name), value))
+            .collect(),
+    );
     text
 }
 
@@ -387,9 +412,14 @@ mod tests {
     #[test]
     fn an_action_with_a_huge_number_is_shown_as_it_was_written() {
         let mut approval = approval(json!({}));
-        approval.action = RawValue::from_string(r#"{"pay":1e999}"#.to_owned()).unwrap();
+        approval.action =
+            RawValue::from_string(r#"{"pay":1e999,"wei":25000000000000000001}"#.to_owned())
+                .unwrap();
         let text = shown(&approval);
-        assert!(text.contains("action:\n  | {\"pay\":1e999}\n"), "{text}");
+        assert!(
+            text.contains("action:\n  pay  1e999\n  wei  25000000000000000001\n"),
+            "{text}"
+        );
     }
 
     #[test]

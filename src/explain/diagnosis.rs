@@ -26,6 +26,7 @@ pub use fork::{OwnStatus, diagnose_fork};
 pub use limits::SNAPSHOT_REFUSALS;
 pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
+pub use votes::missing_deciders;
 
 const DAY_S: f64 = 86_400.0;
 /// The newest backup should not be older than this many days.
@@ -149,6 +150,7 @@ impl Examination<'_> {
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }
         findings.extend(votes::halted(self.status));
+        findings.extend(votes::no_deciders(self.status));
         findings.extend(self.backups());
         findings.extend(self.versions());
         findings.extend(self.level());

@@ -12,6 +12,7 @@ mod cluster;
 mod comparison;
 mod decision;
 mod diagnosis;
+mod effect;
 mod election;
 mod labels;
 mod option_count;
@@ -37,8 +38,9 @@ pub use comparison::{named_nodes, tables_differ};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
     ApiFault, Diagnosis, Examination, Finding, OwnStatus, SNAPSHOT_REFUSALS, diagnose_fork,
-    diagnosed_metrics, lost_quorum_remedy, new_node, read_metrics,
+    diagnosed_metrics, lost_quorum_remedy, missing_deciders, new_node, read_metrics,
 };
+pub use effect::DocumentEffect;
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
 pub use option_count::{
@@ -46,7 +48,7 @@ pub use option_count::{
     Funding, OptionCount, RaisedShares, runoff_order, votes,
 };
 pub use rules::{rules, share_text};
-pub use secret::{closed_round, missing_shares, repeated_round};
+pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};
 pub use sentence::{capitalised, joined, sentence, separator};
 pub use texts::DecisionTexts;
 pub use tiers::tier_text;

@@ -190,13 +190,28 @@ pub fn quorum(results: &ProposalResults) -> String {
         (true, 1) => " The author chose the only elector.".to_owned(),
         (true, _) => format!(" The author chose the {electors} electors."),
     };
+    let cause = match results.made_readers.is_empty() {
+        true => "removed or suspended before voting",
+        false => "unable to vote",
+    };
     let departed = results.departed.map_or_else(String::new, |departed| {
         let were = if departed == 1 { "was" } else { "were" };
-        format!(
-            " {departed} of the {electors} {were} removed or suspended before voting, which does not lower the quorum."
-        )
+        format!(" {departed} of the {electors} {were} {cause}, which does not lower the quorum.")
     });
-    format!("{voted} of {electors} voted{delegated}. {made}.{departed}{chosen}")
+    let readers = match results.made_readers.as_slice() {
+        [] => String::new(),
+        ids => format!(
+            " Voting did not wait for those who were made readers: {}.",
+            crate::approval::listed(ids)
+        ),
+    };
+    let ignored = results
+        .ignored_delegations
+        .map(|count| format!(" {}.", crate::ignored_delegations(count)));
+    format!(
+        "{voted} of {electors} voted{delegated}. {made}.{departed}{readers}{}{chosen}",
+        ignored.unwrap_or_default()
+    )
 }
 
 /// Says what the quorum of an open vote means for the removal of an elector who has not voted.

@@ -41,3 +41,12 @@ pub fn missing_shares(round: &SecretRound) -> Option<String> {
         )
     })
 }
+
+/// Says how many delegations do not count in a secret vote.
+#[must_use]
+pub fn ignored_delegations(count: u64) -> String {
+    match count {
+        1 => "1 delegation does not count, since the vote is secret".to_owned(),
+        count => format!("{count} delegations do not count, since the vote is secret"),
+    }
+}

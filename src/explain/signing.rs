@@ -5,8 +5,8 @@ use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
 use aegis_crypto::evm::{Address, CallData, OwnerChange};
 use aegis_ledger::{
-    AgentId, BallotRequest, Name, SafeAction, SafeRequest, SignatureRequest, SignerDefinition,
-    SignerKind, SignerSubject, Wallet,
+    AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SafeAction, SafeRequest,
+    SignatureRequest, SignerDefinition, SignerKind, SignerSubject, Wallet,
 };
 use serde::Deserialize as _;
 use serde_json::Value;
@@ -31,25 +31,35 @@ pub struct SubjectWords {
 impl SubjectWords {
     /// Returns `None` if the approval is not about a signer, or about one of a kind that this version does not know.
     #[must_use]
-    pub fn of_approval(approval: &ApprovalDetails) -> Option<Self> {
+    pub fn of_approval(
+        approval: &ApprovalDetails,
+        present: Option<&SignerDefinition>,
+    ) -> Option<Self> {
         let subject = serde_json::from_str(approval.action.get()).ok()?;
-        Self::new(approval.signer.as_ref()?, &subject)
+        Self::new(approval.signer.as_ref()?, &subject, present)
     }
 
     /// Like [`Self::of_approval`], for a decision.
     #[must_use]
-    pub fn of_decision(proposal: &Proposal) -> Option<Self> {
+    pub fn of_decision(proposal: &Proposal, present: Option<&SignerDefinition>) -> Option<Self> {
         let subject = serde_json::from_str(proposal.content.get()).ok()?;
-        let metadata = serde_json::from_str(proposal.metadata.as_ref()?.get()).ok()?;
-        Self::new(&signer_in(&metadata)?, &subject)
+        Self::new(&signer_of(proposal)?, &subject, present)
     }
 
+    /// A new definition is compared with `present`, which must be the one that the document names.
     #[must_use]
-    pub fn new(signer: &Name, subject: &SignerSubject) -> Option<Self> {
+    pub fn new(
+        signer: &Name,
+        subject: &SignerSubject,
+        present: Option<&SignerDefinition>,
+    ) -> Option<Self> {
         let (heading, facts) = match subject {
             SignerSubject::DefineSigner(new) => (
                 format!("the signer {signer} gets this definition"),
-                definition_facts(new),
+                present.map_or_else(
+                    || definition_facts(new),
+                    |present| changed_facts(present, new),
+                ),
             ),
             SignerSubject::EndSigner {} => {
                 let lost =
@@ -95,6 +105,60 @@ pub fn deciders(definition: &SignerDefinition) -> String {
     }
 }
 
+/// Returns the signer that a proposal is about.
+#[must_use]
+pub fn signer_of(proposal: &Proposal) -> Option<Name> {
+    signer_in(&serde_json::from_str(proposal.metadata.as_ref()?.get()).ok()?)
+}
+
+/// Returns the facts of a new definition, each with what it was before if that differs.
+fn changed_facts(present: &SignerDefinition, new: &SignerDefinition) -> Facts {
+    let (before, after) = (definition_facts(present), definition_facts(new));
+    let value_in = |facts: &Facts, name| {
+        facts
+            .iter()
+            .find(|(known, _)| *known == name)
+            .map(|(_, value)| value.clone())
+    };
+    let gone = before
+        .iter()
+        .filter(|(name, _)| value_in(&after, *name).is_none());
+    let gone: Facts = gone
+        .map(|(name, was)| (*name, format!("none; was {was}")))
+        .collect();
+    let mut facts = Facts::new();
+    for (name, value) in after.iter().cloned() {
+        match value_in(&before, name) {
+            Some(was) if was == value => facts.push((name, value)),
+            // Pages list the new people by their names, in place of the first of these facts.
+            Some(was) if name == "people" => facts.extend([(name, value), ("people were", was)]),
+            was => facts.push((
+                name,
+                format!("{value}; was {}", was.as_deref().unwrap_or("not set")),
+            )),
+        }
+    }
+    [facts, gone].concat()
+}
+
+/// Returns the proposal with the definition that a document replaces, if it changes a signer.
+#[must_use]
+pub fn replaced_definition(document: &Document) -> Option<ProposalNo> {
+    match SignerSubject::of(document).ok()?? {
+        (named, SignerSubject::DefineSigner(_)) => named.definition,
+        _ => None,
+    }
+}
+
+/// Returns the name and the definition in a document that creates or changes a signer.
+#[must_use]
+pub fn definition_in(document: &Document) -> Option<(NamedSigner, SignerDefinition)> {
+    match SignerSubject::of(document).ok()?? {
+        (named, SignerSubject::DefineSigner(definition)) => Some((named, definition)),
+        _ => None,
+    }
+}
+
 #[must_use]
 pub fn definition_facts(definition: &SignerDefinition) -> Facts {
     let longest = |seconds: u32| ("valid for", format!("at most {}", duration(seconds.into())));
@@ -105,11 +169,20 @@ pub fn definition_facts(definition: &SignerDefinition) -> Facts {
             let facts = [signs("receipts (JWT)"), longest(jwt.longest_s)];
             facts.into_iter().chain(audience).collect()
         }
-        SignerKind::Ssh(ssh) => vec![
-            signs("SSH certificates"),
-            ("logins", joined(&ssh.logins)),
-            longest(ssh.longest_s),
-        ],
+        SignerKind::Ssh(ssh) => {
+            let forwarding = ssh.forwarding.then(|| {
+                (
+                    "forwarding",
+                    "of ports, if a request asks for it".to_owned(),
+                )
+            });
+            let facts = [
+                signs("SSH certificates"),
+                ("logins", joined(&ssh.logins)),
+                longest(ssh.longest_s),
+            ];
+            facts.into_iter().chain(forwarding).collect()
+        }
         SignerKind::File(file) => vec![signs("files"), ("namespace", file.namespace.clone())],
         SignerKind::Ballot(body) => vec![
             signs("its people's decisions, as ballots in a parent body"),
@@ -127,6 +200,11 @@ pub fn definition_facts(definition: &SignerDefinition) -> Facts {
     };
     let people: Vec<_> = definition.people.iter().map(|id| id.as_str()).collect();
     facts.extend([("needs", deciders(definition)), ("people", joined(&people))]);
+    facts.extend(
+        definition
+            .signed_requests
+            .then(|| ("requests", "must be signed by their requester".to_owned())),
+    );
     let later = |group| {
         format!("{group}; its later members count only after these people have approved them")
     };
@@ -163,7 +241,10 @@ fn request_facts(request: &SignatureRequest) -> Option<(&'static str, Facts)> {
                 lifetime(ssh.lifetime_s),
                 (
                     "permits",
-                    "any command and a terminal, but no forwarding".to_owned(),
+                    match ssh.forwarding {
+                        true => "any command, a terminal, and port forwarding to every host that the server reaches",
+                        false => "any command and a terminal, but no forwarding",
+                    }.to_owned(),
                 ),
             ],
         ),
@@ -282,7 +363,7 @@ mod tests {
 
     fn words(request: &Value) -> SubjectWords {
         let subject = serde_json::from_str(&json!({"sign": request}).to_string()).unwrap();
-        SubjectWords::new(&"treasury".parse().unwrap(), &subject).unwrap()
+        SubjectWords::new(&"treasury".parse().unwrap(), &subject, None).unwrap()
     }
 
     fn call_of(data: &str) -> String {

@@ -205,14 +205,14 @@ pub fn replace(path: &Path, text: &str) -> Result<(), SecretError> {
 }
 
 /// Creates or replaces a file that everyone may read, like [`replace`].
-pub fn replace_public(path: &Path, text: &str) -> Result<(), SecretError> {
+pub fn replace_public(path: &Path, text: impl AsRef<[u8]>) -> Result<(), SecretError> {
     replace_with(path, text, PUBLIC_MODE)
 }
 
-fn replace_with(path: &Path, text: &str, mode: u32) -> Result<(), SecretError> {
+fn replace_with(path: &Path, text: impl AsRef<[u8]>, mode: u32) -> Result<(), SecretError> {
     let write = || {
         let mut file = NamedTempFile::new_in(parent(path))?;
-        file.write_all(text.as_bytes())?;
+        file.write_all(text.as_ref())?;
         file.as_file()
             .set_permissions(Permissions::from_mode(mode))?;
         persist(file, path)

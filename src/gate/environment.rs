@@ -125,6 +125,42 @@ fn reads(script: &str, name: &str) -> bool {
     })
 }
 
+/// Returns the positions, from 1, of the arguments that seem to contain a password, by the tests for variables.
+#[must_use]
+pub fn secret_arguments(arguments: &[String]) -> Vec<usize> {
+    let names_secret = |name: &str| {
+        let name = name
+            .trim_start_matches('-')
+            .replace('-', "_")
+            .to_uppercase();
+        let is_name = name
+            .chars()
+            .all(|char| char.is_ascii_alphanumeric() || char == '_');
+        is_name
+            && is_secret_by_name(&name)
+            && !["FILE", "PATH", "STDIN"]
+                .iter()
+                .any(|end| name.ends_with(end))
+    };
+    let is_value = |value: &str| !value.is_empty() && !value.starts_with(['-', '$']);
+    let (mut found, mut is_named) = (Vec::new(), false);
+    for (position, argument) in (1..).zip(arguments) {
+        // An argument can be a whole script.
+        let assigns = |word: &str| {
+            word.split_once('=')
+                .is_some_and(|(name, value)| names_secret(name) && is_value(value))
+        };
+        if has_password(argument)
+            || argument.split_whitespace().any(assigns)
+            || (is_named && is_value(argument))
+        {
+            found.push(position);
+        }
+        is_named = argument.starts_with("--") && names_secret(argument);
+    }
+    found
+}
+
 fn is_secret_by_name(name: &str) -> bool {
     let name = name.to_uppercase();
     let has_word = name.split('_').any(|word| SECRET_WORDS.contains(&word));
@@ -144,6 +180,39 @@ fn has_password(value: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn passwords_in_arguments_are_found() {
+        for (arguments, expected) in [
+            (
+                &["postgres://app:hunter2@db/app", "postgres://app@db/app"][..],
+                &[1][..],
+            ),
+            (
+                &["--user", "app", "--password", "hunter2", "--api-key=4f2a"],
+                &[4, 5],
+            ),
+            (
+                &["-c", "PGPASSWORD=hunter2 psql", "PGPASSWORD=$PW psql"],
+                &[2],
+            ),
+            (
+                &[
+                    "--token-file",
+                    "a.token",
+                    "--password-stdin",
+                    "app",
+                    "--token",
+                    "--verbose",
+                    "stage=prod",
+                ],
+                &[],
+            ),
+        ] {
+            let arguments: Vec<_> = arguments.iter().map(ToString::to_string).collect();
+            assert_eq!(secret_arguments(&arguments), expected, "{arguments:?}");
+        }
+    }
 
     #[test]
     fn approvers_do_not_see_secret_variables() {

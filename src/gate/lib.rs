@@ -30,7 +30,7 @@ mod ticket;
 pub use action::{Action, CommandDescription, CommandRequest, CommandStart, FinishedCommand};
 pub use asked::{RequiredApprovals, group_among};
 pub use copies::remove_abandoned;
-pub use environment::Environment;
+pub use environment::{Environment, secret_arguments};
 pub use error::{ActionError, GateError};
 pub use nodes::{different_nodes, longest_wait};
 pub use overriding::{KeptOverride, overridden_version};

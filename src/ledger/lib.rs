@@ -64,6 +64,7 @@ pub use decisions::after::{EffectivenessRecord, RulingRecord};
 pub use decisions::appeals::APPELLANTS_MAX;
 pub use decisions::approval_rules::APPROVAL_RULES_MAX;
 pub use decisions::approvers::Lapse;
+pub use decisions::demands::Demand;
 pub use decisions::detection::{
     ANALYSER_SCORE_MIN, DetectionCounts, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN,
     JudgementRecord,
@@ -75,7 +76,7 @@ pub use decisions::tiers::{TiersRecord, WindowRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
-pub use documents::effects::UndoRecord;
+pub use documents::effects::{LedgerChange, UndoRecord};
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
 pub use documents::settings::{AnswerVisibility, NamedRule, NamedSigner, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
@@ -96,15 +97,17 @@ pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
 pub use memory::poll::HOPS_MAX;
-pub use memory::signers::{SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SIGNING_S_MAX};
+pub use memory::signers::{
+    KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SIGNING_S_MAX,
+};
 pub use memory::state::Ledger;
 pub use memory::state::approval_rules::ApprovalRuleRecord;
 pub use memory::state::conduct::{ConductRecord, ContestedAnswers};
 pub use memory::state::deciders::{DeciderList, DecidersRecord, NextDeciders, SignedDeciderList};
 pub use memory::state::delegations::DelegationRecord;
 pub use memory::state::erasures::{
-    CleanedNodeRecord, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
-    RetentionRecord,
+    CleanedNodeRecord, ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState,
+    ErasureSubject, RetentionRecord,
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
@@ -176,8 +179,10 @@ pub use tables::record::{
     UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::record::{
-    OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignerUse, SignersStateRecord,
-    SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
+    AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey,
+    IgnoredDelegations, OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignerUse,
+    SignersStateRecord, SigningProgress, SigningRecord, SigningSessions, SlotRecord,
+    ThresholdSignature,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,
@@ -204,7 +209,7 @@ pub use types::kinds::{
 };
 pub use types::level::{
     ELECTORATE_MAX, Level, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
-    SETTINGS_TALLY_VERSION,
+    SETTINGS_TALLY_VERSION, opening_tally_version, tally_version_with_departures,
 };
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};

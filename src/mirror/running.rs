@@ -105,6 +105,7 @@ impl Mirror {
             growth: None,
             is_patient: false,
         };
+        follower.plan_rereading();
         follower.rename_cosignature()?;
         follower.find_lost()?;
         follower.publish_histories();

@@ -15,6 +15,8 @@ pub struct MirrorSettings {
     pub dir: PathBuf,
     /// Of a larger bundle, only the certificate is kept.
     pub bundle_bytes_max: u64,
+    /// Whether the first sync reads the source's whole list, even if the last run has just done so.
+    pub rereads: bool,
     /// The incarnations whose restore raises no alarm.
     pub accepted_restores: Vec<u64>,
 }

@@ -87,6 +87,7 @@ pub enum MirrorAlarmKind {
     Restored,
     InvalidBundle,
     MissingBundle,
+    MissingCertificate,
     SyncFailing,
     OldCheckpoint,
     Behind,
@@ -94,13 +95,14 @@ pub enum MirrorAlarmKind {
 
 impl MirrorAlarmKind {
     /// All kinds, each with its name.
-    pub(crate) const ALL: [(Self, &str); 9] = [
+    pub(crate) const ALL: [(Self, &str); 10] = [
         (Self::Fork, "fork"),
         (Self::RetiredFork, "retired_fork"),
         (Self::LostDecisions, "lost_decisions"),
         (Self::Restored, "restored"),
         (Self::InvalidBundle, "invalid_bundle"),
         (Self::MissingBundle, "missing_bundle"),
+        (Self::MissingCertificate, "missing_certificate"),
         (Self::SyncFailing, "sync_failing"),
         (Self::OldCheckpoint, "old_checkpoint"),
         (Self::Behind, "behind"),
@@ -147,7 +149,12 @@ pub(crate) fn alarms(
     let restore = restore_alarm(state).filter(|_| !is_accepted);
     let bundles = bundle_alarms(&state.current.counts());
     let ages = age_alarms(state, gossip.behind_since, Instant::now(), Timestamp::now());
-    forks.chain(restore).chain(bundles).chain(ages).collect()
+    forks
+        .chain(restore)
+        .chain(bundles)
+        .chain(certificate_alarm(state))
+        .chain(ages)
+        .collect()
 }
 
 fn decisions(count: u64) -> String {
@@ -158,9 +165,21 @@ fn decisions(count: u64) -> String {
 }
 
 fn restore_alarm(state: &CopyState) -> Option<MirrorAlarm> {
-    state.former.first()?;
     let incarnation = state.current.number;
     let restored = format!("The cluster was restored from a backup, as incarnation {incarnation}");
+    if state.former.is_empty() {
+        let reported = match state.current.position.lost_at_source {
+            0 => String::new(),
+            lost => format!(
+                " The mirror from which it copies reports the loss of {}.",
+                decisions(lost)
+            ),
+        };
+        let text = format!(
+            "{restored}. This mirror has no earlier copy, so it cannot tell what was lost.{reported}"
+        );
+        return (incarnation != 0).then(|| MirrorAlarm::new(MirrorAlarmKind::Restored, text));
+    }
     Some(match state.lost.count {
         0 => MirrorAlarm::new(MirrorAlarmKind::Restored, format!("{restored}.")),
         lost => MirrorAlarm {
@@ -171,6 +190,17 @@ fn restore_alarm(state: &CopyState) -> Option<MirrorAlarm> {
             )
         },
     })
+}
+
+fn certificate_alarm(state: &CopyState) -> Option<MirrorAlarm> {
+    let position = &state.current.position;
+    let ordinal = position
+        .uncertified_from
+        .filter(|_| position.is_held_back)?;
+    let text = format!(
+        "No source has the certificate of closing {ordinal}, so this mirror's list in the API ends before it."
+    );
+    Some(MirrorAlarm::new(MirrorAlarmKind::MissingCertificate, text))
 }
 
 fn bundle_alarms(counts: &ClosingCounts) -> impl Iterator<Item = MirrorAlarm> + use<> {

@@ -23,6 +23,8 @@ pub enum Fact {
         proposal: String,
         ballots: Vec<Ballot>,
     },
+    /// All steps of a vote in the club were acknowledged in round 1, so the clients know its outcome.
+    Foreseen { proposal: String, is_approved: bool },
     /// A request has failed, so a write may or may not have taken effect.
     Failed(String),
 }
@@ -105,6 +107,16 @@ impl fmt::Display for Fact {
             Self::Read {
                 proposal, ballots, ..
             } => write!(f, "a read shows {} ballots on {proposal}", ballots.len()),
+            Self::Foreseen {
+                proposal,
+                is_approved,
+            } => {
+                write!(
+                    f,
+                    "{proposal} must {}be approved",
+                    if *is_approved { "" } else { "not " }
+                )
+            }
             Self::Failed(error) => write!(f, "a request has failed: {error}"),
         }
     }

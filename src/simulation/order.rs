@@ -7,6 +7,12 @@ use serde::{Deserialize, Serialize};
 
 /// The agents `a1` to `a5` vote.
 pub const AGENTS: u32 = 5;
+/// The number of members of [`Load::club`]. The first two stay.
+pub const CLUB_MEMBERS: u32 = 8;
+/// A member of the club has the key with its own number, plus this one.
+pub const CLUB_KEYS: u32 = 50;
+/// The number of electors of each vote in the club, of whom one leaves.
+pub const CLUB_ELECTORS: u64 = 3;
 /// The port at which a program takes orders.
 pub const PORT: u16 = 9000;
 
@@ -92,6 +98,8 @@ pub struct Load {
     pub duration: Duration,
     /// Whether some of the votes are secret.
     pub secret_votes: bool,
+    /// The id of a space in which members delegate, and leave while votes are open.
+    pub club: Option<String>,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
 }

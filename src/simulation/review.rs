@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
+use crate::order::CLUB_ELECTORS;
 use crate::world::ProcessId;
 
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
@@ -247,9 +248,27 @@ fn check_count(
             .filter(|(_, it)| it.choice.as_deref() == Some(choice))
             .count()
     };
+    let is_in_club = statement
+        .voting
+        .as_ref()
+        .is_some_and(|it| it.electorate_size == CLUB_ELECTORS);
+    let foreseen = cluster
+        .invariants
+        .clients
+        .foreseen
+        .get(&proposal)
+        .filter(|_| statement.round == 1);
     let is_secret = listed.iter().any(|it| it.choice.is_none());
     let is_right = statement.ballots_count == u64::try_from(counted.len()).unwrap()
         && match statement.outcome {
+            outcome if is_in_club => foreseen.is_none_or(|is_approved| {
+                outcome
+                    == if *is_approved {
+                        Outcome::Approved
+                    } else {
+                        Outcome::Rejected
+                    }
+            }),
             Outcome::Approved => count("for") > count("against"),
             Outcome::Rejected => count("for") <= count("against"),
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,

@@ -27,6 +27,7 @@ struct Ongoing {
 pub struct Run {
     pub cluster: Cluster,
     plan: Plan,
+    club: Option<String>,
     ongoing: Vec<Ongoing>,
     /// The times in which a ballot may not have reached the seats.
     disturbances: Vec<Range<u64>>,
@@ -52,6 +53,8 @@ impl Run {
         if plan.secret_votes {
             cluster.cli_ok("act allow-secret-votes");
         }
+        let club =
+            (plan.level == aegis_ledger::Level::LATEST.number()).then(|| cluster.found_club());
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);
         }
@@ -62,6 +65,7 @@ impl Run {
         Self {
             cluster,
             plan,
+            club,
             ongoing: Vec::new(),
             disturbances: Vec::new(),
         }
@@ -94,6 +98,7 @@ impl Run {
                 .collect(),
             duration,
             secret_votes: self.plan.secret_votes,
+            club: self.club.clone(),
             stale_reads: self.plan.stale_reads,
         };
         let load = serde_json::to_string(&load).unwrap();

@@ -43,8 +43,9 @@ pub fn played() -> Vec<Played> {
             after,
         }
     };
-    // A request for a signature needs a committee, which the scene lacks.
-    let operations = OperationSpec::all().filter(|it| it.kind != "request_signature");
+    // Signers need a committee, which the scene lacks.
+    let operations = OperationSpec::all()
+        .filter(|it| !["request_signature", "revoke_request"].contains(&it.kind));
     operations.map(play).collect()
 }
 
@@ -197,6 +198,15 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         "request_signature" => {
             let signer = DECISIONS_SIGNER.parse().unwrap();
             act(acts::RequestSignature { proposal, signer })
+        }
+        "revoke_request" => act(acts::RevokeRequest { proposal }),
+        "require_signed_requests" => {
+            let (rule, lift) = ("operate".parse().unwrap(), false);
+            act(acts::RequireSignedRequests { rule, lift })
+        }
+        "require_open_votes" => {
+            let (name, lift) = ("spending".parse().unwrap(), false);
+            act(acts::RequireOpenVotes { name, lift })
         }
         "reset_reputations" => act(acts::ResetReputations {}),
         "install_policy" => act(acts::InstallPolicy {

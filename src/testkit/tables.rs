@@ -169,6 +169,9 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::KeyCertificates => of::<KeyCertificate>(key, value),
         Table::EncryptedSums => of::<EncryptedSum>(key, value),
         Table::PartialDecryptions => of::<PartialDecryptionsRecord>(key, value),
+        Table::Departures => of::<DepartureRecord>(key, value),
+        Table::IgnoredDelegations => of::<IgnoredDelegations>(key, value),
+        Table::AuthorSignatures => of::<AuthorSignature>(key, value),
         Table::Documents
         | Table::Justifications
         | Table::Texts
@@ -184,6 +187,8 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::VotesByVoter
         | Table::RequestExpiry
         | Table::ClusterProposals
+        | Table::Demands
+        | Table::RevokedRequests
         | Table::RuledSpaces => {
             assert!(value.is_empty(), "{table:?}");
             Change {

@@ -244,12 +244,36 @@ impl World {
         author: Principal,
         raw: &str,
     ) -> Result<ProposalNo, Refusal> {
+        self.submit(author, aegis_crypto::canonicalize(raw, 16).unwrap(), None)
+    }
+
+    /// Like [`Self::propose_document`], with the signature of the agent `author`.
+    pub fn propose_signed(&mut self, author: u32, raw: &str) -> Result<ProposalNo, Refusal> {
         let document = aegis_crypto::canonicalize(raw, 16).unwrap();
+        let claims = aegis_crypto::claims::ProposalClaims {
+            aud: self.genesis.cluster_id(),
+            sub: id(author).into(),
+            digest: aegis_crypto::Digest::of(&document),
+            jti: self.index.to_string(),
+            iat: (self.now / 1_000).try_into().unwrap(),
+            exp: None,
+        };
+        let signature =
+            aegis_crypto::jws::sign(aegis_crypto::Typ::PROPOSAL, &secret(author), &claims).unwrap();
+        self.submit(agent(author), document, Some(signature))
+    }
+
+    fn submit(
+        &mut self,
+        author: Principal,
+        document: String,
+        signature: Option<String>,
+    ) -> Result<ProposalNo, Refusal> {
         match self.run(
             author,
             Command::Propose {
                 document,
-                signature: None,
+                signature,
             },
         )? {
             Receipt::Proposed { proposal, .. } => Ok(proposal),

@@ -5,7 +5,7 @@ use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
     AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult,
     Genesis, OptionId, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot,
-    Statement, Tally, Timing, Winners, evidence_digest, objections_digest,
+    Statement, Tally, Timing, Winners, evidence_digest, objections_digest, opening_tally_version,
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
@@ -74,6 +74,14 @@ impl Recounting<'_> {
         cast.report_unproven(checks, terms, recount.not_voted())?;
         self.check_omissions(checks, &recount)?;
         let evidence = self.check_evidence(checks, findings, recount.ballots())?;
+        recount.set_departures(
+            self.head
+                .departures
+                .iter()
+                .cloned()
+                .map(Into::into)
+                .collect(),
+        );
         let recounted = decryption::check(
             checks,
             self.head,
@@ -85,6 +93,7 @@ impl Recounting<'_> {
         checks.check("count", agrees, |()| {
             describe_count(&recounted, statement.outcome)
         })?;
+        self.check_departures(checks, terms, &recounted)?;
         check_timing(checks, &recounted, statement)?;
         let ruling = self.head.ruling.as_ref();
         let ruled = check_ruling(self.genesis, terms, ruling, statement);
@@ -108,6 +117,34 @@ impl Recounting<'_> {
             approvers: Approvers::of(self.document, cast.answers, &terms.frozen(self.document)),
             bodies: cast.bodies,
         })
+    }
+
+    /// Checks that the bundle has departures, and their tally version, only if the certified result names them.
+    fn check_departures(
+        &self,
+        checks: &mut Checks<'_>,
+        terms: &BundleTerms,
+        recounted: &Recounted,
+    ) -> Result<(), VerifyError> {
+        let (count, is_certified) = (
+            self.head.departures.len(),
+            recounted.result().has_departures(),
+        );
+        let has_version = opening_tally_version(terms.tally_version) != terms.tally_version;
+        let agrees = same("presence of departures", count > 0, is_certified).and_then(|()| {
+            same(
+                "use of a tally version for departures",
+                has_version,
+                is_certified,
+            )
+        });
+        agrees.map_err(|fault| checks.fails("departures", fault))?;
+        match is_certified {
+            true => checks.lacks(format_args!(
+                "departures: only the committee vouches for when {count} of the electors lost the right to vote"
+            )),
+            false => Ok(()),
+        }
     }
 
     /// Checks a proposal whose voting never opened. There is nothing to count.
@@ -150,6 +187,7 @@ impl Recounting<'_> {
             ("electors", !electorate.is_empty()),
             ("evidence", !head.evidence.is_empty()),
             ("omitted ballots", !head.omitted.is_empty()),
+            ("departures", !head.departures.is_empty()),
             ("a ruling", head.ruling.is_some()),
             ("a decryption", head.decryption.is_some()),
         ];
@@ -219,7 +257,11 @@ impl Recounting<'_> {
         if recount.opened_at_any_time(self.document) {
             checks.lacks("opening: no signature proves when voting opened")?;
         }
-        if self.document.counting() != self.document.counting_in(terms.tally_version) {
+        if self.document.counting()
+            != self
+                .document
+                .counting_in(opening_tally_version(terms.tally_version))
+        {
             checks.lacks(
                 "settings: the count ignores the document's settings; only the committee vouches that the proposal \
                  is older than level 3, where they had no meaning",

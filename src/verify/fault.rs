@@ -1,7 +1,7 @@
 //! The reasons why a certificate, a decision file or a bundle is not valid.
 
-use aegis_crypto::Digest;
 use aegis_crypto::merkle::ProofError;
+use aegis_crypto::{Digest, JwsError};
 use aegis_ledger::{
     AgentId, BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
 };
@@ -12,6 +12,18 @@ use crate::decision_file::FormError;
 use crate::epochs::EpochError;
 use crate::findings::FindingFault;
 use crate::fork::ForkFault;
+
+/// A signature does not prove who has submitted a document.
+#[derive(Debug, thiserror::Error)]
+pub enum AuthorFault {
+    #[error("the author's signature is invalid")]
+    Signature(#[from] JwsError),
+    #[error("the author's signature is for another cluster, agent or document")]
+    OtherDocument,
+    /// The signature is valid, but only a node says whose the key is.
+    #[error(transparent)]
+    Key(#[from] UnprovenKey),
+}
 
 /// The reason why a check failed.
 #[derive(Debug, thiserror::Error)]
@@ -30,6 +42,8 @@ pub enum CheckFault {
         found: Digest,
         certified: Digest,
     },
+    #[error(transparent)]
+    Author(#[from] AuthorFault),
     #[error("the proposal's document cannot be read")]
     Document(#[source] Refusal),
     #[error("voting opened, but the bundle has no terms")]

@@ -23,6 +23,7 @@
 mod anchor;
 mod approvers;
 mod audit_log;
+mod author;
 mod bodies;
 mod body_ballots;
 mod bundle;
@@ -57,6 +58,7 @@ pub use approvers::{ApproverAnswer, Approvers};
 pub use audit_log::{
     AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export,
 };
+pub use author::{requester_of, verify_author};
 pub use bodies::check_bodies;
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
@@ -66,7 +68,7 @@ pub use committee_chain::{CommitteeChain, newest_changes};
 pub use cosigned::{CosignedCheckpoint, verify_cosigned};
 pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
-pub use fault::{AnchorFault, BodyFault, CheckFault, RuleFault};
+pub use fault::{AnchorFault, AuthorFault, BodyFault, CheckFault, RuleFault};
 pub use findings::FindingFault;
 pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory};
 pub use fork_file::verify_fork;

@@ -10,6 +10,7 @@ use aegis_ledger::{
 
 use crate::anchor::Anchor;
 use crate::approvers::Approvers;
+use crate::author;
 use crate::body_ballots::BodyBallots;
 use crate::bundle::{BundleError, BundleReader};
 use crate::checks::{Checks, VerifyError};
@@ -76,6 +77,7 @@ impl BundleFile {
         checks.digest("document", &head.document, statement.proposal_digest)?;
         let document = Document::parse(&head.document).map_err(CheckFault::Document);
         let document = document.map_err(|fault| checks.fails("document", fault))?;
+        author::check(checks, &head, genesis, &document)?;
         // The count keeps its own copy of the electors, and nothing else needs this one.
         let electorate = std::mem::take(&mut head.electorate);
         let context = Recounting {

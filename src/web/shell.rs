@@ -27,6 +27,8 @@ pub(crate) struct Shell {
     pub(crate) has_time_zones: bool,
     /// Whether the cluster's level allows looks.
     pub(crate) has_looks: bool,
+    /// Whether, at the cluster's level, a member who cannot vote is not counted through a delegate either.
+    pub(crate) counts_departures: bool,
     /// The agent that reads, if it is known.
     pub(crate) reader: Option<String>,
     /// The name, role and space of the reader.
@@ -67,6 +69,7 @@ impl Shell {
             erases_texts: has_level(Level::Four),
             has_time_zones: has_level(Level::Six),
             has_looks: has_level(Level::Six),
+            counts_departures: has_level(Level::Seven),
             reader: request.reader.map(str::to_owned),
             member: None,
             replacement: None,

@@ -69,6 +69,11 @@ async def main() -> None:
         asked = await one.call("request_approval", title="Tea", action={"tea": 1}, approvers=["demo-2"], need=1)
         approval = asked["proposal_id"]
         assert [one["id"] for one in (await two.call("what_needs_me"))["approvals"]] == [approval]
+        voted = await two.session.call_tool("vote", {"id": approval, "answer": "for"})
+        assert voted.is_error and "answer_approval" in str(voted.content), voted
+        huge = {"title": "Pay", "action": {"wei": 25000000000000000001}, "approvers": ["demo-2"], "need": 1}
+        rounded = await one.session.call_tool("request_approval", huge)
+        assert rounded.is_error and "write it as a string" in str(rounded.content), rounded
         await two.call("answer_approval", id=approval, approve=True)
         decided = await one.call("wait_for_decision", id=approval, seconds=30)
         assert decided["results"]["results"]["status"] == "implementation", decided

@@ -26,6 +26,7 @@ mod cluster;
 mod coauthors;
 mod committee;
 mod compose;
+mod consent;
 mod crowd;
 mod deciders;
 mod demo;

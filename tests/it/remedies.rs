@@ -55,6 +55,7 @@ pasted_by! {
     wrong_clocks_are_corrected: Status, CorrectTime;
     a_forked_history_is_restored_with_its_certificate: SaveOwnState, RestoreOwnState;
     a_halted_vote_is_counted_and_repeated: ListHalted, Resume;
+    a_club_without_deciders_names_them: NameDeciders;
     ten_years_of_neglect_are_repaired: Autopilot, Renew, CommitteeStatus, SaveSnapshot;
 }
 
@@ -115,7 +116,9 @@ impl Shell {
         let line = parts.find(|part| part.starts_with(&expected));
         let line = line.unwrap_or_else(|| panic!("{expected} is not in {finding}"));
         let line = line.replace("--host HOST", &format!("--host {}", cluster.ip(4)));
-        let line = line.replace("PROPOSAL", HALTED);
+        let line = line
+            .replace("PROPOSAL", HALTED)
+            .replace("AGENTS", "a1,a2,a3");
         // These commands ask for confirmation on a terminal.
         let consent = match command {
             RemedyCommand::CorrectTime
@@ -387,8 +390,8 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
     })
     .await;
     // The metric shows that a sample has begun. It has ended once the next one has begun.
-    for agents in [1, 2] {
-        cluster.attest(agents).await;
+    for _ in 0..2 {
+        cluster.cli_ok(&["act", "reset-reputations"]);
         let written = cluster.status(1).await.unwrap()["applied_index"].as_f64();
         eventually("node 1 has seen the committee work", async || {
             (cluster.metric(1, "aegis_applied_index").await >= written).then_some(())
@@ -668,4 +671,19 @@ async fn a_halted_vote_is_counted_and_repeated(shell: &mut Shell) {
     ] {
         has_metric(&cluster, series, expected).await;
     }
+}
+
+async fn a_club_without_deciders_names_them(shell: &mut Shell) {
+    let cluster = Cluster::start(1).await;
+    cluster.settled().await;
+    for line in ["aegis space create garden", "aegis status"] {
+        assert!(
+            run(&cluster, line, |_| {}).contains("nobody can decide on changes"),
+            "{line}"
+        );
+    }
+    let missing = finding(&cluster, "no_deciders").await;
+    cluster.attest(3).await;
+    shell.paste(&cluster, &missing, RemedyCommand::NameDeciders);
+    is_gone(&cluster, "no_deciders").await;
 }

@@ -123,6 +123,11 @@ fn log_in(four: &Four, user: &str, certificate: &str, authority: &str) -> String
         "-oLoginGraceTime=0",
     ])
     .arg(format!("-oTrustedUserCAKeys={}", four.path(authority)))
+    .args(
+        fs::exists(four.path("revoked"))
+            .unwrap()
+            .then(|| format!("-oRevokedKeys={}", four.path("revoked"))),
+    )
     .stdin(connection.try_clone().unwrap())
     .stdout(connection);
     let mut server = Running(sshd.stderr(Stdio::piped()).spawn().unwrap());
@@ -285,6 +290,98 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
     );
 }
 
+/// Agent a has a valid certificate already, in the file `valid`.
+async fn a_revocation_list_shuts_certificates_out(four: &Four) {
+    let user = printed(tool(four, "id", &["-un"]).output().unwrap());
+    let seal = format!("seal prod id.pub --login {user} --forwarding --detach");
+    assert_fails(&aegis(four, &seal), 1, "permits no forwarding");
+    define(four, "change", "prod", "--forwarding").await;
+    let id = printed(aegis(four, &seal));
+    assert!(
+        four.ok(&["approvals", "show", &id])
+            .contains("port forwarding to every host")
+    );
+    approve(four, &id);
+    printed(aegis(four, &format!("seal --resume {id} --out jump")));
+    let fields = printed(tool(four, "ssh-keygen", &["-Lf", "jump"]).output().unwrap());
+    assert!(fields.contains("permit-port-forwarding"), "{fields}");
+
+    // The signing key has changed, and the server trusts both.
+    let old = fs::read_to_string(four.path("prod.pub")).unwrap();
+    fs::write(
+        four.path("prod.pub"),
+        old + &printed(aegis(four, "signer key prod")),
+    )
+    .unwrap();
+    let accepted = || {
+        printed(aegis(
+            four,
+            "signer certificates prod --revocation-list revoked",
+        ));
+        ["valid", "jump"].map(|file| log_in(four, &user, file, "prod.pub").contains("Accepted"))
+    };
+    assert_eq!(accepted(), [true, true]);
+    printed(aegis(
+        four,
+        &format!("act revoke-request {id} --agent b --key b.pem"),
+    ));
+    assert_eq!(accepted(), [true, false]);
+    let removed = aegis(four, "agent remove a");
+    assert!(
+        String::from_utf8_lossy(&removed.stderr).contains("a can log in with the SSH certificate"),
+        "{removed:?}"
+    );
+    assert_eq!(accepted(), [false, false]);
+}
+
+/// A JWT library reads the key set.
+async fn only_a_planned_change_of_the_key_keeps_receipts_valid(four: &Four, token: &str) {
+    let jwks = format!(
+        "{}/api/v1/consensus/signers/receipts/jwks",
+        four.endpoints()[0]
+    );
+    let script = project("tests/clients/jwt.mjs");
+    let old = printed(aegis(four, "signer key receipts"));
+    for (kind, more, expected) in [
+        (
+            "configuration_change --category significant",
+            r#","signers.keep_old_key":true"#,
+            "4f2a",
+        ),
+        ("emergency_action", "", "ERR_JWKS_NO_MATCHING_KEY"),
+    ] {
+        let id = printed(aegis(
+            four,
+            &format!(
+                r#"propose -q --open --title Key --type {kind} --content {{"signers.new_key":"2"{more}}}"#
+            ),
+        ));
+        for agent in ["a", "b", "c"] {
+            let voted = aegis(
+                four,
+                &format!("vote {id} for --agent {agent} --key {agent}.pem"),
+            );
+            assert!(
+                agent != "a"
+                    || String::from_utf8_lossy(&voted.stderr)
+                        .contains("every signer gets a new key"),
+                "{voted:?}"
+            );
+        }
+        eventually("the library has the new key set", async || {
+            let has_changed =
+                aegis(four, "signer key receipts").stdout.trim_ascii() != old.as_bytes();
+            let verified = printed(
+                tool(four, "node", &[script.to_str().unwrap(), &jwks, token])
+                    .output()
+                    .unwrap(),
+            );
+            (has_changed && verified.contains(expected)).then_some(())
+        })
+        .await;
+    }
+}
+
 async fn ssh_keygen_verifies_a_release_on_which_a_group_has_voted(four: &Four) {
     let vote = |id: &str| {
         for agent in ["a", "b", "c"] {
@@ -360,14 +457,16 @@ fn claims(token: &str) -> Value {
     .unwrap()
 }
 
-async fn the_command_and_both_clients_get_receipts(four: &Four) {
+/// Returns one of the receipts.
+async fn the_command_and_both_clients_get_receipts(four: &Four) -> String {
     define(four, "create", "receipts", "--kind jwt --of a,b,c").await;
     let id = printed(aegis(
         four,
         r#"seal receipts --action {"deploy":"4f2a"} --run-secret run --detach"#,
     ));
     approve(four, &id);
-    let token = claims(&printed(aegis(four, &format!("seal --resume {id}"))));
+    let first = printed(aegis(four, &format!("seal --resume {id}")));
+    let token = claims(&first);
     let secret = fs::read_to_string(four.path("run")).unwrap();
     assert_eq!(token["run_sha256"], json!(Digest::of(secret.trim())));
     assert_eq!(
@@ -395,23 +494,28 @@ async fn the_command_and_both_clients_get_receipts(four: &Four) {
         );
         assert_eq!(claims(statement)["signer"], "decisions");
     }
+    first
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn other_programs_obey_what_the_people_of_a_signer_have_decided() {
     let four = Four::start().await;
     printed(aegis(&four, "act allow-signers"));
-    let mut policy = four
-        .ask(&["-o", "json", "policy", "show", "standard"])
-        .unwrap();
-    policy["version"] = json!(policy["version"].as_u64().unwrap() + 1);
-    (policy["appeal_window_s"], policy["implementation_delay_s"]) = (json!(1), json!(1));
-    fs::write(four.path("policy.json"), policy.to_string()).unwrap();
-    printed(aegis(
-        &four,
-        "act install-policy policy.json --category standard",
-    ));
+    for category in ["standard", "significant"] {
+        let mut policy = four
+            .ask(&["-o", "json", "policy", "show", category])
+            .unwrap();
+        policy["version"] = json!(policy["version"].as_u64().unwrap() + 1);
+        (policy["appeal_window_s"], policy["implementation_delay_s"]) = (json!(1), json!(1));
+        fs::write(four.path("policy.json"), policy.to_string()).unwrap();
+        printed(aegis(
+            &four,
+            &format!("act install-policy policy.json --category {category}"),
+        ));
+    }
     sshd_lets_in_only_whom_the_people_have_approved(&four).await;
     ssh_keygen_verifies_a_release_on_which_a_group_has_voted(&four).await;
-    the_command_and_both_clients_get_receipts(&four).await;
+    let receipt = the_command_and_both_clients_get_receipts(&four).await;
+    only_a_planned_change_of_the_key_keeps_receipts_valid(&four, &receipt).await;
+    a_revocation_list_shuts_certificates_out(&four).await;
 }

@@ -8,15 +8,16 @@ use std::io;
 use std::sync::Arc;
 
 use aegis_answers::bundle::{
-    Bundle, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
+    Bundle, BundleAuthor, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
     BundleOmission, BundleRuling, BundleTerms, VERSION,
 };
 use aegis_answers::proposals::BundleDecryption;
-use aegis_crypto::Kid;
+use aegis_crypto::{Jws, Kid, Typ};
 use aegis_http::Holder;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind, LogIndex,
-    OrderAuthor, Ordinal, ProposalNo, position_in_round, query,
+    AgentId, AgentKey, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind,
+    LogIndex, OrderAuthor, Ordinal, Principal, ProposalNo, ProposalRecord, STATEMENT_BYTES_MAX,
+    position_in_round, query,
 };
 use bytes::Bytes;
 use futures::StreamExt as _;
@@ -51,6 +52,7 @@ pub(super) struct BundleRequest {
     /// The certificate of this closing.
     pub(super) certificate: String,
     pub(super) justifications: bool,
+    pub(super) author_signature: bool,
 }
 
 /// A bundle whose fields are written, except for the arrays.
@@ -70,6 +72,7 @@ pub(super) fn begin(
         ordinal,
         certificate,
         justifications,
+        author_signature,
     } = request;
     let lacks = |what: &str| ArchiveError {
         reason: format!("{no} is certified but has no {what}"),
@@ -101,6 +104,7 @@ pub(super) fn begin(
         });
     }
     let text = |bytes: Vec<u8>, what: &str| String::from_utf8(bytes).map_err(|_| lacks(what));
+    let departures = query::counted_departures(archive, ordinal, &closing)?;
     let bundle = Bundle {
         version: VERSION,
         genesis: text(genesis.bytes().to_vec(), "genesis in UTF-8")?,
@@ -112,9 +116,14 @@ pub(super) fn begin(
         terms: record
             .frozen
             .clone()
-            .map(|frozen| BundleTerms::new(&record, frozen)),
+            .map(|frozen| BundleTerms::new(&record, frozen, !departures.is_empty())),
         ruling: ruling(archive, ordinal)?,
         decryption: decryption(archive, ordinal)?,
+        departures: departures.into_iter().map(Into::into).collect(),
+        author: match author_signature {
+            true => author(archive, &record)?,
+            false => None,
+        },
         omitted,
         committee_changes: Vec::new(),
         electorate: Vec::new(),
@@ -523,6 +532,26 @@ fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<BundleRuling
     }))
 }
 
+/// The signature of a proposal's author, if the ledger has one.
+pub(super) fn author(
+    archive: &dyn Archive,
+    record: &ProposalRecord,
+) -> Result<Option<BundleAuthor>, ArchiveError> {
+    let (Some(statement), Principal::Agent(id)) =
+        (query::author_signature(archive, record.no)?, &record.author)
+    else {
+        return Ok(None);
+    };
+    let signed = Jws::parse(&statement, Typ::PROPOSAL, STATEMENT_BYTES_MAX).map_err(|error| {
+        ArchiveError {
+            reason: format!("the signature of {} cannot be read: {error}", record.no),
+        }
+    })?;
+    // The key of a guest is deleted with it, unless it has voted.
+    let key = query::named_key(archive, id, signed.kid())?.map(bundle_key);
+    Ok(key.map(|key| BundleAuthor { statement, key }))
+}
+
 /// The voter of a stored ballot, and the key that signed it.
 fn signer(archive: &dyn Archive, jws: &str) -> Result<(AgentId, BundleKey), ArchiveError> {
     let ballot = CheckedBallot::parse(jws).map_err(|refusal| ArchiveError {
@@ -537,9 +566,13 @@ fn key_of(archive: &dyn Archive, voter: &AgentId, kid: &Kid) -> Result<BundleKey
     let key = query::named_key(archive, voter, kid)?.ok_or_else(|| ArchiveError {
         reason: format!("key {kid} of {voter} signed a ballot but is not on disk"),
     })?;
-    Ok(BundleKey {
+    Ok(bundle_key(key))
+}
+
+fn bundle_key(key: AgentKey) -> BundleKey {
+    BundleKey {
         public_key: key.key,
         attestation: key.attestation,
         proof: key.proof,
-    })
+    }
 }

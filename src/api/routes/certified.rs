@@ -187,6 +187,7 @@ fn not_certified_yet(no: ProposalNo, ordinal: Ordinal) -> Problem {
         ("id" = String, Path, description = "The proposal's id", example = "prop_12345"),
         OfRound,
         ("justifications" = Option<bool>, Query, description = "Whether to include the voters' justifications, unless they were erased"),
+        ("author_signature" = Option<bool>, Query, description = "Whether to include the author's signature. Verifiers of version 0.4 and older refuse such a bundle."),
         super::parameters::ConsistencyParameter,
     ),
     responses(
@@ -240,6 +241,7 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let round = round(&mut parameters)?;
     let justifications = parameters.flag("justifications")?;
+    let author_signature = parameters.flag("author_signature")?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     let (ordinal, certificate) = find_certificate(call, &*view.archive, no, round)?;
@@ -253,6 +255,7 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
         ordinal,
         certificate,
         justifications,
+        author_signature,
     };
     let service = Arc::clone(call.service());
     let bundle = call.off_thread(view, move |archive| {

@@ -92,6 +92,8 @@ struct PublicDocument;
     proposals::list,
     proposals::read,
     proposals::document,
+    proposals::author_signature,
+    spaces::of_caller,
     proposals::ballot,
     proposals::terms,
     proposals::voting,

@@ -131,6 +131,7 @@ where
     tag = "governance",
     params(
         ("from" = inline(Option<schema::AgentId>), Query, description = "Only delegations by this agent"),
+        ("to_former_members" = Option<bool>, Query, description = "With `from`: list instead its delegations to agents that were removed, which no longer apply"),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
     ),
@@ -139,9 +140,21 @@ where
 pub(crate) async fn delegations(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let from = parameters.take_parsed("from", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let to_former_members = parameters.flag("to_former_members")?;
     let page = parameters.page::<DelegationKey>()?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
+    if to_former_members {
+        let from =
+            from.ok_or_else(|| Problem::invalid_field("to_former_members", "it needs `from`"))?;
+        let ended = query::delegations_to_former_members(&*view.archive, &from)?;
+        let delegations = ended.into_iter().map(Delegation::from).collect();
+        return Ok(Reply::json(&DelegationList {
+            delegations,
+            next_cursor: None,
+        })
+        .at(index));
+    }
     let after = page.after.map(|DelegationKey(key)| key);
     let archive = &*view.archive;
     let now = clock(archive)?;

@@ -1,5 +1,6 @@
 //! Proposals: submission and reading.
 
+use aegis_answers::bundle::AuthorSignatureAnswer;
 use aegis_answers::proposals::{
     BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound,
     SecretVoting, Voting,
@@ -158,6 +159,8 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let mut body = proposal_of(&*view.archive, &proposal)?;
     if proposal.is_secret {
+        let ignored = query::ignored_delegations(&*view.archive, no)?;
+        body.state.ignored_delegations = Some(ignored).filter(|count| *count > 0);
         body.state.secret_round = secret_round(call, no).await?;
     }
     Ok(Reply::json(&body).at(view.index))
@@ -187,6 +190,26 @@ pub(crate) async fn document(call: &Call) -> HandlerResult {
     let bytes =
         query::document(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     Ok(Reply::bytes("application/json", bytes).at(view.index))
+}
+
+/// Read the signature of a proposal's author
+///
+/// A proposal without one was submitted with a token, which administrators and owners can issue for any of their agents.
+#[utoipa::path(
+    get,
+    path = aegis_answers::bundle::AUTHOR_SIGNATURE.template(),
+    operation_id = "read_author_signature",
+    tag = "proposals",
+    params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
+    responses((status = 200, description = "The signature, if there is one", body = AuthorSignatureAnswer)),
+)]
+pub(crate) async fn author_signature(call: &Call) -> HandlerResult {
+    let no = call.proposal()?;
+    let view = call.read(call.query()?.finish()?).await?;
+    let proposal =
+        query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let author = super::bundle::author(&*view.archive, &proposal.record)?;
+    Ok(Reply::json(&AuthorSignatureAnswer { author }).at(view.index))
 }
 
 /// Read the claims of a ballot

@@ -3,13 +3,18 @@
 use std::sync::Arc;
 
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
-use aegis_ledger::{Archive, ArchiveError, ClosingRecord, FullResult, Ordinal, Refusal, query};
+use aegis_ledger::{
+    AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal,
+    ProposalRecord, Refusal, query,
+};
 use serde_json::value::RawValue;
 
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::encode;
 use crate::server::reply::{HandlerResult, Reply};
+
+const READERS_NAMED_MAX: usize = 100;
 
 /// Read a proposal's result
 ///
@@ -31,6 +36,8 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal.record))?;
     let document = query::parsed_document(&*view.archive, no)?;
     let round = query::round(&*view.archive, no, proposal.record.round)?;
+    let ignored = query::ignored_delegations(&*view.archive, no)?;
+    let made_readers = made_readers(&*view.archive, &proposal.record)?;
     let index = view.index;
     let mut full = None;
     if !frozen.options.is_empty() {
@@ -42,9 +49,25 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     }
     let results = ProposalResults {
         departed: round.map(|round| round.departed).filter(|count| *count > 0),
+        made_readers,
+        ignored_delegations: Some(ignored).filter(|count| *count > 0),
         ..ProposalResults::new(&proposal, frozen, &document, full)
     };
     Ok(Reply::json(&results).at(index))
+}
+
+/// Returns the first electors who were made readers in the present round, as far as the caller may see them.
+fn made_readers(
+    archive: &dyn Archive,
+    record: &ProposalRecord,
+) -> Result<Vec<AgentId>, ArchiveError> {
+    let departures = query::departures(archive, record.no, record.round)?.into_iter();
+    let readers = departures
+        .filter(|it| it.cause == DepartureCause::Reader)
+        .take(READERS_NAMED_MAX);
+    let visible =
+        readers.map(|it| Ok(query::agent(archive, &it.departure.elector)?.map(|agent| agent.id)));
+    visible.filter_map(Result::transpose).collect()
 }
 
 /// List decisions

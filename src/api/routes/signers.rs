@@ -8,8 +8,8 @@ use aegis_answers::{Text, Time, schema};
 use aegis_crypto::{Digest, PublicKey};
 use aegis_ledger::query::{self, SignatureState};
 use aegis_ledger::{
-    Archive, ArchiveError, DECISIONS_SIGNER, Genesis, Name, ProposalNo, Refusal, SignatureId,
-    SignerDefinition, SignerRecord, SpaceId, decisions_signer_id,
+    Archive, ArchiveError, DECISIONS_SIGNER, FormerSigningKey, Genesis, Name, ProposalNo, Refusal,
+    SignatureId, SignerDefinition, SignerKind, SignerRecord, SpaceId, decisions_signer_id,
 };
 use serde_json::value::to_raw_value;
 
@@ -18,6 +18,7 @@ use crate::backend::Consistency;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
+use crate::service::clock;
 
 /// List signers
 ///
@@ -101,11 +102,19 @@ pub(crate) async fn jwks(call: &Call) -> HandlerResult {
     let (index, space) = (view.index, own_space(call));
     let cluster = call.backend().genesis().cluster_id();
     let answer = call.off_thread(view, move |archive| {
-        let id = match name.as_str() {
-            DECISIONS_SIGNER => Some(decisions_signer_id(cluster)),
-            _ => joint_id(&find(archive, space.as_ref(), &name)?),
+        let (id, signer) = match name.as_str() {
+            DECISIONS_SIGNER => (Some(decisions_signer_id(cluster)), None),
+            _ => {
+                let signer = find(archive, space.as_ref(), &name)?;
+                (joint_id(&signer), Some(signer))
+            }
         };
-        let keys = public_key(archive, id)?.into_iter().map(Into::into);
+        let former = former_keys(archive, signer.as_ref())?.into_iter();
+        let former = former.filter_map(|former| Some(former.key.signing_key(&id?)));
+        let keys = public_key(archive, id)?
+            .into_iter()
+            .chain(former)
+            .map(Into::into);
         Ok(KeySet {
             keys: keys.collect(),
             notice: NOTICE.to_owned(),
@@ -195,6 +204,32 @@ fn joint_id(signer: &SignerRecord) -> Option<Digest> {
     (!signer.has_owner_keys).then_some(signer.id)
 }
 
+/// Returns the replaced keys under which a signer's signatures can still be valid, the newest first. Those of the built-in
+/// signer, which has no record, never expire.
+fn former_keys(
+    archive: &dyn Archive,
+    signer: Option<&SignerRecord>,
+) -> Result<Vec<FormerSigningKey>, ArchiveError> {
+    let mut keys = query::signers_state(archive)?
+        .unwrap_or_default()
+        .former_keys;
+    keys.reverse();
+    if let Some(signer) = signer.filter(|_| !keys.is_empty()) {
+        let longest_s = match definition_of(archive, signer)?.kind {
+            SignerKind::Jwt(jwt) => Some(jwt.longest_s),
+            SignerKind::Ssh(ssh) => Some(ssh.longest_s),
+            SignerKind::File(_) | SignerKind::Ballot(_) | SignerKind::Safe(_) => None,
+        };
+        let now = clock(archive)?;
+        keys.retain(|key| {
+            let has_expired =
+                longest_s.is_some_and(|seconds| key.replaced_at.plus_s(seconds.into()) < now);
+            signer.created_by <= key.last_proposal && !has_expired
+        });
+    }
+    Ok(keys)
+}
+
 fn public_key(
     archive: &dyn Archive,
     id: Option<Digest>,
@@ -274,6 +309,7 @@ fn signature_of(
         output: None,
         signed_at: None,
         missing_seats: Vec::new(),
+        revoked: !is_built_in && query::is_revoked(archive, proposal)?,
         notice: NOTICE.to_owned(),
     };
     match query::signature(archive, genesis, id)? {

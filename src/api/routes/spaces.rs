@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use aegis_answers::spaces::CallerSpace;
 use aegis_answers::spaces::{self, Space, SpaceList};
 use aegis_ledger::{Archive, SpaceId, query};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
-use crate::server::reply::HandlerResult;
+use crate::server::reply::{HandlerResult, Reply};
 use crate::service::clock;
 
 /// List spaces
@@ -72,4 +73,21 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         Ok(Space::new(space, title, open, clock(archive)?))
     };
     call.answer(consistency, read).await
+}
+
+/// Read your own space
+///
+/// Acts such as `set_tiers` apply to this space, whichever space a request reads.
+#[utoipa::path(
+    get,
+    path = aegis_answers::spaces::OF_CALLER.template(),
+    operation_id = "read_own_space",
+    tag = "spaces",
+    params(super::parameters::ConsistencyParameter),
+    responses((status = 200, description = "The space", body = CallerSpace)),
+)]
+pub(crate) async fn of_caller(call: &Call) -> HandlerResult {
+    let view = call.read(call.query()?.finish()?).await?;
+    let space = call.read_access().own;
+    Ok(Reply::json(&CallerSpace { space }).at(view.index))
 }

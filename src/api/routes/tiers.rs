@@ -2,7 +2,7 @@
 
 use aegis_answers::schema;
 use aegis_answers::tiers::{self, TierList, TierSetAnswer};
-use aegis_ledger::query;
+use aegis_ledger::{Demand, query};
 
 use super::proposals::author_of;
 use crate::problem::Problem;
@@ -32,10 +32,12 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let space = read_access.only.unwrap_or(read_access.own);
     let answer = call.off_thread(view, move |archive| {
         let (space, now) = (space.as_ref(), query::core(archive)?.time);
+        let demands = query::demands(archive, space)?;
         let sets = query::tiers(archive, space)?.into_iter().map(|set| {
             let earlier = |author| query::earlier_amount(archive, space, &set, author, now);
             let earlier = author.as_ref().map(earlier).transpose()?;
-            Ok(TierSetAnswer::new(set, earlier))
+            let is_open = demands.contains(&(Demand::OpenVotes, set.name.clone()));
+            Ok(TierSetAnswer::new(set, earlier, is_open))
         });
         let sets = sets.collect::<Result<_, Problem>>()?;
         Ok(TierList { sets })

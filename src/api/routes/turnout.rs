@@ -204,8 +204,17 @@ impl<'a> CurrentRound<'a> {
         let Some(agent) = query::agent(self.archive, &elector.id)? else {
             return Ok(None);
         };
+        let departed = query::departure(
+            self.archive,
+            self.proposal.no,
+            self.proposal.round,
+            &elector.id,
+        )?;
         Ok(Some(NonVoter {
-            counted_through: self.nearest_voter(elector.delegate)?,
+            counted_through: match departed {
+                Some(departed) => departed.counted_through,
+                None => self.nearest_voter(elector.delegate)?,
+            },
             may_vote: agent.standing.may_vote() && agent.role != Role::Reader,
             agent_id: elector.id,
         }))

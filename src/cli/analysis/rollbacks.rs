@@ -12,7 +12,7 @@ use aegis_ledger::{AgentId, Document, ProposalNo};
 use clap::Args;
 
 use crate::author::propose::Author;
-use crate::terminal::console::Console;
+use crate::connection::context::Context;
 use crate::terminal::failure::Failure;
 
 #[derive(Debug, Args)]
@@ -32,7 +32,7 @@ impl RollbackArgs {
     /// Proposes the missing rollbacks if the user has asked for that, and adds their ids to the decisions.
     pub(super) async fn propose(
         &self,
-        console: &mut Console,
+        context: &mut Context<'_>,
         client: &Client,
         decisions: Vec<&mut TippedDecision>,
     ) -> Result<(), Failure> {
@@ -40,14 +40,16 @@ impl RollbackArgs {
             return Ok(());
         }
         let mut author = Author::of(self.agent.clone(), self.key.clone())?;
-        author.complete(client).await?;
+        author.complete(context, client).await?;
         // Several groups can have tipped the same decision.
         let mut proposed = BTreeMap::new();
         for decision in decisions.into_iter().filter(|it| lacks_rollback(it)) {
             let target = *decision.proposal_id;
             if let Entry::Vacant(entry) = proposed.entry(target) {
                 let rollback = propose_rollback(client, &author, target).await?;
-                console.note(format_args!("Proposed {rollback} to roll back {target}."))?;
+                context
+                    .console
+                    .note(format_args!("Proposed {rollback} to roll back {target}."))?;
                 entry.insert(rollback);
             }
             decision.rollback_id = proposed.get(&target).copied();

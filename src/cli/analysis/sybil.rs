@@ -57,8 +57,9 @@ pub(super) async fn newcomers(
     let mut found = client.newcomers(&query).await?.value;
     let groups = found.groups.iter_mut();
     let tipped = groups.flat_map(|group| &mut group.influence.tipped);
-    let (console, tipped) = (&mut context.console, tipped.collect());
-    args.rollbacks.propose(console, client, tipped).await?;
+    args.rollbacks
+        .propose(context, client, tipped.collect())
+        .await?;
     match context.wants_json() {
         true => context.console.json(&found),
         false => context.console.line(render_groups(&found)),
@@ -83,8 +84,7 @@ pub(super) async fn tipped(
     }
     let mut found = read_tipped(client, &agents, proposals.unwrap_or(usize::MAX)).await?;
     let tipped = found.influence.tipped.iter_mut().collect();
-    let console = &mut context.console;
-    args.rollbacks.propose(console, client, tipped).await?;
+    args.rollbacks.propose(context, client, tipped).await?;
     if context.wants_json() {
         return context.console.json(&found);
     }

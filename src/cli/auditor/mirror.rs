@@ -62,6 +62,9 @@ pub(crate) struct MirrorArgs {
     /// Update the copy and exit, without serving it
     #[arg(long, conflicts_with_all = ["listen", "public_url", "trusted_proxy"])]
     once: bool,
+    /// Read the source's whole list of decisions at once, and not only once an hour
+    #[arg(long, hide_short_help = true)]
+    reread: bool,
     /// The address to serve plain HTTP on. For other machines, put an HTTPS proxy in front
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8020")]
     listen: SocketAddr,
@@ -191,6 +194,7 @@ fn settings(context: &Context<'_>, args: &MirrorArgs) -> Result<MirrorSettings, 
         source: Client::new(&args.from, None, context.authority()?.as_deref(), timeout)?,
         dir: args.dir.clone(),
         bundle_bytes_max: args.bundle_max,
+        rereads: args.reread,
         accepted_restores: args.accept_restore.clone(),
     })
 }

@@ -1,5 +1,6 @@
 //! Commands for people who propose.
 
+mod changes;
 pub(crate) mod election;
 pub(crate) mod policy;
 pub(crate) mod proposals;

@@ -91,6 +91,9 @@ enum ProposalsCommand {
         /// Include the voters' reasons, except those that were erased
         #[arg(long)]
         justifications: bool,
+        /// Include the signature with which the author has submitted the proposal; earlier versions cannot read such a bundle
+        #[arg(long)]
+        author_signature: bool,
         /// Also write a quantum-safe proof next to the bundle, for `aegis verify --anchor`
         #[arg(long, requires = "out")]
         post_quantum: bool,
@@ -191,6 +194,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
             round,
             destination,
             justifications,
+            author_signature,
             post_quantum,
         }) => {
             destination
@@ -198,11 +202,18 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
                 .await?;
             if let Some(out) = destination.out.as_deref().filter(|_| *post_quantum) {
                 let round = round.round;
-                return save_with_proof(context, &client, proposal, round, *justifications, out)
-                    .await;
+                return save_with_proof(
+                    context,
+                    &client,
+                    proposal,
+                    round,
+                    (*justifications, *author_signature),
+                    out,
+                )
+                .await;
             }
             let stream = client
-                .bundle(proposal, round.round, *justifications)
+                .bundle_with(proposal, round.round, *justifications, *author_signature)
                 .await?;
             let hint = |file: &str| {
                 format!(
@@ -237,14 +248,16 @@ async fn save_with_proof(
     client: &Client,
     proposal: &str,
     round: Option<u32>,
-    justifications: bool,
+    (justifications, author_signature): (bool, bool),
     out: &Path,
 ) -> Result<(), Failure> {
     let target = CERTIFICATE.of(proposal).with_some("round", round);
     let statement = stated_in(&client.fetch(&target).await?.body)?;
     let proof = post_quantum::proof(context, client, &statement).await?;
     let round = Some(statement.round);
-    let mut stream = client.bundle(proposal, round, justifications).await?;
+    let mut stream = client
+        .bundle_with(proposal, round, justifications, author_signature)
+        .await?;
     let bytes = download::save(&mut stream, out).await?;
     let proof_file = verify::proof_path(out);
     secret::create_public(&proof_file, proof.to_string().as_bytes()).map_err(Failure::failed)?;

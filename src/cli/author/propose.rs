@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use aegis_answers::proposals::{
     self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted,
 };
+use aegis_answers::rounded_number;
 use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, canonical, document_of};
 use aegis_client::{Answer, Client, ClientError, Signer, home};
 use aegis_explain::SECRET_VOTE;
@@ -20,11 +21,13 @@ use jiff::tz::TimeZone;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
+use super::changes;
 use super::election::ElectionFlags;
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::schedule::{ScheduleFlags, describe_opening, utc_warning};
 use crate::connection::settings::SettingFlags;
+use crate::connection::space::ChangedSpace;
 use crate::connection::steps;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
@@ -80,9 +83,18 @@ impl Author {
         }
     }
 
-    /// Completes the agent's id with its space.
-    pub(crate) async fn complete(&mut self, client: &Client) -> Result<(), Failure> {
+    /// Completes the agent's id with its space, to which its proposals go.
+    pub(crate) async fn complete(
+        &mut self,
+        context: &mut Context<'_>,
+        client: &Client,
+    ) -> Result<(), Failure> {
         self.agent = home::agent_if_any(client, self.agent.as_ref()).await?;
+        if let Some(agent) = &self.agent {
+            ChangedSpace::Own(Some(agent))
+                .check(context, client)
+                .await?;
+        }
         Ok(())
     }
 
@@ -264,7 +276,7 @@ pub(crate) fn parse_share(text: &str) -> Result<Value, String> {
 pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Result<(), Failure> {
     if !args.print && context.global.space.is_some() {
         let client = context.client()?;
-        args.author.complete(&client).await?;
+        args.author.complete(context, &client).await?;
         args.flags.complete(&client).await?;
     }
     let now = Timestamp::now();
@@ -273,6 +285,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         Some(path) => text_file::read(path, FILE_BYTES_MAX)?,
         None => args.flags.document(&args.election, settings.clone())?,
     };
+    let text = changes::with_policies(text)?;
     if let Some(doubt) = args.election.doubt()
         && !context.console.goes_on(&doubt)?
     {
@@ -286,6 +299,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     let client = context.client()?;
     args.settings.check_level(&client, &settings).await?;
     let mut document = args.author.document(&client, &text).await?;
+    changes::check(&mut context.console, &client, &document).await?;
     let submitted = args
         .author
         .send_in_tier(&mut context.console, &client, &mut document)
@@ -304,7 +318,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     if args.settings.is_secret() {
         let console = &mut context.console;
         console.note(format_args!("the vote is {SECRET_VOTE}"))?;
-        steps::warn_of_missing_shares(console, &client, &id).await?;
+        steps::warn_about_secret_vote(console, &client, &id).await?;
     }
     if context.wants_json() {
         return context.show_json(&receipt.raw);
@@ -416,6 +430,10 @@ fn parse_electorate(text: &str) -> Result<Value, Failure> {
 }
 
 fn json_flag(flag: &str, text: &str) -> Result<Value, Failure> {
+    if let Some(number) = rounded_number(text) {
+        let what = format!("--{flag} has the number {number}, whose digits cannot be kept here");
+        return Err(Failure::say(Exit::Usage, what).advise("write it as a string, or use --file"));
+    }
     serde_json::from_str(text)
         .map_err(|error| Failure::say(Exit::Usage, format_args!("--{flag} is not JSON: {error}")))
 }

@@ -114,6 +114,10 @@ impl Failure {
             ClientError::Trust(TrustError::Founding { .. } | TrustError::ReplacedCommittee) => {
                 (Exit::Negative, None)
             }
+            ClientError::Trust(TrustError::Forged(_)) => (
+                Exit::Negative,
+                Some("do not trust this node's answer; try another node"),
+            ),
             ClientError::Trust(TrustError::UnknownCommittee(_)) => {
                 (Exit::Failed, Some(APPOINTED_COMMITTEE))
             }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use aegis_answers::{Page, Target};
@@ -40,9 +41,6 @@ pub(crate) struct Global {
     /// The certificate of the cluster's authority; by default ca.pem beside the token file, if it exists
     #[arg(long, global = true, env = "AEGIS_CA_FILE", value_name = "FILE")]
     pub(crate) ca_file: Option<PathBuf>,
-    /// Whether `--ca-file` is on the command line, and not only in the environment.
-    #[arg(skip)]
-    pub(crate) is_ca_file_typed: bool,
     /// The space to work in; without it, lists include every space that you may read
     #[arg(long, global = true, env = "AEGIS_SPACE", value_name = "NAME")]
     pub(crate) space: Option<Name>,
@@ -56,6 +54,42 @@ pub(crate) struct Global {
     #[arg(long, global = true, value_name = "SECONDS", default_value_t = 30,
           value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) timeout: u64,
+    /// The options that are on the command line, and not only in the environment.
+    #[arg(skip)]
+    pub(crate) typed: Vec<GlobalOption>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum GlobalOption {
+    Endpoint,
+    TokenFile,
+    CaFile,
+    Space,
+    Stale,
+    Timeout,
+}
+
+impl GlobalOption {
+    pub(crate) const ALL: [Self; 6] = [
+        Self::Endpoint,
+        Self::TokenFile,
+        Self::CaFile,
+        Self::Space,
+        Self::Stale,
+        Self::Timeout,
+    ];
+
+    /// The option's name, without the leading hyphens.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Endpoint => "endpoint",
+            Self::TokenFile => "token-file",
+            Self::CaFile => "ca-file",
+            Self::Space => "space",
+            Self::Stale => "stale",
+            Self::Timeout => "timeout",
+        }
+    }
 }
 
 /// The format of results.
@@ -70,11 +104,17 @@ pub(crate) enum OutputFormat {
 pub(crate) struct Context<'a> {
     pub(crate) console: Console,
     pub(crate) global: &'a mut Global,
+    /// Whether the command has asked for the format of its results.
+    heeds_format: AtomicBool,
 }
 
 impl<'a> Context<'a> {
     pub(crate) fn new(console: Console, global: &'a mut Global) -> Self {
-        Self { console, global }
+        Self {
+            console,
+            global,
+            heeds_format: AtomicBool::new(false),
+        }
     }
 
     /// A client of the cluster that the global options name.
@@ -92,7 +132,7 @@ impl<'a> Context<'a> {
         if let Some(open) = endpoints
             .iter()
             .find(is_elsewhere)
-            .filter(|_| self.global.is_ca_file_typed)
+            .filter(|_| self.global.typed.contains(&GlobalOption::CaFile))
         {
             let useless =
                 format_args!("--ca-file needs an encrypted connection, but {open} is plain HTTP");
@@ -140,11 +180,21 @@ impl<'a> Context<'a> {
 
     /// Whether results are written as JSON.
     pub(crate) fn wants_json(&self) -> bool {
+        self.heeds_format.store(true, Ordering::Relaxed);
         self.global.output == OutputFormat::Json
+    }
+
+    /// Warns if the command has ended without regard to `-o json`.
+    pub(crate) fn warn_of_ignored_format(&mut self) -> Result<(), Failure> {
+        match self.heeds_format.load(Ordering::Relaxed) || !self.wants_json() {
+            true => Ok(()),
+            false => self.console.warn("-o json has no effect on this command"),
+        }
     }
 
     /// Writes an answer's JSON unchanged, and a newline if it has none. An answer without a body writes nothing.
     pub(crate) fn show_json(&mut self, answer: &NodeAnswer) -> Result<(), Failure> {
+        self.heeds_format.store(true, Ordering::Relaxed);
         self.console.raw(&answer.body)?;
         if answer.body.is_empty() || answer.body.ends_with(b"\n") {
             Ok(())

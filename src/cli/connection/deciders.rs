@@ -3,12 +3,31 @@
 use std::fmt::Write as _;
 
 use aegis_answers::agents::{DecidedBy, Deciders};
+use aegis_client::Client;
+use aegis_explain::missing_deciders;
 use aegis_explain::time::local;
 use aegis_ledger::AgentId;
+
+use crate::terminal::console::Console;
+use crate::terminal::failure::Failure;
 
 fn listed(names: &[AgentId]) -> String {
     let names: Vec<_> = names.iter().map(AgentId::as_str).collect();
     names.join(", ")
+}
+
+/// Warns if nobody can decide on changes of the cluster. The command has done its work, so it does not fail if the status
+/// cannot be read.
+pub(crate) async fn warn_if_missing(console: &mut Console, client: &Client) -> Result<(), Failure> {
+    let deciders = client
+        .status()
+        .await
+        .ok()
+        .and_then(|status| status.value.deciders);
+    match deciders.as_ref().and_then(missing_deciders) {
+        Some(missing) => console.warn(format_args!("{}: {}", missing.problem, missing.remedy)),
+        None => Ok(()),
+    }
 }
 
 /// Renders the lines for `aegis status`.
@@ -28,7 +47,10 @@ pub(crate) fn render(deciders: &Deciders) -> String {
         format!(" (at least {least} must vote)")
     });
     let mut text = format!("deciders   {decides}{voting_min}\n");
-    if deciders.decided_by == DecidedBy::Residents {
+    if let Some(missing) = missing_deciders(deciders) {
+        writeln!(text, "WARNING    {}: {}", missing.problem, missing.remedy)
+            .expect("writing to a string cannot fail");
+    } else if deciders.decided_by == DecidedBy::Residents {
         text.push_str("           Administrators can name deciders: `aegis act name-deciders`\n");
     }
     if let Some(next) = &deciders.next {

@@ -85,9 +85,9 @@ pub(crate) async fn confirm_departure(
     client: &Client,
     agent: &AgentId,
 ) -> Result<(), Failure> {
-    let lines = match awaiting_votes(client, agent).await {
-        Ok(lines) if lines.is_empty() => return Ok(()),
-        Ok(lines) => lines,
+    let (lines, is_needed) = match awaiting_votes(client, agent).await {
+        Ok((lines, _)) if lines.is_empty() => return Ok(()),
+        Ok(found) => found,
         // Older nodes lack the route, and the removal itself reports an unknown agent.
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
         // The user may be allowed to remove an agent, but not to read votes.
@@ -96,7 +96,14 @@ pub(crate) async fn confirm_departure(
     let doubt = format!(
         "{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum"
     );
-    match console.goes_on(&doubt)? {
+    // Earlier versions did not ask about votes in which the agent has a delegate.
+    let goes_on = match is_needed {
+        true => console.goes_on(&doubt)?,
+        false => console
+            .note(doubt)
+            .and_then(|()| console.confirm_if_typed("Continue?"))?,
+    };
+    match goes_on {
         true => Ok(()),
         false => Err(Failure::say(
             Exit::Failed,
@@ -105,10 +112,10 @@ pub(crate) async fn confirm_departure(
     }
 }
 
-/// Returns a line for each open vote in which neither the agent nor a delegate would be counted.
-async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<String, ClientError> {
+/// Returns a line for each open vote in which the agent has not voted, and whether it lacks a delegate in one.
+async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<(String, bool), ClientError> {
     let mut open = client.open_votes(agent).await?;
-    open.retain(OpenVote::depends_on_agent);
+    open.retain(OpenVote::awaits_agent);
     let mut lines = Vec::new();
     for OpenVote { proposal, .. } in open.iter().take(NAMES_SHOWN) {
         let (id, title) = (*proposal.proposal_id, plain(&proposal.title));
@@ -118,7 +125,10 @@ async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<String, Clie
     if let more @ 1.. = open.len().saturating_sub(NAMES_SHOWN) {
         lines.push(format!("  and {more} more\n"));
     }
-    Ok(lines.concat())
+    Ok((
+        lines.concat(),
+        open.iter().any(|vote| vote.delegate.is_none()),
+    ))
 }
 
 /// Joins the first names, and adds the number of the others.

@@ -1,6 +1,7 @@
 //! The steps of a proposal's life cycle, such as `aegis proposals open`.
 
 use aegis_client::Client;
+use aegis_explain::ignored_delegations;
 use aegis_explain::missing_shares;
 use aegis_ledger::{ProposalNo, Step};
 use clap::Args;
@@ -30,7 +31,7 @@ impl StepArgs {
         let answer = keys.step(client, self.proposal, step).await?;
         if step == Step::Open {
             let proposal = self.proposal.to_string();
-            warn_of_missing_shares(&mut context.console, client, &proposal).await?;
+            warn_about_secret_vote(&mut context.console, client, &proposal).await?;
         }
         if context.wants_json() {
             return context.show_json(&answer.raw);
@@ -43,17 +44,24 @@ impl StepArgs {
     }
 }
 
-/// Warns if a secret vote has opened with a key of which some seats have no share.
+/// Warns if a secret vote has opened with a key of which some seats have no share, or ignores delegations.
 /// The vote is open already, so the command does not fail if the proposal cannot be read.
-pub(crate) async fn warn_of_missing_shares(
+pub(crate) async fn warn_about_secret_vote(
     console: &mut Console,
     client: &Client,
     proposal: &str,
 ) -> Result<(), Failure> {
-    let proposal = client.proposal(proposal).await.ok();
-    let round = proposal.and_then(|proposal| proposal.value.state.secret_round);
-    match round.as_ref().and_then(missing_shares) {
-        Some(warning) => console.note(format_args!("warning: {}", plain(&warning))),
-        None => Ok(()),
-    }
+    let Ok(proposal) = client.proposal(proposal).await else {
+        return Ok(());
+    };
+    let shares = proposal
+        .state
+        .secret_round
+        .as_ref()
+        .and_then(missing_shares);
+    let delegations = proposal.state.ignored_delegations.map(ignored_delegations);
+    shares
+        .into_iter()
+        .chain(delegations)
+        .try_for_each(|warning| console.warn(plain(&warning)))
 }

@@ -14,6 +14,7 @@ use aegis_client::{Client, CommandKeys, home};
 use aegis_crypto::Digest;
 use aegis_explain::approval::listed;
 use aegis_explain::time::parse_seconds;
+use aegis_gate::secret_arguments;
 use aegis_gate::{
     Action, CommandDescription, CommandRequest, CommandStart, Environment, GateError, GateRequest,
     PendingApproval, RequiredApprovals, Ticket, Trust, confirmations_needed, different_nodes,
@@ -161,7 +162,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result
     }
     if context.global.space.is_some() {
         let client = context.client()?;
-        args.author.complete(&client).await?;
+        args.author.complete(context, &client).await?;
         for id in &mut args.of {
             *id = home::agent(&client, id).await?;
         }
@@ -175,6 +176,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result
 /// Asks for an approval. Then runs the command once it is approved, or writes a ticket for a later run.
 async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> {
     let action = args.prepare()?;
+    confirm_arguments(context, &args.command)?;
     let client = context.client()?;
     let files = args.trust.files();
     let trust = files.begin(&client).await?;
@@ -281,6 +283,25 @@ fn in_seconds(seconds: u64) -> Result<Timestamp, Failure> {
         Timestamp::from_second(time).ok()
     });
     time.ok_or_else(|| Failure::say(Exit::Usage, "--within or --start-within is too long"))
+}
+
+/// Warns if an argument seems to contain a password. It is not masked, since approvers must see what runs.
+fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<(), Failure> {
+    let positions = secret_arguments(command.get(1..).unwrap_or_default());
+    let Some(first) = positions.first() else {
+        return Ok(());
+    };
+    context.console.warn(format_args!(
+        "argument {first} of the command seems to contain a password, which everybody who can read the space will see. Pass it \
+         in a variable with --secret-env instead"
+    ))?;
+    match context.console.confirm_if_typed("Publish it?")? {
+        true => Ok(()),
+        false => Err(Failure::say(
+            Exit::Failed,
+            "not confirmed; nothing was sent",
+        )),
+    }
 }
 
 /// Prints warnings about the command for the requester.

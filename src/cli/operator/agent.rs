@@ -15,9 +15,11 @@ use aegis_ledger::{AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value};
 
+use crate::connection::certificates;
 use crate::connection::context::{Context, show_list};
 use crate::connection::electors::confirm_departure;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
+use crate::connection::space::changed_agent;
 use crate::operator::token;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -188,7 +190,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             show(context, &client, &id).await
         }
         AgentCommand::Remove { id, guests, by } => {
-            let id = &home::agent(&client, id).await?;
+            let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             confirm_departure(&mut context.console, &client, id).await?;
             if *guests {
@@ -197,16 +199,17 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
                 }
             }
             let answer = remove(context, &client, by, id).await?;
-            done(context, &answer, format_args!("Removed {id}."))
+            done(context, &answer, format_args!("Removed {id}."))?;
+            certificates::warn_of_valid(context, &client, id).await
         }
         AgentCommand::AddKey { id, new_key, by } => {
-            let id = &home::agent(&client, id).await?;
+            let id = &changed_agent(context, &client, id).await?;
             let act = add_key_order(&client, id, new_key, by).await?;
             let answer = give(context, &client, by, act.into()).await?;
             done(context, &answer, format_args!("Added a key to {id}."))
         }
         AgentCommand::EndKey { id, kid, by } => {
-            let id = &home::agent(&client, id).await?;
+            let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             let (agent, kid) = (id.clone(), *kid);
             let answer = give(context, &client, by, EndKey { agent, kid }.into()).await?;
@@ -218,7 +221,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
         }
         AgentCommand::Rename { id, name, by } => {
             let act = RenameAgent {
-                agent: home::agent(&client, id).await?,
+                agent: changed_agent(context, &client, id).await?,
                 name: name.clone(),
             };
             let answer = give(context, &client, by, act.into()).await?;
@@ -229,7 +232,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             )
         }
         AgentCommand::Token { id, out } => {
-            let id = home::agent(&client, id).await?;
+            let id = changed_agent(context, &client, id).await?;
             let request = TokenRequest {
                 agent_id: Some(id.clone()),
                 ..TokenRequest::default()
@@ -248,7 +251,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             ))
         }
         AgentCommand::Report(args) => {
-            let id = &home::agent(&client, &args.id).await?;
+            let id = &changed_agent(context, &client, &args.id).await?;
             let report = args.report()?;
             let (agent, token_file) = (id.clone(), context.global.token_file.as_deref());
             let command = Ordered::Report {

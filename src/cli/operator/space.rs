@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use aegis_answers::agents::Agent;
 use aegis_answers::spaces::{self, Space};
-use aegis_client::{Answer, Client, home};
+use aegis_client::{Answer, Client};
 use aegis_ledger::acts::{
     ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace,
     RenameSpace,
@@ -14,7 +14,9 @@ use aegis_ledger::{AgentId, Category, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
 
 use crate::connection::context::{Context, show_list};
+use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
+use crate::connection::space::changed_agent;
 use crate::operator::agent::{self, done};
 use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
@@ -216,7 +218,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             let typed = members.iter().cloned().chain(listed(file.as_deref())?);
             let mut members = Vec::new();
             for agent in typed {
-                members.push(home::agent(&client, &agent).await?);
+                members.push(changed_agent(context, &client, &agent).await?);
             }
             if *leave {
                 confirm_all_touched(context, &client, &members).await?;
@@ -251,6 +253,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 public: *public,
             };
             let answer = give(context, &client, by, create.into()).await?;
+            deciders::warn_if_missing(&mut context.console, &client).await?;
             if !limits.is_any() {
                 return done(context, &answer, format_args!("Created the space {name}."));
             }
@@ -308,7 +311,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
         }
         SpaceCommand::Role { member, role, by } => {
             let act = GrantRole {
-                agent: home::agent(&client, member).await?,
+                agent: changed_agent(context, &client, member).await?,
                 role: *role,
             };
             if *role == Role::Reader {

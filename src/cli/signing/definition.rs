@@ -83,6 +83,9 @@ struct PeopleArgs {
     /// Decide by a vote of this category, with its appeals and delays, instead of by approval
     #[arg(long, value_name = "NAME", value_parser = parse_category)]
     category: Option<Category>,
+    /// Whether a request must be signed with its requester's key, so that a token is not enough
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_short_help = true)]
+    signed_requests: Option<bool>,
 }
 
 /// The limits that a signer sets for requests.
@@ -94,6 +97,9 @@ struct SettingArgs {
     /// ssh, jwt: the longest time for which a signature may be valid; by default 1h
     #[arg(long, value_name = "TIME", value_parser = parse_lifetime)]
     longest: Option<u32>,
+    /// ssh: whether a request may ask for port forwarding, which a jump host needs
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_short_help = true)]
+    forwarding: Option<bool>,
     /// file: the namespace that verifiers give to `ssh-keygen -n`; by default `file`
     #[arg(long, value_name = "NAME", hide_short_help = true)]
     namespace: Option<String>,
@@ -170,6 +176,7 @@ impl KindName {
             Self::Ssh => SignerKind::Ssh(SshSettings {
                 logins: Vec::new(),
                 longest_s,
+                forwarding: false,
             }),
             Self::File => SignerKind::File(FileSettings {
                 namespace: "file".to_owned(),
@@ -190,6 +197,7 @@ impl SettingArgs {
             &[
                 ("--logins", !self.logins.is_empty(), &["ssh"]),
                 ("--longest", self.longest.is_some(), &["ssh", "jwt"]),
+                ("--forwarding", self.forwarding.is_some(), &["ssh"]),
                 ("--namespace", self.namespace.is_some(), &["file"]),
                 ("--audience", self.audience.is_some(), &["jwt"]),
                 ("--safe", self.safe.is_some(), &["safe"]),
@@ -201,6 +209,7 @@ impl SettingArgs {
         match kind {
             SignerKind::Ssh(ssh) => {
                 ssh.longest_s = self.longest.unwrap_or(ssh.longest_s);
+                ssh.forwarding = self.forwarding.unwrap_or(ssh.forwarding);
                 if !self.logins.is_empty() {
                     ssh.logins = self.logins.iter().map(|it| it.trim().to_owned()).collect();
                 }
@@ -264,6 +273,7 @@ impl PeopleArgs {
         }
         definition.need = self.need.unwrap_or(definition.need);
         definition.category = self.category.or(definition.category);
+        definition.signed_requests = self.signed_requests.unwrap_or(definition.signed_requests);
         Ok(())
     }
 }
@@ -314,6 +324,7 @@ pub(super) async fn create(
         need: 1,
         category: None,
         group: None,
+        signed_requests: false,
     };
     args.settings.apply(client, &mut definition.kind).await?;
     args.people
@@ -347,7 +358,7 @@ pub(super) async fn change(
     client: &Client,
     args: &ChangeArgs,
 ) -> Result<(), Failure> {
-    let signer = DecidingSigner::read(client, &args.name).await?;
+    let signer = DecidingSigner::read(context, client, &args.name).await?;
     let mut new = signer.definition.clone();
     args.settings.apply(client, &mut new.kind).await?;
     args.people
@@ -398,7 +409,10 @@ pub(super) async fn end(
     client: &Client,
     args: &EndArgs,
 ) -> Result<(), Failure> {
-    let (signer, name) = (DecidingSigner::read(client, &args.name).await?, &args.name);
+    let (signer, name) = (
+        DecidingSigner::read(context, client, &args.name).await?,
+        &args.name,
+    );
     context.console.note(match signer.definition.kind {
         SignerKind::Safe(_) => format!("warning: after {name} has ended, it can never pay from its Safe again"),
         _ => format!("warning: the key of {name} is lost for ever; a new signer with this name gets another one"),

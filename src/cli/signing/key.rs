@@ -4,22 +4,22 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::signers::{self, KeySet, NOTICE, SignerAnswer};
+use aegis_client::definitions::CertifiedDefinition;
 use aegis_client::encryption::CommitteeSource;
-use aegis_client::{Client, certificate, home};
+use aegis_client::{Client, home, trusted};
 use aegis_crypto::evm::Address;
 use aegis_crypto::ssh::SshKey;
-use aegis_crypto::{Certificate, Digest, PublicKey, SeatNo, Signatures};
+use aegis_crypto::{Digest, PublicKey, SeatNo, Signatures};
 use aegis_explain::approval::{listed, signer_subject};
 use aegis_explain::signing::{SubjectWords, definition_facts};
-use aegis_ledger::{
-    AddressClaim, DECISIONS_SIGNER, Document, Name, Outcome, SignerKind, SignerSubject, Statement,
-    signer_id,
-};
+use aegis_gate::different_nodes;
+use aegis_ledger::{AddressClaim, DECISIONS_SIGNER, Name, ProposalNo, SignerKind, signer_id};
 use clap::Args;
-use serde_json::json;
+use futures::StreamExt as _;
+use futures::stream::FuturesUnordered;
+use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::proposal::DecidingSigner;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -43,30 +43,172 @@ pub(crate) struct KeyArgs {
     accept_founding: Vec<PathBuf>,
 }
 
+/// What the command prints if it believes one node.
+#[derive(Default)]
+struct KeyReport {
+    defined_by: Option<ProposalNo>,
+    notes: Vec<String>,
+    lines: Vec<String>,
+    json: Value,
+}
+
 pub(super) async fn run(
     context: &mut Context<'_>,
     client: &Client,
     args: &KeyArgs,
 ) -> Result<(), Failure> {
-    let (name, timeout) = (&args.name, Duration::from_secs(context.global.timeout));
-    if name.as_str() == DECISIONS_SIGNER {
-        context.console.note(
-            "warning: this key is as the node reports it; compare it with that of another node",
-        )?;
-        return context.show_json(&client.read(&signers::JWKS.of(name)).await?.raw);
-    }
     let source = CommitteeSource::read(args.genesis.as_deref(), &args.accept_founding)?;
-    if args.genesis.is_none() {
-        context
-            .console
-            .note("warning: without --genesis, a dishonest node can name a key of its own")?;
+    let liars_max = match &args.genesis {
+        Some(genesis) => trusted::liars_max(genesis, &args.accept_founding)?.unwrap_or(0),
+        None => {
+            context
+                .console
+                .warn("without --genesis, a dishonest node can name a key of its own")?;
+            0
+        }
+    };
+    let (needed, timeout) = (liars_max + 1, Duration::from_secs(context.global.timeout));
+    let nodes: Vec<_> = match needed {
+        1 => vec![client.among(&client.endpoints().map(str::to_owned).collect::<Vec<_>>())],
+        _ => different_nodes(client)
+            .await
+            .into_iter()
+            .map(|endpoint| client.among(&[endpoint]))
+            .collect(),
+    };
+    let (report, confirmations) = agreed(
+        nodes
+            .iter()
+            .map(|node| report(node, &source, &args.name, timeout))
+            .collect(),
+        needed,
+    )
+    .await?;
+    report
+        .notes
+        .iter()
+        .try_for_each(|note| context.console.note(note))?;
+    if confirmations < needed {
+        let definition = report
+            .defined_by
+            .map(|it| format!(", and {it} its present definition"))
+            .unwrap_or_default();
+        context.console.warn(format_args!(
+            "only {confirmations} of the {needed} necessary nodes confirm that this is the present key of your space's \
+             signer{definition}; name more with --endpoint"
+        ))?;
+    }
+    match context.wants_json() || report.lines.is_empty() {
+        true => context.console.json(&report.json),
+        false => report
+            .lines
+            .iter()
+            .try_for_each(|line| context.console.line(line)),
+    }
+}
+
+/// Waits for `needed` reports, and returns the report with the number of nodes that gave it. No certificate shows which
+/// definition and key are the present ones, so one of the nodes must be honest.
+async fn agreed(
+    mut reports: FuturesUnordered<impl Future<Output = Result<KeyReport, Failure>>>,
+    needed: usize,
+) -> Result<(KeyReport, usize), Failure> {
+    let (mut found, mut silent) = (Vec::new(), None);
+    while found.len() < needed
+        && let Some(report) = reports.next().await
+    {
+        match report {
+            Ok(report) => found.push(report),
+            Err(failure) if failure.exit() == Exit::Unreachable => silent = Some(failure),
+            Err(failure) => return Err(failure),
+        }
+    }
+    let count = found.len();
+    found.dedup_by(|one, other| (&one.json, one.defined_by) == (&other.json, other.defined_by));
+    match (found.pop(), found.is_empty()) {
+        (Some(report), true) => Ok((report, count)),
+        (Some(_), false) => Err(Failure::say(
+            Exit::Negative,
+            "the nodes name different keys or definitions for this signer",
+        )
+        .advise(
+            "unless the signer has just changed, one of them lies; ask each node by itself to find it",
+        )),
+        (None, _) => Err(silent.expect("a client has an endpoint")),
+    }
+}
+
+fn forged(what: impl std::fmt::Display) -> Failure {
+    Failure::say(Exit::Negative, what).advise("do not trust this node's answer; try another node")
+}
+
+async fn report(
+    client: &Client,
+    source: &CommitteeSource,
+    name: &Name,
+    timeout: Duration,
+) -> Result<KeyReport, Failure> {
+    if name.as_str() == DECISIONS_SIGNER {
+        return Ok(KeyReport {
+            notes: vec!["warning: no certificate proves this key; it is the word of the nodes that were asked".to_owned()],
+json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
+..KeyReport::default()
+        });
     }
     let answer = client.signer(name).await?.value;
-    let kind = DecidingSigner::of(&answer)?.definition.kind;
-    let (cluster, id) = verified_id(context, client, &source, name, &answer).await?;
-    if kind.has_owner_keys() {
-        return print_owners(context, client, &source, name, id).await;
+    let present = CertifiedDefinition::read(client, source, name, *answer.defined_by).await?;
+    let (created_by, digest) = present.creation(client, source, name).await?;
+    let (cluster, space) = (source.cluster_id(client).await?, present.space.as_ref());
+    let own_space = match client.space() {
+        Some(_) => Some(home::current(client).await?),
+        None => home::of_caller(client).await?.map(|caller| caller.space),
+    };
+    if own_space.as_ref().is_some_and(|own| own.as_ref() != space) {
+        return Err(forged(format_args!(
+            "{created_by} has created a signer {name} in another space than yours"
+        )));
     }
+    let place = space.map_or_else(String::new, |space| format!(" in the space {space}"));
+    let words = SubjectWords {
+        heading: format!(
+            "{name}{place}, created by {created_by} and defined by {}",
+            present.proposal
+        ),
+        facts: definition_facts(&present.definition),
+        people: present.definition.people.clone(),
+    };
+    let (id, kind) = (
+        signer_id(cluster, space, name, created_by, digest),
+        &present.definition.kind,
+    );
+    let mut report = match kind.has_owner_keys() {
+        true => owners(client, source, name, id, timeout).await?,
+        false => key_report(
+            name,
+            kind,
+            signing_key(client, source, name, (cluster, id), timeout).await?,
+        ),
+    };
+    report
+        .notes
+        .insert(0, signer_subject(&words).trim_end().to_owned());
+    report.defined_by = Some(present.proposal);
+    if own_space.is_none() {
+        report.notes.push(
+            "warning: this node does not tell which space is yours; name it with --space"
+                .to_owned(),
+        );
+    }
+    Ok(report)
+}
+
+async fn signing_key(
+    client: &Client,
+    source: &CommitteeSource,
+    name: &Name,
+    (cluster, id): (Digest, Digest),
+    timeout: Duration,
+) -> Result<PublicKey, Failure> {
     let (_, joint_key) = once_published(client, name, timeout, |answer| {
         answer
             .joint_key
@@ -80,103 +222,40 @@ pub(super) async fn run(
     joint_key
         .verify(cluster, &committee, &Signatures::default())
         .map_err(forged)?;
-    print_key(
-        context,
-        name,
-        &kind,
-        joint_key.record.key().signing_key(&id),
-    )
+    Ok(joint_key.record.key().signing_key(&id))
 }
 
-fn forged(what: impl std::fmt::Display) -> Failure {
-    Failure::say(Exit::Negative, what).advise("do not trust this node's answer; try another node")
-}
-
-/// Returns the ids of the cluster and of the signer, from the certified decision that has created the signer.
-async fn verified_id(
-    context: &mut Context<'_>,
-    client: &Client,
-    source: &CommitteeSource,
-    name: &Name,
-    answer: &SignerAnswer,
-) -> Result<(Digest, Digest), Failure> {
-    let (no, cluster) = (*answer.created_by, source.cluster_id(client).await?);
-    let envelope = certificate(client, no, Duration::ZERO).await?.body;
-    let unverified = Certificate::parse(&envelope).map_err(forged)?;
-    let committee = source.committee(client, unverified.epoch()).await?;
-    let certificate = unverified.verify(&committee).map_err(forged)?;
-    let statement = Statement::parse(certificate.statement()).map_err(forged)?;
-    let text = client.document(no).await?.body;
-    let is_certified = (
-        statement.cluster,
-        statement.proposal,
-        statement.outcome,
-        statement.proposal_digest,
-    ) == (cluster, no, Outcome::Approved, Digest::of(&text));
-    let document = Document::parse(&String::from_utf8_lossy(&text)).map_err(forged)?;
-    let is_in_space = client.space().is_none() || home::current(client).await? == document.space;
-    let definition = match SignerSubject::of(&document).map_err(forged)? {
-        Some((named, SignerSubject::DefineSigner(first)))
-            if is_certified && is_in_space && named.name == *name && named.definition.is_none() =>
-        {
-            first
-        }
-        _ => {
-            return Err(forged(format_args!(
-                "{no} has not created the signer {name}"
-            )));
-        }
-    };
-    let space = document.space.as_ref();
-    let place = space.map(|space| format!(" in the space {space}"));
-    let words = SubjectWords {
-        heading: format!(
-            "{no} has created {name}{}, with this definition",
-            place.unwrap_or_default()
-        ),
-        facts: definition_facts(&definition),
-        people: definition.people,
-    };
-    context.console.note(signer_subject(&words).trim_end())?;
-    Ok((
-        cluster,
-        signer_id(cluster, space, name, no, statement.proposal_digest),
-    ))
-}
-
-fn print_key(
-    context: &mut Context<'_>,
-    name: &Name,
-    kind: &SignerKind,
-    key: PublicKey,
-) -> Result<(), Failure> {
+fn key_report(name: &Name, kind: &SignerKind, key: PublicKey) -> KeyReport {
     let ssh_key = SshKey::from(&key);
     let line = match kind {
-        SignerKind::Ssh(_) => format!("{ssh_key} {name}"),
-        SignerKind::File(file) => format!("{name} namespaces={} {ssh_key}", json!(file.namespace)),
-        _ => {
-            return context.console.json(&KeySet {
-                keys: vec![key.into()],
-                notice: NOTICE.to_owned(),
-            });
-        }
+        SignerKind::Ssh(_) => Some(format!("{ssh_key} {name}")),
+        SignerKind::File(file) => Some(format!(
+            "{name} namespaces={} {ssh_key}",
+            json!(file.namespace)
+        )),
+        _ => None,
     };
-    match context.wants_json() {
-        true => context
-            .console
-            .json(&json!({"key": line, "notice": NOTICE})),
-        false => context.console.line(line),
+    let json = match &line {
+        Some(line) => json!({"key": line, "notice": NOTICE}),
+        None => json!(KeySet {
+            keys: vec![key.into()],
+            notice: NOTICE.to_owned()
+        }),
+    };
+    KeyReport {
+        lines: line.into_iter().collect(),
+        json,
+        ..KeyReport::default()
     }
 }
 
-async fn print_owners(
-    context: &mut Context<'_>,
+async fn owners(
     client: &Client,
     source: &CommitteeSource,
     name: &Name,
     id: Digest,
-) -> Result<(), Failure> {
-    let timeout = Duration::from_secs(context.global.timeout);
+    timeout: Duration,
+) -> Result<KeyReport, Failure> {
     let (answer, owners) = once_published(client, name, timeout, seat_addresses).await?;
     let committee = source
         .present_committee(client, client.committee().await?.epoch)
@@ -195,17 +274,14 @@ async fn print_owners(
         return Err(forged("the seats have not signed these addresses"));
     }
     let threshold = committee.seats().quorum();
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"owners": owners, "threshold": threshold, "notice": NOTICE}));
-    }
-    context.console.note(format_args!(
-        "give the Safe these owners, and the threshold {threshold}"
-    ))?;
-    owners
-        .iter()
-        .try_for_each(|owner| context.console.line(owner))
+    Ok(KeyReport {
+        notes: vec![format!(
+            "give the Safe these owners, and the threshold {threshold}"
+        )],
+        lines: owners.iter().map(ToString::to_string).collect(),
+        json: json!({"owners": owners, "threshold": threshold, "notice": NOTICE}),
+        defined_by: None,
+    })
 }
 
 /// Returns the addresses of all seats, or says which are missing.

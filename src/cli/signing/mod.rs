@@ -1,6 +1,7 @@
 //! `aegis signer` manages signers, and `aegis seal` asks one for a threshold signature.
 
 mod amount;
+mod certificates;
 mod chain;
 mod definition;
 mod follow;

@@ -1,6 +1,8 @@
 //! Submits proposals about a signer.
 
 use aegis_answers::signers::SignerAnswer;
+use aegis_client::definitions::CertifiedDefinition;
+use aegis_client::encryption::CommitteeSource;
 use aegis_client::{Client, SignerDocument};
 use aegis_crypto::Digest;
 use aegis_explain::approval::signer_subject;
@@ -47,20 +49,40 @@ pub(crate) struct DecidingSigner {
 }
 
 impl DecidingSigner {
-    pub(crate) async fn read(client: &Client, name: &Name) -> Result<Self, Failure> {
-        Self::of(&client.signer(name).await?.value)
+    pub(crate) async fn read(
+        context: &mut Context<'_>,
+        client: &Client,
+        name: &Name,
+    ) -> Result<Self, Failure> {
+        Self::of(context, client, name, &client.signer(name).await?.value).await
     }
 
-    pub(crate) fn of(answer: &SignerAnswer) -> Result<Self, Failure> {
-        let name = answer.name.clone();
-        let unknown = format!("this version of aegis cannot read the definition of {name}");
+    /// Takes the definition from the certified document that a node's answer names. The cluster refuses a proposal that names
+    /// an earlier definition, or other voters.
+    pub(crate) async fn of(
+        context: &mut Context<'_>,
+        client: &Client,
+        name: &Name,
+        answer: &SignerAnswer,
+    ) -> Result<Self, Failure> {
+        let (proposal, source) = (
+            *answer.defined_by,
+            CommitteeSource::Trusted(Box::new(client.genesis().await?), Vec::new()),
+        );
+        let certified = match CertifiedDefinition::read(client, &source, name, proposal).await {
+            Err(error) if error.is_unknown_committee() => {
+                context.console.warn(format_args!(
+                    "administrators have appointed the committee, so the definition of {name} is the node's word"
+                ))?;
+                CertifiedDefinition::read(client, &CommitteeSource::Nodes, name, proposal).await
+            }
+            read => read,
+        };
         Ok(Self {
-            definition: answer
-                .parsed_definition()
-                .map_err(Failure::context(unknown))?,
+            definition: certified?.definition,
             named: NamedSigner {
-                name,
-                definition: Some(*answer.defined_by),
+                name: name.clone(),
+                definition: Some(proposal),
             },
             voters: answer.voters.clone(),
         })
@@ -118,15 +140,28 @@ impl<'a> SignerDraft<'a> {
         args: &ProposalArgs,
     ) -> Result<ProposalNo, Failure> {
         let mut author = args.author.clone();
-        author.complete(client).await?;
+        author.complete(context, client).await?;
         let document = self.document(args, author.agent())?;
-        let id = *author.submit(client, &document).await?.proposal_id;
-        if let Some(words) = SubjectWords::new(&self.signer.named.name, &self.subject) {
-            let words = signer_subject(&words);
+        let present = self
+            .signer
+            .named
+            .definition
+            .map(|_| &self.signer.definition);
+        let words = SubjectWords::new(&self.signer.named.name, &self.subject, present);
+        let mut effect =
+            words.map(|words| format!("if it is approved, {}", signer_subject(&words).trim_end()));
+        // A change has parts that the author has not typed.
+        if let (SignerSubject::DefineSigner(_), Some(replaced)) =
+            (&self.subject, self.signer.named.definition)
+            && let Some(change) = effect.take()
+        {
             context.console.note(format_args!(
-                "{id}: if it is approved, {}",
-                words.trim_end()
+                "{change}\nthat {replaced} has the present definition is the node's word"
             ))?;
+        }
+        let id = *author.submit(client, &document).await?.proposal_id;
+        if let Some(effect) = effect {
+            context.console.note(format_args!("{id}: {effect}"))?;
         }
         let definition = &self.signer.definition;
         let answer = match definition.category {

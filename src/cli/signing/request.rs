@@ -37,6 +37,9 @@ pub(super) struct RequestArgs {
     /// ssh: the user name; needed if the signer allows several
     #[arg(long, value_name = "NAME")]
     login: Option<String>,
+    /// ssh: permit port forwarding, as `ssh -J` needs it on the jump host
+    #[arg(long, hide_short_help = true)]
+    forwarding: bool,
     /// ssh, jwt: how long it is valid; by default 1h, or the signer's limit if that is less
     #[arg(long = "for", value_name = "TIME", value_parser = parse_lifetime)]
     lifetime: Option<u32>,
@@ -89,6 +92,7 @@ impl RequestArgs {
                     &["ssh", "file", "decisions"],
                 ),
                 ("--login", self.login.is_some(), &["ssh"]),
+                ("--forwarding", self.forwarding, &["ssh"]),
                 ("--for", self.lifetime.is_some(), &["ssh", "jwt"]),
                 ("--action", self.action.is_some(), &["jwt"]),
                 ("--run-secret", self.run_secret.is_some(), &["jwt"]),
@@ -153,6 +157,7 @@ impl RequestArgs {
             request: SignatureRequest::Ssh(SshRequest {
                 public_key,
                 login,
+                forwarding: self.forwarding,
                 lifetime_s: self.lifetime_s(settings.longest_s),
             }),
         })

@@ -15,7 +15,8 @@ use aegis_files::secret;
 use aegis_gate::draw_run;
 use aegis_ledger::acts::RequestSignature;
 use aegis_ledger::{
-    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject,
+    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest,
+    SignerSubject, Status,
 };
 use clap::Args;
 use jiff::Timestamp;
@@ -39,10 +40,11 @@ Exit codes:
   1-5  another error; aegis --help explains these codes";
 
 /// The options that apply only to a new request.
-const OF_REQUESTS: [&str; 15] = [
+const OF_REQUESTS: [&str; 16] = [
     "signer",
     "input",
     "login",
+    "forwarding",
     "lifetime",
     "action",
     "run_secret",
@@ -157,7 +159,7 @@ async fn ask(
     args: &SealArgs,
     name: &Name,
 ) -> Result<AskedSignature, Failure> {
-    let signer = DecidingSigner::read(client, name).await?;
+    let signer = DecidingSigner::read(context, client, name).await?;
     let prepared = args.request.prepare(&signer, timeout(context)).await?;
     let PreparedRequest {
         mut request,
@@ -190,9 +192,9 @@ async fn ask(
                         failure.advise("too many transactions wait; send the earlier ones first")
                     );
                 }
-                context.console.note(format_args!(
-                    "an earlier transaction must be sent first: {failure}"
-                ))?;
+                context
+                    .console
+                    .note(earlier_transaction(client, &failure).await)?;
                 safe.nonce = safe.nonce.saturating_add(1);
                 draft.subject = SignerSubject::Sign(request.clone());
             }
@@ -212,6 +214,35 @@ async fn ask(
         request: Some(request),
         out: args.out.clone().or(out),
     })
+}
+
+/// Says what to do about the request that has a nonce, which the refusal names first.
+async fn earlier_transaction(client: &Client, refusal: &Failure) -> String {
+    let text = refusal.to_string();
+    let earlier = match text
+        .split_whitespace()
+        .find_map(|word| word.parse::<ProposalNo>().ok())
+    {
+        Some(id) => client.proposal(id).await.ok(),
+        None => None,
+    };
+    let has_failed = |status| {
+        matches!(
+            status,
+            Status::Rejected
+                | Status::NoQuorum
+                | Status::NoConsensus
+                | Status::Expired
+                | Status::Cancelled
+        )
+    };
+    match earlier.filter(|it| it.status.known().is_some_and(has_failed)) {
+        Some(earlier) => format!(
+            "{text}, and was refused or withdrawn. First send its empty transaction: aegis seal --resume {} --empty",
+            earlier.proposal_id
+        ),
+        None => format!("an earlier transaction must be sent first: {text}"),
+    }
 }
 
 /// Has the built-in signer sign the certified statement of a proposal.

@@ -8,7 +8,7 @@ use aegis_ledger::Name;
 use clap::Subcommand;
 
 use super::proposal::DecidingSigner;
-use super::{definition, key, sync};
+use super::{certificates, definition, key, sync};
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
@@ -27,6 +27,8 @@ pub(crate) enum SignerCommand {
     },
     /// Print a signer's public key for the program that checks its signatures, or the owners of its Safe
     Key(key::KeyArgs),
+    /// List the SSH certificates of a signer that have not expired, or write a revocation list for sshd
+    Certificates(certificates::CertificatesArgs),
     /// Propose other people or limits for a signer. Its key stays the same
     Change(definition::ChangeArgs),
     /// Propose to make the present seats the owners of a signer's Safe, or to add new members of its group
@@ -43,6 +45,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SignerCommand) -> R
         SignerCommand::List => list(context, client).await,
         SignerCommand::Show { name } => show(context, client, name).await,
         SignerCommand::Key(args) => key::run(context, client, args).await,
+        SignerCommand::Certificates(args) => certificates::run(context, client, args).await,
         SignerCommand::Change(args) => definition::change(context, client, args).await,
         SignerCommand::Sync(args) => sync::run(context, client, args).await,
         SignerCommand::End(args) => definition::end(context, client, args).await,
@@ -75,7 +78,9 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
     if context.wants_json() {
         return context.show_json(&answer.raw);
     }
-    let definition = DecidingSigner::of(&answer)?.definition;
+    let definition = DecidingSigner::of(context, client, name, &answer)
+        .await?
+        .definition;
     let mut facts = definition_facts(&definition);
     let absent = definition
         .people
@@ -107,5 +112,6 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
         facts,
         people: definition.people,
     };
-    context.console.line(signer_subject(&words).trim_end())
+    context.console.line(signer_subject(&words).trim_end())?;
+    context.console.note("the definition is from a certified decision; that it is the newest one, and the rest, is the node's word")
 }

@@ -38,7 +38,7 @@ pub(super) async fn run(
     args: &SyncArgs,
 ) -> Result<(), Failure> {
     let answer = client.signer(&args.name).await?.value;
-    let signer = DecidingSigner::of(&answer)?;
+    let signer = DecidingSigner::of(context, client, &args.name, &answer).await?;
     match signer.definition.kind {
         SignerKind::Safe(_) if !args.people => owners(context, client, args, &signer).await,
         _ => people(context, client, args, &signer, answer).await,

@@ -105,6 +105,20 @@ impl Console {
         Ok(matches!(answer.trim(), "y" | "Y" | "yes"))
     }
 
+    /// Asks a question only if a person has typed the command, and returns true otherwise. A script that runs on a terminal
+    /// must not meet a question that an earlier version did not ask. Its commands do not lead their process group.
+    pub(crate) fn confirm_if_typed(&mut self, question: &str) -> Result<bool, Failure> {
+        match self.in_is_terminal && rustix::process::getpgrp() == rustix::process::getpid() {
+            true => self.confirm(question),
+            false => Ok(true),
+        }
+    }
+
+    /// Writes a line to standard error that begins with `warning:`.
+    pub(crate) fn warn(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
+        self.note(format_args!("warning: {text}"))
+    }
+
     /// Prints a warning and asks the user whether to continue. Without a terminal, it only prints the warning and returns
     /// true. Use [`confirm`](Self::confirm) for steps that need consent.
     pub(crate) fn goes_on(&mut self, doubt: &str) -> Result<bool, Failure> {

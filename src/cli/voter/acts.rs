@@ -11,12 +11,15 @@ use aegis_answers::Time;
 use aegis_answers::governance::{DELEGATIONS, Delegation};
 use aegis_client::{ActReceipt, Client, NodeAnswer, home};
 use aegis_explain::time::local;
-use aegis_ledger::{Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime};
+use aegis_ledger::{
+    Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime, Ordered, Principal,
+};
 use clap::{Args, Subcommand};
 use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_list};
 use crate::connection::orders::OrderSigner;
+use crate::connection::space::ChangedSpace;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
@@ -95,6 +98,57 @@ async fn complete_agents(client: &Client, act: Act) -> Result<Act, Failure> {
     }
     let document = serde_json::to_string(&document).map_err(Failure::context("the act"))?;
     serde_json::from_str(&document).map_err(Failure::context("the act"))
+}
+
+/// Checks that an act applies to the space that the user has named. `by` signs it.
+async fn check_space(
+    context: &mut Context<'_>,
+    client: &Client,
+    act: &Act,
+    by: Option<&Principal>,
+) -> Result<(), Failure> {
+    let own = match by {
+        None => ChangedSpace::Own(None),
+        Some(Principal::Agent(id)) => ChangedSpace::Own(Some(id)),
+        Some(_) => ChangedSpace::Default,
+    };
+    let (declared, arguments) = (
+        act.declared(),
+        parts(act).into_values().next().unwrap_or_default(),
+    );
+    let subject = declared
+        .subject()
+        .filter(|argument| argument.form == Form::Agent);
+    let agent: Option<AgentId> =
+        subject.and_then(|it| arguments.get(it.name)?.as_str()?.parse().ok());
+    let changed = match (act, &agent) {
+        (
+            Act::Delegate(_)
+            | Act::DelegateUntil(_)
+            | Act::Revoke(_)
+            | Act::RevokeAll(_)
+            | Act::SetApprovalRule(_)
+            | Act::EndApprovalRule(_)
+            | Act::RecordOverride(_)
+            | Act::RequireApprovalRules(_)
+            | Act::AllowAnyApprovers(_)
+            | Act::RequireSignedRequests(_)
+            | Act::SetTiers(_)
+            | Act::EndTiers(_)
+            | Act::RequireOpenVotes(_),
+            _,
+        ) => own,
+        (_, Some(agent)) => ChangedSpace::Of(agent),
+        // The act itself names a proposal, an order or a space.
+        _ if declared.subject().is_some()
+            || arguments.get("space").is_some_and(|it| !it.is_null()) =>
+        {
+            return Ok(());
+        }
+        _ if arguments.contains_key("space") => ChangedSpace::Default,
+        _ => ChangedSpace::Cluster,
+    };
+    changed.check(context, client).await
 }
 
 /// The fields of an act's document.
@@ -220,7 +274,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         _ => "done".to_owned(),
     };
     let token_file = context.global.token_file.as_deref();
-    let answer = args.by.keys(token_file).act(&client, act).await?;
+    let key = args
+        .by
+        .keys(token_file)
+        .key_for(&client, &Ordered::Act(act.clone()))
+        .await?;
+    check_space(context, &client, &act, key.principal()).await?;
+    let answer = client.act(act, key.signer().as_ref()).await?;
     if context.wants_json() {
         return context.show_json(&answer.raw);
     }

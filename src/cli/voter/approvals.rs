@@ -8,10 +8,11 @@ use std::collections::BTreeMap;
 
 use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
 use aegis_answers::proposals::ProposalQuery;
-use aegis_client::answering::{pending, read, read_all, read_ending};
+use aegis_client::answering::{pending, read, read_all, read_checked, read_ending};
+use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, Signer, VoterInput, home};
 use aegis_explain::advice::in_columns;
-use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown};
+use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown_beside};
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
 use aegis_ledger::query::ApprovalStatus;
@@ -25,6 +26,8 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
+
+const NODES_WORD: &str = "the request is shown from the text that approvers sign; its status, times and answers are the node's word";
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -91,11 +94,18 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
         None => list(context, &client, &args.list).await,
         Some(ApprovalsCommand::List(args)) => list(context, &client, args).await,
         Some(ApprovalsCommand::Show { approval }) => {
-            let approval = client.approval(approval).await?;
+            let (approval, document) = read_checked(&client, approval).await?;
             if context.wants_json() {
                 return context.show_json(&approval.raw);
             }
-            let mut text = with_advice(&client, &approval).await;
+            let described = DescribedDocument::of_text(
+                &client,
+                *approval.approval_id,
+                &document.body,
+                approval.digest,
+            )
+            .await?;
+            let mut text = with_advice(&client, &approval, &described).await;
             text.push_str(&match approval.status.known() {
                 Some(ApprovalStatus::Pending) if has_enough(&approval) => {
                     "the answers are being counted".to_owned()
@@ -109,7 +119,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
                     local(approval.until.timestamp())
                 ),
             });
-            context.console.line(text)
+            context.console.line(text)?;
+            context.console.note(NODES_WORD)
         }
         Some(ApprovalsCommand::Approve(args)) => answer(context, &client, args, Choice::For).await,
         Some(ApprovalsCommand::Refuse(args)) => {
@@ -124,8 +135,16 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
 }
 
 /// Formats an approval, with the advice for it while approvers can answer.
-async fn with_advice(client: &Client, approval: &ApprovalDetails) -> String {
-    let text = shown(approval);
+async fn with_advice(
+    client: &Client,
+    approval: &ApprovalDetails,
+    described: &DescribedDocument,
+) -> String {
+    let doubts = described
+        .doubts
+        .iter()
+        .map(|doubt| format!("warning: {}\n", plain(doubt)));
+    let text = shown_beside(approval, described.replaced.as_ref()) + &doubts.collect::<String>();
     match approval.status == ApprovalStatus::Pending {
         true => text + &in_columns(&client.advice_in_passing(*approval.approval_id, None).await),
         false => text,
@@ -239,7 +258,8 @@ async fn answer(
         }
         read => read?,
     };
-    let text = with_advice(client, &approval).await;
+    let described = DescribedDocument::of_ballot(client, &ballot).await?;
+    let text = with_advice(client, &approval, &described).await;
     context.console.note(text.trim_end())?;
     if approval.status == ApprovalStatus::Refused {
         let ending = read_ending(client, &approval).await?.describe(&approval);

@@ -28,7 +28,13 @@ pub(crate) fn read(file: &Path) -> Result<Policy, Failure> {
     parse(&text).map_err(|error| text_file::json_fault(file.display(), &text, &error))
 }
 
-fn parse(text: &str) -> Result<Policy, JsonError> {
+/// Whether a policy has a field that only the API adds.
+pub(crate) fn is_printed(text: &str) -> bool {
+    let members = serde_json::from_str::<BTreeMap<String, &RawValue>>(text);
+    members.is_ok_and(|members| ADDED.iter().any(|name| members.contains_key(*name)))
+}
+
+pub(crate) fn parse(text: &str) -> Result<Policy, JsonError> {
     let limits = JsonLimits {
         bytes: BYTES_MAX,
         ..JsonLimits::default()

@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_answers::{Time, rounded_number};
+use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, ClientError};
-use aegis_explain::approval::signer_subject;
 use aegis_explain::results::{hidden, later_round};
 use aegis_explain::review::report_due;
 use aegis_explain::series::series_text;
-use aegis_explain::signing::SubjectWords;
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, missing_shares, share_text, tie_rule,
+    DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations,
+    missing_shares, share_text, tie_rule,
 };
-use aegis_ledger::{AgentId, Method, ProposalNo, Status};
+use aegis_ledger::{AgentId, Method, ProposalNo, ProposalType, Status};
 use jiff::Timestamp;
 use serde::de::IgnoredAny;
 use serde_json::Value;
@@ -29,6 +29,9 @@ use crate::terminal::failure::Failure;
 
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";
+
+const NODES_WORD: &str =
+    "the title, text, effect and options are those that voters sign; the rest is the node's word";
 
 /// An agent, and whether it can vote.
 struct ReadingAgent<'a> {
@@ -44,7 +47,7 @@ pub(crate) async fn run(
     proposal: &str,
     agent: Option<&AgentId>,
 ) -> Result<(), Failure> {
-    let answer = client.proposal(proposal).await?;
+    let (answer, document) = client.checked_proposal(proposal).await?;
     if context.wants_json() {
         return context.show_json(&answer.raw);
     }
@@ -54,8 +57,18 @@ pub(crate) async fn run(
         Some(id) => Some(ReadingAgent::ask(client, *text.proposal_id, id).await?),
         None => None,
     };
-    let shown = render(&text, &electors, reader.as_ref(), Timestamp::now());
-    context.console.line(shown.trim_end())
+    let described =
+        DescribedDocument::of_text(client, *text.proposal_id, &document.body, Some(text.digest))
+            .await?;
+    let shown = render(
+        &text,
+        &described,
+        &electors,
+        reader.as_ref(),
+        Timestamp::now(),
+    );
+    context.console.line(shown.trim_end())?;
+    context.console.note(NODES_WORD)
 }
 
 impl<'a> ReadingAgent<'a> {
@@ -90,6 +103,7 @@ impl<'a> ReadingAgent<'a> {
 
 fn render(
     text: &Proposal,
+    described: &DescribedDocument,
     electors: &Electors,
     reader: Option<&ReadingAgent<'_>>,
     now: Timestamp,
@@ -106,11 +120,27 @@ fn render(
         put("text", text.description.trim());
     }
     let labels = OptionLabels::of(text);
-    if let Some(subject) = SubjectWords::of_decision(text) {
-        put("effect", &signer_subject(&subject));
-    } else if let Some(content) = content(&text.content, &labels) {
-        put("content", &content);
+    let effect = &described.effect;
+    if matches!(
+        effect,
+        DocumentEffect::Signer(_) | DocumentEffect::Action(_)
+    ) {
+        put("effect", &effect.text());
+    } else {
+        let rows = [
+            ("effect", effect.remark()),
+            ("action", text.action.clone()),
+            ("target", text.target.clone()),
+            ("content", content(&text.content, &labels)),
+        ];
+        rows.iter()
+            .filter_map(|(name, value)| Some((name, value.as_ref()?)))
+            .for_each(|(name, value)| put(name, value));
     }
+    described
+        .doubts
+        .iter()
+        .for_each(|doubt| put("warning", doubt));
     for option in text.options() {
         let label = labels.label(option.id());
         let label = label.map_or_else(String::new, |label| format!("  {}", plain(label)));
@@ -179,6 +209,9 @@ fn render(
     if text.state.secret {
         put("ballots", SECRET_VOTE);
     }
+    if let Some(count) = text.state.ignored_delegations {
+        put("delegated", &ignored_delegations(count));
+    }
     if text.state.hidden {
         put("answers", hidden(&text.status));
     }
@@ -235,6 +268,11 @@ fn render(
     }
     let voter = reader.map_or("ID", |reader| reader.id.as_str());
     let (id, words) = (text.proposal_id, words(text));
+    if text.r#type == ProposalType::Approval {
+        return format!(
+            "{out}\nTo answer, run:\n  aegis approvals approve --agent {voter} --key FILE {id}\n"
+        );
+    }
     write!(
         out,
         "\nTo vote, or to change your vote if the policy allows it, run:\n  \
@@ -292,10 +330,11 @@ fn asked(electorate: Option<&RawValue>) -> String {
     }
 }
 
-/// Writes the numbers in an author's JSON in their shortest form, unless one is too large for a float.
+/// Writes the numbers in an author's JSON in their shortest form, unless that would change one.
 fn normalized(json: &RawValue) -> String {
-    let value = serde_json::from_str::<Value>(json.get());
-    value.map_or_else(|_| json.to_string(), |value| value.to_string())
+    let value = serde_json::from_str::<Value>(json.get()).ok();
+    let exact = value.filter(|_| rounded_number(json.get()).is_none());
+    exact.map_or_else(|| json.to_string(), |value| value.to_string())
 }
 
 /// Returns an example answer for the proposal's method, quoted for a shell.
@@ -321,6 +360,18 @@ mod tests {
     use crate::connection::electors::tests::electors;
     use crate::voter::samples;
 
+    fn without_effect() -> DescribedDocument {
+        let effect = DocumentEffect::Outside {
+            fields: serde_json::Map::new(),
+            looks_like_change: false,
+        };
+        DescribedDocument {
+            effect,
+            replaced: None,
+            doubts: Vec::new(),
+        }
+    }
+
     fn text(method: &str, options: &str) -> Proposal {
         let options: Value = serde_json::from_str(options).unwrap();
         samples::proposal(&serde_json::json!({
@@ -340,7 +391,7 @@ mod tests {
             said: "ben may vote".to_owned(),
         };
         let text = text("simple_majority", "[]");
-        let shown = render(&text, &electors, Some(&reader), now);
+        let shown = render(&text, &without_effect(), &electors, Some(&reader), now);
         for part in [
             "  text      First\n            Second\n",
             &format!(
@@ -363,7 +414,7 @@ mod tests {
         let mut text = text("simple_majority", "[]");
         text.core.status = Status::Draft.into();
         text.state.opens_at = serde_json::from_str(r#""2027-01-04T09:00:00Z""#).unwrap();
-        let shown = render(&text, &Electors::default(), None, now);
+        let shown = render(&text, &without_effect(), &Electors::default(), None, now);
         let expected = format!(
             "  opens     {}, in 3 days\n",
             local(text.state.opens_at.unwrap().timestamp())
@@ -371,7 +422,7 @@ mod tests {
         assert!(shown.contains(&expected), "{shown}");
         text.state.opens_at = None;
         text.state.unopened = Some("agent ann was removed".to_owned());
-        let shown = render(&text, &Electors::default(), None, now);
+        let shown = render(&text, &without_effect(), &Electors::default(), None, now);
         let expected = "  reason    voting could not open: agent ann was removed\n";
         assert!(shown.contains(expected), "{shown}");
     }
@@ -384,7 +435,7 @@ mod tests {
                 "repeated": "restore"});
             let mut text = text("simple_majority", "[]");
             text.state.secret_round = serde_json::from_value(round).unwrap();
-            render(&text, &Electors::default(), None, now)
+            render(&text, &without_effect(), &Electors::default(), None, now)
         };
         let open = shown("open");
         for part in [

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use aegis_client::consent::DescribedDocument;
 use aegis_client::encryption::Encrypter;
 use aegis_client::{CheckedBallotForm, Signer, VoterInput, encryption, home};
 use aegis_crypto::secret::EncryptedBallot;
@@ -48,6 +49,9 @@ pub(crate) struct VoteArgs {
     /// Vote only if the proposal's text has this SHA-256, which `aegis propose` prints
     #[arg(long, value_name = "SHA256")]
     digest: Option<Digest>,
+    /// Do not ask before a vote for a command, a signature or a change of the cluster. A script is never asked
+    #[arg(long)]
+    yes: bool,
     /// Vote only if your choice can be encrypted. Without it, a dishonest node could show a secret vote as an open one
     #[arg(long)]
     secret: bool,
@@ -78,6 +82,15 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     context
         .console
         .note(format_args!("{}  {title}", args.proposal))?;
+    let described = DescribedDocument::of_ballot(&client, &ballot).await?;
+    let effect = described.effect.text();
+    if !effect.is_empty() {
+        context.console.note(effect.trim_end())?;
+    }
+    described
+        .doubts
+        .iter()
+        .try_for_each(|doubt| context.console.warn(plain(doubt)))?;
     let labels = OptionLabels::of_document(&ballot.document.body);
     let said = answer::read(&args.said, &ballot.terms.method, &labels);
     let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
@@ -96,6 +109,16 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         && !context.console.goes_on(doubt)?
     {
         return Err(Failure::say(Exit::Failed, "nothing was signed"));
+    }
+    let asks = described.effect.needs_consent()
+        && !said.holds_back()
+        && !args.yes
+        && args.digest.is_none();
+    if asks && !context.console.confirm_if_typed("Vote for this?")? {
+        return Err(Failure::say(
+            Exit::Failed,
+            "not confirmed; nothing was signed",
+        ));
     }
     let reason = ballot.reason(args.reason.as_deref());
     let signed = match &encrypter {

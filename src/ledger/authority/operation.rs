@@ -129,7 +129,7 @@ pub const STEPS: [(Step, OperationSpec); 5] = [
     step(
         Step::Cancel,
         "POST /proposals/{id}/cancel",
-        &["Cancel a proposal that is not decided yet, or an approval that is not used yet"],
+        &["Cancel a proposal that is not decided yet, or an approved request that is not used yet"],
     ),
     step(
         Step::Tally,

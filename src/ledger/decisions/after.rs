@@ -660,7 +660,8 @@ impl Ledger {
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.hides_answers(tx, no)?;
         let earlier = record.earlier_ballots;
-        let voting = self.fresh_voting(&electorate, frozen, earlier, hides_answers);
+        let mut voting = self.fresh_voting(&electorate, frozen, earlier, hides_answers);
+        self.record_absent_electors(tx, &record, &electorate, &mut voting);
         tx.put(key::proposal(no), &voting.poll.tally());
         self.agenda.begin_voting(record, voting);
         Ok(())

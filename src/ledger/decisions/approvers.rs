@@ -19,11 +19,13 @@ use crate::memory::state::voting::Voting;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{AgentSummary, FrozenTerms, ProposalRecord, RetiredKeyRecord, key};
+use crate::tables::record::{
+    AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord, key,
+};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
-use crate::types::kinds::{Method, Outcome, Role};
+use crate::types::kinds::{Method, Outcome};
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 
@@ -73,13 +75,11 @@ impl AgentSummary {
 impl Lapse {
     /// Returns why an agent cannot approve anything at present, or `None` if it can.
     fn of(agent: &AgentSummary) -> Option<Self> {
-        if agent.standing.is_final() {
-            Some(Self::Removed)
-        } else if !agent.standing.may_vote() {
-            Some(Self::Suspended)
-        } else {
-            (agent.role == Role::Reader).then_some(Self::Reader)
-        }
+        agent.departure_cause().map(|cause| match cause {
+            DepartureCause::Removed => Self::Removed,
+            DepartureCause::Suspended => Self::Suspended,
+            DepartureCause::Reader => Self::Reader,
+        })
     }
 }
 
@@ -114,7 +114,7 @@ impl FrozenTerms {
 }
 
 impl Ledger {
-    /// Cancels an approval that was given and is not used yet. A new closing replaces the one that approved it, so its
+    /// Cancels an approved request that is not used yet. A new closing replaces the one that approved it, so its
     /// certificate and its bundle say that it was cancelled.
     pub(crate) fn withdraw_approval(
         &mut self,

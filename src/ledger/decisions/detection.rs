@@ -20,9 +20,6 @@
 //! excluded only because of equivocation. A proposal counts as contested here if its smaller side had at least a fifth
 //! of the votes for and against.
 
-use std::collections::BTreeMap;
-use std::ops::ControlFlow;
-
 use aegis_crypto::{Digest, NumberText, json};
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -34,7 +31,7 @@ use crate::people::deciders::is_decided_by_deciders;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{
@@ -597,36 +594,6 @@ impl Transaction<'_> {
             .ok_or_else(|| ArchiveError {
                 reason: format!("{vote} was counted but is not on disk"),
             })
-    }
-
-    /// Reads all rows from the key `from` on that have this prefix, including changes by the present log entry.
-    pub(crate) fn rows(
-        &self,
-        table: Table,
-        from: &[u8],
-        prefix: &[u8],
-    ) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
-        let end = key::after_prefix(prefix);
-        let mut rows = BTreeMap::new();
-        self.archive.scan(
-            table,
-            from,
-            end.as_deref(),
-            ScanOrder::Ascending,
-            &mut |row_key, value| {
-                rows.insert(row_key.to_vec(), value.to_vec());
-                ControlFlow::Continue(())
-            },
-        )?;
-        for change in &self.changes {
-            if change.table == table && change.key.starts_with(prefix) && *change.key >= *from {
-                match &change.value {
-                    Some(value) => rows.insert(change.key.clone(), value.clone()),
-                    None => rows.remove(&change.key),
-                };
-            }
-        }
-        Ok(rows)
     }
 
     /// Returns the evidence that affects the result of a round, in the order of the agents' keys.

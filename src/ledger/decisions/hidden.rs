@@ -81,11 +81,12 @@ fn has_ended(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveErr
     }
     match (closing.outcome, closing.supersedes) {
         (Outcome::Contested | Outcome::Sealed, _) => Ok(false),
-        // The ballots of a halted proposal are public, even after the proposal was cancelled.
+        // The ballots of a halted or approved proposal are public, even after the proposal was cancelled.
         (Outcome::Cancelled, Some(Ordinal(before))) => {
             let before = ClosingRecord::read(archive, &key::number(before))?;
             Ok(before.is_some_and(|before| {
-                before.round == closing.round && before.outcome == Outcome::Halted
+                before.round == closing.round
+                    && matches!(before.outcome, Outcome::Halted | Outcome::Approved)
             }))
         }
         (Outcome::Cancelled, None) => Ok(false),

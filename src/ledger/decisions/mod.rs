@@ -7,6 +7,8 @@ pub(crate) mod approvers;
 pub(crate) mod casting;
 pub(crate) mod certificates;
 pub(crate) mod clock;
+pub(crate) mod demands;
+pub(crate) mod departures;
 pub(crate) mod detection;
 pub(crate) mod eligibility;
 pub(crate) mod encrypted;

@@ -27,7 +27,8 @@ use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    AgentSummary, Elector, ElectorateRecord, FrozenTerms, ProposalRecord, key,
+    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations,
+    ProposalRecord, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -76,6 +77,9 @@ impl Ledger {
         }
         let status = record.status;
         self.enter(tx, &record, text, space, &settings);
+        if let Some(jws) = signature.filter(|_| self.core.level.keeps_author_signatures()) {
+            tx.put(key::proposal(no), &AuthorSignature(jws.to_owned()));
+        }
         if let Some(admitted) = for_signer {
             self.enter_for_signer(tx, no, admitted);
         }
@@ -337,6 +341,12 @@ impl Ledger {
             {
                 return Err(Refusal::ApprovalUsed { proposal: no }.into());
             }
+            (Step::Cancel, Status::Approved | Status::Appealed | Status::Implementation)
+                if self.is_signed_by_execution(tx, &record)? =>
+            {
+                self.withdraw_approval(tx, record)?;
+                Status::Cancelled
+            }
             (Step::Cancel, _) if self.key_stock.is_awaited_by(no) => {
                 self.cancel_waiting_vote(tx, record)?
             }
@@ -443,6 +453,14 @@ impl Ledger {
         if settings.is_secret() {
             min_participants = min_participants.max(SECRET_BALLOTS_MIN);
         }
+        let delegators = electorate
+            .electors
+            .iter()
+            .filter(|it| it.delegate.is_some());
+        let ignored_delegations = match settings.is_secret() && level.counts_ignored_delegations() {
+            true => u64::try_from(delegators.count()).unwrap_or(u64::MAX),
+            false => 0,
+        };
         if settings.is_secret() || settings.signer.is_some() {
             for elector in &mut electorate.electors {
                 elector.delegate = None;
@@ -495,6 +513,7 @@ impl Ledger {
             frozen,
             electorate,
             by_deciders,
+            ignored_delegations,
         })
     }
 
@@ -533,10 +552,14 @@ impl Ledger {
             frozen,
             electorate,
             by_deciders,
+            ignored_delegations,
         } = opening;
         let no = record.no;
         if by_deciders {
             Self::mark_for_deciders(tx, no);
+        }
+        if ignored_delegations > 0 {
+            tx.put(key::proposal(no), &IgnoredDelegations(ignored_delegations));
         }
         record.frozen = Some(frozen.clone());
         tx.put(key::proposal(no), &record);
@@ -576,6 +599,7 @@ pub(crate) struct OpeningTerms {
     electorate: ElectorateRecord,
     /// Whether only the cluster's deciders vote.
     by_deciders: bool,
+    ignored_delegations: u64,
 }
 
 /// The terms of a vote that follow from the policy and the author's choices.

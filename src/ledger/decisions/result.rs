@@ -8,6 +8,7 @@
 //! | `choices` | an object with `abstain`, `against` and `for`; each is an object with `heads`, the number of ballots, and `power` |
 //! | `count` | absent without options; otherwise the result of the voting method's [count], in which options are given by their position in `rules.options`, from 0 |
 //! | `delegated` | number of electors who are counted through a delegate |
+//! | `departures` | absent unless [departures](crate::Departure) have changed the count; otherwise SHA-256 over the tag `aegis/departures/1` and then, for each departure in the order of the ids, the id and `after_ballots` |
 //! | `elected` | ids of the winning options if there are several seats; absent if there are none |
 //! | `excluded` | number of ballots that count towards the quorum, but are excluded from the count |
 //! | `flagged` | number of voters against whom there is evidence |
@@ -34,17 +35,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::{Digest, canonicalize};
 use serde::Serialize;
+use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 use crate::count::{OptionNo, Weight, Winners};
 use crate::memory::poll::Poll;
 use crate::memory::state::voting::Voting;
 use crate::memory::tally::TallyRules;
-use crate::tables::record::{FrozenTerms, Tally};
+use crate::tables::record::{Departure, FrozenTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
 use crate::types::kinds::Outcome;
-use crate::types::level::Level;
+use crate::types::level::{Level, tally_version_with_departures};
 use method::{CountedOptions, MethodResult};
 
 /// The first tally version whose results name the winner.
@@ -216,7 +218,41 @@ impl Voting {
     }
 }
 
+impl RoundResult {
+    /// Names the departures in the full result if they have changed the count. It then has another tally version.
+    pub(crate) fn with_departures(
+        self,
+        poll: &Poll,
+        frozen: &FrozenTerms,
+        departures: &[Departure],
+    ) -> Self {
+        let version = tally_version_with_departures(frozen.tally_version);
+        let Some(version) = version.filter(|_| poll.departures_change_count()) else {
+            return self;
+        };
+        let mut fields: Map<String, Value> =
+            serde_json::from_str(&self.result.0).expect("a result is an object");
+        if let Some(rules) = fields.get_mut("rules").and_then(Value::as_object_mut) {
+            rules.insert("tally_version".to_owned(), version.to_string().into());
+        }
+        fields.insert(
+            "departures".to_owned(),
+            Departure::digest(departures).to_string().into(),
+        );
+        let text = canonicalize(&Value::from(fields).to_string(), DEPTH_MAX);
+        let result = FullResult(text.expect("what serde_json writes is JSON"));
+        Self { result, ..self }
+    }
+}
+
 impl FullResult {
+    /// Returns true if departures have changed the count.
+    #[must_use]
+    pub fn has_departures(&self) -> bool {
+        let fields = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&self.0);
+        fields.is_ok_and(|fields| fields.contains_key("departures"))
+    }
+
     /// Creates the result of a vote between two sides. Without `frozen`, it is the result of a vote that never opened.
     #[must_use]
     pub fn new(tally: &Tally, frozen: Option<&FrozenTerms>) -> Self {

@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, Seconds, input};
 use crate::authority::permission::PermissionSubject;
+use crate::decisions::demands::{Demand, is_demanded};
 use crate::documents::document::Document;
+use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
@@ -152,6 +154,50 @@ impl Operation for EndTiers {
     }
 }
 
+input! {
+    /// Allow no secret votes in a set of tiers
+    ///
+    /// Delegations do not count in a secret vote, so its author could leave out those who have delegated. Tiers allow
+    /// secret votes until you say otherwise. They are those of your own space.
+    RequireOpenVotes {
+        /// The name of the set.
+        name: Name,
+        /// Allow secret votes again.
+        lift: bool,
+    }
+}
+
+impl Operation for RequireOpenVotes {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Seven,
+        ..OperationSpec::new::<Self>(
+            "require_open_votes",
+            "POST /tiers/open-votes",
+            AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
+        if tiers(tx.archive, space.as_ref())?
+            .iter()
+            .all(|set| set.name != self.name)
+        {
+            return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
+        }
+        Demand::OpenVotes.set(tx, space.as_ref(), &self.name, !self.lift);
+        Ok(Receipt::Done)
+    }
+}
+
 /// Returns the sets of tiers that apply to a document.
 pub(crate) fn tiers_for(
     archive: &dyn Archive,
@@ -197,6 +243,21 @@ impl Ledger {
             && let Some(demand) = self.unmet_demand(&required.tier, document)
         {
             return Err(violation(TierFault::Unmet { required, demand }).into());
+        }
+        let settings = ProposalSettings::read(document.settings.as_deref(), self.core.level);
+        for required in required
+            .into_iter()
+            .filter(|_| settings.as_ref().is_ok_and(ProposalSettings::is_secret))
+        {
+            if is_demanded(
+                tx.archive,
+                document.space.as_ref(),
+                Demand::OpenVotes,
+                &required.set,
+            )? {
+                let demand = TierDemand::OpenVote;
+                return Err(violation(TierFault::Unmet { required, demand }).into());
+            }
         }
         Ok(windows)
     }

@@ -8,6 +8,7 @@
 //! | `policy_update` | `{"policy": {...}}` | installs the next version of a [policy](Policy), which must be complete |
 //! | `policy_update` | `{"policies": [{...}, {...}]}` | installs the next versions of several policies; from [level](crate::Level) 2 on |
 //! | `policy_update` | `{"category": "critical", "policy": "safety"}` | changes the policy that a category uses |
+//! | `emergency_action` | `{"signers.new_key": "2"}` | replaces the signing key at once; from level 7 on |
 //! | `module_management` | `{"module": "search", "enabled": false}` | enables or disables a module |
 //! | actions `quarantine`, `restrict`, `escalate`, `terminate`, `release` | | change the standing of the agent that `target` names |
 //! | action `rollback` | | undoes the changes of the proposal that `target` names |
@@ -24,7 +25,7 @@ use serde_json::value::RawValue;
 use crate::authority::operation::ArgumentValue;
 use crate::documents::document::Document;
 use crate::memory::key_stock::{SECRET_BALLOTS_PARAMETER, is_true};
-use crate::memory::signers::{SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER};
+use crate::memory::signers::{KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER};
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -87,6 +88,53 @@ impl CommitteeRecord {
     }
 }
 
+impl Document {
+    fn sets_only(&self, parameter: &str) -> bool {
+        let members = read::<RawMembers>("content", &self.content);
+        members.is_ok_and(|members| members.keys().eq([parameter]))
+    }
+
+    /// Returns the kind of change to the ledger that the document asks for, or `None` if its effects are outside the
+    /// ledger. This needs no ledger, so a voter's program can tell it from the bytes that it signs.
+    #[must_use]
+    pub fn change(&self) -> Option<LedgerChange> {
+        let members = read::<RawMembers>("content", &self.content).unwrap_or_default();
+        let has = |name: &str| members.contains_key(name);
+        let action = self.action.as_deref().unwrap_or_default();
+        if let Some(standing) = standing_after(action) {
+            return Some(LedgerChange::Standing(standing));
+        }
+        Some(match self.kind {
+            _ if action == ROLLBACK => LedgerChange::Rollback,
+            ProposalType::ConfigurationChange if has("committee") => LedgerChange::Committee,
+            ProposalType::ConfigurationChange if has("deciders") => LedgerChange::Deciders,
+            ProposalType::ConfigurationChange if !members.is_empty() => LedgerChange::Parameters,
+            ProposalType::EmergencyAction if self.sets_only(SIGNING_KEY_PARAMETER) => {
+                LedgerChange::Parameters
+            }
+            ProposalType::PolicyUpdate if has("category") => LedgerChange::Category,
+            ProposalType::PolicyUpdate if has("policy") || has("policies") => {
+                LedgerChange::Policies
+            }
+            ProposalType::ModuleManagement => LedgerChange::Module,
+            _ => return None,
+        })
+    }
+}
+
+/// The kind of an [`Effect`]. The details are in the document's content or target.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LedgerChange {
+    Committee,
+    Deciders,
+    Parameters,
+    Policies,
+    Category,
+    Module,
+    Standing(Standing),
+    Rollback,
+}
+
 type RawMembers = BTreeMap<String, Box<RawValue>>;
 
 fn read<'a, T: Deserialize<'a>>(field: &str, text: &'a str) -> Result<T, Refusal> {
@@ -111,6 +159,12 @@ impl Ledger {
             ProposalType::ConfigurationChange => self.configuration(&document.content)?,
             ProposalType::PolicyUpdate => self.policy_update(&document.content)?,
             ProposalType::ModuleManagement => Some(module(&document.content)?),
+            ProposalType::EmergencyAction
+                if self.core.level.tells_key_changes_apart()
+                    && document.sets_only(SIGNING_KEY_PARAMETER) =>
+            {
+                self.configuration(&document.content)?
+            }
             ProposalType::EmergencyAction | ProposalType::Decision | ProposalType::Approval => None,
         })
     }
@@ -249,11 +303,17 @@ impl Ledger {
             Effect::Committee(_) => None,
             Effect::Parameters(parameters) => {
                 let mut before = Vec::with_capacity(parameters.len());
+                let keeps = |(name, value): &(Name, Option<Scalar>)| {
+                    name.as_str() == KEEP_OLD_KEY_PARAMETER && value.as_ref().is_some_and(is_true)
+                };
+                let keeps_old_key =
+                    self.core.level.tells_key_changes_apart() && parameters.iter().any(keeps);
                 for (name, value) in parameters {
                     let is_allowed = value.as_ref().map(is_true);
                     match name.as_str() {
                         SECRET_BALLOTS_PARAMETER => self.key_stock.parameter = is_allowed,
                         SIGNERS_PARAMETER => self.signers.parameter = is_allowed,
+                        SIGNING_KEY_PARAMETER if keeps_old_key => self.retire_signing_key(tx),
                         SIGNING_KEY_PARAMETER => self.discard_signing_key(tx),
                         _ => {}
                     }

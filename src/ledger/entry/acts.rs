@@ -17,12 +17,14 @@ use crate::types::principal::Principal;
 
 pub use crate::decisions::after::{ReportEffect, Resume, Rule, VerifyOutcome};
 pub use crate::decisions::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
-pub use crate::decisions::approval_rules::required::{AllowAnyApprovers, RequireApprovalRules};
+pub use crate::decisions::approval_rules::required::{
+    AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests,
+};
 pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
 pub use crate::decisions::overrides::RecordOverride;
-pub use crate::decisions::tiers::{EndTiers, SetTiers};
+pub use crate::decisions::tiers::{EndTiers, RequireOpenVotes, SetTiers};
 pub use crate::documents::policies::InstallPolicy;
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
@@ -40,6 +42,7 @@ pub use crate::people::operators::{AppointOperator, DismissOperator};
 pub use crate::people::spaces::{ChoosePolicy, CreateSpace, GrantRole, LimitSpace};
 pub use crate::secret::rules::AllowSecretVotes;
 pub use crate::signers::lifecycle::RequestSignature;
+pub use crate::signers::revocation::RevokeRequest;
 pub use crate::signers::submission::AllowSigners;
 pub use crate::texts::orders::{
     EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure,
@@ -188,6 +191,11 @@ acts! {
     // Signers.
     AllowSigners,
     RequestSignature,
+
+    // Level 7.
+    RevokeRequest,
+    RequireSignedRequests,
+    RequireOpenVotes,
 }
 
 impl Act {

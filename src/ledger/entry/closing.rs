@@ -144,11 +144,19 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         no: ProposalNo,
-        counted: RoundResult,
+        mut counted: RoundResult,
     ) -> Result<(), ArchiveError> {
         let Some(proposal) = self.agenda.remove_proposal(tx, no) else {
             return Ok(());
         };
+        if let Some(voting) = proposal
+            .voting
+            .as_ref()
+            .filter(|it| it.poll.departures_change_count())
+        {
+            let departures = tx.departures(no, proposal.record.round)?;
+            counted = counted.with_departures(&voting.poll, &voting.frozen, &departures);
+        }
         let closing = self.closing(tx, &proposal, &counted)?;
         let OpenProposal { mut record, voting } = proposal;
         record.next_at = None;
@@ -241,11 +249,11 @@ impl Ledger {
         let change = closing.put(key::number(ordinal.0));
         let digest = closing_digest(change.value.as_deref().unwrap_or_default());
         tx.changes.push(change);
-        if record
+        let has_options = record
             .frozen
             .as_ref()
-            .is_some_and(|frozen| !frozen.options.is_empty())
-        {
+            .is_some_and(|it| !it.options.is_empty());
+        if has_options || counted.result.has_departures() {
             tx.changes.push(Change {
                 table: Table::Results,
                 key: key::number(ordinal.0),

@@ -121,6 +121,16 @@ impl Ledger {
             self.count_loaded(&mut voting, no, number.unwrap_or_default(), ballot)
         })?;
         self.load_evidence(archive, record, &mut voting)?;
+        for departure in view.departures(no, record.round)? {
+            // The agent can be a guest that was deleted since.
+            let electors = &electorate.electors;
+            let at = electors.binary_search_by(|elector| elector.id.cmp(&departure.elector));
+            let index = at
+                .ok()
+                .and_then(|at| voting.index_of(electors.get(at)?.agent));
+            let index = index.ok_or_else(|| missing("elector for a departure", no))?;
+            voting.set_departure(index, Some(departure.after_ballots));
+        }
         Ok(voting)
     }
 

@@ -2,15 +2,21 @@
 //!
 //! An elector's own ballot counts for it. If it has none, the ballot of the nearest delegate who voted counts. The
 //! count depends only on the ballots and not on their order, so counting again gives the same result.
+//!
+//! An elector who has departed keeps the ballot that counted for it then. The poll remembers the earlier ballots of
+//! delegates, so it can learn of a departure at any later time.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter;
 
 use crate::count::Weight;
 use crate::memory::tally::{OutstandingVotes, TallyRules};
 use crate::memory::voting_rights::VotingRights;
-use crate::tables::record::{Elector, ElectorIndex, EvidenceRecord, Tally};
+use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, Tally};
 use crate::types::choice::{Choice, Marks};
+use crate::types::ids::AgentId;
 use crate::types::kinds::Method;
+use crate::types::level::tally_version_with_departures;
 use crate::types::number::Ppb;
 
 /// The greatest number of delegations between an elector and the delegate who votes for it.
@@ -20,7 +26,7 @@ pub const HOPS_MAX: usize = 16;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct ElectorState {
     own: Option<CastBallot>,
-    /// The elector whose ballot counts for this one. It can be the elector itself.
+    /// The elector whose ballot counts for this one unless it has departed. It can be the elector itself.
     through: Option<ElectorIndex>,
     /// Whether the elector's ballot is excluded from the count.
     excluded: bool,
@@ -35,6 +41,9 @@ struct CastBallot {
     marks: Marks,
     confidence: Ppb,
 }
+
+/// A delegate, and its ballot that an elector has kept at its departure.
+type KeptBallot = (ElectorIndex, CastBallot);
 
 /// A summary of the ballot that an elector cast itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,6 +82,12 @@ pub(crate) struct Poll {
     /// The number of electors who voted themselves, and how many of them are flagged.
     cast: u64,
     flagged: u64,
+    /// The number of ballots, with those that were replaced.
+    ballots: u64,
+    /// All ballots of each delegate, with their numbers from 1.
+    ballots_of_delegates: BTreeMap<ElectorIndex, Vec<(u64, CastBallot)>>,
+    /// The electors with a delegate who have departed.
+    departures: BTreeMap<ElectorIndex, Option<KeptBallot>>,
 }
 
 impl Poll {
@@ -89,6 +104,9 @@ impl Poll {
             only_delegated: OutstandingVotes::default(),
             cast: 0,
             flagged: 0,
+            ballots: 0,
+            ballots_of_delegates: BTreeMap::new(),
+            departures: BTreeMap::new(),
         }
     }
 
@@ -169,13 +187,80 @@ impl Poll {
             self.cast = self.cast.saturating_add(1);
             self.set_outstanding(index, false);
         }
-        self.change(index, |state| {
-            state.own = Some(CastBallot { marks, confidence })
-        });
+        let ballot = CastBallot { marks, confidence };
+        self.ballots = self.ballots.saturating_add(1);
+        if !self.voting_rights.delegators(index).is_empty() {
+            let all = self.ballots_of_delegates.entry(index).or_default();
+            all.push((self.ballots, ballot.clone()));
+        }
+        self.change(index, |state| state.own = Some(ballot));
         for follower in &followers {
             self.change(*follower, |state| state.through = Some(index));
         }
         self.count(&followers, true);
+    }
+
+    /// The number of ballots, with those that were replaced.
+    pub(crate) const fn ballots(&self) -> u64 {
+        self.ballots
+    }
+
+    /// Lets no ballot after the first `after_ballots` count for an elector through a delegate. `None` lets all count again.
+    pub(crate) fn set_departure(&mut self, index: ElectorIndex, after_ballots: Option<u64>) {
+        if !self.voting_rights.delegates(index) {
+            return;
+        }
+        self.count(&[index], false);
+        match after_ballots.map(|ballots| self.delegated_ballot(index, ballots)) {
+            Some(kept) => self.departures.insert(index, kept),
+            None => self.departures.remove(&index),
+        };
+        self.count(&[index], true);
+    }
+
+    /// Replaces all departures, unless the round is counted by rules that know none.
+    pub(crate) fn apply_departures(
+        &mut self,
+        frozen: &FrozenTerms,
+        departures: &[Departure],
+        index_of: impl Fn(&AgentId) -> Option<ElectorIndex>,
+    ) {
+        if tally_version_with_departures(frozen.tally_version).is_none() {
+            return;
+        }
+        for index in self.departures.keys().copied().collect::<Vec<_>>() {
+            self.set_departure(index, None);
+        }
+        for departure in departures {
+            if let Some(index) = index_of(&departure.elector) {
+                self.set_departure(index, Some(departure.after_ballots));
+            }
+        }
+    }
+
+    /// Returns the ballot of the nearest delegate who had voted when the round had this many ballots.
+    fn delegated_ballot(&self, index: ElectorIndex, ballots: u64) -> Option<KeptBallot> {
+        let delegate_of = |at: &ElectorIndex| self.voting_rights.delegate(*at);
+        let mut delegates = iter::successors(delegate_of(&index), delegate_of).take(HOPS_MAX);
+        delegates.find_map(|delegate| {
+            let all = self.ballots_of_delegates.get(&delegate)?;
+            let cast = all.partition_point(|(number, _)| *number <= ballots);
+            let (_, ballot) = all.get(cast.checked_sub(1)?)?;
+            Some((delegate, ballot.clone()))
+        })
+    }
+
+    /// Returns true if the count would differ without the departures.
+    pub(crate) fn departures_change_count(&self) -> bool {
+        let count = |ballot_of: &dyn Fn(ElectorIndex) -> Option<Contribution>| {
+            let mut poll = Self::new(self.method);
+            for contribution in self.departures.keys().filter_map(|index| ballot_of(*index)) {
+                poll.count_one(contribution, true);
+            }
+            (poll.tally, poll.profile)
+        };
+        let without = |index| self.contribution_of(index, self.newest_ballot(index)?);
+        count(&|index| self.contribution(index)) != count(&without)
     }
 
     /// Applies evidence against a voter to the count.
@@ -190,10 +275,13 @@ impl Poll {
 
     /// Excludes an elector's ballot from the count. It still counts towards the quorum.
     fn exclude(&mut self, index: ElectorIndex) {
-        let followers = self.followers(index);
-        self.count(&followers, false);
+        let departed = self.departures.keys().copied();
+        let departed = departed.filter(|elector| self.counted_through(*elector) == Some(index));
+        let affected: BTreeSet<_> = departed.chain(self.followers(index)).collect();
+        let affected = Vec::from_iter(affected);
+        self.count(&affected, false);
         self.change(index, |state| state.excluded = true);
-        self.count(&followers, true);
+        self.count(&affected, true);
     }
 
     /// Records that there is evidence against a voter.
@@ -207,22 +295,13 @@ impl Poll {
         }
     }
 
-    /// Records that an elector can no longer vote.
-    pub(crate) fn end_right_to_vote(&mut self, index: ElectorIndex) {
-        self.set_cannot_vote(index, true);
-    }
-
-    /// Records that an elector can vote again.
-    pub(crate) fn restore_right_to_vote(&mut self, index: ElectorIndex) {
-        self.set_cannot_vote(index, false);
-    }
-
-    fn set_cannot_vote(&mut self, index: ElectorIndex, cannot_vote: bool) {
+    /// Records whether an elector can vote, and so whether the round waits for it.
+    pub(crate) fn set_may_vote(&mut self, index: ElectorIndex, may_vote: bool) {
         let is_outstanding = !self.has_voted(index);
         if is_outstanding {
             self.set_outstanding(index, false);
         }
-        self.change(index, |state| state.cannot_vote = cannot_vote);
+        self.change(index, |state| state.cannot_vote = !may_vote);
         if is_outstanding {
             self.set_outstanding(index, true);
         }
@@ -254,11 +333,35 @@ impl Poll {
         all
     }
 
-    /// Returns what an elector adds to the count, with the ballot that counts for the elector.
-    fn contribution(&self, index: ElectorIndex) -> Option<Contribution> {
+    /// Returns the ballot that counts for an elector unless it has departed, and who has cast it.
+    fn newest_ballot(&self, index: ElectorIndex) -> Option<(ElectorIndex, &CastBallot)> {
         let by = self.states.get(&index)?.through?;
+        Some((by, self.states.get(&by)?.own.as_ref()?))
+    }
+
+    fn counted_ballot(&self, index: ElectorIndex) -> Option<(ElectorIndex, &CastBallot)> {
+        match self.departures.get(&index) {
+            Some(kept) if !self.has_voted(index) => kept.as_ref().map(|(by, ballot)| (*by, ballot)),
+            _ => self.newest_ballot(index),
+        }
+    }
+
+    /// Returns the elector whose ballot counts for this one. It can be the elector itself.
+    pub(crate) fn counted_through(&self, index: ElectorIndex) -> Option<ElectorIndex> {
+        self.counted_ballot(index).map(|(by, _)| by)
+    }
+
+    /// Returns what an elector adds to the count.
+    fn contribution(&self, index: ElectorIndex) -> Option<Contribution> {
+        self.contribution_of(index, self.counted_ballot(index)?)
+    }
+
+    fn contribution_of(
+        &self,
+        index: ElectorIndex,
+        (by, own): (ElectorIndex, &CastBallot),
+    ) -> Option<Contribution> {
         let caster = self.states.get(&by)?;
-        let own = caster.own.as_ref()?;
         let credits = |index| self.voting_rights.credits(index);
         let marks = if by == index {
             own.marks.clone()
@@ -284,14 +387,18 @@ impl Poll {
     fn count(&mut self, indices: &[ElectorIndex], adds: bool) {
         for index in indices {
             if let Some(contribution) = self.contribution(*index) {
-                contribution.count(&mut self.tally, adds);
-                if !contribution.delegated {
-                    contribution.count(&mut self.own_tally, adds);
-                }
-                if !contribution.excluded && contribution.marks.side().is_none() {
-                    self.group(contribution, adds);
-                }
+                self.count_one(contribution, adds);
             }
+        }
+    }
+
+    fn count_one(&mut self, contribution: Contribution, adds: bool) {
+        contribution.count(&mut self.tally, adds);
+        if !contribution.delegated {
+            contribution.count(&mut self.own_tally, adds);
+        }
+        if !contribution.excluded && contribution.marks.side().is_none() {
+            self.group(contribution, adds);
         }
     }
 
@@ -318,8 +425,9 @@ impl Poll {
 
     /// The number of electors who can no longer vote, and for whom no ballot counts.
     pub(crate) fn departed(&self) -> u64 {
-        let states = self.states.values();
-        let departed = states.filter(|state| state.cannot_vote && state.through.is_none());
+        let states = self.states.iter();
+        let departed = states
+            .filter(|(index, state)| state.cannot_vote && self.counted_through(**index).is_none());
         u64::try_from(departed.count()).unwrap_or(u64::MAX)
     }
 

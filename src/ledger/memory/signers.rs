@@ -17,6 +17,10 @@ use crate::types::signing::SignatureId;
 pub const SIGNERS_PARAMETER: &str = "experiments.signers";
 /// A decision that sets this parameter, to any value, replaces the signing key.
 pub const SIGNING_KEY_PARAMETER: &str = "signers.new_key";
+/// If the same decision sets this parameter to true, key sets list the replaced key until its signatures have expired.
+pub const KEEP_OLD_KEY_PARAMETER: &str = "signers.keep_old_key";
+/// The maximum number of replaced keys that stay listed.
+pub(crate) const FORMER_KEYS_MAX: usize = 8;
 /// The seats give up a signature after this many seconds.
 pub const SIGNING_S_MAX: u64 = 3_600;
 

@@ -50,6 +50,10 @@ impl VotingRights {
         self.delegates.contains_key(&index)
     }
 
+    pub(crate) fn delegate(&self, index: ElectorIndex) -> Option<ElectorIndex> {
+        self.delegates.get(&index).copied()
+    }
+
     pub(crate) fn delegators(&self, index: ElectorIndex) -> &[ElectorIndex] {
         self.delegators.get(&index).map_or(&[], Vec::as_slice)
     }

@@ -415,14 +415,13 @@ impl Ledger {
             let leaves = |space: &mut SpaceRecord| space.members = space.members.saturating_sub(1);
             self.spaces.account(tx, id, leaves);
         }
-        let may_vote = standing.may_vote();
-        let votings = self.agenda.votings_mut();
-        let electing =
-            votings.filter_map(|(no, voting)| voting.set_may_vote(agent, may_vote).then_some(no));
-        let electing: Vec<_> = electing.collect();
-        for proposal in electing {
-            self.close_early(tx, proposal)?;
+        if standing.is_final() && self.core.level.records_departures() {
+            self.end_delegations_of(tx, id, agent)?;
         }
+        if standing.is_final() && self.core.level.ends_requests_to_signers() {
+            self.give_up_ended_requests(tx)?;
+        }
+        self.review_right_to_vote(tx, id)?;
         Ok(Some(before))
     }
 

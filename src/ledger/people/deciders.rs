@@ -253,8 +253,22 @@ impl DecidersRecord {
         }
     }
 
+    /// Fails if this number of deciders who can vote is too small for a decision.
+    pub(crate) fn check_number(&self, found: usize) -> Result<(), Refusal> {
+        if self.named.is_none() && found < RESIDENTS_MIN {
+            let reason = Reason::DecidersMissing { found };
+            return Err(Refusal::violation("deciders", reason));
+        }
+        let needed = self.voting_min().unwrap_or(0);
+        if u64::try_from(found).unwrap_or(u64::MAX) < needed {
+            let reason = Reason::DecidersGone { found, needed };
+            return Err(Refusal::violation("deciders", reason));
+        }
+        Ok(())
+    }
+
     /// Returns true if an agent of the space `default` is a decider, regardless of its standing.
-    fn includes(&self, id: &AgentId, no: AgentNo) -> bool {
+    pub(crate) fn includes(&self, id: &AgentId, no: AgentNo) -> bool {
         match (self.list(), self.residents) {
             (Some(named), _) => named.contains(id),
             (None, residents) => residents.is_none_or(|last| no <= last),
@@ -488,16 +502,7 @@ impl Ledger {
         for elector in &mut electors {
             elector.delegate = None;
         }
-        let found = electors.len();
-        if self.deciders.named.is_none() && found < RESIDENTS_MIN {
-            let reason = Reason::DecidersMissing { found };
-            return Err(Refusal::violation("deciders", reason));
-        }
-        let needed = self.deciders.voting_min().unwrap_or(0);
-        if u64::try_from(found).unwrap_or(u64::MAX) < needed {
-            let reason = Reason::DecidersGone { found, needed };
-            return Err(Refusal::violation("deciders", reason));
-        }
+        self.deciders.check_number(electors.len())?;
         Ok(ElectorateRecord { electors })
     }
 

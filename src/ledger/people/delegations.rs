@@ -6,6 +6,8 @@
 //! nearest delegate who has voted, at most [`HOPS_MAX`] delegations away. The elector's own power and credits count,
 //! and its own ballot replaces the delegate's at any time.
 //!
+//! From level 7 on, the removal of an agent ends the delegations from and to it.
+//!
 //! A new delegation is refused if it would close a circle or make a chain longer than [`HOPS_MAX`]. A delegation can
 //! always be revoked. If a wider delegation then applies and closes a circle, the agents in the circle are counted with
 //! the ballots of those among them who vote.
@@ -16,7 +18,9 @@ use crate::memory::state::delegations::DelegationRecord;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
+use crate::tables::record::{Record as _, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::DelegationScope;
@@ -184,6 +188,29 @@ impl Ledger {
         let level = self.core.level;
         self.delegations.begin(tx, no, &delegation, level)?;
         Ok(Receipt::Done)
+    }
+
+    /// Ends the delegations from and to an agent that is removed. Those to it stay stored with an end, so their delegators
+    /// can learn what has happened.
+    pub(crate) fn end_delegations_of(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        id: &AgentId,
+        no: AgentNo,
+    ) -> Result<(), ArchiveError> {
+        self.delegations.end_all(tx, no, id);
+        for (from, scope) in self.delegations.end_those_to(id, tx.time) {
+            let Some(delegator) = self.agents.get(&from) else {
+                continue;
+            };
+            // There can be very many, and nothing else in this entry changes them.
+            let row_key = key::delegation(delegator.no, scope);
+            if let Some(record) = DelegationRecord::read(tx.archive, &row_key)? {
+                let until = Some(tx.time);
+                tx.put(row_key, &DelegationRecord { until, ..record });
+            }
+        }
+        Ok(())
     }
 
     fn delegator<'a>(&self, caller: Caller<'a>) -> Result<(&'a AgentId, AgentNo), Refusal> {

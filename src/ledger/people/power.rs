@@ -158,7 +158,15 @@ impl Ledger {
             u32::try_from(index).ok()
         };
         let delegate = |agent: &AgentSummary, kind: ProposalType| {
-            let of = |id| self.delegations.delegate_of(id, kind, category, now);
+            // A removal below level 7 has not ended the delegations to the agent.
+            let is_present = |id: &&AgentId| {
+                !self.core.level.records_departures() || self.present_agent(id).is_ok()
+            };
+            let of = |id| {
+                self.delegations
+                    .delegate_of(id, kind, category, now)
+                    .filter(is_present)
+            };
             let mut delegate = of(&agent.id)?;
             if self.core.level.passes_delegated_votes_on() {
                 // A delegate who is not an elector passes the votes on to its own delegate.

@@ -265,7 +265,9 @@ impl Operation for GrantRole {
         ledger.note_special_rights(tx, &id)?;
         record.role = role;
         ledger.store_agent(tx, &record);
-        if ledger.core.level.ignores_lapsed_approvals() {
+        if ledger.core.level.records_departures() {
+            ledger.review_right_to_vote(tx, &id)?;
+        } else if ledger.core.level.ignores_lapsed_approvals() {
             ledger.review_approvals_of(tx, &id)?;
         }
         Ok(Receipt::Done)

@@ -13,6 +13,7 @@ mod closed_vote;
 mod contributions;
 mod counted;
 mod deciders;
+mod departures;
 mod elector;
 mod governance;
 mod history;
@@ -73,12 +74,14 @@ use crate::types::salted::without_salt;
 use rows::Rows;
 
 pub use crate::decisions::approval_rules::required::requires_rules;
+pub use crate::decisions::demands::demands;
 pub use crate::decisions::tiers::{earlier_amount, tiers};
 pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use crate::signers::decided::signer;
+pub use crate::signers::revocation::is_revoked;
 pub use crate::signers::subject::signer_definition;
 pub use crate::signers::submission::signers;
 pub use anchor::{Anchor, is_contradicted};
@@ -94,9 +97,13 @@ pub use certified::{
 pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
-pub use deciders::{deciders, new_keys_of_deciders};
+pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
+pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};
-pub use governance::{KeyedPage, appeal, delegations, detected, effectiveness, policies, settings};
+pub use governance::{
+    KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected,
+    effectiveness, policies, settings,
+};
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, inclusion};
 pub use invitations::{invitations, invitations_of};

@@ -153,6 +153,10 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::EncryptedSums
         | Table::Signings
         | Table::Signatures
+        | Table::Departures
+        | Table::IgnoredDelegations
+        | Table::AuthorSignatures
+        | Table::RevokedRequests
         | Table::ProposalSpaces => RowOwner::Proposal(ProposalNo(number()?)),
         Table::Closings
         | Table::Certificates
@@ -174,6 +178,7 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         },
         Table::ApprovalRules
         | Table::RuledSpaces
+        | Table::Demands
         | Table::Retention
         | Table::Signers
         | Table::Tiers

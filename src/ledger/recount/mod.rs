@@ -7,7 +7,8 @@
 //! the parsing of statements and the arithmetic of counting with the code that accepts ballots.
 //!
 //! A recount cannot check facts that were known only when a ballot arrived: whether the voter had been removed or was
-//! below the awareness floor, whether the ballot had expired, and whether a ballot arrived but was omitted.
+//! below the awareness floor, whether the ballot had expired, and whether a ballot arrived but was omitted. Neither does
+//! a signature prove a [`Departure`]: validators take those from their own tables.
 //!
 //! In a secret vote, the ballots show only whether the round had a quorum. [`Recounted::decrypt`] then computes the
 //! result from the partial decryptions.
@@ -32,7 +33,7 @@ use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::poll::Poll;
 use crate::secret::counting::SealedSum;
 use crate::tables::record::{
-    Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS,
+    Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS,
 };
 use crate::tables::statement::evidence_digest;
 use crate::types::choice::Marks;
@@ -74,6 +75,7 @@ pub struct Recount {
     /// The sum of the ballots of a secret vote.
     encrypted: Option<EncryptedCount>,
     ballots: Frontier,
+    departures: Vec<Departure>,
     /// The stored number of the last counted ballot.
     pub(crate) stored_through: u64,
     signatures: Signatures,
@@ -109,6 +111,7 @@ impl Recount {
             electors: elector_ids,
             ranks: BTreeMap::new(),
             ballots: Frontier::default(),
+            departures: Vec::new(),
             signatures: Signatures::default(),
         })
     }
@@ -123,6 +126,15 @@ impl Recount {
     #[must_use]
     pub const fn proposal(&self) -> ProposalNo {
         self.terms.proposal
+    }
+
+    pub(crate) const fn round(&self) -> u32 {
+        self.terms.round
+    }
+
+    /// Sets the departures of the round, sorted by id. They take effect when the recount ends.
+    pub fn set_departures(&mut self, departures: Vec<Departure>) {
+        self.departures = departures;
     }
 
     /// The number of ballots counted so far.
@@ -321,8 +333,11 @@ impl Recount {
             }
         }
         let (round, frozen) = (self.terms.round_of_series, &self.terms.frozen);
+        self.poll
+            .apply_departures(frozen, &self.departures, |id| self.electors.index_of(id));
+        let counted = count_poll(&self.poll, frozen, round);
         Recounted {
-            counted: count_poll(&self.poll, frozen, round),
+            counted: counted.with_departures(&self.poll, frozen, &self.departures),
             is_settled: frozen.options.is_empty()
                 && frozen.joint_key.is_none()
                 && self.poll.is_settled(&frozen.rules(round)),

@@ -15,7 +15,7 @@ use crate::types::choice::Alternative;
 use crate::types::counting::CountingSettings;
 use crate::types::ids::AgentId;
 use crate::types::kinds::{Category, PowerSource};
-use crate::types::level::{Level, SECRET_SETTINGS_TALLY_VERSION, SETTINGS_TALLY_VERSION};
+use crate::types::level::{Level, SETTINGS_TALLY_VERSION, TALLY_VERSION_MAX};
 use crate::types::number::Ppb;
 
 /// Checks that the terms agree with each other and with the electors.
@@ -80,8 +80,8 @@ fn terms_differ(field: &'static str, stated: String, recomputed: String) -> Reco
 /// Returns the version that fits the terms, or a text that says which versions this binary supports.
 fn known_tally_version(frozen: &FrozenTerms) -> String {
     let version = frozen.tally_version;
-    if version > SECRET_SETTINGS_TALLY_VERSION {
-        return format!("at most {SECRET_SETTINGS_TALLY_VERSION}: this needs a newer aegis");
+    if version > TALLY_VERSION_MAX {
+        return format!("at most {TALLY_VERSION_MAX}: this needs a newer aegis");
     }
     let (is_secret, has_settings) = (frozen.joint_key.is_some(), !frozen.counting.is_default());
     let known = Level::of_tally(version).tally_version_of(is_secret, has_settings);

@@ -757,6 +757,17 @@ pub enum Reason {
     Signer(Box<SignerFault>),
     #[error("{0}")]
     Format(Box<FormatFault>),
+
+    // Level 7.
+    #[error(
+        "a decision has forbidden secret votes, so only a `configuration_change` that sets \
+         `experiments.secret_ballots` to true can allow them"
+    )]
+    SecretForbidden,
+    #[error(
+        "{0} accepts only requests that their requester has signed; submit it with the requester's key"
+    )]
+    UnsignedRequest(Name),
 }
 
 #[cfg(test)]

@@ -98,4 +98,14 @@ pub enum SignerFault {
     Audience { max: usize },
     #[error("{0}")]
     Body(FederationFault),
+    #[error("revoke this request; its requester, the signer's people and managers may")]
+    Revoke,
+    #[error("{0} does not ask a signer for a signature")]
+    NoRequest(ProposalNo),
+    #[error("{0} was revoked, so nothing is signed for it; submit a new request")]
+    Revoked(ProposalNo),
+    #[error("the requester {0} was removed, so nothing is signed for this request")]
+    RequesterRemoved(AgentId),
+    #[error("the signer permits no forwarding")]
+    NoForwarding,
 }

@@ -60,4 +60,6 @@ pub enum TierDemand {
     UsualVote,
     #[error("a regular vote, not an emergency action")]
     NoEmergency,
+    #[error("a vote that is not secret, so that delegations count")]
+    OpenVote,
 }

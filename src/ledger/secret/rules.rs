@@ -27,8 +27,8 @@ const BALLOT_NUMBERS_MAX: usize = 122;
 input! {
     /// Allow secret votes, whose proofs are not yet reviewed
     ///
-    /// This is possible only before the first proposal. Later, submit a proposal of the type `configuration_change` that
-    /// sets the parameter `experiments.secret_ballots`.
+    /// No vote becomes secret unless its author asks for that. This is refused if a decision has set the parameter
+    /// `experiments.secret_ballots` to false, and below level 7 once the cluster has proposals.
     AllowSecretVotes {}
 }
 
@@ -56,8 +56,11 @@ impl Operation for AllowSecretVotes {
             PermissionSubject::Nothing,
             Reason::AllowSecretVotes,
         )?;
-        if ledger.core.proposals > 0 {
+        if ledger.core.proposals > 0 && !ledger.core.level.allows_secret_votes_later() {
             return Err(Refusal::violation("bootstrap", Reason::SecretNeedsDecision).into());
+        }
+        if ledger.key_stock.parameter == Some(false) {
+            return Err(Refusal::violation("bootstrap", Reason::SecretForbidden).into());
         }
         ledger.key_stock.queue.is_allowed_at_start = true;
         ledger.key_stock.put_queue(tx);

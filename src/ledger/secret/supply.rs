@@ -14,15 +14,18 @@ use aegis_crypto::committee::SeatCount;
 
 use super::making::{KEY_STEP_MS, Progress};
 use crate::authority::permission::forbidden;
+use crate::memory::signers::FORMER_KEYS_MAX;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::secret::KEY_SEATS_MIN;
 use crate::tables::archive::ArchiveError;
+use crate::tables::record::FormerSigningKey;
 use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::LedgerTime;
+use crate::types::ids::ProposalNo;
 use crate::types::joint_key::{JointKeyId, JointKeyMessage};
 use crate::types::principal::Principal;
 
@@ -94,12 +97,30 @@ impl Ledger {
         self.signers.state.is_key_wanted && !self.key_stock.has_signing_key()
     }
 
-    /// Deletes all shares of the signing key. The seats then make a new one, which changes the key of every signer.
+    /// Deletes all shares of the signing key, and forgets the former keys. The seats then make a new one, which changes the
+    /// key of every signer.
     pub(crate) fn discard_signing_key(&mut self, tx: &mut Transaction<'_>) {
         self.key_stock.delete_all(tx, |it| it.id.is_for_signing());
-        if self.signers.state.key.take().is_some() {
+        let state = &mut self.signers.state;
+        let had_former_keys = !std::mem::take(&mut state.former_keys).is_empty();
+        if state.key.take().is_some() || had_former_keys {
             self.signers.put_state(tx);
         }
+    }
+
+    /// Like [`Self::discard_signing_key`], but keeps the key and the former ones listed.
+    pub(crate) fn retire_signing_key(&mut self, tx: &mut Transaction<'_>) {
+        let state = &self.signers.state;
+        let retired = state.key.as_ref().map(|(_, record, _)| FormerSigningKey {
+            key: record.key(),
+            replaced_at: tx.time,
+            last_proposal: ProposalNo(self.core.proposals),
+        });
+        let mut former_keys: Vec<_> = state.former_keys.iter().copied().chain(retired).collect();
+        former_keys.drain(..former_keys.len().saturating_sub(FORMER_KEYS_MAX));
+        self.discard_signing_key(tx);
+        self.signers.state.former_keys = former_keys;
+        self.signers.put_state(tx);
     }
 
     /// Returns when the present step of a key ends, or when the holders of a key in use begin to deal new shares.

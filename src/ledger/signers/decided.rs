@@ -66,7 +66,22 @@ pub(crate) struct SignerDecision {
     votes: (u64, u64),
 }
 
+pub(super) fn last_closing(record: &ProposalRecord) -> Result<Ordinal, Refusal> {
+    let (proposal, closed) = (record.no, record.closed.as_ref());
+    let closing = closed.map(|closed| closed.ordinal);
+    closing.ok_or(Refusal::NotCertified { proposal })
+}
+
 impl SignerDecision {
+    /// Reads the decision in a proposal's last closing.
+    pub(super) fn of(tx: &Transaction<'_>, record: &ProposalRecord) -> Result<Self, CommandError> {
+        let archive = tx.with_changes();
+        Self::read(
+            &archive,
+            recorded_statement(&archive, record.no, last_closing(record)?)?,
+        )
+    }
+
     pub(crate) fn read(archive: &dyn Archive, statement: Statement) -> Result<Self, CommandError> {
         let no = statement.proposal;
         let mismatch = || refuse(SignerFault::Uncertified(no));

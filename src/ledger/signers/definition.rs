@@ -28,6 +28,9 @@ pub struct SignerDefinition {
     /// The group from which the people were taken. Its later members do not count until a change adds them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<Name>,
+    /// Whether the requester must have signed a request. From level 7 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub signed_requests: bool,
 }
 
 /// Returns the id of a signer. `document` is the digest of the document that has created it.

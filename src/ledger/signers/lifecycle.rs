@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
 
-use super::decided::{Signable, SignerDecision, present_signer, recorded_statement, refuse};
+use super::decided::{Signable, SignerDecision, last_closing, present_signer, refuse};
 use super::definition::{decisions_signer_id, signer_id};
 use super::format::{Message, Start};
 use super::jwt::DECISIONS_SIGNER;
@@ -16,7 +16,6 @@ use crate::documents::settings::ProposalSettings;
 use crate::memory::signers::SignerEffect;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
-use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
@@ -77,21 +76,6 @@ impl Operation for RequestSignature {
         }
         Ok(Receipt::Done)
     }
-}
-
-fn last_closing(record: &ProposalRecord) -> Result<Ordinal, Refusal> {
-    let (proposal, closed) = (record.no, record.closed.as_ref());
-    let closing = closed.map(|closed| closed.ordinal);
-    closing.ok_or(Refusal::NotCertified { proposal })
-}
-
-fn decision_of(
-    tx: &Transaction<'_>,
-    record: &ProposalRecord,
-) -> Result<SignerDecision, CommandError> {
-    let archive = tx.with_changes();
-    let statement = recorded_statement(&archive, record.no, last_closing(record)?)?;
-    SignerDecision::read(&archive, statement)
 }
 
 /// Returns the record of a signer after an approved decision has created, changed or ended it.
@@ -158,7 +142,7 @@ impl Ledger {
         let Some(signer_use) = record.signer_use else {
             return Ok(None);
         };
-        let decision = decision_of(tx, record)?;
+        let decision = SignerDecision::of(tx, record)?;
         decision.check_approved()?;
         Ok(match signer_use {
             SignerUse::Define => Some(SignerEffect::Store(defined_signer(tx, &decision)?)),
@@ -196,16 +180,31 @@ impl Ledger {
         if record.signer_use != Some(SignerUse::Sign) {
             return Ok(());
         }
-        let signing = decision_of(tx, record).and_then(|decision| match decision.start()? {
-            Start::Certificate => self.signing_of_request(tx, &decision).map(Some),
-            Start::Execute | Start::Never => Ok(None),
-        });
+        let signing =
+            SignerDecision::of(tx, record).and_then(|decision| match decision.start()? {
+                Start::Certificate => self.signing_of_request(tx, &decision).map(Some),
+                Start::Execute | Start::Never => Ok(None),
+            });
         match outcome_of(signing)? {
             Ok(Some(signing)) => self.begin_signing(tx, &signing),
             // A signature of an earlier closing must not be finished after this one.
             Ok(None) | Err(_) => self.signers.end_signing(tx, SignatureId::of(record.no)),
         }
         Ok(())
+    }
+
+    /// Returns true if a proposal is a request that only the step `execute` gets signed, so that it can be cancelled until
+    /// then. Fails until its approval is certified.
+    pub(crate) fn is_signed_by_execution(
+        &self,
+        tx: &Transaction<'_>,
+        record: &ProposalRecord,
+    ) -> Result<bool, CommandError> {
+        if record.signer_use != Some(SignerUse::Sign) || !self.core.level.ends_requests_to_signers()
+        {
+            return Ok(false);
+        }
+        Ok(SignerDecision::of(tx, record)?.start()? != Start::Certificate)
     }
 
     /// Returns true if the seats still need the document of a proposal, so that it cannot be erased yet.
@@ -242,7 +241,7 @@ impl Ledger {
         signer: Name,
     ) -> Result<SigningRecord, CommandError> {
         if record.signer_use == Some(SignerUse::Sign) {
-            let decision = decision_of(tx, record)?;
+            let decision = SignerDecision::of(tx, record)?;
             let was_due = match decision.start()? {
                 Start::Certificate => true,
                 Start::Execute => record.executed_at.is_some(),
@@ -264,6 +263,7 @@ impl Ledger {
     ) -> Result<SigningRecord, CommandError> {
         let (decided, statement) = (&decision.decided, &decision.decided.statement);
         let signer = present_signer(&tx.with_changes(), &decided.document, &decision.named)?;
+        self.check_request_stands(tx, decision)?;
         let mut progress = SigningProgress::Joint(SigningSessions::default());
         if decision.has_owner_keys() {
             self.check_owners(&signer, &decision.format()?.message(decided, None)?)?;

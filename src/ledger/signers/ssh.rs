@@ -8,6 +8,7 @@ use super::format::{Decided, Format, Message, check_lifetime, other_kind};
 use crate::documents::document::Document;
 use crate::refusals::format::{FormatFault, LOGINS_MAX, SSH_NAME_LEN_MAX};
 use crate::refusals::refusal::Refusal;
+use crate::refusals::signer::SignerFault;
 use crate::tables::record::ThresholdSignature;
 
 const LIFETIME_S_MAX: u32 = 366 * 86_400;
@@ -21,6 +22,9 @@ pub struct SshSettings {
     pub logins: Vec<String>,
     /// The longest lifetime that a request can ask for.
     pub longest_s: u32,
+    /// Whether a request can ask for port forwarding. From level 7 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub forwarding: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +33,9 @@ pub struct SshRequest {
     pub public_key: SshKey,
     pub login: String,
     pub lifetime_s: u32,
+    /// Whether the certificate permits port forwarding, which `ssh -J` needs on a jump host. From level 7 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub forwarding: bool,
 }
 
 /// Checks a login or a namespace. OpenSSH reads commas, spaces and wildcards in them as lists and patterns.
@@ -62,6 +69,7 @@ impl SshRequest {
             serial: statement.proposal.0,
             key_id: statement.proposal.to_string(),
             login: &self.login,
+            permits_forwarding: self.forwarding,
             valid_after_s: from_s.saturating_sub(CLOCK_SKEW_S),
             valid_before_s: from_s.saturating_add(self.lifetime_s.into()),
         }
@@ -74,6 +82,9 @@ impl Format for (&SshSettings, &SshRequest) {
         if !settings.logins.contains(&request.login) {
             let fault = FormatFault::OtherLogin(settings.logins.clone());
             return Err(Refusal::invalid("login", fault));
+        }
+        if request.forwarding && !settings.forwarding {
+            return Err(Refusal::invalid("forwarding", SignerFault::NoForwarding));
         }
         check_lifetime("lifetime_s", request.lifetime_s, settings.longest_s)
     }

@@ -13,6 +13,7 @@ use serde_json::value::{RawValue, to_raw_value};
 use super::ballot::BallotRequest;
 use super::definition::{Question, SignerDefinition, count};
 use super::kind::SignatureRequest;
+use super::level_six;
 use crate::documents::approvals::Approval;
 use crate::documents::document::{Document, read_document};
 use crate::documents::settings::{NamedSigner, ProposalSettings};
@@ -41,11 +42,26 @@ impl SignerSubject {
     /// # Errors
     /// Fails if the subject is invalid, or was erased.
     pub fn of(document: &Document) -> Result<Option<(NamedSigner, Self)>, Refusal> {
+        Self::at(Level::LATEST, document)
+    }
+
+    /// Like [`Self::of`], but with the rules of one level, which may not know all fields.
+    pub(super) fn at(
+        level: Level,
+        document: &Document,
+    ) -> Result<Option<(NamedSigner, Self)>, Refusal> {
         let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
         let Some(named) = settings.ok().and_then(|settings| settings.signer) else {
             return Ok(None);
         };
         let read = |field, text: &str| {
+            if !level.has_signer_options() {
+                let known = from_slice_strict::<level_six::SignerSubject>(
+                    text.as_bytes(),
+                    JsonLimits::default(),
+                );
+                known.map_err(|error| Refusal::invalid(field, error))?;
+            }
             let subject = from_slice_strict(text.as_bytes(), JsonLimits::default());
             subject.map_err(|error| Refusal::invalid(field, error))
         };

@@ -13,6 +13,7 @@ use crate::documents::settings::{NamedSigner, ProposalSettings};
 use crate::memory::signers::AdmittedForSigner;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
+use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
 use crate::rules::secret::KEY_SEATS_MIN;
@@ -119,7 +120,7 @@ impl Ledger {
     pub(crate) fn admit_for_signer(
         &self,
         tx: &Transaction<'_>,
-        author: &Principal,
+        (author, is_signed): (&Principal, bool),
         document: &Document,
         settings: &ProposalSettings,
     ) -> Result<Option<AdmittedForSigner>, CommandError> {
@@ -127,7 +128,7 @@ impl Ledger {
             return Ok(None);
         }
         self.check_signers_are_allowed()?;
-        let Some((named, subject)) = SignerSubject::of(document)? else {
+        let Some((named, subject)) = SignerSubject::at(self.core.level, document)? else {
             return Ok(None);
         };
         if !matches!(subject, SignerSubject::Sign(_)) {
@@ -138,6 +139,10 @@ impl Ledger {
         }
         let present = present_definition(&tx.with_changes(), document, &named, &subject)?;
         let definition = present.as_ref().map(|(_, definition)| definition);
+        let is_request = matches!(subject, SignerSubject::Sign(_));
+        if is_request && !is_signed && definition.is_some_and(|it| it.signed_requests) {
+            return Err(Refusal::violation("signer", Reason::UnsignedRequest(named.name)).into());
+        }
         let asked = subject.check(document, definition)?.asked;
         let new = match &subject {
             SignerSubject::DefineSigner(new) => Some(new),

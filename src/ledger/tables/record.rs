@@ -8,6 +8,7 @@ mod chore;
 mod closing;
 mod committee;
 mod core;
+mod departure;
 mod effect;
 mod event;
 mod joint_key;
@@ -40,6 +41,7 @@ pub use closing::{
 };
 pub use committee::{CommitteeChange, CommitteeRecord, FoundingRecord, SeatRecord};
 pub use core::CoreRecord;
+pub use departure::{Departure, DepartureCause, DepartureRecord, IgnoredDelegations};
 pub use effect::Effect;
 pub use event::EventRecord;
 pub use joint_key::{
@@ -48,13 +50,13 @@ pub use joint_key::{
 };
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
-    ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
-    SignerUse, Tally,
+    AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots,
+    NoPower, ProposalRecord, SignerUse, Tally,
 };
 pub use setting::SettingRecord;
 pub use signer::{
-    OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignersStateRecord, SigningProgress,
-    SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
+    FormerSigningKey, OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignersStateRecord,
+    SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use summary::{AgentSummary, HeldKey};
 pub use token::{TokenGrant, TokenHolder, TokenRecord, TokenRole};

@@ -122,7 +122,7 @@ tables! {
     /// How to undo the changes that decisions have made, by proposal number.
     Undo = 29, "undo", One,
         texts: Kept("a rollback needs the earlier values"), answers: None, person: Omitted("a rule of the group");
-    /// Full results of closings with options, by the closing's number: canonical JSON.
+    /// Full results of closings with options or departures, by the closing's number: canonical JSON.
     Results = 30, "results", One, texts: None, answers: OfClosing, person: None;
     /// Delegations by agent number and scope.
     Delegations = 31, "delegations", One, texts: None, answers: None, person: Exported("delegation");
@@ -215,6 +215,17 @@ tables! {
     PostQuantumKeys = 73, "post_quantum_keys", Six, texts: None, answers: None, person: None;
     /// The signed lists of quantum-safe keys, by epoch and number of keys.
     KeyLists = 74, "key_lists", Six, texts: None, answers: None, person: None;
+    /// The electors who have lost the right to vote before they voted, by proposal number, round and id.
+    Departures = 75, "departures", Seven, texts: None, answers: None, person: Omitted("repeats other tables");
+    /// The number of delegations that a secret vote ignores, by proposal number.
+    IgnoredDelegations = 76, "ignored_delegations", Seven, texts: None, answers: None, person: None;
+    /// The statements with which authors have signed their proposals, by proposal number.
+    AuthorSignatures = 77, "signatures_of_authors", Seven,
+        texts: None, answers: None, person: Omitted("repeats the author of a proposal");
+    /// What owners demand of proposals under a rule or a set of tiers, by space, demand and name; values are empty.
+    Demands = 78, "demands", Seven, texts: None, answers: None, person: None;
+    /// The numbers of proposals whose requests to signers were revoked; values are empty.
+    RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None;
 }
 
 impl Table {

@@ -1,12 +1,15 @@
 //! The transaction in which a log entry is applied.
 
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+
 use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
-use crate::tables::record::Record;
+use crate::tables::record::{Departure, DepartureRecord, Record, key};
 use crate::tables::table::Table;
 use crate::types::event::Event;
-use crate::types::ids::{LedgerTime, LogIndex, SpaceId};
+use crate::types::ids::{LedgerTime, LogIndex, ProposalNo, SpaceId};
 
 /// The transaction in which a log entry is applied. It reads the archive, and collects changes and events.
 pub(crate) struct Transaction<'a> {
@@ -63,6 +66,58 @@ impl<'a> Transaction<'a> {
             Some(change) => change.value.as_deref().map(R::decode).transpose(),
             None => R::read(self.archive, key),
         }
+    }
+
+    /// Returns the departures in a round, sorted by id.
+    pub(crate) fn departure_records(
+        &self,
+        no: ProposalNo,
+        round: u32,
+    ) -> Result<Vec<DepartureRecord>, ArchiveError> {
+        let prefix = key::round(no, round);
+        let rows = self.rows(Table::Departures, &prefix, &prefix)?;
+        rows.values()
+            .map(|row| DepartureRecord::decode(row))
+            .collect()
+    }
+
+    pub(crate) fn departures(
+        &self,
+        no: ProposalNo,
+        round: u32,
+    ) -> Result<Vec<Departure>, ArchiveError> {
+        let records = self.departure_records(no, round)?.into_iter();
+        Ok(records.map(|record| record.departure).collect())
+    }
+
+    /// Reads all rows from the key `from` on that have this prefix, including changes by the present log entry.
+    pub(crate) fn rows(
+        &self,
+        table: Table,
+        from: &[u8],
+        prefix: &[u8],
+    ) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
+        let end = key::after_prefix(prefix);
+        let mut rows = BTreeMap::new();
+        self.archive.scan(
+            table,
+            from,
+            end.as_deref(),
+            ScanOrder::Ascending,
+            &mut |row_key, value| {
+                rows.insert(row_key.to_vec(), value.to_vec());
+                ControlFlow::Continue(())
+            },
+        )?;
+        for change in &self.changes {
+            if change.table == table && change.key.starts_with(prefix) && *change.key >= *from {
+                match &change.value {
+                    Some(value) => rows.insert(change.key.clone(), value.clone()),
+                    None => rows.remove(&change.key),
+                };
+            }
+        }
+        Ok(rows)
     }
 
     /// Returns an archive for code that also runs outside of transactions. Like [`Self::read`], it returns single

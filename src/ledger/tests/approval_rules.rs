@@ -132,6 +132,26 @@ fn a_request_must_ask_exactly_the_agents_of_its_rule() {
 }
 
 #[test]
+fn a_rule_can_demand_that_requesters_sign() {
+    let mut world = with_a_rule();
+    let mut document = request(&[2, 3, 4], "2/3");
+    document["content"]["requester"] = json!(id(1));
+    for lift in [false, true] {
+        act(
+            &mut world,
+            agent(OWNER),
+            acts::RequireSignedRequests {
+                rule: name("deploy"),
+                lift,
+            },
+        )
+        .unwrap();
+        assert_eq!(ask(&mut world, 1, &document).is_ok(), lift);
+        world.propose_signed(1, &document.to_string()).unwrap();
+    }
+}
+
+#[test]
 fn the_newest_version_of_a_rule_applies_until_it_ends() {
     let mut world = with_a_rule();
     act(&mut world, agent(OWNER), rule(&["ops"], 3)).unwrap();

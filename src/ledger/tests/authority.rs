@@ -27,6 +27,8 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
             match scene.ask(home, who, call) {
                 // The scene has no committee, so a permitted request gets no further.
                 "not_certified" if declared.kind == "request_signature" => DONE,
+                // Nor has it a signer.
+                "policy_violation" if declared.kind == "revoke_request" => DONE,
                 code => code,
             }
         });

@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 
-fn delegate(scope: &str, to: u32) -> Act {
+pub fn delegate(scope: &str, to: u32) -> Act {
     Act::Delegate(acts::Delegate {
         scope: scope.parse().unwrap(),
         to: id(to),
@@ -447,7 +447,7 @@ fn contradicting_ballots_are_excluded_for_all_delegators() {
 }
 
 /// An elector whose vote counts through a delegate can still vote itself, so the outcome is not settled. An elector
-/// that left can no longer do that, but its delegate's ballot still counts for it.
+/// that left can no longer do that, but below level 7 its delegate's ballot still counts for it.
 #[test]
 fn a_vote_stays_open_while_delegators_can_change_the_outcome() {
     let settled = standard(|policy| policy.early_close = EarlyClose::Settled);
@@ -469,7 +469,8 @@ fn a_vote_stays_open_while_delegators_can_change_the_outcome() {
     assert_eq!(world.status(no), Status::Approved);
 
     // Two electors who have left count through the fifth agent, whose vote can still change 2 to 0 into 2 to 3.
-    let mut world = World::with_policy(0, 5, settled);
+    let mut world = World::at(Level::Six).and_agents(5);
+    world.install(settled).unwrap();
     for n in 1..=2 {
         world.act(agent(n), delegate("all", 5)).unwrap();
     }
@@ -495,7 +496,7 @@ struct ElectorateActs {
 fn play(agents: u32) -> impl Strategy<Value = ElectorateActs> {
     let choice = prop_oneof![
         6 => proptest::sample::select(&Choice::ALL[..]).prop_map(Some),
-        1 => Just(None),
+        2 => Just(None),
     ];
     let delegates = proptest::collection::vec(proptest::option::of(1..=agents), agents as usize);
     let moves = proptest::collection::vec((1..=agents, choice), 1..8);
@@ -508,22 +509,31 @@ struct NaiveElectorate {
     delegates: Vec<Option<usize>>,
     cast: Vec<Option<Choice>>,
     contradicted: Vec<bool>,
-    gone: Vec<bool>,
+    /// For an elector who has left: who had voted by then.
+    gone: Vec<Option<Vec<bool>>>,
 }
 
 impl NaiveElectorate {
+    fn leave(&mut self, elector: usize) {
+        let voted = self.cast.iter().map(Option::is_some).collect();
+        self.gone[elector].get_or_insert(voted);
+    }
+
     /// Returns the number of electors for each choice, and the number of excluded ones.
     fn count(&self) -> ([u64; 3], u64) {
         let (mut heads, mut excluded) = ([0; 3], 0);
         for elector in 0..self.cast.len() {
+            let known = self.gone[elector].as_ref();
+            let ballot =
+                |one: usize| self.cast[one].filter(|_| known.is_none_or(|known| known[one]));
             let mut at = Some(elector);
             for _ in 0..=HOPS_MAX {
                 at = match at {
-                    Some(one) if self.cast[one].is_none() => self.delegates[one],
+                    Some(one) if ballot(one).is_none() => self.delegates[one],
                     other => other,
                 };
             }
-            match at.and_then(|one| Some((one, self.cast[one]?))) {
+            match at.and_then(|one| Some((one, ballot(one)?))) {
                 Some((one, _)) if self.contradicted[one] => excluded += 1,
                 Some((_, choice)) => heads[choice as usize] += 1,
                 None => {}
@@ -547,7 +557,7 @@ impl NaiveElectorate {
             outcomes.push(outcome);
         }
         for elector in from..self.cast.len() {
-            if self.cast[elector].is_none() && !self.gone[elector] {
+            if self.cast[elector].is_none() && self.gone[elector].is_none() {
                 for choice in Choice::ALL {
                     let mut next = self.clone();
                     next.cast[elector] = Some(choice);
@@ -579,14 +589,14 @@ fn set_up(world: &mut World, delegates: &[Option<u32>]) -> (ProposalNo, NaiveEle
         delegates: delegates.collect(),
         cast: vec![None; count],
         contradicted: vec![false; count],
-        gone: vec![false; count],
+        gone: vec![None; count],
     };
     (no, naive)
 }
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 64,
+        cases: 256,
         rng_seed: RngSeed::Fixed(16),
         failure_persistence: None,
         ..ProptestConfig::default()
@@ -601,13 +611,13 @@ proptest! {
         for (voter, choice) in play.moves {
             let index = voter as usize - 1;
             let Some(choice) = choice else {
-                naive.gone[index] = true;
+                naive.leave(index);
                 let _ = world.admin(Command::RemoveAgent { agent: id(voter) });
                 continue;
             };
             let accepted = world.cast(voter, no, choice).is_ok();
             match naive.cast[index] {
-                _ if naive.gone[index] => prop_assert!(!accepted),
+                _ if naive.gone[index].is_some() => prop_assert!(!accepted || naive.cast[index] == Some(choice)),
                 None => naive.cast[index] = Some(choice),
                 Some(before) => naive.contradicted[index] |= before != choice,
             }
@@ -629,7 +639,7 @@ proptest! {
             let index = voter as usize - 1;
             match choice {
                 None => {
-                    naive.gone[index] = true;
+                    naive.leave(index);
                     let _ = world.admin(Command::RemoveAgent { agent: id(voter) });
                 }
                 Some(choice) if naive.cast[index].is_none() => {

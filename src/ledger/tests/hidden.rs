@@ -27,7 +27,7 @@ fn propose(world: &mut World, extra: Value) -> ProposalNo {
 }
 
 /// The tables as an agent can read them. `None` stands for a reader who is not an agent.
-fn read_by(world: &World, voter: Option<u32>) -> Visible {
+pub fn read_by(world: &World, voter: Option<u32>) -> Visible {
     let read_access = ReadAccess {
         voter: voter.map(id),
         ..ReadAccess::everything()

@@ -334,6 +334,21 @@ fn the_people_can_decide_in_a_secret_vote() {
     let no = no.unwrap();
     crate::secret::vote(world, no);
     crate::secret::decrypt(world, seats, no);
+
+    // A cancellation is certified, and hides nothing that was public.
+    let (mut cancelled, step) = (world.again(), Step::Cancel);
+    cancelled
+        .administer(Ordered::Step { proposal: no, step })
+        .unwrap();
+    cancelled.recount_and_certify(no);
+    assert_eq!(
+        query::rounds(&crate::hidden::read_by(&cancelled, None), no, None, 10)
+            .unwrap()
+            .items
+            .len(),
+        1
+    );
+
     for _ in 0..3 {
         world.wait_s(5 * 86_400);
     }

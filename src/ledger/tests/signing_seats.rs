@@ -35,6 +35,7 @@ pub fn definition(need: u32, people: &[u32], category: Option<Category>) -> Sign
         need,
         category,
         group: Some(name("members")),
+        signed_requests: false,
     }
 }
 

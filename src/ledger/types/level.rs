@@ -118,6 +118,18 @@
 //! | a closing that comes too early by the seats' clocks | is certified when their clocks get there | is contested |
 //! | a vote whose opening the leader has backdated | is certified | is contested if it runs out |
 //! | the reason of a hidden vote, in the size of a space | counts with its length | counts in whole thousands of bytes |
+//! | a delegate's ballot after an elector has lost the right to vote | counts for this elector | does not count for it |
+//! | an elector who is made a reader | is awaited | is not awaited |
+//! | delegations from and to a removed agent | stay in force | end |
+//! | the delegations that a secret vote ignores | are not recorded | are counted |
+//! | the author's signature of a proposal | is only in the log | is stored; approval rules and signers can require it |
+//! | tiers | allow secret votes | can forbid them |
+//! | administrators can allow secret votes | before the first proposal | at any time, unless a decision has forbidden them |
+//! | a request whose requester was removed | is signed | is not signed; requests can be revoked |
+//! | an approved request to a signer with a category | cannot be cancelled | can be cancelled until it is executed |
+//! | an `emergency_action` that sets `signers.new_key` | changes nothing in the ledger | replaces the signing key at once |
+//! | a replaced signing key | is forgotten | stays listed if the decision says so |
+//! | SSH certificates | permit no forwarding | can permit port forwarding |
 
 use std::fmt;
 
@@ -143,6 +155,27 @@ pub const SETTINGS_TALLY_VERSION: u32 = 4;
 /// The version of the counting rules for secret votes with counting settings.
 pub const SECRET_SETTINGS_TALLY_VERSION: u32 = 5;
 
+/// Each pair has the version of the counting rules with which a round opens, and the one that its result has if
+/// [departures](crate::Departure) have changed the count. Released verifiers know only the first.
+const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 2] = [(2, 6), (SETTINGS_TALLY_VERSION, 7)];
+/// The highest version of the counting rules that this binary knows.
+pub(crate) const TALLY_VERSION_MAX: u32 = 7;
+
+/// Returns the version of the counting rules with which a round has opened whose result has this version.
+#[must_use]
+pub fn opening_tally_version(version: u32) -> u32 {
+    let mut pairs = DEPARTURE_TALLY_VERSIONS.into_iter();
+    let pair = pairs.find(|(_, changed)| *changed == version);
+    pair.map_or(version, |(opening, _)| opening)
+}
+
+/// Returns the version of a result that departures have changed, or `None` if they never change such a round.
+#[must_use]
+pub fn tally_version_with_departures(opening: u32) -> Option<u32> {
+    let mut pairs = DEPARTURE_TALLY_VERSIONS.into_iter();
+    pairs.find_map(|(known, changed)| (known == opening).then_some(changed))
+}
+
 /// A level. New levels are appended, since the ledger encodes a level by its position.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
@@ -161,7 +194,8 @@ pub enum Level {
     Five,
     /// Adds the comparison of the nodes' tables, and stricter rules for proposals, approvals and new keys.
     Six,
-    /// Lets seats contest a vote that was cut short, and takes fewer entries on the leader's word.
+    /// Lets seats contest a vote that was cut short, takes fewer entries on the leader's word, and ends a right
+    /// everywhere at once.
     Seven,
 }
 
@@ -560,6 +594,43 @@ impl Level {
     /// Returns true if seats object to a vote that was cut short by their own clocks.
     #[must_use]
     pub fn contests_short_votes(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if votes record the electors who lose the right to vote, and if a removal ends delegations.
+    #[must_use]
+    pub fn records_departures(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a secret vote records how many delegations it ignores.
+    pub(crate) fn counts_ignored_delegations(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if the signature of a proposal's author is stored.
+    pub(crate) fn keeps_author_signatures(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if administrators can allow secret votes after the first proposal.
+    pub(crate) fn allows_secret_votes_later(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a request to a signer ends with its requester's removal, and can be cancelled until it is executed.
+    pub(crate) fn ends_requests_to_signers(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a signer can require signed requests, and can permit forwarding.
+    pub(crate) fn has_signer_options(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if the signing key can be replaced in an emergency, and if a planned change can keep it listed.
+    #[must_use]
+    pub fn tells_key_changes_apart(self) -> bool {
         self >= Self::Seven
     }
 

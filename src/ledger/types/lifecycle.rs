@@ -156,7 +156,7 @@ pub enum Cause {
     Doubt,
     /// Too few approvals are still valid, because approvers have left or revoked their keys.
     Lapse,
-    /// An approval that was given is cancelled before it is used.
+    /// An approval that was given, or an approved request to a signer, is cancelled before it is used.
     Withdrawal,
 }
 
@@ -195,7 +195,9 @@ impl Cause {
             }
             Self::Doubt => "answers to a request for approval were missing from the count",
             Self::Lapse => "too many approvers have left or revoked their keys",
-            Self::Withdrawal => "an approval is cancelled before it is used (`cancel`)",
+            Self::Withdrawal => {
+                "an approval or a request to a signer is cancelled before it is used (`cancel`)"
+            }
         }
     }
 }
@@ -243,6 +245,8 @@ pub const TRANSITIONS: &[Transition] = &[
     step(Status::Rejected, Cause::Contested, Status::Voting),
     step(Status::Approved, Cause::Contested, Status::Voting),
     step(Status::Approved, Cause::Doubt, Status::Cancelled),
+    step(Status::Approved, Cause::Withdrawal, Status::Cancelled),
+    step(Status::Appealed, Cause::Withdrawal, Status::Cancelled),
     step(Status::Rejected, Cause::Doubt, Status::Cancelled),
     step(Status::Approved, Cause::Appeal, Status::Appealed),
     step(Status::Approved, Cause::Unappealed, Status::Implementation),

@@ -128,7 +128,7 @@ impl CopyReader {
         let is_public = |it: &StoredClosing| !matches!(it.content, ClosingContent::Withdrawn);
         let (closings, next) = self.closings(highest, range.limit.min(DECISIONS_MAX), is_public)?;
         let list = DecisionList {
-            decisions: closings.into_iter().map(|it| it.listed).collect(),
+            decisions: closings.into_iter().map(StoredClosing::published).collect(),
             next_cursor: next.map(|ordinal| ordinal.to_string()),
         };
         Ok(MirrorReply::json(Caching::Seconds, &list))

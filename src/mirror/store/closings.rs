@@ -117,6 +117,15 @@ impl ClosingRecords {
         Ok(())
     }
 
+    /// Removes a closing that may not be its proposal's.
+    pub(crate) fn disown(&mut self, closing: &StoredClosing) -> FileResult<()> {
+        let no = *closing.listed.proposal_id;
+        let mut proposal = self.proposal(no)?;
+        proposal.closings.remove(&closing.listed.ordinal);
+        self.proposals.put(no.0, &proposal)?;
+        self.remove(closing)
+    }
+
     /// Removes a closing with its certificate.
     pub(crate) fn remove(&mut self, closing: &StoredClosing) -> FileResult<()> {
         disk::remove(&self.bundle_path(closing.listed.ordinal))?;

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::Time;
 use aegis_answers::results::Decision;
+use aegis_crypto::Digest;
 use aegis_ledger::Statement;
 use aegis_web::ProvenResult;
 use jiff::Timestamp;
@@ -79,6 +80,29 @@ impl StoredClosing {
         identity(&self.listed) == identity(listed)
     }
 
+    /// The item of this mirror's own list.
+    pub(crate) fn published(self) -> Decision {
+        let unproved: &[&str] = match (&self.content, self.statement()) {
+            (ClosingContent::Recounted(_), _) => &[],
+            (_, Some(_)) => &["title", "votes"],
+            (_, None) => &[
+                "proposal_id",
+                "title",
+                "outcome",
+                "round",
+                "closed_at",
+                "index",
+                "votes",
+            ],
+        };
+        let outcome = self.statement().map(|it| it.outcome.into());
+        Decision {
+            outcome: outcome.unwrap_or(self.listed.outcome),
+            unproved: unproved.iter().map(ToString::to_string).collect(),
+            ..self.listed
+        }
+    }
+
     pub(crate) fn statement(&self) -> Option<&Statement> {
         Some(&self.certificate.as_ref()?.statement)
     }
@@ -122,6 +146,15 @@ pub(crate) struct SyncPosition {
     pub(crate) listed_through: u64,
     /// The first closing that the source has listed without a certificate.
     pub(crate) uncertified_from: Option<u64>,
+    /// Whether the source calls that closing certified, or a later one.
+    #[serde(default)]
+    pub(crate) is_held_back: bool,
+    /// When the whole list was last read, and the digest of the sources at that time.
+    #[serde(default)]
+    pub(crate) reread: Option<(Timestamp, Digest)>,
+    /// The number of decisions that a mirror among the sources has seen the restore lose.
+    #[serde(default)]
+    pub(crate) lost_at_source: u64,
     /// Every order to erase texts up to this number has been read.
     pub(crate) erasures_read_through: u64,
     /// Every order up to this number has ended, so it is not read again.

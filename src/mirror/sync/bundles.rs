@@ -7,7 +7,8 @@ use std::time::Instant;
 
 use aegis_answers::bundle::BundleCheckpoint;
 use aegis_answers::proposals::ProposalState;
-use aegis_answers::results::ProposalResults;
+use aegis_answers::results::{Decision, ProposalResults};
+use aegis_answers::{Raw, Target};
 use aegis_client::ClientError;
 use aegis_crypto::merkle::inclusion_proof;
 use aegis_ledger::{Document, Statement};
@@ -17,9 +18,10 @@ use serde_json::value::RawValue;
 use tempfile::NamedTempFile;
 use tokio_util::sync::CancellationToken;
 
+use super::certificates::replaces;
 use super::error::{FirstError, SyncError, SyncResult, with_causes};
 use super::follower::Follower;
-use super::intake::{self, IntakeError, IntakeLimits, unverified_statement};
+use super::intake::{self, IntakeError, IntakeLimits};
 use super::neighbours::{BundleOffers, PieceReader};
 use super::source::{SourceServer, is_not_found};
 use crate::store::disk::{self, FileResult, MirrorFileError};
@@ -32,6 +34,7 @@ const NEIGHBOUR_EVIDENCE_BYTES_MAX: u64 = 16 << 20;
 
 /// A closing whose bundle is wanted.
 struct WantedBundle<'w> {
+    listed: Decision,
     certificate: &'w StoredCertificate,
     checkpoint: Option<BundleCheckpoint>,
 }
@@ -103,6 +106,7 @@ impl Follower {
             return Ok(true);
         }
         let wanted = WantedBundle {
+            listed: closing.listed.clone(),
             certificate: &certificate,
             checkpoint: entry.map(|_| self.checkpoint_for(statement)).transpose()?,
         };
@@ -243,17 +247,20 @@ impl Follower {
         Ok(None)
     }
 
-    /// Returns the bundle, or what the mirror has in its place. It is invalid only if no server has a valid one.
+    /// Returns the bundle, or what the mirror has in its place. It is invalid or withheld only if no server has a valid one.
     fn copy_from_source(
         &mut self,
         wanted: &WantedBundle<'_>,
         servers: &[SourceServer],
     ) -> SyncResult<Result<RecountedFile, ClosingContent>> {
-        let (mut invalid, mut failed) = (None, FirstError::default());
+        let (mut missing, mut failed) = (None, FirstError::default());
         for server in servers {
             match failed.keep(self.copy_from_server(wanted, server))? {
                 Some(Err(content @ ClosingContent::Missing(MissingBundle::Invalid { .. }))) => {
-                    invalid = Some(content);
+                    missing = Some(content);
+                }
+                Some(Err(content @ ClosingContent::Missing(MissingBundle::Withheld))) => {
+                    missing.get_or_insert(content);
                 }
                 Some(found) => {
                     self.state.downloads.from_source += u64::from(found.is_ok());
@@ -263,9 +270,7 @@ impl Follower {
             }
         }
         failed.finish()?;
-        Ok(Err(
-            invalid.expect("every server has sent an invalid bundle")
-        ))
+        Ok(Err(missing.expect("there is a server")))
     }
 
     fn copy_from_server(
@@ -273,17 +278,33 @@ impl Follower {
         wanted: &WantedBundle<'_>,
         server: &SourceServer,
     ) -> SyncResult<Result<RecountedFile, ClosingContent>> {
-        let statement = &wanted.certificate.statement;
+        let (first, second) = server.bundles(&wanted.certificate.statement);
+        match (self.copy_from_target(wanted, server, &first)?, second) {
+            (Err(ClosingContent::Missing(MissingBundle::Invalid { .. })), Some(second)) => {
+                self.copy_from_target(wanted, server, &second)
+            }
+            (found, _) => Ok(found),
+        }
+    }
+
+    fn copy_from_target(
+        &self,
+        wanted: &WantedBundle<'_>,
+        server: &SourceServer,
+        target: &Target<Raw>,
+    ) -> SyncResult<Result<RecountedFile, ClosingContent>> {
         let missing = ClosingContent::Missing;
-        let mut stream = match self
-            .network
-            .wait(server.client.download(&server.bundle(statement)))?
-        {
+        let mut stream = match self.network.wait(server.client.download(target))? {
             Ok(stream) => stream,
             Err(error) => {
                 return Ok(Err(match error.refusal() {
                     Some("erased") => ClosingContent::Erased,
-                    Some("superseded") => ClosingContent::Superseded,
+                    Some("superseded") if self.has_successor(&wanted.listed)? => {
+                        ClosingContent::Superseded
+                    }
+                    Some("superseded") => missing(MissingBundle::Invalid {
+                        reason: "no certificate says that it is superseded".to_owned(),
+                    }),
                     Some("withheld") => missing(MissingBundle::Withheld),
                     _ => return Err(error.into()),
                 }));
@@ -294,10 +315,6 @@ impl Follower {
             let piece = network.wait(stream.next()).map_err(io::Error::other)?;
             piece.map_err(io::Error::other)
         });
-        let is_later = |envelope: &str| {
-            let other = unverified_statement(envelope.as_bytes());
-            other.is_some_and(|other| other.ordinal > statement.ordinal)
-        };
         Ok(Err(
             match self.receive(&mut download, wanted, u64::MAX)? {
                 Ok(found) => return Ok(Ok(found)),
@@ -311,7 +328,12 @@ impl Follower {
                 Err(IntakeError::TooLarge) => missing(MissingBundle::TooLarge {
                     bytes_max: self.settings.bundle_bytes_max,
                 }),
-                Err(IntakeError::OtherClosing(other)) if is_later(&other) => {
+                Err(IntakeError::OtherClosing(other))
+                    if replaces(
+                        &self.verified(server, other.as_bytes())?.statement,
+                        &wanted.listed,
+                    ) =>
+                {
                     ClosingContent::Superseded
                 }
                 Err(error) => missing(MissingBundle::Invalid {

@@ -4,16 +4,13 @@
 //! the mirror first walks back and keeps only the cursors, and then reads the pages again from the oldest. That needs
 //! memory for one page.
 
-use std::cmp::Ordering;
-
 use aegis_answers::results::{DECISIONS, Decision};
-use aegis_ledger::Outcome;
-use aegis_verify::{EpochError, SignedHistory};
+use aegis_verify::SignedHistory;
 
-use super::error::{SyncError, SyncResult};
+use super::certificates::{CertificateAnswer, check_listed};
+use super::error::SyncResult;
 use super::follower::Follower;
-use super::intake::unverified_statement;
-use super::source::{SourceServer, is_not_found};
+use super::source::SourceServer;
 use crate::store::disk::FileResult;
 use crate::store::records::{
     ClosingContent, MissingBundle, NO_TITLE, StoredCertificate, StoredClosing,
@@ -30,13 +27,7 @@ pub(super) struct ListReading {
     /// The ordinal of the last closing that was read.
     last: u64,
     uncertified_from: Option<u64>,
-}
-
-/// What a server answers when it is asked for the certificate of a closing.
-enum CertificateAnswer {
-    Found(Box<StoredCertificate>),
-    Superseded,
-    Absent,
+    is_held_back: bool,
 }
 
 impl Follower {
@@ -57,6 +48,7 @@ impl Follower {
             stored: rereads.then(|| copy.closings.ascending()).transpose()?,
             last: 0,
             uncertified_from: None,
+            is_held_back: false,
         };
         let (newest, cursor) = self.read_page(server, DECISIONS.target(), None)?;
         let top = newest.first().map_or(0, |listed| listed.ordinal);
@@ -130,11 +122,13 @@ impl Follower {
             None => reading.last.max(before),
         };
         let is_same = through == copy.position.listed_through
-            && reading.uncertified_from == copy.position.uncertified_from;
+            && reading.uncertified_from == copy.position.uncertified_from
+            && reading.is_held_back == copy.position.is_held_back;
         if is_whole || !is_same {
             copy.save(|position| {
                 position.listed_through = through;
                 position.uncertified_from = reading.uncertified_from;
+                position.is_held_back = reading.is_held_back;
                 position.is_filled |= is_whole;
             })?;
         }
@@ -155,9 +149,13 @@ impl Follower {
         self.network.check_running()?;
         self.withdraw_unlisted(server, ordinal, reading)?;
         reading.last = ordinal;
-        match self.state.current.closings.get(ordinal)? {
-            Some(stored) if stored.is(&listed) => {
-                Ok(self.renew(stored, listed, reading.stored.is_some())?)
+        let is_certified = listed.certified;
+        let taken = match self.state.current.closings.get(ordinal)? {
+            Some(stored) if stored.is(&listed) => self.revisit(server, stored, listed, reading),
+            // Only a source's word has named that closing.
+            Some(stored) if stored.certificate.is_none() => {
+                self.state.current.closings.disown(&stored)?;
+                self.add(server, listed, reading)
             }
             Some(_) => {
                 if let CertificateAnswer::Found(other) = self.fetch_certificate(server, &listed)? {
@@ -167,7 +165,37 @@ impl Follower {
             }
             None if ordinal < self.first_certified() => Ok(()),
             None => self.add(server, listed, reading),
+        };
+        reading.is_held_back |= is_certified && reading.uncertified_from.is_some();
+        taken
+    }
+
+    /// Compares a stored closing with the list. Earlier versions took a source's word that a closing was superseded, so
+    /// a reading of the whole list asks for it again.
+    fn revisit(
+        &mut self,
+        server: &SourceServer,
+        stored: StoredClosing,
+        listed: Decision,
+        reading: &mut ListReading,
+    ) -> SyncResult<()> {
+        let is_whole = reading.stored.is_some();
+        if let Some(statement) = stored.statement() {
+            check_listed(server, &listed, statement)?;
         }
+        if is_whole
+            && matches!(stored.content, ClosingContent::Superseded)
+            && !self.has_successor(&listed)?
+        {
+            let closings = &mut self.state.current.closings;
+            if stored.certificate.is_some() {
+                closings.queue.put(listed.ordinal, &())?;
+                return Ok(closings.update(stored, ClosingContent::Waiting)?);
+            }
+            closings.disown(&stored)?;
+            return self.add(server, listed, reading);
+        }
+        Ok(self.renew(stored, listed, is_whole)?)
     }
 
     /// Closings from before the cluster had a committee never get a certificate.
@@ -243,61 +271,6 @@ impl Follower {
             }
         }
         Ok(false)
-    }
-
-    fn fetch_certificate(
-        &self,
-        server: &SourceServer,
-        listed: &Decision,
-    ) -> SyncResult<CertificateAnswer> {
-        let target = server.certificate(listed);
-        let mut fetched = self.network.wait(server.client.fetch(&target))?;
-        // A proposal whose voting never opened has no round on a node.
-        let may_be_unopened = matches!(
-            listed.outcome.known(),
-            Some(Outcome::Cancelled | Outcome::Expired)
-        );
-        if may_be_unopened && !server.is_mirror() && fetched.as_ref().is_err_and(is_not_found) {
-            let last = server.client.certificate(listed.proposal_id, None);
-            fetched = self.network.wait(last)?;
-        }
-        let body = match fetched {
-            Ok(answer) => answer.body,
-            Err(error) if error.refusal() == Some("superseded") => {
-                return Ok(CertificateAnswer::Superseded);
-            }
-            Err(error) if is_not_found(&error) => return Ok(CertificateAnswer::Absent),
-            Err(error) => return Err(error.into()),
-        };
-        // A later closing can have a later committee. Its certificate is verified when the list comes to it.
-        match unverified_statement(&body).map(|it| it.ordinal.0.cmp(&listed.ordinal)) {
-            Some(Ordering::Greater) => return Ok(CertificateAnswer::Superseded),
-            Some(Ordering::Less) => return Ok(CertificateAnswer::Absent),
-            Some(Ordering::Equal) | None => {}
-        }
-        let decision = match self.state.current.committees.epochs().verify(&body) {
-            Ok(decision) => decision,
-            Err(EpochError::Unknown { epoch, .. }) => {
-                return Err(SyncError::UnknownEpoch { epoch });
-            }
-            Err(error) => return Err(server.sent_invalid("a certificate", &error)),
-        };
-        let (it, committee) = (decision.statement, &decision.committee.committee);
-        let certified = (it.proposal, it.round, it.index.0, it.closed_at);
-        if certified
-            != (
-                *listed.proposal_id,
-                listed.round,
-                listed.index,
-                listed.closed_at.0,
-            )
-        {
-            return Err(server.sent("a list of decisions", "it differs from the certificates"));
-        }
-        Ok(CertificateAnswer::Found(Box::new(StoredCertificate {
-            envelope: decision.certificate.to_envelope(committee),
-            statement: it,
-        })))
     }
 
     fn follow_committee(

@@ -15,6 +15,7 @@
 //! The [`Follower`](follower::Follower) runs on a thread of its own, since it mostly counts and writes files.
 
 mod bundles;
+mod certificates;
 mod erasures;
 pub(crate) mod error;
 pub(crate) mod follower;

@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use aegis_crypto::Digest;
 use aegis_gossip::Interval;
 use jiff::Timestamp;
 
@@ -72,14 +73,41 @@ impl Follower {
         self.remove_forgotten()?;
         let mut servers = self.choose_servers()?;
         self.follow_incarnation(servers[0].incarnation)?;
-        let mut failed = FirstError::default();
+        let (mut failed, mut is_synced) = (FirstError::default(), false);
         for _ in 0..servers.len() {
-            if failed.keep(self.sync_with(&servers))?.is_some() {
-                return Ok(());
+            is_synced |= failed.keep(self.sync_with(&servers))?.is_some();
+            if is_synced && !self.state.current.position.is_held_back {
+                break;
             }
             servers.rotate_left(1);
         }
-        failed.finish()
+        if is_synced { Ok(()) } else { failed.finish() }
+    }
+
+    /// Continues the interval between readings of the whole list from the last run. Other sources may list more, and a missing
+    /// bundle is asked for only in such a reading.
+    pub(crate) fn plan_rereading(&mut self) {
+        let (copy, now) = (&self.state.current, Timestamp::now());
+        let counts = copy.counts();
+        let is_due = self.settings.rereads
+            || !copy.position.is_filled
+            || counts.invalid + counts.too_large > 0;
+        let last = copy
+            .position
+            .reread
+            .filter(|(_, sources)| !is_due && *sources == self.sources());
+        let age = last.and_then(|(at, _)| Duration::try_from(now.duration_since(at)).ok());
+        self.reread_at += age.map_or(Duration::ZERO, |age| REREAD_INTERVAL.saturating_sub(age));
+    }
+
+    fn sources(&self) -> Digest {
+        Digest::of(
+            self.settings
+                .source
+                .endpoints()
+                .collect::<Vec<_>>()
+                .join(","),
+        )
     }
 
     /// Syncs with the first of the servers. The others help out with checkpoints and bundles.
@@ -93,11 +121,22 @@ impl Follower {
             Err(error) => return Err(error),
         }
         let mut failed = FirstError::default();
+        let changes = self.state.current.committees.changes().len();
         if let Some(list) = failed.keep(self.read_list(server, rereads))? {
             if rereads {
                 self.reread_at = started + REREAD_INTERVAL;
+                let reread = Some((Timestamp::now(), self.sources()));
+                self.state
+                    .current
+                    .save(|position| position.reread = reread)?;
             } else if list.has_missed_rounds {
                 failed.keep(self.read_list(server, true))?;
+            }
+            // A new committee may have signed the certificate that replaces a missing one.
+            if self.state.current.position.is_held_back
+                && self.state.current.committees.changes().len() > changes
+            {
+                failed.keep(self.read_list(server, false))?;
             }
             self.find_lost()?;
         }
@@ -109,6 +148,7 @@ impl Follower {
         failed.finish()?;
         Ok(self.state.current.save(|position| {
             position.index = server.index;
+            position.lost_at_source = servers.iter().map(|it| it.lost).max().unwrap_or(0);
             position.synced_at = Some(Timestamp::now());
             position.cluster_url.clone_from(&server.cluster_url);
         })?)

@@ -28,6 +28,8 @@ pub(super) struct SourceServer {
     /// The log index that the server has reached.
     pub(super) index: u64,
     pub(super) cluster_url: Option<String>,
+    /// The number of decisions that a mirror has seen a restore lose.
+    pub(super) lost: u64,
 }
 
 impl SourceServer {
@@ -44,6 +46,7 @@ impl SourceServer {
                     incarnation: status.incarnation,
                     index: status.applied_index,
                     cluster_url: status.public_url,
+                    lost: 0,
                 };
                 (status.cluster_id, server)
             }
@@ -62,6 +65,7 @@ impl SourceServer {
                     incarnation: status.incarnation,
                     index: status.index,
                     cluster_url: status.cluster_url,
+                    lost: status.lost.count,
                 };
                 (status.cluster_id, server)
             }
@@ -81,20 +85,31 @@ impl SourceServer {
         self.listed_through.is_some()
     }
 
-    /// A node finds a certificate by its round, and has only the last one of each.
-    pub(super) fn certificate(&self, listed: &results::Decision) -> Target<Raw> {
-        match self.is_mirror() {
-            true => paths::closing_file(self.incarnation, listed.ordinal, "certificate"),
-            false => (results::CERTIFICATE.of(listed.proposal_id)).with("round", listed.round),
-        }
+    /// The places at which a server may have the certificate of a closing, or of one that replaces it. A node has one for
+    /// each round, and the last one of the proposal. They differ if an approved proposal was cancelled.
+    pub(super) fn certificates(
+        &self,
+        listed: &results::Decision,
+    ) -> impl Iterator<Item = Target<Raw>> + use<> {
+        let own = self
+            .is_mirror()
+            .then(|| paths::closing_file(self.incarnation, listed.ordinal, "certificate"));
+        let last = || results::CERTIFICATE.of(listed.proposal_id);
+        own.into_iter()
+            .chain([last().with("round", listed.round), last()])
     }
 
-    /// A proposal whose voting never opened has no round on a node.
-    pub(super) fn bundle(&self, statement: &Statement) -> Target<Raw> {
-        let round = statement.voting.as_ref().map(|_| statement.round);
-        match self.is_mirror() {
-            true => paths::closing_file(self.incarnation, statement.ordinal.0, "bundle"),
-            false => (results::BUNDLE.of(statement.proposal)).with_some("round", round),
+    /// The first place at which a server may have a bundle, and the second one. A proposal whose voting never opened has no
+    /// round on a node.
+    pub(super) fn bundles(&self, statement: &Statement) -> (Target<Raw>, Option<Target<Raw>>) {
+        let last = || results::BUNDLE.of(statement.proposal);
+        match (self.is_mirror(), &statement.voting) {
+            (true, _) => (
+                paths::closing_file(self.incarnation, statement.ordinal.0, "bundle"),
+                None,
+            ),
+            (false, Some(_)) => (last().with("round", statement.round), Some(last())),
+            (false, None) => (last(), None),
         }
     }
 

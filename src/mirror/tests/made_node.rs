@@ -19,7 +19,7 @@ use crate::problem::problem;
 const PAGE_ITEMS: usize = 3;
 const STATUS: &str = include_str!("../../../tests/data/released/9009866/answers/status.json");
 
-type AnswerDamage = Box<dyn FnMut(&mut Vec<u8>) + Send>;
+pub(super) type AnswerDamage = Box<dyn FnMut(&mut Vec<u8>) + Send>;
 
 #[derive(Default)]
 pub(super) struct NodeContent {

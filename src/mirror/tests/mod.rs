@@ -1,5 +1,6 @@
 //! Whole mirrors, with nodes and neighbours that do what real ones rarely do.
 
+mod lies;
 mod made_node;
 
 use std::path::Path;
@@ -34,6 +35,7 @@ struct MirrorRun {
     from: Vec<String>,
     peers: Vec<String>,
     bundle_bytes_max: u64,
+    rereads: bool,
 }
 
 impl MirrorRun {
@@ -46,6 +48,7 @@ impl MirrorRun {
             from: vec![node.url.clone()],
             peers: Vec::new(),
             bundle_bytes_max: 1 << 20,
+            rereads: true,
         }
     }
 
@@ -56,6 +59,7 @@ impl MirrorRun {
             source: Client::new(&self.from, None, None, Duration::from_mins(1)).unwrap(),
             dir: self.dir.path().to_owned(),
             bundle_bytes_max: self.bundle_bytes_max,
+            rereads: self.rereads,
             accepted_restores: Vec::new(),
         };
         let gossip = GossipSettings {

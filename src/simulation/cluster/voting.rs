@@ -8,6 +8,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{AGENTS, Answer, Cluster};
+use crate::order::{CLUB_KEYS, CLUB_MEMBERS};
 
 /// Everything that the voters of a round sign.
 #[derive(Clone, Debug, Deserialize)]
@@ -39,15 +40,33 @@ impl Cluster {
 
     /// Registers the agents `a1` to `a<count>` with the registrar's attestation.
     pub fn attest(&mut self, count: u32) {
+        self.attest_with_prefix("", 0, count);
+    }
+
+    /// Creates a public space with attested members, and returns its id.
+    pub fn found_club(&mut self) -> String {
+        self.cli_ok("space create club --public");
+        let space = self.get(1, "/spaces/club").is(200)["id"]
+            .as_str()
+            .unwrap()
+            .to_owned();
+        self.attest_with_prefix(&format!("{space}."), CLUB_KEYS, CLUB_MEMBERS);
+        space
+    }
+
+    fn attest_with_prefix(&mut self, prefix: &str, first_key: u32, count: u32) {
         let registrar = SecretKey::from_pem(&self.read("c/operator/registrar.pem")).unwrap();
         let aud = self.genesis().cluster_id();
         let agents = Vec::from_iter((1..=count).map(|n| {
-            let (id, jwk) = (format!("a{n}"), Jwk::from(secret(n).public()));
+            let (id, jwk) = (
+                format!("{prefix}a{n}"),
+                Jwk::from(secret(first_key + n).public()),
+            );
             let claims =
                 json!({"aud": aud, "agent_id": id, "type": "llm", "weight": 1, "jwk": jwk});
             let sign = |key| jws::sign(Typ::REGISTRATION, key, &claims).unwrap();
             json!({"agent_id": id, "name": format!("Agent {n}"), "type": "llm", "public_key": jwk,
-                   "attestation": sign(&registrar), "proof": sign(&secret(n))})
+                   "attestation": sign(&registrar), "proof": sign(&secret(first_key + n))})
         }));
         let body = self
             .post(1, "/agents/batch", &json!({"agents": agents}))

@@ -5,14 +5,16 @@ use std::time::Duration;
 
 use aegis_client::encryption::{CommitteeSource, to_sign};
 use aegis_client::{CheckedBallotForm, Client, ClientError, Signer, VoterInput};
-use aegis_ledger::Choice;
+use aegis_crypto::SecretKey;
+use aegis_ledger::acts::Delegate;
+use aegis_ledger::{AgentId, Choice, DelegationScope, Principal};
 use aegis_sim::random::Random;
 use aegis_simulation::fact::{Ballot, Fact};
-use aegis_simulation::order::{AGENTS, Load};
+use aegis_simulation::order::{AGENTS, CLUB_KEYS, CLUB_MEMBERS, Load};
 use aegis_testkit::{id, secret};
 use anyhow::{Result, anyhow};
-use futures::future::join_all;
-use serde_json::json;
+use futures::future::{join, join_all};
+use serde_json::{Value, json};
 use tokio::runtime::Builder;
 use tokio::time::{Instant, sleep};
 
@@ -32,11 +34,12 @@ pub(crate) fn run(load: &Load) -> Result<()> {
         random: RefCell::new(Random::new(load.seed)),
         acknowledged: Cell::new(0),
     };
-    runtime.block_on(join_all(
-        (1..=AUTHORS).map(|author| clients.propose_often(author)),
-    ));
+    let authors = join_all((1..=AUTHORS).map(|author| clients.propose_often(author)));
+    runtime.block_on(join(authors, clients.leave_club()));
     Ok(())
 }
+
+type Agent = (AgentId, SecretKey);
 
 struct Clients<'l> {
     load: &'l Load,
@@ -86,7 +89,79 @@ impl Clients<'_> {
         if self.load.secret_votes && self.draw(1, 8) == 1 {
             document["metadata"] = json!({"aegis": {"results": "secret"}});
         }
-        let (id, key) = (&id(author), &secret(author));
+        self.submit(&(id(author), secret(author)), title, &document)
+            .await
+    }
+
+    /// In each vote, a member who has delegated leaves before or after the ballot of its delegate.
+    async fn leave_club(&self) {
+        let Some(club) = &self.load.club else {
+            return;
+        };
+        let member = |n| {
+            (
+                format!("{club}.a{n}").parse().unwrap(),
+                secret(CLUB_KEYS + n),
+            )
+        };
+        let ends_at = Instant::now() + self.load.duration;
+        for leaver in (3..=CLUB_MEMBERS).take_while(|_| Instant::now() < ends_at) {
+            self.pause(
+                u64::try_from(self.load.duration.as_millis()).unwrap() / u64::from(CLUB_MEMBERS),
+            )
+            .await;
+            report_failure(
+                self.leave_during_vote(club, [1, 2, leaver].map(member))
+                    .await,
+            );
+        }
+    }
+
+    async fn leave_during_vote(
+        &self,
+        club: &str,
+        [delegate, opponent, leaver]: [Agent; 3],
+    ) -> Result<(), ClientError> {
+        let client = self.through_any_node();
+        let signer = client
+            .signing_rules()
+            .await?
+            .signer(Principal::Agent(leaver.0.clone()), &leaver.1);
+        let act = Delegate {
+            scope: DelegationScope::All,
+            to: delegate.0.clone(),
+        };
+        client.act(act.into(), Some(&signer)).await?;
+        let title = format!("Motion before {} leaves", leaver.0);
+        let document = json!({
+            "title": title, "description": "", "type": "decision", "content": {}, "open": true, "voting_period_s": 20,
+            "space": club, "electorate": [delegate.0, opponent.0, leaver.0],
+        });
+        let proposal = self.submit(&opponent, title, &document).await?;
+        let is_approved = self.draw(0, 1) == 1;
+        let mut rounds = vec![self.cast(&proposal, &opponent, Choice::Against).await?];
+        if is_approved {
+            rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
+        }
+        client.remove_agent(&leaver.0, Some(&signer)).await?;
+        if !is_approved {
+            rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
+        }
+        if rounds == [1, 1] {
+            report(Fact::Foreseen {
+                proposal,
+                is_approved,
+            });
+        }
+        Ok(())
+    }
+
+    async fn submit(
+        &self,
+        (id, key): &Agent,
+        title: String,
+        document: &Value,
+    ) -> Result<String, ClientError> {
         let (client, document) = (self.through_any_node(), document.to_string());
         let submitted = client.submit_signed(&document, Signer { id, key }).await?;
         let proposal = submitted.proposal_id.to_string();
@@ -104,9 +179,21 @@ impl Clients<'_> {
     }
 
     async fn vote(&self, proposal: &str, voter: u32) -> Result<(), ClientError> {
-        let (id, key, client) = (&id(voter), &secret(voter), self.through_any_node());
         let choices = [Choice::For, Choice::For, Choice::Against, Choice::Abstain];
         let choice = *self.random.borrow_mut().pick(&choices).unwrap();
+        self.cast(proposal, &(id(voter), secret(voter)), choice)
+            .await
+            .map(drop)
+    }
+
+    /// Returns the round in which the ballot was accepted.
+    async fn cast(
+        &self,
+        proposal: &str,
+        (id, key): &Agent,
+        choice: Choice,
+    ) -> Result<u32, ClientError> {
+        let client = self.through_any_node();
         let form = CheckedBallotForm::read(&client, proposal).await?;
         let mut input = VoterInput::plain(choice);
         input.said = to_sign(&client, &form, id, input.said, || {
@@ -123,7 +210,7 @@ impl Clients<'_> {
         Signer { id, key }.cast(&client, &form.form, &input).await?;
         report(Fact::Cast(ballot));
         self.acknowledged.update(|count| count + 1);
-        Ok(())
+        Ok(form.form.round)
     }
 
     async fn read(&self, proposal: &str) -> Result<(), ClientError> {

@@ -12,6 +12,8 @@ pub struct ClientHistory {
     /// Each ballot with the time at which it was sent.
     pub sent: Vec<(u64, Ballot)>,
     pub acknowledged: Vec<Ballot>,
+    /// For votes in the club: whether they must be approved.
+    pub foreseen: BTreeMap<String, bool>,
 }
 
 impl ClientHistory {
@@ -22,6 +24,12 @@ impl ClientHistory {
             }
             Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
+            Fact::Foreseen {
+                proposal,
+                is_approved,
+            } => {
+                self.foreseen.insert(proposal.clone(), *is_approved);
+            }
             Fact::Read {
                 after,
                 proposal,

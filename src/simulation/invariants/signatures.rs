@@ -9,7 +9,7 @@ use aegis_ledger::{Outcome, ProposalNo, Statement};
 
 use super::{Invariant, require_same};
 use crate::fact::LogLine;
-use crate::order::AGENTS;
+use crate::order::{AGENTS, CLUB_ELECTORS};
 use crate::world::Host;
 
 /// SECURITY.md allows a leader to end a vote this much too early.
@@ -90,8 +90,9 @@ impl Signatures {
                 .voting
                 .as_ref()
                 .map_or(AGENTS.into(), |it| it.electorate_size);
-            let cuts_nobody_off =
-                statement.ballots_count == electors || statement.outcome == Outcome::Contested;
+            let cuts_nobody_off = statement.ballots_count
+                >= electors - u64::from(electors == CLUB_ELECTORS)
+                || statement.outcome == Outcome::Contested;
             let is_in_time = early_ms <= EARLY_MS_MAX || cuts_nobody_off;
             Invariant::OneResult.require(is_in_time, || {
                 format!("{text} is certified {early_ms} ms too early")

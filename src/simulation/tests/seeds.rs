@@ -51,6 +51,14 @@ fn the_invariants_hold_for_some_seeds() {
 }
 
 #[test]
+fn members_leave_before_and_after_the_ballots_of_their_delegates() {
+    let trace = trace(calm_plan(1), 20);
+    for line in ["must be approved", "must not be approved"] {
+        assert!(trace.contains(line), "there is no line with `{line}`");
+    }
+}
+
+#[test]
 fn the_same_seed_gives_the_same_trace() {
     let plan = Plan {
         kept_entries: 5,

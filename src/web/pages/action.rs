@@ -1,10 +1,11 @@
 //! The action that approvers are asked to approve.
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_answers::proposals::Proposal;
+use aegis_answers::proposals::{self, Proposal};
 use aegis_explain::approval::{COMMAND, command_line, named, word};
 use aegis_explain::capitalised;
-use aegis_explain::signing::SubjectWords;
+use aegis_explain::signing::{self, SubjectWords, definition_in, signer_of};
+use aegis_ledger::{Document, ProposalNo, SignerDefinition};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use serde_json::{Map, Value};
@@ -39,13 +40,18 @@ pub(super) struct ActionView {
 impl HtmlSafe for ActionView {}
 
 impl ActionView {
-    pub(super) async fn read(api: &dyn Api, approval: &ApprovalDetails) -> Result<Self, ApiError> {
-        if let Some(subject) = SubjectWords::of_approval(approval) {
-            return Self::of_signer(api, subject).await;
+    pub(super) async fn read(
+        api: &dyn Api,
+        approval: &ApprovalDetails,
+        proposal: &Proposal,
+    ) -> Result<Self, ApiError> {
+        let present = replaced_definition(api, proposal).await?;
+        if let Some(subject) = SubjectWords::of_approval(approval, present.as_ref()) {
+            return Self::of_signer(api, subject, present.is_some()).await;
         }
         Ok(match approval.action_fields() {
             Ok(fields) => Self::of(fields),
-            // A number can be too large to parse. The approvers then see the exact text.
+            // Only a faulty node sends an action that is no object.
             Err(_) => Self {
                 shown: vec![("Action".to_owned(), approval.action.get().to_owned())],
                 ..Self::default()
@@ -58,13 +64,26 @@ impl ActionView {
         api: &dyn Api,
         proposal: &Proposal,
     ) -> Result<Option<Self>, ApiError> {
-        match SubjectWords::of_decision(proposal) {
-            Some(subject) => Self::of_signer(api, subject).await.map(Some),
+        let present = replaced_definition(api, proposal).await?;
+        match SubjectWords::of_decision(proposal, present.as_ref()) {
+            Some(subject) => Self::of_signer(api, subject, present.is_some())
+                .await
+                .map(Some),
             None => Ok(None),
         }
     }
 
-    async fn of_signer(api: &dyn Api, subject: SubjectWords) -> Result<Self, ApiError> {
+    async fn of_signer(
+        api: &dyn Api,
+        mut subject: SubjectWords,
+        is_compared: bool,
+    ) -> Result<Self, ApiError> {
+        subject.facts.extend(is_compared.then(|| {
+            (
+                "compared with",
+                "the present definition, as the node reports it".to_owned(),
+            )
+        }));
         let names = Names::read(api, &subject.people).await?;
         let mut people: Vec<_> = subject.people.iter().map(|id| names.of(id)).collect();
         people.sort();
@@ -101,6 +120,32 @@ impl ActionView {
             .extend(others.map(|(name, value)| (named(name), written(value))));
         view
     }
+}
+
+/// Reads the definition that a proposal replaces, if it changes a signer.
+async fn replaced_definition(
+    api: &dyn Api,
+    proposal: &Proposal,
+) -> Result<Option<SignerDefinition>, ApiError> {
+    if signer_of(proposal).is_none() {
+        return Ok(None);
+    }
+    let document = async |id: ProposalNo| {
+        let text = api.get(&proposals::DOCUMENT.of(id)).await?;
+        Ok::<_, ApiError>(Document::read(&String::from_utf8_lossy(&text)).ok())
+    };
+    let Some(replaced) = document(*proposal.proposal_id)
+        .await?
+        .as_ref()
+        .and_then(signing::replaced_definition)
+    else {
+        return Ok(None);
+    };
+    Ok(document(replaced)
+        .await?
+        .as_ref()
+        .and_then(definition_in)
+        .map(|(_, definition)| definition))
 }
 
 /// Writes a text as it is, a list as for a shell, and an object with a line for each field.

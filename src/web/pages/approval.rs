@@ -1,10 +1,13 @@
 //! A request for approval, with exactly the action that is to be approved.
 
 use aegis_answers::approvals::{self, ApprovalDetails};
+use aegis_answers::bundle;
 use aegis_answers::governance;
 use aegis_answers::proposals::Proposal;
 use aegis_explain::approval::ApprovalEnding;
 use aegis_explain::sentence;
+use aegis_explain::signing::signer_of;
+use aegis_ledger::Principal;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Approval, Lapse};
 use askama::Template;
@@ -31,6 +34,8 @@ struct ApprovalPage {
     id: String,
     approval: ApprovalDetails,
     requester: Person,
+    /// While an agent's request takes answers: whether the node has that agent's signature.
+    is_signed: Option<bool>,
     mark: StateMark,
     /// Says how many have approved, or why the request has ended.
     progress: String,
@@ -82,6 +87,7 @@ pub(super) async fn page(
         description: proposal.description.clone(),
         requester: request.requester,
         action: request.action,
+        signer: signer_of(&proposal),
         ..read(api, approvals::READ.of(id)).await?
     };
     let takes_answers = proposal.takes_ballots() && approval.status == ApprovalStatus::Pending;
@@ -122,13 +128,20 @@ pub(super) async fn page(
         .chain(reporter.as_deref())
         .chain([approval.requester.as_str()]);
     let names = Names::read(api, ids).await?;
-    let action = ActionView::read(api, &approval).await?;
+    let action = ActionView::read(api, &approval, &proposal).await?;
     let is_running =
         approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
     let is_usable = matches!(
         approval.status.known(),
         Some(ApprovalStatus::Pending | ApprovalStatus::Approved)
     );
+    let is_signed = match Principal::named(&approval.requester) {
+        Ok(Principal::Agent(_)) if takes_answers => {
+            let signature = read_if_visible(api, bundle::AUTHOR_SIGNATURE.of(id)).await?;
+            Some(signature.is_some_and(|it| it.author.is_some()))
+        }
+        _ => None,
+    };
     let until = approval.until.timestamp();
     let (mark, progress) = state(&approval, &proposal);
     let advice = match takes_answers {
@@ -138,6 +151,7 @@ pub(super) async fn page(
     let page = ApprovalPage {
         id: id.to_string(),
         requester: names.of(&approval.requester),
+        is_signed,
         mark,
         progress,
         until: takes_answers.then(|| (Moment(until), time_left(until, Timestamp::now()))),

@@ -291,6 +291,11 @@ async fn approvals(
         return Ok(None);
     };
     let absent = visible_items(api, votes::NON_VOTERS.of(id).largest_pages().stale()).await?;
+    // The ballot that counts for such an elector can be an earlier one of the delegate.
+    let has_departures = results.departed.is_some() || !results.made_readers.is_empty();
+    if has_departures && absent.iter().any(|it| it.counted_through.is_some()) {
+        return Ok(None);
+    }
     let delegates = absent.iter().filter_map(|it| it.counted_through.as_ref());
     let voters: Vec<&AgentId> = delegates
         .chain(cast.votes.iter().map(|vote| &vote.voter))

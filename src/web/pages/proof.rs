@@ -11,7 +11,6 @@ use askama::filters::HtmlSafe;
 use serde_json::Value;
 
 use super::outcome::is_approved;
-use super::signed::is_document_of;
 use crate::api::{Api, ApiError, RecountVerdict};
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -155,7 +154,7 @@ fn difference(
 ) -> Option<&'static str> {
     let has_text = statement.proposal == *proposal.proposal_id
         && statement.proposal_digest == Digest::of(document)
-        && is_document_of(document, proposal);
+        && proposal.is_of(document);
     let counted: Value = serde_json::from_str(result).expect("a result is JSON");
     let state = &proposal.state;
     // A decision can be cancelled later.

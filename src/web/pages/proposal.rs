@@ -2,6 +2,7 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
+use aegis_explain::ignored_delegations;
 use aegis_explain::results::later_round;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
@@ -146,6 +147,8 @@ pub(super) async fn page(
     }
     if proposal.takes_ballots() {
         let voting = SignedTexts::read(api, &proposal).await?;
+        page.remarks
+            .extend(voting.effect().remark().as_deref().map(sentence));
         let progress = VotingProgress::read(api, &proposal).await?;
         let shown_elsewhere: &[&str] = match page.description.is_empty() {
             true => &["title", "justification"],
@@ -260,6 +263,12 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         round,
         chosen,
         secret,
+        proposal.state.ignored_delegations.map(|count| {
+            format!(
+                "{}. If you have delegated, vote yourself.",
+                ignored_delegations(count)
+            )
+        }),
     ]
     .into_iter()
     .flatten()

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::proposals::{
-    self, DocumentOption, PlannedReview, Proposal, SecretVoting, Voting,
-};
+use aegis_answers::proposals::{self, Proposal, SecretVoting, Voting};
 use aegis_crypto::{Digest, canonicalize};
+use aegis_explain::DocumentEffect;
 use aegis_ledger::Terms;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -35,7 +34,7 @@ impl SignedTexts {
             let voting: Voting = read(api, proposals::VOTING.of(id)).await?;
             (voting.document, voting.terms)
         };
-        match is_document_of(document.as_bytes(), proposal) {
+        match proposal.is_of(document.as_bytes()) {
             true => Ok(Self { document, terms }),
             false => Err(ApiError {
                 status: 409,
@@ -43,6 +42,10 @@ impl SignedTexts {
                 detail: "the node shows another text than the one that you would sign".to_owned(),
             }),
         }
+    }
+
+    pub(super) fn effect(&self) -> DocumentEffect {
+        DocumentEffect::of(&self.document, None)
     }
 
     /// The voting digest, which every ballot on this text and these terms contains.
@@ -84,30 +87,6 @@ pub(super) fn parse<'a, T: Deserialize<'a>>(json: &'a str) -> Result<T, ApiError
     serde_json::from_str(json).map_err(|error| ApiError::unreadable("a signed text", &error))
 }
 
-/// Whether a document has the texts, the options and the sums that pages take from a proposal.
-pub(super) fn is_document_of(document: &[u8], proposal: &Proposal) -> bool {
-    #[derive(Deserialize)]
-    struct Shown {
-        title: String,
-        description: String,
-        justification: Option<String>,
-        r#type: String,
-        content: Box<RawValue>,
-        options: Option<Vec<DocumentOption>>,
-        budget: Option<u64>,
-    }
-    serde_json::from_slice::<Shown>(document).is_ok_and(|signed| {
-        signed.title == proposal.title
-            && signed.description == proposal.description
-            && signed.justification == proposal.justification
-            && signed.r#type == proposal.r#type.to_string()
-            && signed.content.get() == proposal.content.get()
-            && signed.options == proposal.options
-            && signed.budget == proposal.budget
-            && PlannedReview::of_document(document) == proposal.review()
-    })
-}
-
 #[cfg(test)]
 pub(super) mod tests {
     use serde_json::{Value, json};
@@ -140,7 +119,7 @@ pub(super) mod tests {
     #[test]
     fn a_node_cannot_show_other_texts_than_the_signed_ones() {
         let document = document().to_string();
-        let is_shown = |changes: &Value| is_document_of(document.as_bytes(), &proposal(changes));
+        let is_shown = |changes: &Value| proposal(changes).is_of(document.as_bytes());
         assert!(is_shown(&json!({})));
         for changes in [
             json!({"title": "Food"}),
@@ -150,6 +129,7 @@ pub(super) mod tests {
             json!({"content": {"alternatives": ["Cocoa", "Tea"]}}),
             json!({"options": [{"cost": 30, "id": "a"}, {"cost": 8, "id": "b"}]}),
             json!({"budget": 900}),
+            json!({"action": "terminate"}),
             json!({"metadata": {"review": {"expect": "No thirst"}}}),
         ] {
             assert!(!is_shown(&changes), "{changes}");

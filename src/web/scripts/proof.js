@@ -21,9 +21,9 @@ function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied
     return !(shown.winner || shown.elected || shown.tied);
   }
   const version = Number(rules.tally_version);
-  // Results name the winner from the second tally version on, and ties from the fourth.
+  // Results name the winner from the second tally version on, and ties from the fourth. The sixth is like the second.
   const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);
-  const hasTie = shown.tied === tied.join(' ') || (version < 4 && winner !== '');
+  const hasTie = shown.tied === tied.join(' ') || ((version < 4 || version === 6) && winner !== '');
   return version === 1 || (shown.winner === winner && shown.elected === elected.join(' ') && hasSeats && hasTie);
 }
 

@@ -269,7 +269,7 @@ fn client_of(context: &Context<'_>, url: &str) -> Result<Client, Failure> {
 fn save(fork: &ProvenFork, out: Option<&Path>) -> Result<PathBuf, Failure> {
     let short_id: String = fork.id.to_string().chars().take(8).collect();
     let path = out.map_or_else(|| format!("fork-{short_id}.json").into(), Path::to_owned);
-    secret::replace_public(&path, &fork.proof.to_text()).map_err(Failure::failed)?;
+    secret::replace_public(&path, fork.proof.to_text()).map_err(Failure::failed)?;
     Ok(path)
 }
 

@@ -337,6 +337,8 @@ fn approved(
         terms: Some(made::bundle_terms(terms)),
         ruling: None,
         decryption: None,
+        departures: Vec::new(),
+        author: None,
         omitted: Vec::new(),
         committee_changes: Vec::new(),
         electorate: Vec::new(),

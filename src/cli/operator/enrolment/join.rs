@@ -118,7 +118,7 @@ impl JoinedFiles {
                  variable, value, ..
              }| format!("export {variable}={value}\n"),
         );
-        secret::replace_public(&self.settings, &exports.collect::<String>())
+        secret::replace_public(&self.settings, exports.collect::<String>())
             .map_err(Failure::failed)?;
         Ok(settings)
     }

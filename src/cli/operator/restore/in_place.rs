@@ -296,7 +296,7 @@ fn last_restore(config: &Path) -> Result<u64, Failure> {
 /// Returns a warning if the file cannot be written. The configuration may be in a folder that only root can change.
 pub(super) fn record_restore(config: &Path, restored: &RestoreResult) -> Option<String> {
     let path = config.with_file_name(LAST_RESTORE);
-    let error = secret::replace_public(&path, &format!("{}\n", restored.restores)).err()?;
+    let error = secret::replace_public(&path, format!("{}\n", restored.restores)).err()?;
     Some(format!(
         "{error}, so nothing keeps this node from using the same plan or numbers again"
     ))

@@ -64,5 +64,12 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
             table.row(&[&set.name, &field, &window, &tier.over, &needs]);
         }
     }
-    context.console.line(table)
+    context.console.line(table)?;
+    let mut open = answer.sets.iter().filter(|set| set.requires_open_votes);
+    open.try_for_each(|set| {
+        context.console.line(format_args!(
+            "a vote in a tier of {} cannot be secret",
+            set.name
+        ))
+    })
 }

@@ -1,8 +1,9 @@
-//! Spaces that accept only approvals under a [rule](crate::ApprovalRuleRecord). In other spaces, a requester can name
-//! any approvers instead of a rule.
+//! What a space requires of requests: that they follow a [rule](crate::ApprovalRuleRecord), and that they are signed. By
+//! default, a requester can name any approvers, and needs only a token.
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
+use crate::decisions::demands::Demand;
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
@@ -13,7 +14,7 @@ use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::SpaceId;
+use crate::types::ids::{Name, SpaceId};
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
 
@@ -78,6 +79,45 @@ impl Operation for AllowAnyApprovers {
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
         tx.delete(Table::RuledSpaces, key::of_space(space.as_ref()));
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Accept only signed requests under a rule
+    ///
+    /// Without a signature, whoever has or can issue an agent's token can ask in its name. This applies in your own space,
+    /// to new requests.
+    RequireSignedRequests {
+        /// The name of the rule.
+        rule: Name,
+        /// Accept unsigned requests again.
+        lift: bool,
+    }
+}
+
+impl Operation for RequireSignedRequests {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Seven,
+        ..OperationSpec::new::<Self>(
+            "require_signed_requests",
+            "POST /approval-rules/signed-requests",
+            AuthorizedGroup::Owner,
+            AfterRestore::Repeated,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = ledger.own_space(caller.by);
+        let about = PermissionSubject::Space(space.as_ref());
+        Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
+        ledger.rule_in_force(space.as_ref(), &self.rule, "rule")?;
+        Demand::SignedRequests.set(tx, space.as_ref(), &self.rule, !self.lift);
         Ok(Receipt::Done)
     }
 }

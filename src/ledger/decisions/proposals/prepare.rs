@@ -4,6 +4,7 @@ use aegis_crypto::Digest;
 
 use super::{OpeningTerms, check_ethics, voting_ends};
 use crate::decisions::approval_rules::required::check_required_rule;
+use crate::decisions::demands::{Demand, is_demanded};
 use crate::decisions::tiers::ChangedWindows;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
@@ -64,13 +65,25 @@ impl Ledger {
             self.check_proposals_in(tx, space, text.len())?;
         }
         self.check_open_proposals(principal, &policy)?;
-        let for_signer = self.admit_for_signer(tx, principal, &document, &settings)?;
+        let for_signer =
+            self.admit_for_signer(tx, (principal, signature.is_some()), &document, &settings)?;
         self.check_named_electors(&document)?;
         if document.is_approval() {
             self.check_approval(principal, &document)?;
             check_required_rule(tx.archive, document.space.as_ref(), &settings)?;
         }
         self.check_rule(tx, principal, &document, &settings)?;
+        if let Some(rule) = settings.rule.as_ref().filter(|_| signature.is_none())
+            && is_demanded(
+                tx.archive,
+                document.space.as_ref(),
+                Demand::SignedRequests,
+                &rule.name,
+            )?
+        {
+            let reason = Reason::UnsignedRequest(rule.name.clone());
+            return Err(Refusal::violation("approval_rule", reason).into());
+        }
         let no = ProposalNo(self.core.proposals.saturating_add(1));
         let record = ProposalRecord {
             no,

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer};
 use super::{FullResult, NAMES_WINNER};
 use crate::count::{Schulze, Winners};
 use crate::types::ids::OptionId;
-use crate::types::level::SETTINGS_TALLY_VERSION;
+use crate::types::level::{SETTINGS_TALLY_VERSION, opening_tally_version};
 
 /// A number, which a full result contains as a string.
 #[derive(Clone, Copy)]
@@ -122,8 +122,9 @@ impl FullResult {
         elected.extend(result.winner);
         if let Some((count, rules)) = result.count.zip(result.rules) {
             let QuotedNumber(version) = rules.tally_version;
-            let may_have_winner = !elected.is_empty() || version < NAMES_WINNER.into();
-            if may_have_winner && version < SETTINGS_TALLY_VERSION.into() {
+            let version = opening_tally_version(u32::try_from(version).unwrap_or(u32::MAX));
+            let may_have_winner = !elected.is_empty() || version < NAMES_WINNER;
+            if may_have_winner && version < SETTINGS_TALLY_VERSION {
                 tied = count.tied(&rules, elected.first());
             }
         }

@@ -159,6 +159,24 @@ impl Delegations {
         }
     }
 
+    /// Lets the delegations to an agent end now. Returns their delegators and scopes, which the caller must store.
+    pub(crate) fn end_those_to(
+        &mut self,
+        to: &AgentId,
+        now: LedgerTime,
+    ) -> Vec<(AgentId, DelegationScope)> {
+        let mut ended = Vec::new();
+        for from in self.delegators.get(to).into_iter().flatten() {
+            for (scope, delegate) in self.by_delegator.get_mut(from).into_iter().flatten() {
+                if delegate.id == *to && delegate.until.is_none_or(|until| now < until) {
+                    delegate.until = Some(now);
+                    ended.push((from.clone(), *scope));
+                }
+            }
+        }
+        ended
+    }
+
     /// Adds a delegation and returns the one that it replaces.
     fn set(&mut self, from: AgentId, scope: DelegationScope, to: Delegate) -> Option<Delegate> {
         let delegators = self.delegators.entry(to.id.clone()).or_default();

@@ -13,7 +13,7 @@ use crate::types::kinds::{Category, ErasureGround};
 use crate::types::principal::Principal;
 
 /// The placeholder for an erased text.
-pub(crate) const ERASED: &str = "(erased)";
+pub const ERASED: &str = "(erased)";
 
 /// An order to erase texts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -13,6 +13,7 @@ use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
 use crate::tables::record::{ElectorIndex, ElectorateRecord, EvidenceRecord, FrozenTerms};
 use crate::types::choice::Marks;
 use crate::types::ids::AgentNo;
+use crate::types::level::tally_version_with_departures;
 use crate::types::number::Ppb;
 
 /// A vote in progress.
@@ -159,15 +160,25 @@ impl Voting {
         }
     }
 
-    /// Sets whether an agent can vote. Returns false if the agent is not an elector.
-    pub(crate) fn set_may_vote(&mut self, agent: AgentNo, may_vote: bool) -> bool {
-        let index = self.index_of(agent);
-        match index {
-            Some(index) if may_vote => self.poll.restore_right_to_vote(index),
-            Some(index) => self.poll.end_right_to_vote(index),
-            None => {}
+    /// Sets whether an agent can vote, if it is an elector.
+    pub(crate) fn set_may_vote(&mut self, agent: AgentNo, may_vote: bool) {
+        if let Some(index) = self.index_of(agent) {
+            self.poll.set_may_vote(index, may_vote);
         }
-        index.is_some()
+    }
+
+    /// Records that an elector has departed after this many ballots, or with `None` that it has returned.
+    pub(crate) fn set_departure(&mut self, index: ElectorIndex, after_ballots: Option<u64>) {
+        self.poll.set_may_vote(index, after_ballots.is_none());
+        if tally_version_with_departures(self.frozen.tally_version).is_some() {
+            self.poll.set_departure(index, after_ballots);
+        }
+    }
+
+    /// Returns the agent whose ballot counts for an elector.
+    pub(crate) fn counted_through(&self, index: ElectorIndex) -> Option<AgentNo> {
+        let by = usize::try_from(self.poll.counted_through(index)?).ok()?;
+        self.electors.get(by).copied()
     }
 }
 

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use super::history::counted;
-use super::{closing, electorate, round};
+use super::history::{counted, each_ballot};
+use super::{closing, counted_departures, electorate, round};
 use crate::decisions::result::{chosen_options, count_poll};
 use crate::documents::document::read_document;
 use crate::memory::poll::Poll;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Elector, ElectorIndex, EvidenceRecord, FrozenTerms, ProposalRecord};
+use crate::tables::record::{
+    BallotRecord, Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, ProposalRecord,
+};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, OptionId};
@@ -24,6 +26,10 @@ pub struct ClosedVote {
     electors: Vec<Elector>,
     /// The ballot that counted for each voter, with its confidence.
     ballots: Vec<(AgentId, Marks, Ppb)>,
+    /// The departures that have changed the count.
+    departures: Vec<Departure>,
+    /// All ballots in the order of their acceptance, if there are such departures.
+    history: Vec<(AgentId, Marks, Ppb)>,
     evidence: Vec<(AgentId, EvidenceRecord)>,
 }
 
@@ -69,15 +75,25 @@ impl ClosedVote {
         let round = round(archive, no, closing.round)?;
         let round = round.ok_or_else(|| missing("record of its round"))?;
         let electorate = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?;
-        let ballots = counted(archive, frozen, &round, &closing)?.into_iter();
+        let answer = |ballot: BallotRecord| (ballot.voter, ballot.marks, ballot.confidence);
+        let ballots = counted(archive, frozen, &round, &closing)?.into_values();
+        let (departures, mut history) = (
+            counted_departures(archive, closed.ordinal, &closing)?,
+            Vec::new(),
+        );
+        if !departures.is_empty() {
+            each_ballot(archive, &round, &closing, |ballot| {
+                history.push(answer(ballot))
+            })?;
+        }
         Ok(Some(Self {
             frozen: frozen.clone(),
             round_of_series: record.round_of_series(),
             asked_quorum: read_document(archive, no)?.quorum,
             electors: electorate.electors,
-            ballots: ballots
-                .map(|(voter, ballot)| (voter, ballot.marks, ballot.confidence))
-                .collect(),
+            ballots: ballots.map(answer).collect(),
+            departures,
+            history,
             evidence: Transaction::reading(archive).round_evidence(no, closing.round)?,
         }))
     }
@@ -118,9 +134,25 @@ impl ClosedVote {
             let is_trusted = frozen.policy.trusted.contains(&elector.id);
             poll.admit(elector, delegate, is_trusted);
         }
-        for (voter, marks, confidence) in &self.ballots {
+        let ballots = if self.departures.is_empty() {
+            &self.ballots
+        } else {
+            &self.history
+        };
+        // The number of ballots that remain of the first 0, 1, 2, and so on.
+        let mut remaining = vec![0];
+        for (voter, marks, confidence) in ballots {
             if let Some(index) = index_of(voter) {
                 poll.cast(index, marks.clone(), *confidence);
+            }
+            remaining.push(poll.ballots());
+        }
+        for departure in &self.departures {
+            let after = usize::try_from(departure.after_ballots)
+                .ok()
+                .and_then(|it| remaining.get(it));
+            if let Some(index) = index_of(&departure.elector) {
+                poll.set_departure(index, after.copied());
             }
         }
         for (agent, piece) in &self.evidence {

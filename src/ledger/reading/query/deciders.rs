@@ -2,11 +2,13 @@
 
 use aegis_crypto::Kid;
 
-use super::{agent, core};
+use super::rows::Rows;
+use super::{ROWS_SCANNED_MAX, agent, core, space_of_agent};
 use crate::memory::state::deciders::DecidersRecord;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::Record;
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::tables::record::{AgentSummary, Record, key};
+use crate::tables::table::Table;
+use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 
 /// Returns the cluster's deciders, and the lists that may replace them.
 pub fn deciders(archive: &dyn Archive) -> Result<DecidersRecord, ArchiveError> {
@@ -30,4 +32,40 @@ pub fn new_keys_of_deciders(
         found.extend(new.map(|key| (id.clone(), key.kid, key.at)));
     }
     Ok(found)
+}
+
+/// Returns true if too few agents can vote on decisions that affect all spaces, so that none can be proposed. Unless deciders
+/// are named, it reads at most [`ROWS_SCANNED_MAX`] agents, and returns false if there are more.
+pub fn deciders_are_missing(
+    archive: &dyn Archive,
+    record: &DecidersRecord,
+) -> Result<bool, ArchiveError> {
+    let can_decide =
+        |agent: &AgentSummary| record.includes(&agent.id, agent.no) && agent.can_approve();
+    let mut found = 0_usize;
+    match (record.list(), record.residents) {
+        (Some(named), _) => {
+            for id in named {
+                let agent = AgentSummary::read(archive, &key::agent(id))?;
+                found = found.saturating_add(agent.is_some_and(|it| can_decide(&it)).into());
+            }
+        }
+        // Without other spaces, every agent that joins decides.
+        (None, None) => return Ok(false),
+        (None, Some(AgentNo(0))) => {}
+        (None, Some(_)) => {
+            let all = Rows::under(Table::AgentSummaries, &[], None).page(
+                archive,
+                ROWS_SCANNED_MAX,
+                |_, row| Ok(((), Some(AgentSummary::decode(row)?).filter(can_decide))),
+            )?;
+            if all.next.is_some() {
+                return Ok(false);
+            }
+            for agent in all.items {
+                found = found.saturating_add(space_of_agent(archive, &agent.id)?.is_none().into());
+            }
+        }
+    }
+    Ok(record.check_number(found).is_err())
 }

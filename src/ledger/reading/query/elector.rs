@@ -4,6 +4,7 @@ use super::rows::{Page, Rows};
 use super::{ProposalView, agent, last_number, newest_committee, with_tally};
 use crate::decisions::eligibility::check_standing;
 use crate::decisions::eligibility::ineligibility_of;
+use crate::memory::poll::HOPS_MAX;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
@@ -12,11 +13,10 @@ use crate::tables::record::{
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, ProposalNo};
+use crate::types::ids::{AgentId, ProposalNo, VoteId};
 use crate::types::lifecycle::Status;
 
-/// An elector, and the delegate who votes for it unless it votes itself. While voting is open, a delegate who can no
-/// longer vote is left out.
+/// An elector, and the delegate who votes for it unless it votes itself.
 pub type ElectorWithDelegate = (Elector, Option<AgentId>);
 
 /// Returns all electors of a proposal.
@@ -68,23 +68,53 @@ pub fn electors_after(
     })
 }
 
+/// Returns an elector's delegate. While voting is open, the delegates who neither can vote nor have voted are passed over.
 fn delegate_of(
     view: &Transaction<'_>,
     proposal: &ProposalRecord,
     elector: &Elector,
 ) -> Result<Option<AgentId>, ArchiveError> {
-    let Some(index) = elector.delegate else {
-        return Ok(None);
+    let open = proposal
+        .frozen
+        .as_ref()
+        .filter(|_| proposal.status == Status::Voting);
+    let mut next = elector.delegate;
+    for _ in 0..HOPS_MAX {
+        let delegate = next.map(|index| at(view, proposal.no, index)).transpose()?;
+        let Some(delegate) = delegate.flatten().filter(|it| it.id != elector.id) else {
+            break;
+        };
+        let Some(frozen) = open else {
+            return Ok(Some(delegate.id));
+        };
+        let agent = agent(view.archive, &delegate.id)?.map(|it| AgentSummary::from(&it));
+        let may_vote = agent.is_some_and(|it| {
+            it.departure_cause().is_none() && check_standing(&it, frozen).is_ok()
+        });
+        if may_vote || has_voted(view.archive, proposal, &delegate.id)? {
+            return Ok(Some(delegate.id));
+        }
+        next = delegate.delegate;
+    }
+    Ok(None)
+}
+
+fn has_voted(
+    archive: &dyn Archive,
+    proposal: &ProposalRecord,
+    voter: &AgentId,
+) -> Result<bool, ArchiveError> {
+    let first = VoteId {
+        proposal: proposal.no,
+        number: proposal.earlier_ballots.saturating_add(1),
     };
-    let delegate = at(view, proposal.no, index)?.map(|delegate| delegate.id);
-    let (Some(id), Some(frozen), Status::Voting) = (&delegate, &proposal.frozen, proposal.status)
-    else {
-        return Ok(delegate);
-    };
-    let agent = agent(view.archive, id)?;
-    let may_vote =
-        agent.is_some_and(|agent| check_standing(&AgentSummary::from(&agent), frozen).is_ok());
-    Ok(delegate.filter(|_| may_vote))
+    let (from, own) = (
+        key::voter_vote(voter, first),
+        key::voter_proposal(voter, proposal.no),
+    );
+    Ok(!Transaction::reading(archive)
+        .rows(Table::VotesByVoter, &from, &own)?
+        .is_empty())
 }
 
 fn at(

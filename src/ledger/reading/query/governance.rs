@@ -5,6 +5,7 @@ use super::rows::{Page, Rows};
 use crate::decisions::detection::{DetectionCounts, JudgementRecord};
 use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::policies::Policies;
+use crate::tables::record::AuthorSignature;
 use crate::tables::record::SettingRecord;
 use crate::tables::record::{AppealRecord, Record, key};
 use crate::types::ids::{AgentId, LedgerTime, Name};
@@ -93,4 +94,34 @@ pub fn effectiveness(
     no: ProposalNo,
 ) -> Result<Option<EffectivenessRecord>, ArchiveError> {
     EffectivenessRecord::read(archive, &key::proposal(no))
+}
+
+/// Returns the delegations of an agent that have ended, or no longer count, because their delegate was removed.
+pub fn delegations_to_former_members(
+    archive: &dyn Archive,
+    of: &AgentId,
+) -> Result<Vec<DelegationRecord>, ArchiveError> {
+    let mut found = Vec::new();
+    let every = delegations(
+        archive,
+        Some(of),
+        LedgerTime(0),
+        None,
+        super::ROWS_SCANNED_MAX,
+    )?;
+    for (_, delegation) in every.items {
+        if agent(archive, &delegation.to)?.is_none_or(|delegate| delegate.standing.is_final()) {
+            found.push(delegation);
+        }
+    }
+    Ok(found)
+}
+
+/// Returns the statement with which the author has signed a proposal.
+pub fn author_signature(
+    archive: &dyn Archive,
+    no: ProposalNo,
+) -> Result<Option<String>, ArchiveError> {
+    let signature = AuthorSignature::read(archive, &key::proposal(no))?;
+    Ok(signature.map(|AuthorSignature(jws)| jws))
 }

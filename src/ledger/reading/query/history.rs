@@ -92,26 +92,39 @@ pub(super) fn counted(
     round: &RoundRecord,
     closing: &ClosingRecord,
 ) -> Result<BTreeMap<AgentId, BallotRecord>, ArchiveError> {
+    let mut counted: BTreeMap<AgentId, BallotRecord> = BTreeMap::new();
+    each_ballot(archive, round, closing, |ballot| {
+        let before = counted.get(&ballot.voter);
+        if frozen.counts_after(before.map(|before| before.seq), ballot.seq) {
+            counted.insert(ballot.voter.clone(), ballot);
+        }
+    })?;
+    Ok(counted)
+}
+
+/// Passes all ballots of a closed round to `take`, in the order of their acceptance.
+pub(super) fn each_ballot(
+    archive: &dyn Archive,
+    round: &RoundRecord,
+    closing: &ClosingRecord,
+    mut take: impl FnMut(BallotRecord),
+) -> Result<(), ArchiveError> {
     let earlier = round.earlier_ballots;
     let mut after = earlier;
-    let mut counted: BTreeMap<AgentId, BallotRecord> = BTreeMap::new();
     while position_in_round(after, earlier) < closing.ballots {
         let page = ballots(archive, closing.proposal, Some(after), ITEMS_PER_READ)?;
         for (vote, ballot) in page.items {
             if position_in_round(vote.number, earlier) > closing.ballots {
-                return Ok(counted);
+                return Ok(());
             }
-            let before = counted.get(&ballot.voter);
-            if frozen.counts_after(before.map(|before| before.seq), ballot.seq) {
-                counted.insert(ballot.voter.clone(), ballot);
-            }
+            take(ballot);
         }
         match page.next {
             Some(next) => after = next,
             None => break,
         }
     }
-    Ok(counted)
+    Ok(())
 }
 
 /// Returns the number of rounds up to round `last`, without contested ones.

@@ -9,7 +9,9 @@ use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::{FullResult, count_poll};
 use crate::memory::poll::Poll;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, ElectorIndex, FrozenTerms, ProposalRecord, Record, key};
+use crate::tables::record::{
+    BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record, key,
+};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ProposalNo};
 
@@ -32,9 +34,10 @@ struct LiveCount {
     /// The electors, sorted by id, and the `seq` of the ballot that counts for each who voted.
     electors: Vec<(AgentId, Option<Option<u64>>)>,
     poll: Poll,
+    departures: Vec<Departure>,
     /// The number of the last ballot that was read.
     read: u64,
-    /// The result, until new ballots or evidence change it.
+    /// The result, until new ballots, evidence or departures change it.
     result: Option<FullResult>,
 }
 
@@ -119,6 +122,7 @@ impl LiveCount {
                 .map(|elector| (elector.id, None))
                 .collect(),
             poll,
+            departures: Vec::new(),
             read: record.earlier_ballots,
             result: None,
         })
@@ -155,6 +159,16 @@ impl LiveCount {
             if let Some(index) = index {
                 self.poll.apply_evidence(index, &piece);
             }
+        }
+        let departures = view.departures(record.no, record.round)?;
+        if departures != self.departures {
+            let index_of = |id: &AgentId| {
+                let index = self.electors.binary_search_by(|(known, _)| known.cmp(id));
+                ElectorIndex::try_from(index.ok()?).ok()
+            };
+            self.poll
+                .apply_departures(&self.frozen, &departures, index_of);
+            (self.departures, self.result) = (departures, None);
         }
         if self.read != read || self.poll.tally() != before {
             self.result = None;

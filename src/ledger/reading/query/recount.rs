@@ -18,6 +18,7 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
 use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
+use crate::tables::transaction::Transaction;
 use crate::tables::{epochs, statement};
 use crate::types::ids::{AgentId, Ordinal, ProposalNo, VoteId};
 use crate::types::kinds::Outcome;
@@ -262,7 +263,7 @@ pub fn begin_recount(
     })))
 }
 
-/// Counts the stored ballots that are not counted yet, up to the first invalid one.
+/// Counts the stored ballots that are not counted yet, up to the first invalid one, and reads the departures.
 pub fn continue_recount(
     archive: &dyn Archive,
     genesis: &Genesis,
@@ -283,6 +284,8 @@ pub fn continue_recount(
             }
         }
         if page.next.is_none() {
+            let view = Transaction::reading(archive);
+            recount.set_departures(view.departures(recount.proposal(), recount.round())?);
             return Ok(Ok(()));
         }
     }

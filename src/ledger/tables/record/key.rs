@@ -107,6 +107,11 @@ pub fn round(proposal: ProposalNo, round: u32) -> Vec<u8> {
     [&proposal.0.to_be_bytes()[..], &round.to_be_bytes()].concat()
 }
 
+#[must_use]
+pub fn departure(proposal: ProposalNo, number: u32, elector: &AgentId) -> Vec<u8> {
+    [round(proposal, number), agent(elector)].concat()
+}
+
 /// The key of a request with an idempotency key.
 #[must_use]
 pub fn request(principal: &Principal, key: &str) -> Vec<u8> {

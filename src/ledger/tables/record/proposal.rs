@@ -383,3 +383,12 @@ impl Record for Tally {
 
 /// An elector's index in the electorate.
 pub(crate) type ElectorIndex = u32;
+
+/// The statement with which an agent has signed its proposal: a compact JWS.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AuthorSignature(pub String);
+
+impl Record for AuthorSignature {
+    const TABLE: Table = Table::AuthorSignatures;
+    const NAME: &'static str = "signature of an author";
+}

@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::evm::{Address, OwnerSignature};
 use aegis_crypto::key::SIGNATURE_LEN;
-use aegis_crypto::secret::{KeyRecord, NonceCommitment, SignatureShare};
+use aegis_crypto::secret::{JointKey, KeyRecord, NonceCommitment, SignatureShare};
 use aegis_crypto::{Digest, Jwk, Kid, PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::Record;
+use crate::tables::archive::ArchiveError;
 use crate::tables::table::Table;
+use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 use crate::types::signing::SignatureId;
@@ -52,6 +54,25 @@ pub struct SignersStateRecord {
     pub key: Option<(JointKeyId, KeyRecord, BTreeMap<SeatNo, SeatSignature>)>,
     /// The number of times that a signer was created, changed or ended. Seats read all signers when it changes.
     pub changes: u64,
+    /// The keys that planned changes have replaced and kept listed, the oldest first.
+    #[serde(skip)]
+    pub former_keys: Vec<FormerSigningKey>,
+}
+
+/// A signing key whose signatures stay valid until they expire.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FormerSigningKey {
+    pub key: JointKey,
+    pub replaced_at: LedgerTime,
+    /// The number of the last proposal at that time. Later signers never had this key.
+    pub last_proposal: ProposalNo,
+}
+
+/// The stored form. Only a state with former keys needs the second version.
+#[derive(Serialize, Deserialize)]
+enum StoredSignersState<S, K> {
+    V1(S),
+    V2(S, K),
 }
 
 impl SignersStateRecord {
@@ -152,6 +173,24 @@ impl Record for SignerRecord {
 impl Record for SignersStateRecord {
     const TABLE: Table = Table::SignersState;
     const NAME: &'static str = "state of the signers";
+
+    fn encode(&self) -> Vec<u8> {
+        let stored = match self.former_keys.is_empty() {
+            true => StoredSignersState::V1(self),
+            false => StoredSignersState::V2(self, &self.former_keys),
+        };
+        codec::encode(&stored, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        Ok(match codec::decode(bytes, Self::NAME)? {
+            StoredSignersState::V1(state) => state,
+            StoredSignersState::V2(state, former_keys) => Self {
+                former_keys,
+                ..state
+            },
+        })
+    }
 }
 
 impl Record for SigningRecord {

@@ -28,6 +28,7 @@ pub fn stories() -> Vec<Story> {
         ("recurring payments", recurring_payments()),
         ("guests", guests()),
         ("a full subtree of the audit log", full_subtree()),
+        ("delegations that do not count", uncounted_delegations()),
         ("a logo", logo()),
         ("a token", token()),
         ("a body", body()),
@@ -202,6 +203,32 @@ fn guests() -> World {
     world
 }
 
+/// A secret vote ignores a delegation, and the delegator is removed during an open one.
+fn uncounted_delegations() -> World {
+    let mut world = cluster(Level::LATEST, 4);
+    administer(&mut world, acts::AllowSecretVotes {});
+    Seats::default().work(&mut world);
+    world
+        .act(
+            agent(AUTHOR + 1),
+            crate::delegation::delegate("all", AUTHOR),
+        )
+        .unwrap();
+    propose(&mut world, &election("secret"));
+    let no = world.propose_signed(AUTHOR, &document(&json!({}))).unwrap();
+    world
+        .administer(Ordered::RemoveAgent {
+            agent: id(AUTHOR + 1),
+        })
+        .unwrap();
+    world
+        .cast_ballot(ballot(&world, AUTHOR, no, "for"))
+        .unwrap();
+    world.end_round(no);
+    world.certify_waiting();
+    world
+}
+
 fn full_subtree() -> World {
     let mut world = cluster(Level::LATEST, 0);
     while world.ledger.core().audit_entries < 256 {
@@ -252,6 +279,7 @@ fn token() -> World {
     cluster.world.wait_s(1);
     cluster.execute(no).unwrap();
     cluster.finish(SignatureId::of(no));
+    administer(&mut cluster.world, acts::RevokeRequest { proposal: no });
     cluster.world
 }
 

@@ -43,7 +43,23 @@ pub(super) struct GivenDelegation {
 impl GivenDelegation {
     pub(super) async fn read_all(api: &dyn Api, from: &str) -> Result<Vec<Self>, ApiError> {
         let list = governance::DELEGATIONS.target().with("from", from);
-        let given = visible_items(api, list).await?;
+        Self::describe(api, visible_items(api, list).await?).await
+    }
+
+    /// Reads the delegations that have ended because their delegates were removed.
+    async fn read_ended(api: &dyn Api, from: &str) -> Result<Vec<Self>, ApiError> {
+        let list = governance::DELEGATIONS
+            .target()
+            .with("from", from)
+            .with("to_former_members", true);
+        match visible_items(api, list).await {
+            // An older node does not know the parameter.
+            Err(error) if matches!(error.status, 400 | 422) => Ok(Vec::new()),
+            ended => Self::describe(api, ended?).await,
+        }
+    }
+
+    async fn describe(api: &dyn Api, given: Vec<Delegation>) -> Result<Vec<Self>, ApiError> {
         let names = Names::read(api, given.iter().map(|given| &given.to)).await?;
         let describe = |given: Delegation| Self {
             scope: given.scope.to_string(),
@@ -109,6 +125,7 @@ impl UnansweredVotes {
 /// Who votes for the reader, and where nobody does.
 pub(super) struct OwnDelegations {
     pub(super) given: Vec<GivenDelegation>,
+    pub(super) ended: Vec<GivenDelegation>,
     pub(super) open: UnansweredVotes,
 }
 
@@ -116,7 +133,10 @@ impl OwnDelegations {
     pub(super) async fn read(api: &dyn Api, reader: &str) -> Result<Self, ApiError> {
         let given = GivenDelegation::read_all(api, reader);
         let (given, open) = futures::try_join!(given, UnansweredVotes::read(api, reader))?;
-        Ok(Self { given, open })
+        let mut ended = GivenDelegation::read_ended(api, reader).await?;
+        // Below level 7, a removal ends no delegation.
+        ended.retain(|it| given.iter().all(|standing| standing.scope != it.scope));
+        Ok(Self { given, ended, open })
     }
 }
 

@@ -173,6 +173,7 @@ struct RoleQuestion {
     member: ShownMember,
     role: Role,
     allowed: &'static str,
+    awaiting: Vec<AwaitingVote>,
 }
 
 pub(super) async fn ask_about_role(
@@ -189,6 +190,10 @@ pub(super) async fn ask_about_role(
     };
     let page = RoleQuestion {
         allowed: role_words(role).1,
+        awaiting: match role {
+            Role::Reader => AwaitingVote::read_newest(api, id).await?,
+            _ => Vec::new(),
+        },
         shell,
         member,
         role,
@@ -213,27 +218,30 @@ struct RemovalQuestion {
 struct AwaitingVote {
     id: ProposalNo,
     title: String,
-    /// What the member's removal means for the quorum.
+    /// What it means for the quorum if the member cannot vote.
     quorum: String,
+    has_delegate: bool,
 }
 
 impl AwaitingVote {
     async fn read_newest(api: &dyn Api, member: &str) -> Result<Vec<Self>, ApiError> {
         let list = votes::OPEN_OF_AGENT.of(member);
         let open = read(api, list.with("limit", OPEN_VOTES_SHOWN)).await?;
-        let open = open
-            .open_votes
-            .into_iter()
-            .filter(OpenVote::depends_on_agent);
-        let awaiting = open.map(|OpenVote { proposal, .. }| async move {
-            let id = *proposal.proposal_id;
-            let results = read(api, results::OF_PROPOSAL.of(id)).await?;
-            Ok(Self {
-                id,
-                title: proposal.core.title,
-                quorum: quorum_after_removal(&results),
-            })
-        });
+        let open = open.open_votes.into_iter().filter(OpenVote::awaits_agent);
+        let awaiting = open.map(
+            |OpenVote {
+                 proposal, delegate, ..
+             }| async move {
+                let id = *proposal.proposal_id;
+                let results = read(api, results::OF_PROPOSAL.of(id)).await?;
+                Ok(Self {
+                    id,
+                    title: proposal.core.title,
+                    quorum: quorum_after_removal(&results),
+                    has_delegate: delegate.is_some(),
+                })
+            },
+        );
         futures::future::try_join_all(awaiting).await
     }
 }

@@ -6,6 +6,15 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
     use Reason::*;
     vec![
         (
+            SecretForbidden,
+            "a decision has forbidden secret votes, so only a `configuration_change` that sets \
+             `experiments.secret_ballots` to true can allow them",
+        ),
+        (
+            UnsignedRequest("deploy".parse().unwrap()),
+            "deploy accepts only requests that their requester has signed; submit it with the requester's key",
+        ),
+        (
             ListOfAct { found: 9, max: 8 },
             "it has 9 values; use at most 8, each once",
         ),

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use aegis_answers::quoted;
 use aegis_ledger::{
-    ApprovalRuleRecord, Archive, ArchiveError, Change, Level, Name, Record as _, SpaceId, Table,
-    Tier, TierSet, TiersRecord, key, query,
+    ApprovalRuleRecord, Archive, ArchiveError, Change, Demand, Level, Name, Record as _, SpaceId,
+    Table, Tier, TierSet, TiersRecord, key, query,
 };
 
 use super::spaces::{SpaceName, names_of_spaces};
@@ -31,6 +31,44 @@ pub(super) fn compare(
     for (id, space) in &spaces {
         compare_requirement(states, level, id.as_ref(), space, found)?;
         compare_tiers(states, level, id.as_ref(), space, found)?;
+        compare_demands(states, level, id.as_ref(), space, found)?;
+    }
+    Ok(())
+}
+
+fn compare_demands(
+    states: States<'_>,
+    level: Level,
+    id: Option<&SpaceId>,
+    space: &SpaceName,
+    found: &mut LaterChanges,
+) -> Result<(), ArchiveError> {
+    let (before, after) = (
+        query::demands(states.before, id)?,
+        query::demands(states.after, id)?,
+    );
+    for &(demand, ref name) in before.symmetric_difference(&after) {
+        let (what, act) = match demand {
+            Demand::SignedRequests => ("signed requests under the rule", "require-signed-requests"),
+            Demand::OpenVotes => ("open votes in the tiers", "require-open-votes"),
+        };
+        let what = format!("the requirement of {what} {name}{}", space.suffix());
+        if !after.contains(&(demand, name.clone())) {
+            let advice = space.by_owner(&format!("{act} {name} --lift"));
+            found.left.push(format!("{what} was lifted; {advice}"));
+        } else if level < Table::Demands.level() {
+            let advice = space.by_owner(&format!("{act} {name}"));
+            found
+                .left
+                .push(format!("{what} needs a higher level; then {advice}"));
+        } else {
+            let change = Change {
+                table: Table::Demands,
+                key: demand.key(id, name),
+                value: Some(Vec::new()),
+            };
+            found.rows.push(RepeatedRow { what, change });
+        }
     }
     Ok(())
 }

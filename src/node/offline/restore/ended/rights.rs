@@ -4,15 +4,17 @@ use std::collections::BTreeSet;
 
 use aegis_answers::quoted;
 use aegis_crypto::Kid;
+use aegis_ledger::acts::RevokeRequest;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
     AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord,
     DelegationRecord, InvitationsRecord, LedgerTime, Level, Name, OrderSeqRecord, Record, Role,
     Standing, TokenNo, TokenRecord, key, query,
 };
+use aegis_ledger::{ProposalNo, Table};
 
 use super::invitations::compare_invitations;
-use super::tables::{RowPair, States};
+use super::tables::{RowPair, States, rows};
 use super::{EndedRight, LaterChanges, RepeatedRow, number};
 
 /// A time after every waiting period. A key that cannot decide even then was refused.
@@ -41,6 +43,21 @@ pub(super) fn compare(
             found
                 .rows
                 .push(end_delegation(key, before, end, core.level));
+        }
+    }
+
+    for key in rows(after, Table::RevokedRequests)?.into_keys() {
+        let proposal = ProposalNo(number(&key)?);
+        if proposal.0 > core.proposals || query::is_revoked(before, proposal)? {
+            continue;
+        }
+        let what = format!("request {proposal}, which was revoked");
+        match core.level < Table::RevokedRequests.level() {
+            true => found.name(
+                &format!("{what}, needs a higher level"),
+                RevokeRequest { proposal },
+            ),
+            false => found.repeat(what, RevokeRequest { proposal }),
         }
     }
 

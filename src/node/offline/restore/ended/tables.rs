@@ -30,6 +30,8 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::Spaces
         | Table::ApprovalRules
         | Table::RuledSpaces
+        | Table::Demands
+        | Table::RevokedRequests
         | Table::Tiers
         | Table::Deciders
         | Table::Policies
@@ -87,6 +89,9 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::Schedules
         | Table::GuestKeys
         | Table::Texts
+        | Table::Departures
+        | Table::IgnoredDelegations
+        | Table::AuthorSignatures
         // A restore voids all joint keys, with everything that they have encrypted or were about to sign.
         | Table::JointKeys
         | Table::KeyQueue

@@ -177,6 +177,8 @@ impl VoteGenerator {
             ruling,
             decryption,
             omitted: Vec::new(),
+            departures: Vec::new(),
+            author: None,
             committee_changes: Vec::new(),
             electorate: self.electors,
             ballots: self.ballots,

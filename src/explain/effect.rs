@@ -1,0 +1,241 @@
+//! Says what a proposal does if it is approved, from the bytes that its voters sign. Its title plays no part.
+
+use aegis_answers::exact_json;
+use aegis_ledger::{
+    Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType,
+    SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition,
+    SignerSubject, Standing,
+};
+use serde_json::{Map, Value};
+
+use crate::approval::{fields_under, requested_action, signer_subject};
+use crate::signing::SubjectWords;
+
+/// The parameters that Aegis reads itself.
+const OWN_PARAMETERS: [&str; 4] = [
+    SECRET_BALLOTS_PARAMETER,
+    SIGNERS_PARAMETER,
+    SIGNING_KEY_PARAMETER,
+    KEEP_OLD_KEY_PARAMETER,
+];
+/// The fields that make the content of another type look like a change of the cluster.
+const CHANGE_FIELDS: [&str; 4] = ["committee", "deciders", "policy", "policies"];
+const NO_CHANGE: &str = "this looks like a change of the cluster, but it changes nothing in Aegis";
+
+type Fields = Map<String, Value>;
+
+/// What a proposal does if it is approved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DocumentEffect {
+    /// A signer signs something, or is created, changed or ended.
+    Signer(SubjectWords),
+    /// The requester may run a command, or carry out another action, once.
+    Action(Fields),
+    /// The cluster changes as the heading says.
+    Change { heading: String, content: Fields },
+    /// The effects are outside Aegis. The fields are the document's content, action and target.
+    Outside {
+        fields: Fields,
+        looks_like_change: bool,
+    },
+    /// This version cannot read the document, so its effect can be anything.
+    Unknown(String),
+}
+
+impl DocumentEffect {
+    /// `present` is the definition that the document names, if it changes a signer.
+    #[must_use]
+    pub fn of(text: &str, present: Option<&SignerDefinition>) -> Self {
+        let known = Document::read(text)
+            .ok()
+            .and_then(|document| Self::of_document(&document, present));
+        known.unwrap_or_else(|| Self::Unknown(text.to_owned()))
+    }
+
+    fn of_document(document: &Document, present: Option<&SignerDefinition>) -> Option<Self> {
+        let fields = |json: &str| serde_json::from_value::<Fields>(exact_json(json).ok()?).ok();
+        if let Some((named, subject)) = SignerSubject::of(document).ok()?
+            && let Some(words) = SubjectWords::new(&named.name, &subject, present)
+        {
+            return Some(Self::Signer(words));
+        }
+        if document.is_approval() {
+            return fields(Approval::read(&document.content).ok()?.action.get()).map(Self::Action);
+        }
+        let mut content = fields(&document.content)?;
+        if let Some(heading) = document
+            .change()
+            .and_then(|change| heading(change, document, &content))
+        {
+            return Some(Self::Change { heading, content });
+        }
+        let is_of_change = matches!(
+            document.kind,
+            ProposalType::PolicyUpdate | ProposalType::ConfigurationChange
+        );
+        let mut names = CHANGE_FIELDS.iter().chain(&OWN_PARAMETERS);
+        let looks_like_change = is_of_change || names.any(|name| content.contains_key(*name));
+        // The options show their labels.
+        if !document.options.is_empty() {
+            content.remove("alternatives");
+        }
+        let content = (!content.is_empty()).then(|| content.into());
+        let [action, target] =
+            [&document.action, &document.target].map(|text| text.clone().map(Value::from));
+        let fields = [("action", action), ("target", target), ("content", content)].into_iter();
+        let fields = fields
+            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
+            .collect();
+        Some(Self::Outside {
+            fields,
+            looks_like_change,
+        })
+    }
+
+    /// Returns true if an approval lets something happen without another step of people, so that a person should confirm a vote
+    /// for it.
+    #[must_use]
+    pub const fn needs_consent(&self) -> bool {
+        !matches!(self, Self::Outside { .. })
+    }
+
+    /// Says in one sentence how the cluster changes, or that it does not although it seems so.
+    #[must_use]
+    pub fn remark(&self) -> Option<String> {
+        match self {
+            Self::Change { heading, .. } => Some(format!("if it is approved, {heading}")),
+            Self::Outside {
+                looks_like_change, ..
+            } => looks_like_change.then(|| NO_CHANGE.to_owned()),
+            Self::Unknown(_) => {
+                Some("this version of Aegis cannot tell what the proposal does".to_owned())
+            }
+            Self::Signer(_) | Self::Action(_) => None,
+        }
+    }
+
+    /// Formats the effect for a terminal. The text is empty if the document says no more than its title and description.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let remark = self
+            .remark()
+            .map(|remark| format!("{remark}\n"))
+            .unwrap_or_default();
+        match self {
+            Self::Signer(words) => signer_subject(words),
+            Self::Action(fields) => requested_action(fields),
+            Self::Change {
+                content: fields, ..
+            }
+            | Self::Outside { fields, .. } => fields_under(remark, fields),
+            Self::Unknown(text) => fields_under(
+                remark,
+                &Fields::from_iter([("document".to_owned(), text.as_str().into())]),
+            ),
+        }
+    }
+}
+
+/// Returns `None` if the ledger only records something for other programs.
+fn heading(change: LedgerChange, document: &Document, content: &Fields) -> Option<String> {
+    let target = aegis_answers::plain(document.target.as_deref().unwrap_or_default());
+    let heading = match change {
+        LedgerChange::Committee => "the committee that certifies all decisions changes",
+        LedgerChange::Deciders => "other agents decide on everything that affects all spaces",
+        LedgerChange::Parameters if content.contains_key(SIGNING_KEY_PARAMETER) => {
+            "every signer gets a new key"
+        }
+        LedgerChange::Parameters
+            if OWN_PARAMETERS
+                .iter()
+                .any(|name| content.contains_key(*name)) =>
+        {
+            "the cluster allows or forbids an experiment"
+        }
+        LedgerChange::Parameters => return None,
+        LedgerChange::Policies => "new rules decide later proposals",
+        LedgerChange::Category => "another policy decides the proposals of a category",
+        LedgerChange::Module => "the cluster records a module as enabled or disabled",
+        LedgerChange::Rollback => return Some(format!("the changes of {target} are undone")),
+        LedgerChange::Standing(Standing::Active) => {
+            return Some(format!("the agent {target} gets its rights back"));
+        }
+        LedgerChange::Standing(standing) => {
+            return Some(format!("the agent {target} is {}", standing.as_str()));
+        }
+    };
+    Some(heading.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn effect(fields: &Value) -> DocumentEffect {
+        let mut document =
+            json!({"title": "Tidy up", "description": "", "type": "decision", "content": {}});
+        document
+            .as_object_mut()
+            .unwrap()
+            .extend(fields.as_object().unwrap().clone());
+        DocumentEffect::of(&document.to_string(), None)
+    }
+
+    #[test]
+    fn a_harmless_title_hides_no_effect() {
+        let approval = json!({"requester": "ann", "run_sha256": "0".repeat(64), "action": {"program": "rm", "arguments": ["-r"]}});
+        for (fields, expected) in [
+            (
+                json!({"action": "terminate", "target": "ben"}),
+                "the agent ben is terminated",
+            ),
+            (
+                json!({"action": "rollback", "target": "prop_3"}),
+                "the changes of prop_3 are undone",
+            ),
+            (
+                json!({"type": "configuration_change", "content": {"deciders": ["eve"]}}),
+                "deciders  eve",
+            ),
+            (
+                json!({"type": "emergency_action", "content": {"signers.new_key": "2"}}),
+                "every signer gets a new key",
+            ),
+            (
+                json!({"type": "approval", "electorate": ["ben"], "quorum": "1", "content": approval}),
+                "program    rm",
+            ),
+            (json!({"added_later": "pays"}), "pays"),
+        ] {
+            let effect = effect(&fields);
+            assert!(
+                effect.needs_consent() && effect.text().contains(expected),
+                "{}",
+                effect.text()
+            );
+        }
+    }
+
+    #[test]
+    fn a_proposal_that_only_looks_like_a_change_says_so() {
+        for fields in [
+            json!({"type": "policy_update", "content": {"threshold": "2/3"}}),
+            json!({"type": "configuration_change", "content": {"threshold": "2/3"}}),
+            json!({"content": {"experiments.signers": true}}),
+            json!({"type": "emergency_action", "content": {"signers.new_key": "2", "why": "stolen"}}),
+        ] {
+            let effect = effect(&fields);
+            assert!(
+                !effect.needs_consent() && effect.text().starts_with(NO_CHANGE),
+                "{fields}"
+            );
+        }
+        assert_eq!(effect(&json!({})).text(), "");
+        assert_eq!(
+            effect(&json!({"content": {"amount": 5}})).text(),
+            "  content\n    amount  5\n"
+        );
+    }
+}
