@@ -200,4 +200,13 @@ async fn a_safe_pays_once_for_each_decision_also_after_all_seats_were_replaced()
     let payment = printed(treasury.ask("--value 1eth"));
     assert_eq!(treasury.send(&treasury.signed(&payment)), "executed");
     assert_eq!(treasury.paid_wei(), "4000000000000000000");
+
+    let withdrawn = printed(treasury.ask("--value 1wei"));
+    printed(treasury.run(&format!("proposals cancel {withdrawn}")));
+    let next = treasury.ask("--value 1wei");
+    let advice = format!("aegis seal --resume {withdrawn} --empty");
+    assert!(
+        String::from_utf8_lossy(&next.stderr).contains(&advice),
+        "{next:?}"
+    );
 }

@@ -249,6 +249,43 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 }
 
 #[tokio::test]
+async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
+    let world = ApiWorld::with_agents(4).await;
+    world.at_least(Level::Seven);
+    world
+        .admin("/agents/a1/role", &json!({"role": "owner"}))
+        .await
+        .done();
+    for (from, to) in [("a2", "a3"), ("a3", "a4")] {
+        let delegation = world.post("/delegations").token(&world.token(from).await);
+        delegation.json(&json!({"to": to})).send().await.done();
+    }
+    let content = json!({"threshold": "2/3"});
+    let proposal = world
+        .propose_with(
+            json!({"title": "Benches", "open": true, "type": "policy_update", "content": content}),
+        )
+        .await;
+    let (owner, delegator) = (cookie(&world, 1, "a1").await, cookie(&world, 2, "a2").await);
+    for path in ["/members/a3/remove", "/members/a3/role?role=reader"] {
+        let shown = words(&world, path, &owner).await;
+        assert!(shown.contains("Benches : their delegate"), "{shown}");
+    }
+    world.delete("/agents/a3").token(ADMIN).send().await.done();
+    let shown = words(&world, "/members", &delegator).await;
+    for expected in [
+        "no longer votes for you on everything",
+        "Benches : Agent 4 votes for you",
+    ] {
+        assert!(shown.contains(expected), "{expected}: {shown}");
+    }
+    let shown = words(&world, &format!("/{proposal}"), &delegator).await;
+    assert!(shown.contains("it changes nothing in Aegis"), "{shown}");
+    let form = words(&world, "/propose", &delegator).await;
+    assert!(form.contains("Secret votes need a committee"), "{form}");
+}
+
+#[tokio::test]
 async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let world = ApiWorld::with_agents(3).await;
     world.at_least(Level::Four);

@@ -210,7 +210,13 @@ fn render(
         put("ballots", SECRET_VOTE);
     }
     if let Some(count) = text.state.ignored_delegations {
-        put("delegated", &ignored_delegations(count));
+        put(
+            "delegated",
+            &format!(
+                "{}; if you have delegated, vote yourself",
+                ignored_delegations(count)
+            ),
+        );
     }
     if text.state.hidden {
         put("answers", hidden(&text.status));

@@ -91,11 +91,10 @@ impl<'f> LyingNode<'f> {
     }
 
     fn run(&self, line: &str, lie: Option<(String, String)>) -> (Output, Vec<Value>) {
-        let timeout = if lie.is_some() { "2" } else { "120" };
         self.replay.lock().unwrap().lie = lie;
         let mut command = Command::new(bin());
         command
-            .args(["--timeout", timeout])
+            .args(["--timeout", "120"])
             .args(line.split(' '))
             .env("AEGIS_ENDPOINT", &self.url);
         let output = command.current_dir(self.four.path(".")).output().unwrap();
@@ -259,6 +258,14 @@ pub(super) fn no_changed_field_goes_unnoticed(four: &Four, request: &str) {
     assert_eq!(printed(output), right_key);
     let path = "/api/v1/consensus/signers/prod";
     let other = fetch(&four.endpoints()[0], &path.replace("prod", "staging"));
+    let mut earlier: Value = serde_json::from_str(&fetch(&four.endpoints()[0], path)).unwrap();
+    earlier["defined_by"] = earlier["created_by"].clone();
+    let with_honest_node = format!("{key} --endpoint {},{}", node.url, four.endpoints()[1]);
+    let (output, _) = node.run(
+        &with_honest_node,
+        Some((path.to_owned(), earlier.to_string())),
+    );
+    assert_fails(&output, 5, "the nodes name different keys or definitions");
     for line in [key, "seal prod id.pub --login root --detach"] {
         assert_fails(
             &node.run(line, Some((path.to_owned(), other.clone()))).0,
