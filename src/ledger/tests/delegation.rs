@@ -509,14 +509,14 @@ struct NaiveElectorate {
     delegates: Vec<Option<usize>>,
     cast: Vec<Option<Choice>>,
     contradicted: Vec<bool>,
-    /// For an elector who has left: who had voted by then.
+    /// For an elector who has left: whose ballots can count for it.
     gone: Vec<Option<Vec<bool>>>,
 }
 
 impl NaiveElectorate {
-    fn leave(&mut self, elector: usize) {
-        let voted = self.cast.iter().map(Option::is_some).collect();
-        self.gone[elector].get_or_insert(voted);
+    fn leave(&mut self, elector: usize, level: Level) {
+        let counts = |ballot: &Option<Choice>| ballot.is_some() || level < Level::Seven;
+        self.gone[elector].get_or_insert(self.cast.iter().map(counts).collect());
     }
 
     /// Returns the number of electors for each choice, and the number of excluded ones.
@@ -611,7 +611,7 @@ proptest! {
         for (voter, choice) in play.moves {
             let index = voter as usize - 1;
             let Some(choice) = choice else {
-                naive.leave(index);
+                naive.leave(index, world.level());
                 let _ = world.admin(Command::RemoveAgent { agent: id(voter) });
                 continue;
             };
@@ -639,7 +639,7 @@ proptest! {
             let index = voter as usize - 1;
             match choice {
                 None => {
-                    naive.leave(index);
+                    naive.leave(index, world.level());
                     let _ = world.admin(Command::RemoveAgent { agent: id(voter) });
                 }
                 Some(choice) if naive.cast[index].is_none() => {

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::signing_seats::*;
 
 fn with_signer(category: Option<Category>) -> Signing {
-    Signing::with_signer(definition(2, &[1, 2, 3], category))
+    Signing::with_signer_at(Level::Seven, definition(2, &[1, 2, 3], category))
 }
 
 fn revoke(cluster: &mut Signing, by: u32, proposal: ProposalNo) -> Result<Receipt, Refusal> {
@@ -137,10 +137,13 @@ fn an_approved_request_can_be_cancelled_until_it_is_executed() {
 
 #[test]
 fn a_signer_can_demand_that_requesters_sign() {
-    let mut cluster = Signing::with_signer(SignerDefinition {
-        signed_requests: true,
-        ..definition(2, &[1, 2, 3], None)
-    });
+    let mut cluster = Signing::with_signer_at(
+        Level::Seven,
+        SignerDefinition {
+            signed_requests: true,
+            ..definition(2, &[1, 2, 3], None)
+        },
+    );
     let refusal = cluster.submit(agent(REQUESTER), &payment()).unwrap_err();
     assert!(
         refusal.to_string().contains("their requester has signed"),

@@ -336,7 +336,7 @@ fn the_people_can_decide_in_a_secret_vote() {
     crate::secret::decrypt(world, seats, no);
 
     // A cancellation is certified, and hides nothing that was public.
-    let (mut cancelled, step) = (world.again(), Step::Cancel);
+    let (mut cancelled, step) = (world.again().at_least(Level::Seven), Step::Cancel);
     cancelled
         .administer(Ordered::Step { proposal: no, step })
         .unwrap();

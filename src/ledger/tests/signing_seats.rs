@@ -118,7 +118,12 @@ impl Signing {
 
     /// Creates a cluster with the signer `prod`, and with the signing key.
     pub fn with_signer(definition: SignerDefinition) -> Self {
-        let mut cluster = Self::new();
+        Self::with_signer_at(Level::Six, definition)
+    }
+
+    /// Like [`Self::with_signer`], at this level or a higher one.
+    pub fn with_signer_at(level: Level, definition: SignerDefinition) -> Self {
+        let mut cluster = Self::in_world(World::with_committee(4).at_least(level));
         let subject = SignerSubject::DefineSigner(definition);
         let no = cluster.submit(Principal::Administrator, &subject).unwrap();
         cluster.seats.work(&mut cluster.world);
