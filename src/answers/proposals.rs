@@ -201,7 +201,8 @@ pub struct ProposalCore {
 }
 
 impl ProposalCore {
-    /// Returns true if everything that this answer takes from the document is as in these bytes.
+    /// Returns true if the texts, content, options and electors of this answer are those of the document. The category, the
+    /// method and the voting period are not compared.
     #[must_use]
     pub fn is_of(&self, document: &[u8]) -> bool {
         type Json<'a> = Option<&'a RawValue>;

@@ -62,7 +62,7 @@ pub struct ProposalResults {
     pub method: Extensible<Method>,
     /// The number of agents who may vote.
     pub electorate_size: u64,
-    /// How many of them were removed, suspended or made readers before they voted. They still count for the quorum. Absent while
+    /// The number of electors who were removed, suspended or made readers before they voted. They still count for the quorum. Absent while
     /// voting is open, and if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub departed: Option<u64>,

@@ -36,7 +36,7 @@ pub struct CommandKey {
 }
 
 impl CommandKey {
-    /// Who signs, or `None` if the token is enough.
+    /// Returns the principal that signs, or `None` if the token is enough.
     pub fn principal(&self) -> Option<&Principal> {
         self.signer.as_ref().map(|(by, _)| by)
     }

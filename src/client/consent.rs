@@ -1,4 +1,4 @@
-//! What a voter must see before signing: the effect of a document, and who has asked for it.
+//! Describes a document before a voter signs it, and checks the signature of its requester.
 //!
 //! A ballot names its cluster by the digest of the genesis document. So a node that sends another genesis document gets a
 //! worthless ballot, and the one that it sends can prove certificates and keys to a voter who has no copy.
@@ -7,7 +7,7 @@ use aegis_answers::bundle;
 use aegis_answers::proposals::Proposal;
 use aegis_crypto::Digest;
 use aegis_explain::DocumentEffect;
-use aegis_explain::signing::{definition_in, replaced_definition};
+use aegis_explain::signing::definition_in;
 use aegis_ledger::{AgentId, Document, ERASED, Genesis, ProposalNo, SignerDefinition};
 use aegis_verify::{AuthorFault, requester_of, verify_author};
 use serde_json::Value;
@@ -25,7 +25,7 @@ pub struct DescribedDocument {
     pub effect: DocumentEffect,
     /// The definition that the document replaces, if it changes a signer.
     pub replaced: Option<SignerDefinition>,
-    /// What could not be proved, in a sentence each.
+    /// Each sentence names a fact that could not be proved.
     pub doubts: Vec<String>,
 }
 
@@ -71,9 +71,8 @@ impl DescribedDocument {
         let (digest, text) = (Digest::of(text), String::from_utf8_lossy(text));
         let document = Document::read(&text).ok();
         let requester = document.as_ref().and_then(requester_of);
-        let replaces = document
-            .as_ref()
-            .and_then(|it| replaced_definition(it).zip(definition_in(it)));
+        let defined = document.as_ref().and_then(definition_in);
+        let replaces = defined.and_then(|(named, _)| Some((named.definition?, named.name)));
         let (mut replaced, mut doubts) = (None, Vec::new());
         if requester.is_some() || replaces.is_some() {
             let genesis = client.genesis().await?;
@@ -86,9 +85,9 @@ impl DescribedDocument {
             if let Some(requester) = requester {
                 doubts.extend(doubt_about(client, &genesis, (id, digest), &requester).await?);
             }
-            if let Some((proposal, (named, _))) = replaces {
+            if let Some((proposal, name)) = replaces {
                 let source = CommitteeSource::Trusted(Box::new(genesis), Vec::new());
-                match CertifiedDefinition::read(client, &source, &named.name, proposal).await {
+                match CertifiedDefinition::read(client, &source, &name, proposal).await {
                     Ok(certified) => replaced = Some(certified.definition),
                     Err(error) => doubts.push(format!(
                         "the present definition is not proved, so nothing is compared with it: {}",

@@ -24,7 +24,7 @@ const NO_CHANGE: &str = "this looks like a change of the cluster, but it changes
 
 type Fields = Map<String, Value>;
 
-/// What a proposal does if it is approved.
+/// The effect that a proposal has if it is approved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DocumentEffect {
     /// A signer signs something, or is created, changed or ended.

@@ -6,7 +6,7 @@ use aegis_ledger::{AgentId, DEFAULT_SPACE};
 use crate::connection::context::{Context, GlobalOption};
 use crate::terminal::failure::{Exit, Failure};
 
-/// What a command changes.
+/// The space that a command changes.
 #[derive(Clone, Copy)]
 pub(crate) enum ChangedSpace<'a> {
     /// The space of the agent that acts, or else of the token's owner.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use aegis_answers::signers::{self, KeySet, NOTICE, SignerAnswer};
 use aegis_client::definitions::CertifiedDefinition;
 use aegis_client::encryption::CommitteeSource;
-use aegis_client::{Client, home, trusted};
+use aegis_client::{Client, ClientError, TrustError, home, trusted};
 use aegis_crypto::evm::Address;
 use aegis_crypto::ssh::SshKey;
 use aegis_crypto::{Digest, PublicKey, SeatNo, Signatures};
@@ -43,7 +43,7 @@ pub(crate) struct KeyArgs {
     accept_founding: Vec<PathBuf>,
 }
 
-/// What the command prints if it believes one node.
+/// The command's output, built from the answers of one node.
 #[derive(Default)]
 struct KeyReport {
     defined_by: Option<ProposalNo>,
@@ -139,7 +139,7 @@ async fn agreed(
 }
 
 fn forged(what: impl std::fmt::Display) -> Failure {
-    Failure::say(Exit::Negative, what).advise("do not trust this node's answer; try another node")
+    ClientError::from(TrustError::Forged(what.to_string())).into()
 }
 
 async fn report(

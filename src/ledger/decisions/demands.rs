@@ -1,4 +1,4 @@
-//! What the owners of a space demand of the proposals under an approval rule or a set of tiers.
+//! Owners can demand signed requests under an approval rule, and open votes in a set of tiers.
 //!
 //! The acts that set rules and tiers have released forms, so demands are stored beside them, under their names. A demand
 //! stays when its rule or its tiers are replaced or ended.

@@ -222,7 +222,7 @@ tables! {
     /// The statements with which authors have signed their proposals, by proposal number.
     AuthorSignatures = 77, "signatures_of_authors", Seven,
         texts: None, answers: None, person: Omitted("repeats the author of a proposal");
-    /// What owners demand of proposals under a rule or a set of tiers, by space, demand and name; values are empty.
+    /// The demands for signed requests and for open votes, by space, demand and name; values are empty.
     Demands = 78, "demands", Seven, texts: None, answers: None, person: None;
     /// The numbers of proposals whose requests to signers were revoked; values are empty.
     RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None;

@@ -149,7 +149,7 @@ pub(crate) struct SyncPosition {
     /// Whether the source calls that closing certified, or a later one.
     #[serde(default)]
     pub(crate) is_held_back: bool,
-    /// When the whole list was last read, and the digest of the sources at that time.
+    /// The time of the last reading of the whole list, and the digest of the sources at that time.
     #[serde(default)]
     pub(crate) reread: Option<(Timestamp, Digest)>,
     /// The number of decisions that a mirror among the sources has seen the restore lose.

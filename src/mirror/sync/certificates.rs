@@ -11,7 +11,7 @@ use super::source::{SourceServer, is_not_found};
 use crate::store::disk::FileResult;
 use crate::store::records::StoredCertificate;
 
-/// What a server answers when it is asked for the certificate of a closing.
+/// A server's answer to a request for the certificate of a closing.
 pub(super) enum CertificateAnswer {
     Found(Box<StoredCertificate>),
     /// A verified certificate has taken its place.

@@ -1,4 +1,4 @@
-//! What a space requires of requests: that they follow a [rule](crate::ApprovalRuleRecord), and that they are signed. By
+//! A space can require that requests follow a [rule](crate::ApprovalRuleRecord), and that they are signed. By
 //! default, a requester can name any approvers, and needs only a token.
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};

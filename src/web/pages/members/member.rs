@@ -218,7 +218,7 @@ struct RemovalQuestion {
 struct AwaitingVote {
     id: ProposalNo,
     title: String,
-    /// What it means for the quorum if the member cannot vote.
+    /// Says whether the quorum can be reached without the member.
     quorum: String,
     has_delegate: bool,
 }
