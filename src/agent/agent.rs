@@ -12,7 +12,7 @@ use aegis_client::encryption::{self, CommitteeSource};
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
 use aegis_client::{
-    ApprovalRequest, CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering,
+    ApprovalRequest, CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering, trusted,
 };
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
@@ -20,8 +20,8 @@ use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::{RequiredApprovals, TrustedFiles, use_up};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{
-    AgentId, BallotAnswer, Choice, CountingSettings, Principal, ProposalNo, ProposalType, Standing,
-    Status, TieRule,
+    AgentId, BallotAnswer, Choice, CountingSettings, Outcome, Principal, ProposalNo, ProposalType,
+    Standing, Status, TieRule,
 };
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
@@ -342,10 +342,15 @@ impl ModelAgent {
             let approval = self.wait_for_approval(approval, end).await?;
             let mut answer = self.show(&approval);
             answer["decided"] = json!(approval.status != ApprovalStatus::Pending);
-            answer["approved"] = json!(matches!(
+            let is_approved = matches!(
                 approval.status.known(),
                 Some(ApprovalStatus::Approved | ApprovalStatus::Used)
-            ));
+            );
+            let certified = self
+                .add_proof(&mut answer, &awaited.id, is_approved)
+                .await?;
+            answer["approved"] =
+                json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
             answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
             return Ok(answer);
         }
@@ -363,9 +368,40 @@ impl ModelAgent {
             let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
             if is_decided || !has_time {
                 let results: Value = answer.raw.read()?;
-                return Ok(json!({"decided": is_decided, "results": results}));
+                let mut shown = json!({"decided": is_decided, "results": results});
+                self.add_proof(&mut shown, &awaited.id, answer.certified)
+                    .await?;
+                return Ok(shown);
             }
         }
+    }
+
+    /// Adds the certified outcome of a decision to an answer, if the trusted files can prove it, and marks the rest.
+    async fn add_proof(
+        &self,
+        answer: &mut Value,
+        id: &str,
+        is_decided: bool,
+    ) -> Result<Option<Outcome>, AgentError> {
+        let TrustedFiles {
+            genesis, foundings, ..
+        } = &self.trust;
+        let mut outcome = None;
+        if let Some(file) = genesis.as_deref().filter(|_| is_decided)
+            && trusted::liars_max(file, foundings)?.is_some()
+        {
+            let id = id
+                .parse()
+                .map_err(|error| wrong(format!("`id`: {error}")))?;
+            let source = CommitteeSource::read(Some(file), foundings)?;
+            outcome = match source.certified(&self.client, id, RECEIPT_PATIENCE).await {
+                Err(error) if error.is_unknown_committee() => None,
+                statement => Some(statement?.outcome),
+            };
+        }
+        answer["certified_outcome"] = json!(outcome.map(Outcome::as_str));
+        answer["unproved"] = json!("all other fields are the node's word");
+        Ok(outcome)
     }
 
     async fn wait_for_approval(

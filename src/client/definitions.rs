@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
-use aegis_crypto::{Certificate, Digest};
+use aegis_crypto::Digest;
 use aegis_explain::signing::definition_in;
-use aegis_ledger::{Document, Name, Outcome, ProposalNo, SignerDefinition, SpaceId, Statement};
+use aegis_ledger::{Document, Name, Outcome, ProposalNo, SignerDefinition, SpaceId};
 
-use crate::certificate::certificate;
 use crate::encryption::CommitteeSource;
 use crate::error::{ClientError, TrustError};
 use crate::nodes::Client;
@@ -31,29 +30,10 @@ impl CertifiedDefinition {
         proposal: ProposalNo,
     ) -> Result<Self, ClientError> {
         let forged = || TrustError::Forged(format!("{proposal} has not defined the signer {name}"));
-        let envelope = certificate(client, proposal, Duration::ZERO).await?.body;
-        let unverified = Certificate::parse(&envelope).map_err(|_| forged())?;
-        let committee = source.committee(client, unverified.epoch()).await?;
-        let verified = unverified
-            .verify(&committee)
-            .map_err(|error| TrustError::Forged(error.to_string()))?;
-        let statement = Statement::parse(verified.statement()).map_err(|_| forged())?;
+        let statement = source.certified(client, proposal, Duration::ZERO).await?;
         let text = client.document(proposal).await?.body;
         let digest = Digest::of(&text);
-        let certified = (
-            statement.cluster,
-            statement.proposal,
-            statement.outcome,
-            statement.proposal_digest,
-        );
-        if certified
-            != (
-                source.cluster_id(client).await?,
-                proposal,
-                Outcome::Approved,
-                digest,
-            )
-        {
+        if (statement.outcome, statement.proposal_digest) != (Outcome::Approved, digest) {
             return Err(forged().into());
         }
         let unknown = format!("this version of aegis cannot read the definition of {name}");

@@ -17,6 +17,7 @@ mod approvals;
 mod audit;
 mod ballot;
 mod certificate;
+mod certified;
 mod cluster;
 mod command_keys;
 mod commands;

@@ -1,12 +1,13 @@
 //! Reads the documents that a user trusts: a genesis document, and the files in which administrators appoint a committee.
 
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, Seek as _};
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Digest, SeatCount};
-use aegis_ledger::{Founding, FoundingFile, Genesis, Statement};
+use aegis_ledger::{AgentId, CheckedBallot, Founding, FoundingFile, Genesis, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin};
 
 use crate::error::{ClientError, TrustError};
@@ -110,6 +111,16 @@ pub fn proven(
         .recount(checks, &genesis, foundings)
         .map_err(unproven)?;
     Ok(proven.decision().statement.clone())
+}
+
+/// Returns the last ballot of each wanted voter. `statement` must be the one that [`proven`] has returned for the bundle.
+pub fn last_ballots(
+    bundle: &Path,
+    statement: &Statement,
+    is_wanted: impl Fn(&AgentId) -> bool,
+) -> Result<BTreeMap<AgentId, CheckedBallot>, ClientError> {
+    let last = aegis_verify::last_ballots(open_bundle(bundle)?, statement, is_wanted);
+    last.map_err(ClientError::context(bundle.display()))
 }
 
 /// Opens a bundle, which is read more than once. Data from a pipe is therefore copied to a temporary file.

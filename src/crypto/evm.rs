@@ -6,4 +6,4 @@ mod safe;
 
 pub use abi::{CallData, ParseCallDataError};
 pub use account::{Address, OwnerKey, OwnerSignature, ParseAddressError};
-pub use safe::{OwnerChange, SafeTransaction};
+pub use safe::{ModuleRemoval, OwnerChange, PlainCall, SafeTransaction};

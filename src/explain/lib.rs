@@ -19,6 +19,7 @@ mod option_count;
 pub mod results;
 pub mod review;
 mod rules;
+pub mod safe;
 mod secret;
 mod sentence;
 pub mod series;

@@ -1,5 +1,8 @@
 //! Turns short texts into sentences.
 
+/// Names and values. A value can contain a requester's text, but no control characters.
+pub type Facts = Vec<(&'static str, String)>;
+
 /// Formats an error message as a sentence, with a capital letter and a full stop.
 #[must_use]
 pub fn sentence(text: &str) -> String {

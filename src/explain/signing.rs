@@ -3,21 +3,17 @@
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
-use aegis_crypto::evm::{Address, CallData, OwnerChange};
 use aegis_ledger::{
-    AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SafeAction, SafeRequest,
-    SignatureRequest, SignerDefinition, SignerKind, SignerSubject, Wallet,
+    AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SignatureRequest,
+    SignerDefinition, SignerKind, SignerSubject,
 };
 use serde::Deserialize as _;
 use serde_json::Value;
 
+use crate::safe::{transaction_facts, wallet};
+pub use crate::sentence::Facts;
 use crate::sentence::joined;
 use crate::time::duration;
-
-const WEI_PER_ETHER: u128 = 1_000_000_000_000_000_000;
-
-/// Names and values. A value can contain a requester's text, but no control characters.
-pub type Facts = Vec<(&'static str, String)>;
 
 /// The subject of a proposal about a signer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -270,89 +266,6 @@ fn request_facts(request: &SignatureRequest) -> Option<(&'static str, Facts)> {
     })
 }
 
-fn transaction_facts(request: &SafeRequest) -> Facts {
-    let mut facts = match &request.action {
-        SafeAction::Call {
-            to,
-            value_wei,
-            data,
-        } => {
-            let amount = format!("{} ETH (or of the chain's own coin)", ether(*value_wei));
-            let mut facts = vec![("pays", amount), ("to", to.to_string())];
-            if !data.is_empty() {
-                facts.extend([("calls it", call(data)), ("data", data.to_string())]);
-            }
-            facts
-        }
-        SafeAction::ChangeOwners(change) => owner_facts(*change, request.threshold),
-        SafeAction::Empty => vec![("does", "nothing but use its nonce".to_owned())],
-    };
-    let nonce = match request.replace {
-        true => format!("{}, in place of an earlier request", request.nonce),
-        false => request.nonce.to_string(),
-    };
-    let signed_by = format!(
-        "{} of {} owners, as the requester states",
-        request.threshold,
-        request.owners.len()
-    );
-    facts.extend([
-        ("Safe", wallet(request.wallet)),
-        ("nonce", nonce),
-        ("signed by", signed_by),
-    ]);
-    facts
-}
-
-fn owner_facts(change: OwnerChange, present: u8) -> Facts {
-    let (old, new, threshold) = match change {
-        OwnerChange::Swap { old, new, .. } => (Some(old), Some(new), present),
-        OwnerChange::Add { new, threshold } => (None, Some(new), threshold),
-        OwnerChange::Remove { old, threshold, .. } => (Some(old), None, threshold),
-        OwnerChange::Threshold { threshold } => (None, None, threshold),
-    };
-    let old = old.map(|old| ("removes owner", old.to_string()));
-    let new = new.map(|new| ("adds owner", new.to_string()));
-    let threshold = (
-        "threshold",
-        format!("{threshold} owners must sign afterwards"),
-    );
-    old.into_iter().chain(new).chain([threshold]).collect()
-}
-
-/// Describes the two calls that move tokens (ERC-20), and warns of all others.
-fn call(data: &CallData) -> String {
-    let token_call = |function| {
-        let [party, amount] = data.arguments(function)?;
-        let amount = match amount.strip_prefix(&[0; 16]) {
-            Some(low) => u128::from_be_bytes(low.try_into().ok()?).to_string(),
-            None => "an unlimited number".to_owned(),
-        };
-        Some((Address::from_word(party)?, amount))
-    };
-    if let Some((to, amount)) = token_call("transfer(address,uint256)") {
-        return format!("as a token, to send {amount} of its smallest units to {to}");
-    }
-    match token_call("approve(address,uint256)") {
-        Some((to, amount)) => {
-            format!("as a token, to let {to} take {amount} of its smallest units at any time")
-        }
-        None => "with data that Aegis cannot explain, and that may move any token of the Safe"
-            .to_owned(),
-    }
-}
-
-fn wallet(wallet: Wallet) -> String {
-    format!("{} on the chain {}", wallet.address, wallet.chain_id)
-}
-
-/// Writes an amount in ether, exactly and without trailing zeros.
-#[must_use]
-pub fn ether(wei: u128) -> String {
-    let text = format!("{}.{:018}", wei / WEI_PER_ETHER, wei % WEI_PER_ETHER);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -364,26 +277,6 @@ mod tests {
     fn words(request: &Value) -> SubjectWords {
         let subject = serde_json::from_str(&json!({"sign": request}).to_string()).unwrap();
         SubjectWords::new(&"treasury".parse().unwrap(), &subject, None).unwrap()
-    }
-
-    fn call_of(data: &str) -> String {
-        call(&data.parse().unwrap())
-    }
-
-    #[test]
-    fn a_call_is_explained_only_if_it_is_exactly_a_transfer_or_an_allowance() {
-        let party = format!("{:0>64}", &PARTY[2..]);
-        let transfer = format!("0xa9059cbb{party}{:064x}", 2_500_000);
-        assert_eq!(
-            call_of(&transfer),
-            format!("as a token, to send 2500000 of its smallest units to {PARTY}")
-        );
-        let allowance = call_of(&format!("0x095ea7b3{party}{}", "f".repeat(64)));
-        assert!(allowance.contains(&format!("let {PARTY} take an unlimited number")));
-        let dirty_address = transfer.replacen("cbb00", "cbb01", 1);
-        for other in [&format!("{transfer}00"), &transfer[..72], &dirty_address] {
-            assert!(call_of(other).contains("cannot explain"), "{other}");
-        }
     }
 
     #[test]

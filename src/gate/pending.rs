@@ -70,12 +70,25 @@ impl PendingApproval {
         trust: Option<&Trust<'_>>,
     ) -> Result<(), GateError> {
         let approval = self.wait(reporter, client).await?;
-        let approved_by = with_reasons(&approval, &approval.approved_by);
-        reporter.report(&format!("approved by {approved_by}"))?;
-        if let Some(trust) = trust {
-            trust
-                .check(client, self.id, self.document, self.timeout)
-                .await?;
+        let approved_by = match trust {
+            Some(trust) => {
+                trust
+                    .check(client, self.id, self.document, self.timeout)
+                    .await?
+            }
+            None => approval.approved_by.clone(),
+        };
+        reporter.report(&format!(
+            "approved by {}",
+            with_reasons(&approval, &approved_by)
+        ))?;
+        if trust.is_some()
+            && approved_by
+                .iter()
+                .any(|id| approval.reasons.contains_key(id))
+        {
+            reporter
+                .report("the receipt proves their answers; their reasons are the node's word")?;
         }
         // This machine may have been suspended in the meantime.
         let until = self.use_until.unwrap_or(approval.until.timestamp());

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_client::{Client, ClientError, certificate, download, trusted};
 use aegis_crypto::Digest;
-use aegis_ledger::{Outcome, ProposalNo};
+use aegis_ledger::{AgentId, Choice, Outcome, ProposalNo};
 
 use crate::error::GateError;
 
@@ -82,13 +82,14 @@ async fn check_cluster(file: &Path, client: &Client) -> Result<(), GateError> {
 
 impl Trust<'_> {
     /// Downloads the receipt, verifies it and recounts the answers. Fails unless they approve this document.
+    /// Returns those who have approved it.
     pub async fn check(
         &self,
         client: &Client,
         id: ProposalNo,
         document: Digest,
         patience: Duration,
-    ) -> Result<(), GateError> {
+    ) -> Result<Vec<AgentId>, GateError> {
         certificate(client, id, patience).await?;
         let folder = tempfile::tempdir()
             .map_err(ClientError::context("cannot create a temporary folder"))?;
@@ -97,7 +98,11 @@ impl Trust<'_> {
         let statement = trusted::proven(&bundle, self.genesis, self.foundings)?;
         let is_this = statement.proposal_digest == document && statement.proposal == id;
         match statement.outcome {
-            Outcome::Approved if is_this => Ok(()),
+            Outcome::Approved if is_this => {
+                let mut answers = trusted::last_ballots(&bundle, &statement, |_| true)?;
+                answers.retain(|_, ballot| ballot.said.choice() == Some(Choice::For.as_str()));
+                Ok(answers.into_keys().collect())
+            }
             Outcome::Approved => Err(GateError::OtherReceipt),
             other => Err(GateError::Contradicted(other)),
         }

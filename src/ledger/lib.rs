@@ -180,9 +180,9 @@ pub use tables::record::{
 };
 pub use tables::record::{
     AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey,
-    IgnoredDelegations, OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignerUse,
-    SignersStateRecord, SigningProgress, SigningRecord, SigningSessions, SlotRecord,
-    ThresholdSignature,
+    IgnoredDelegations, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord,
+    SignedOwnerChange, SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord,
+    SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,

@@ -15,6 +15,7 @@ mod ending;
 mod error;
 mod events;
 mod mail;
+mod mail_refusals;
 mod members;
 mod message;
 mod new_keys;

@@ -16,6 +16,7 @@ use lettre::{Address, Message as Letter};
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
+use crate::mail_refusals::QuotaPause;
 use crate::notice::Notice;
 use crate::outbound::DeliveryError;
 
@@ -111,6 +112,7 @@ pub(crate) struct Mailer {
     from: Mailbox,
     /// The sender's domain, if it has one, in ASCII.
     domain: Option<String>,
+    quota: QuotaPause,
 }
 
 impl Mailer {
@@ -123,6 +125,7 @@ impl Mailer {
             server: MailServer::parse(server)?,
             from: from.clone(),
             domain,
+            quota: QuotaPause::default(),
         })
     }
 
@@ -194,7 +197,11 @@ impl Mailer {
 
     /// Connects to the server, and logs in.
     pub(crate) async fn connect(&self) -> Result<MailConnection, DeliveryError> {
-        in_time(self.log_in()).await.map(MailConnection)
+        self.quota.check()?;
+        Ok(MailConnection(
+            in_time(self.log_in()).await?,
+            self.quota.clone(),
+        ))
     }
 
     async fn log_in(&self) -> Result<AsyncSmtpConnection, SmtpError> {
@@ -232,12 +239,13 @@ impl Mailer {
 
 /// A connection to the mail server. It replaces lettre's transport, which waits for the answer to `QUIT` without limit,
 /// and does not report that the server had already accepted the mail.
-pub(crate) struct MailConnection(AsyncSmtpConnection);
+pub(crate) struct MailConnection(AsyncSmtpConnection, QuotaPause);
 
 impl MailConnection {
     /// Hands a mail to the server, and returns its answer. After a failure, the connection cannot be used again.
     pub(crate) async fn send(&mut self, letter: &Letter) -> Result<String, DeliveryError> {
-        let taken = in_time(self.0.send(letter.envelope(), &letter.formatted())).await?;
+        let taken = in_time(self.0.send(letter.envelope(), &letter.formatted())).await;
+        let taken = taken.inspect_err(|error| self.1.note(error))?;
         let words = taken.message().collect::<Vec<_>>().join(" ");
         Ok(one_line(&format!("{} {words}", taken.code())))
     }
@@ -261,16 +269,6 @@ async fn in_time<T>(step: impl Future<Output = Result<T, SmtpError>>) -> Result<
             Err(DeliveryError::because(reason))
         }
     }
-}
-
-/// Returns true if the server's enhanced status code (RFC 3463) is about the recipient's address or mailbox.
-pub(crate) fn blames_recipient(error: &DeliveryError) -> bool {
-    error.reason.split_whitespace().any(|word| {
-        matches!(
-            word.split('.').collect::<Vec<_>>()[..],
-            ["4" | "5", "1", "1" | "2" | "3" | "6" | "10"] | ["4" | "5", "2", "1" | "2"]
-        )
-    })
 }
 
 pub(crate) fn header(name: &'static str, value: String) -> HeaderValue {
@@ -311,6 +309,7 @@ pub(crate) mod tests {
         HasNoGoodbye,
         Refuses,
         WantsALogin,
+        HasNoQuotaLeft,
     }
 
     /// Starts a mail server for one connection. Returns its port and the lines that it receives.
@@ -350,6 +349,9 @@ pub(crate) mod tests {
                 }
                 "RCPT" if behaviour == Behaviour::Refuses => {
                     "550-5.1.1 No such\r\n550 5.1.1 person"
+                }
+                "DATA" if behaviour == Behaviour::HasNoQuotaLeft => {
+                    "550 5.4.5 Daily user sending limit exceeded"
                 }
                 "DATA" => {
                     in_letter = true;
@@ -494,13 +496,22 @@ pub(crate) mod tests {
         assert_eq!(server.hello.as_deref(), Some("relay.b.org"));
     }
 
-    #[test]
-    fn only_a_wrong_address_or_a_full_mailbox_is_the_fault_of_the_recipient() {
-        let blames = |answer: &str| blames_recipient(&DeliveryError::because(answer));
-        assert!(blames("permanent error (550): 5.1.1 no such user"));
-        assert!(blames("transient error (452): 4.2.2 the mailbox is full"));
-        assert!(!blames("permanent error (553): 5.1.8 bad sender"));
-        assert!(!blames("permanent error (554): 5.7.1 relay access denied"));
-        assert!(!blames("no connection to 5.1.1.9"));
+    #[tokio::test]
+    async fn a_full_quota_pauses_all_mails() {
+        let (port, _task) = server(Behaviour::HasNoQuotaLeft).await;
+        let from = "aegis@example.org".parse().unwrap();
+        let mailer = Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap();
+        let notice = Notice::new("Vote", "Benches", "");
+        // The server takes only one connection.
+        for to in ["ann@example.org", "ben@example.org"] {
+            let error = mailer
+                .send(&to.parse().unwrap(), &notice, &Digest::ZERO, None)
+                .await
+                .unwrap_err();
+            assert!(
+                error.reason.contains("5.4.5") && error.retry_after > Some(REFUSED_PAUSE / 2),
+                "{error:?}"
+            );
+        }
     }
 }

@@ -24,6 +24,7 @@ pub mod plan;
 pub mod pretender;
 pub mod protocol;
 mod review;
+pub mod rotation;
 pub mod run;
 pub mod trace;
 pub mod world;

@@ -29,16 +29,19 @@ pub enum Lie {
     FalseTime,
     /// As the primary, proposes two results for one closing.
     Equivocation,
+    /// As the leader, leaves out one seat's messages about joint keys.
+    HiddenKeyMessages,
 }
 
 impl Lie {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::SetBack,
         Self::TwoHistories,
         Self::HiddenBallots,
         Self::ForgedEntries,
         Self::FalseTime,
         Self::Equivocation,
+        Self::HiddenKeyMessages,
     ];
 
     pub fn begin(self, cluster: &mut Cluster, liar: u64) -> Repair {
@@ -54,9 +57,18 @@ impl Lie {
             Self::TwoHistories => fork(cluster, liar),
             Self::HiddenBallots => {
                 let victim = cluster.world.random.between(1, AGENTS.into());
-                decline(cluster, liar, Declined::ballots(victim));
-                cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
-                Box::new(move |cluster| decline(cluster, liar, Declined::default()))
+                lead_and_decline(cluster, liar, Declined::ballots(victim))
+            }
+            Self::HiddenKeyMessages => {
+                let key_messages_of = cluster.world.random.below(4).try_into().ok();
+                lead_and_decline(
+                    cluster,
+                    liar,
+                    Declined {
+                        key_messages_of,
+                        ..Declined::default()
+                    },
+                )
             }
             Self::ForgedEntries => once(cluster, |cluster| forge_entries(cluster, liar)),
             Self::FalseTime => pretend(cluster, liar, send_false_time),
@@ -69,6 +81,12 @@ impl Lie {
             }),
         }
     }
+}
+
+fn lead_and_decline(cluster: &mut Cluster, liar: u64, declined: Declined) -> Repair {
+    decline(cluster, liar, declined);
+    cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
+    Box::new(move |cluster| decline(cluster, liar, Declined::default()))
 }
 
 /// Makes a node decline these entries while it leads.

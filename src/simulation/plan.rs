@@ -27,6 +27,8 @@ pub struct Plan {
     /// The only node that may lie, or have a clock that is far off.
     pub suspect: u64,
     pub lies: Vec<Lie>,
+    /// The node whose seat gets a new key.
+    pub rotated: Option<u64>,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
 }
@@ -66,6 +68,8 @@ impl Plan {
             pause_ms_max: *random.pick(&[2_000, 5_000, 5_000, 12_000]).unwrap(),
             suspect: random.between(1, voters + witnesses),
             lies,
+            rotated: Some(random.between(1, voters + witnesses))
+                .filter(|_| random.chance(400) && may_lie),
             stale_reads: false,
         }
     }

@@ -13,6 +13,7 @@ use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
 use crate::order::CLUB_ELECTORS;
+use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
@@ -33,7 +34,12 @@ const EXPECTED: [&str; 6] = [
     "election_timeout_short",
 ];
 
-pub(crate) fn review(cluster: &mut Cluster, clients: ProcessId, disturbances: &[Range<u64>]) {
+pub(crate) fn review(
+    cluster: &mut Cluster,
+    clients: ProcessId,
+    disturbances: &[Range<u64>],
+    rotation: Option<&Rotation>,
+) {
     cluster.note(OPERATOR, "* all faults have ended");
     let liars = cluster.invariants.liars().clone();
     for liar in &liars {
@@ -45,6 +51,9 @@ pub(crate) fn review(cluster: &mut Cluster, clients: ProcessId, disturbances: &[
         let exit = cluster.wait_for_exit(clients);
         assert_eq!(exit.code, Some(0), "{exit:?}");
         finishes_its_work(cluster);
+        if let Some(rotation) = rotation {
+            rotation.review(cluster);
+        }
         cluster.cli("cluster compare");
         check_proposals(cluster, disturbances);
     }

@@ -10,6 +10,7 @@ use crate::lies::Lie;
 use crate::order::Load;
 use crate::plan::Plan;
 use crate::review;
+use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
 /// A fault that lasts.
@@ -28,6 +29,7 @@ pub struct Run {
     pub cluster: Cluster,
     plan: Plan,
     club: Option<String>,
+    rotation: Option<Rotation>,
     ongoing: Vec<Ongoing>,
     /// The times in which a ballot may not have reached the seats.
     disturbances: Vec<Range<u64>>,
@@ -55,6 +57,9 @@ impl Run {
         }
         let club =
             (plan.level == aegis_ledger::Level::LATEST.number()).then(|| cluster.found_club());
+        let rotation = plan
+            .rotated
+            .map(|node| Rotation::propose(&mut cluster, node));
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);
         }
@@ -66,6 +71,7 @@ impl Run {
             cluster,
             plan,
             club,
+            rotation,
             ongoing: Vec::new(),
             disturbances: Vec::new(),
         }
@@ -74,17 +80,61 @@ impl Run {
     /// Runs the clients and the faults for this long, and then the review.
     pub fn play(&mut self, duration: Duration) {
         let clients = self.start_clients(duration);
+        let began_ms = self.cluster.now_ms();
         let ends_at = self.cluster.world.now() + duration;
         while self.cluster.world.now() < ends_at {
             let pause =
                 Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
             self.run_until(ends_at.min(self.cluster.world.now() + pause));
             self.begin_any();
+            self.rotate();
         }
         while !self.ongoing.is_empty() {
             self.repair(0);
         }
-        review::review(&mut self.cluster, clients, &self.disturbances);
+        if let Some(rotation) = &mut self.rotation {
+            let honest = self
+                .cluster
+                .ids()
+                .into_iter()
+                .find(|id| *id != self.plan.suspect);
+            rotation.finish(&mut self.cluster, honest.unwrap());
+            // A seat without its new key holds no ballots.
+            self.disturbances.push(began_ms..self.cluster.now_ms());
+        }
+        review::review(
+            &mut self.cluster,
+            clients,
+            &self.disturbances,
+            self.rotation.as_ref(),
+        );
+    }
+
+    /// Takes some of the next steps of the rotation, through a node that no fault hits.
+    fn rotate(&mut self) {
+        let Some(rotation) = &mut self.rotation else {
+            return;
+        };
+        let is_free = |node: &u64| {
+            self.ongoing
+                .iter()
+                .all(|it| it.node != *node && !it.occupied.contains(node))
+        };
+        let cluster = &mut self.cluster;
+        let Some(via) = cluster
+            .running()
+            .into_iter()
+            .find(|id| is_free(id) && *id != self.plan.suspect)
+        else {
+            return;
+        };
+        rotation.want_key(cluster, via);
+        if cluster.world.random.chance(500) {
+            rotation.vote(cluster, via);
+        }
+        if cluster.world.random.chance(200) && is_free(&rotation.node) {
+            rotation.swap(cluster, via);
+        }
     }
 
     fn start_clients(&mut self, duration: Duration) -> ProcessId {

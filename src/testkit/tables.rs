@@ -128,6 +128,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Signers => of::<SignerRecord>(key, value),
         Table::SignersState => of::<SignersStateRecord>(key, value),
         Table::SignerSlots => of::<SlotRecord>(key, value),
+        Table::InvalidShares => of::<InvalidShareRecord>(key, value),
         Table::Signings => of::<SigningRecord>(key, value),
         Table::Signatures => of::<SignatureRecord>(key, value),
         Table::Uncertified => of::<UncertifiedRecord>(key, value),

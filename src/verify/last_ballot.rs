@@ -1,5 +1,6 @@
-//! Finds the ballot of a voter that counts in a bundle.
+//! Finds the ballots that count in a bundle.
 
+use std::collections::BTreeMap;
 use std::io::{Read, Seek};
 
 use aegis_crypto::merkle::Frontier;
@@ -8,16 +9,16 @@ use aegis_ledger::{AgentId, BallotFault, CheckedBallot, Statement};
 use crate::bundle::BundleReader;
 use crate::fault::{CheckFault, same};
 
-/// Returns the last ballot of a voter. `statement` must be the one that the verification of this bundle has proven.
+/// Returns the last ballot of each wanted voter. `statement` must be the one that the verification of this bundle has proven.
 ///
 /// # Errors
 /// The bundle cannot be read, or has other ballots than the statement names.
-pub fn last_ballot(
+pub fn last_ballots(
     bundle: impl Read + Seek + 'static,
     statement: &Statement,
-    voter: &AgentId,
-) -> Result<Option<CheckedBallot>, CheckFault> {
-    let (mut tree, mut last) = (Frontier::default(), None);
+    is_wanted: impl Fn(&AgentId) -> bool,
+) -> Result<BTreeMap<AgentId, CheckedBallot>, CheckFault> {
+    let (mut tree, mut last) = (Frontier::default(), BTreeMap::new());
     BundleReader::new(bundle).each_ballot(
         |_, ballot| {
             let claims = CheckedBallot::parse(&ballot.jws).map_err(BallotFault::Form)?;
@@ -25,8 +26,8 @@ pub fn last_ballot(
         },
         |(jws, claims)| {
             tree.push_leaf(jws.as_bytes());
-            if claims.voter == *voter {
-                last = Some(claims);
+            if is_wanted(&claims.voter) {
+                last.insert(claims.voter.clone(), claims);
             }
             Ok(())
         },

@@ -74,7 +74,7 @@ pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, Sign
 pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
-pub use last_ballot::last_ballot;
+pub use last_ballot::last_ballots;
 pub use recount::{BundleFile, ProvenBundle};
 pub use rule::DemandedRule;
 pub use tlog_proof::TlogProof;

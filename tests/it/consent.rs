@@ -1,6 +1,8 @@
 //! People sign what they see, and a decision does what it says.
 
 mod changed_fields;
+mod changed_fields_of_servers;
+mod lying_node;
 
 use std::fs;
 use std::io::Write as _;
@@ -294,11 +296,60 @@ async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
         &format!("seal prod id.pub --login root --title Logs --detach {AS_A}"),
     ));
 
-    changed_fields::no_changed_field_goes_unnoticed(&four, &request);
+    changed_fields::of_requests_to_signers(&four, &request);
     a_voter_sees_the_effect_and_only_a_person_is_asked(&four, &request);
     a_request_with_a_token_is_not_signed_by_its_requester(&four);
     a_change_of_a_signer_is_compared_with_its_present_definition(&four);
     a_policy_changes_or_its_author_is_told(&four);
     a_command_changes_the_named_space_or_says_that_it_does_not(&four);
     a_removed_member_does_not_vote_through_her_delegate(&four).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_command_with_a_genesis_document_believes_a_changed_field() {
+    let four = Four::start().await;
+    for act in ["allow-signers", "allow-secret-votes"] {
+        printed(aegis(&four, &format!("act {act}")));
+    }
+    let (decided, _) = four.decide("Roof");
+    eventually("a checkpoint covers the decision", async || {
+        aegis(&four, "checkpoint").status.success().then_some(())
+    })
+    .await;
+    changed_fields::of_a_mirror(&four);
+    changed_fields::of_checkpoints(&four);
+    changed_fields::of_a_gate(&four);
+
+    for (agent, kind) in [("model", "llm"), ("d", "human")] {
+        printed(aegis(&four, &format!("keygen {agent}.pem")));
+        let key = format!("--key {agent}.pem --registrar-key c/operator/registrar.pem");
+        printed(aegis(
+            &four,
+            &format!("agent register {agent} --type {kind} {key}"),
+        ));
+    }
+    changed_fields_of_servers::of_a_model(&four, &decided);
+    define(
+        &four,
+        "create",
+        "prod",
+        "--kind ssh --need 2 --of a,b,c --logins guest,root",
+    )
+    .await;
+    printed(
+        Command::new("ssh-keygen")
+            .args(["-q", "-N", "", "-t", "ed25519", "-f", &four.path("id")])
+            .output()
+            .unwrap(),
+    );
+    let request = printed(aegis(
+        &four,
+        &format!("seal prod id.pub --login root --title Logs --detach {AS_A}"),
+    ));
+    changed_fields_of_servers::of_pages(&four, &request, &decided);
+    let secret = eventually("a joint key is ready", async || {
+        let output = aegis(&four, "propose -q --open --secret --title Chair");
+        output.status.success().then(|| printed(output))
+    });
+    changed_fields::of_a_secret_vote(&four, &secret.await);
 }

@@ -1,5 +1,7 @@
 //! A signer pays from a Safe, whose own contracts run on a local chain.
 
+mod mistakes;
+
 use std::io::BufRead as _;
 use std::process::{Command, Output};
 
@@ -181,10 +183,11 @@ impl Treasury {
         );
         assert_fails(&self.run(&next), 1, "aegis signer sync");
         let sync = format!("signer sync treasury --rpc {}", self.rpc);
-        assert_eq!(
-            self.send(&self.signed(&printed(self.run(&sync)))),
-            "executed"
-        );
+        let change = printed(self.run(&sync));
+        assert_fails(&self.ask("--value 1eth"), 1, "it changes the Safe's owners");
+        let transaction = self.signed(&change);
+        assert_fails(&self.ask("--value 1eth --replace 99"), 1, "send it first");
+        assert_eq!(self.send(&transaction), "executed");
         assert_eq!(printed(self.run(&sync)), "");
     }
 }
@@ -200,6 +203,11 @@ async fn a_safe_pays_once_for_each_decision_also_after_all_seats_were_replaced()
     let payment = printed(treasury.ask("--value 1eth"));
     assert_eq!(treasury.send(&treasury.signed(&payment)), "executed");
     assert_eq!(treasury.paid_wei(), "4000000000000000000");
+
+    treasury.refuses_an_old_safe().await;
+    treasury.pays_from_a_second_safe();
+    treasury.names_whoever_else_can_pay();
+    treasury.warns_of_calls_that_pay_nothing();
 
     let withdrawn = printed(treasury.ask("--value 1wei"));
     printed(treasury.run(&format!("proposals cancel {withdrawn}")));

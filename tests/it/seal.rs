@@ -57,7 +57,7 @@ pub fn approve(four: &Four, id: &str) {
 }
 
 /// Waits until a proposal has defined a signer.
-async fn in_force(four: &Four, name: &str, id: &str) {
+pub async fn in_force(four: &Four, name: &str, id: &str) {
     eventually("the definition takes effect", async || {
         let signer = four.ask(&["-o", "json", "signer", "show", name]);
         signer.filter(|signer| signer["defined_by"] == id)
@@ -473,6 +473,18 @@ async fn the_command_and_both_clients_get_receipts(four: &Four) -> String {
         claims(&printed(aegis(four, &format!("seal decisions {id}"))))["sub"],
         id
     );
+
+    let brief = printed(aegis(four, "seal receipts --action {} --for 1s --detach"));
+    approve(four, &brief);
+    eventually("the token has expired", async || {
+        fs::write(four.path("token"), &first).unwrap();
+        let output = aegis(four, &format!("seal --resume {brief} --out token"));
+        String::from_utf8_lossy(&output.stderr)
+            .contains("warning: the token has expired")
+            .then_some(())
+    })
+    .await;
+    assert_eq!(fs::read_to_string(four.path("token")).unwrap(), first);
 
     for (interpreter, program) in [("/usr/bin/python3", "seal.py"), ("node", "seal.mjs")] {
         let program = project("tests/clients").join(program);

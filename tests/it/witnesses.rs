@@ -12,6 +12,8 @@ use tlog_tiles::{Checkpoint, Hash, check_tree};
 
 use crate::cluster::{PATIENCE, client, eventually};
 use crate::four::Four;
+use crate::monitoring::project;
+use crate::seal::assert_fails;
 use crate::server::{PreparedAnswer, serve};
 
 /// Verifies cosignatures, which begin with the time.
@@ -57,35 +59,61 @@ impl Verifier for Cosigner {
     }
 }
 
-/// A trust policy with one group of witnesses.
+/// A trust policy. Only the witness or the group in its line `quorum` counts.
+#[derive(Default)]
 struct WitnessPolicy {
     logs: Vec<String>,
-    witnesses: Vec<String>,
-    quorum: usize,
+    witnesses: BTreeMap<String, String>,
+    /// The members of each group, and how many of them must have cosigned.
+    groups: BTreeMap<String, (usize, Vec<String>)>,
+    quorum: String,
 }
 
 impl WitnessPolicy {
     fn parse(text: &str) -> Self {
-        let (mut logs, mut names, mut quorum) = (Vec::new(), BTreeMap::new(), None);
+        let mut policy = Self::default();
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             match line.split_whitespace().collect::<Vec<_>>()[..] {
-                ["log", vkey] => logs.push(vkey.to_owned()),
-                ["witness", name, vkey] => {
-                    assert_eq!(names.insert(name, vkey.to_owned()), None);
+                ["log", vkey] => policy.logs.push(vkey.to_owned()),
+                ["witness", name, vkey] => assert_eq!(
+                    policy.witnesses.insert(name.to_owned(), vkey.to_owned()),
+                    None
+                ),
+                ["group", name, needed, ref members @ ..] => {
+                    let needed = if needed == "all" {
+                        members.len()
+                    } else {
+                        needed.parse().unwrap()
+                    };
+                    policy.groups.insert(
+                        name.to_owned(),
+                        (needed, members.iter().map(ToString::to_string).collect()),
+                    );
                 }
-                ["group", group, needed, ref members @ ..] => {
-                    assert!(members.iter().all(|name| names.contains_key(name)));
-                    assert_eq!(members.len(), names.len());
-                    quorum = Some((group, needed.parse().unwrap()));
+                ["quorum", name] => {
+                    assert_eq!(std::mem::replace(&mut policy.quorum, name.to_owned()), "")
                 }
-                ["quorum", group] => assert_eq!(quorum.unwrap().0, group),
                 _ => panic!("{line}"),
             }
         }
-        Self {
-            logs,
-            witnesses: names.into_values().collect(),
-            quorum: quorum.unwrap().1,
+        policy
+    }
+
+    fn check_cosigned(&self, name: &str, note: &Note) -> Result<(), String> {
+        let Some((needed, members)) = self.groups.get(name) else {
+            let cosigner = VerifierList::new(vec![Box::new(Cosigner::new(&self.witnesses[name]))]);
+            return note
+                .verify(&cosigner)
+                .map(drop)
+                .map_err(|error| error.to_string());
+        };
+        match members
+            .iter()
+            .filter(|it| self.check_cosigned(it, note).is_ok())
+            .count()
+        {
+            count if count < *needed => Err(format!("{count} of {needed} have cosigned")),
+            _ => Ok(()),
         }
     }
 
@@ -93,14 +121,8 @@ impl WitnessPolicy {
     fn accept(&self, note: &str) -> Result<Checkpoint, String> {
         let note = Note::from_bytes(note.as_bytes()).map_err(|error| error.to_string())?;
         let checkpoint = open(&note, &self.logs).map_err(|error| error.to_string())?;
-        let cosigners = self.witnesses.iter();
-        let cosigners = cosigners.map(|vkey| Box::new(Cosigner::new(vkey)) as Box<dyn Verifier>);
-        let cosigned = note.verify(&VerifierList::new(cosigners.collect()));
-        let count = cosigned.map_or(0, |(signatures, _)| signatures.len());
-        if count < self.quorum {
-            return Err(format!("{count} of {} have cosigned", self.quorum));
-        }
-        Ok(checkpoint)
+        self.check_cosigned(&self.quorum, &note)
+            .map(|()| checkpoint)
     }
 }
 
@@ -198,6 +220,23 @@ fn policy(four: &Four) -> WitnessPolicy {
     WitnessPolicy::parse(&trusted)
 }
 
+/// Returns the policy that also requires the witness, with the lines that the manual has for this.
+fn policy_of_the_manual(four: &Four) -> WitnessPolicy {
+    let page = std::fs::read_to_string(project("docs/formats/checkpoint.md")).unwrap();
+    let lines = page
+        .lines()
+        .skip_while(|line| !line.starts_with("    witness "))
+        .take(3);
+    let lines = Vec::from_iter(lines)
+        .join("\n")
+        .replace("<its vkey>", &Witness::vkey());
+    WitnessPolicy::parse(
+        &four
+            .ok(&["committee", "keys"])
+            .replace("quorum committee", &lines),
+    )
+}
+
 /// Returns the checkpoint that a node serves.
 async fn served(four: &Four) -> Option<String> {
     let url = format!(
@@ -224,7 +263,11 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     four.decide("First");
     let first = policy(&four);
     assert_eq!(
-        (first.logs.len(), first.witnesses.len(), first.quorum),
+        (
+            first.logs.len(),
+            first.witnesses.len(),
+            first.groups[&first.quorum].0
+        ),
         (4, 4, 3)
     );
     let (note, seen) = checkpoint(&four, &first, 0).await;
@@ -257,11 +300,14 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
         witness.logs.extend(lessons.try_iter());
         Some(witness.answer(request))
     });
-    let mut witnessed = WitnessPolicy::parse(&format!(
-        "witness w {}\ngroup g 1 w\nquorum g\n",
-        Witness::vkey()
-    ));
-    witnessed.logs = first.logs.clone();
+    let witnessed = policy_of_the_manual(&four);
+    assert_eq!(witnessed.accept(&note).unwrap_err(), "1 of 2 have cosigned");
+    let silent = serve(|_| Some(("200 OK", "", String::new())));
+    assert_fails(
+        &four.run(&["checkpoint", "--witness", &silent]),
+        1,
+        "sent no cosignature",
+    );
     let cosign = |four: &Four| four.ok(&["checkpoint", "--witness", &url]);
     let known = witnessed.accept(&cosign(&four)).unwrap();
     let (_, lost) = four.decide("Second");
@@ -291,6 +337,6 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     learn
         .send((after.origin().to_owned(), second.logs.clone()))
         .unwrap();
-    witnessed.logs = second.logs;
+    let witnessed = policy_of_the_manual(&four);
     witnessed.accept(&cosign(&four)).unwrap();
 }

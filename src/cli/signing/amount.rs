@@ -21,7 +21,7 @@ pub(super) fn parse_wei(text: &str) -> Result<u128, String> {
 
 #[cfg(test)]
 mod tests {
-    use aegis_explain::signing::ether;
+    use aegis_explain::safe::ether;
     use proptest::prelude::*;
 
     use super::*;

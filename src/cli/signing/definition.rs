@@ -14,7 +14,9 @@ use aegis_ledger::{
 };
 use clap::{Args, ValueEnum};
 
+use super::chain::RpcArgs;
 use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
+use super::safe_checks::check_new_safe;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
 use crate::gate::parse_id;
@@ -112,6 +114,8 @@ struct SettingArgs {
     /// safe: the id of its chain, like 1 for Ethereum
     #[arg(long, value_name = "ID", requires = "safe")]
     chain: Option<u64>,
+    #[command(flatten)]
+    rpc: RpcArgs,
     /// ballot: the genesis document of the parent's cluster; by default this cluster is the parent
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     parent: Option<PathBuf>,
@@ -191,6 +195,11 @@ impl KindName {
 }
 
 impl SettingArgs {
+    fn wallet(&self) -> Option<Wallet> {
+        let wallet = self.chain.zip(self.safe);
+        wallet.map(|(chain_id, address)| Wallet { chain_id, address })
+    }
+
     async fn apply(&self, client: &Client, kind: &mut SignerKind) -> Result<(), Failure> {
         check_options(
             kind.name(),
@@ -227,11 +236,7 @@ impl SettingArgs {
                 jwt.longest_s = self.longest.unwrap_or(jwt.longest_s);
                 jwt.audience = self.audience.clone().or(jwt.audience.take());
             }
-            SignerKind::Safe(safe) => {
-                let wallet = self.chain.zip(self.safe);
-                let wallet = wallet.map(|(chain_id, address)| Wallet { chain_id, address });
-                safe.wallet = wallet.or(safe.wallet);
-            }
+            SignerKind::Safe(safe) => safe.wallet = self.wallet().or(safe.wallet),
             SignerKind::Ballot(body) => {
                 let parent = self.parent.as_deref().map(cluster_of).transpose()?;
                 body.parent = parent.unwrap_or(body.parent);
@@ -332,6 +337,9 @@ pub(super) async fn create(
         .await?;
     check_secret_body(&definition)?;
     let (name, need) = (&args.name, definition.need);
+    if let Some(wallet) = args.settings.wallet() {
+        check_new_safe(context, &args.settings.rpc, (name, wallet), &[]).await?;
+    }
     let is_all = usize::try_from(need) == Ok(definition.people.len());
     if is_all && definition.category.is_none() {
         context.console.note(format_args!(
@@ -358,7 +366,8 @@ pub(super) async fn change(
     client: &Client,
     args: &ChangeArgs,
 ) -> Result<(), Failure> {
-    let signer = DecidingSigner::read(context, client, &args.name).await?;
+    let answer = client.signer(&args.name).await?.value;
+    let signer = DecidingSigner::of(context, client, &args.name, &answer).await?;
     let mut new = signer.definition.clone();
     args.settings.apply(client, &mut new.kind).await?;
     args.people
@@ -370,6 +379,10 @@ pub(super) async fn change(
         return Err(
             Failure::say(Exit::Usage, what).advise("name what should change, like --need 3")
         );
+    }
+    if let Some(wallet) = args.settings.wallet() {
+        let seats = Vec::from_iter(answer.addresses.iter().filter_map(|seat| seat.address));
+        check_new_safe(context, &args.settings.rpc, (&args.name, wallet), &seats).await?;
     }
     redefine(context, client, &signer, new, &args.proposal).await
 }

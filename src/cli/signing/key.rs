@@ -276,7 +276,7 @@ async fn owners(
     let threshold = committee.seats().quorum();
     Ok(KeyReport {
         notes: vec![format!(
-            "give the Safe these owners, and the threshold {threshold}"
+            "give the Safe these owners, and the threshold {threshold}. It must have version 1.3 or later; an older one is then locked for ever"
         )],
         lines: owners.iter().map(ToString::to_string).collect(),
         json: json!({"owners": owners, "threshold": threshold, "notice": NOTICE}),

@@ -19,8 +19,9 @@ impl WantedOwners<'_> {
         let stale = owners.iter().filter(|owner| self.former.contains(owner));
         let stale: Vec<_> = stale.copied().collect();
         let before = |old| owners.iter().copied().take_while(|it| *it != old).last();
+        let wanted = self.threshold(owners, threshold);
         let next_threshold = match missing.len() + stale.len() {
-            0 | 1 => self.quorum,
+            0 | 1 => wanted,
             _ => threshold,
         };
         Some(match (stale.first().copied(), missing.first().copied()) {
@@ -38,11 +39,26 @@ impl WantedOwners<'_> {
                 old,
                 threshold: next_threshold,
             },
-            (None, None) if threshold == self.quorum => return None,
-            (None, None) => OwnerChange::Threshold {
-                threshold: self.quorum,
-            },
+            (None, None) if threshold == wanted => return None,
+            (None, None) => OwnerChange::Threshold { threshold: wanted },
         })
+    }
+
+    /// Returns the quorum, or more if the other owners would reach it alone. If they reach the present threshold, the group has
+    /// chosen that, and it rises only with the quorum.
+    fn threshold(&self, owners: &[Address], present: u8) -> u8 {
+        let count = |count: usize| u8::try_from(count).unwrap_or(u8::MAX);
+        let is_other =
+            |owner: &&Address| !self.seats.contains(owner) && !self.former.contains(owner);
+        let (others, seats) = (
+            count(owners.iter().filter(is_other).count()),
+            count(self.seats.len()),
+        );
+        let out_of_reach = self.quorum.max(others.saturating_add(1));
+        match others >= present && (present >= self.quorum || out_of_reach > seats) {
+            true => present.max(self.quorum).min(seats),
+            false => out_of_reach,
+        }
     }
 }
 
@@ -62,6 +78,27 @@ mod tests {
 
     fn quorum(seats: usize) -> u8 {
         SeatCount::new(seats).unwrap().quorum()
+    }
+
+    #[test]
+    fn other_owners_never_get_a_threshold_that_they_reach_alone() {
+        let seats = addresses(10..14);
+        let wanted = WantedOwners {
+            seats: &seats,
+            former: &[],
+            quorum: 3,
+        };
+        for (others, present, expected) in [(2, 4, 3), (3, 4, 4), (3, 2, 4), (3, 3, 3), (5, 4, 4)] {
+            let owners = [seats.clone(), addresses(90..90 + others)].concat();
+            let change = (expected != present).then_some(OwnerChange::Threshold {
+                threshold: expected,
+            });
+            assert_eq!(
+                wanted.next_change(&owners, present),
+                change,
+                "{others} {present}"
+            );
+        }
     }
 
     proptest! {

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_client::DOCUMENT_DEPTH_MAX;
-use aegis_crypto::evm::{Address, CallData};
+use aegis_crypto::evm::{Address, CallData, PlainCall};
 use aegis_crypto::ssh::SshKey;
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::signing::ether;
+use aegis_explain::safe::ether;
 use aegis_ledger::{
     FileRequest, FileSettings, JwtRequest, JwtSettings, SafeAction, SignatureRequest, SignerKind,
     SshRequest, SshSettings,
@@ -23,6 +23,8 @@ use super::amount::parse_wei;
 use super::chain::{Chain, RpcArgs};
 use super::definition::{check_options, parse_lifetime};
 use super::proposal::DecidingSigner;
+use super::safe_checks::check_call;
+use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::text_file;
 
@@ -105,8 +107,8 @@ impl RequestArgs {
 
     pub(super) async fn prepare(
         &self,
+        context: &mut Context<'_>,
         signer: &DecidingSigner,
-        timeout: Duration,
     ) -> Result<PreparedRequest, Failure> {
         let definition = &signer.definition;
         self.check_kind(definition.kind.name())?;
@@ -118,7 +120,7 @@ impl RequestArgs {
                 Err(Failure::say(Exit::Usage, what))
             }
             SignerKind::Jwt(settings) => self.jwt(settings),
-            SignerKind::Safe(_) => self.safe(signer, timeout).await,
+            SignerKind::Safe(_) => self.safe(context, signer).await,
             SignerKind::Ballot(_) => Err(Failure::say(
                 Exit::Usage,
                 "this signer casts the ballots of a body",
@@ -199,8 +201,8 @@ impl RequestArgs {
 
     async fn safe(
         &self,
+        context: &mut Context<'_>,
         signer: &DecidingSigner,
-        timeout: Duration,
     ) -> Result<PreparedRequest, Failure> {
         let (title, action) = match self.to {
             Some(to) if self.value.is_some() || self.data.is_some() => {
@@ -231,10 +233,8 @@ impl RequestArgs {
             }
         };
         let wallet = signer.wallet()?;
-        let mut request = Chain::new(&self.rpc, timeout)?
-            .safe(wallet)
-            .await?
-            .request(action);
+        let chain = Chain::new(&self.rpc, Duration::from_secs(context.global.timeout))?;
+        let mut request = chain.safe(wallet).await?.request(action);
         if let Some(nonce) = self.replace {
             if nonce < request.nonce {
                 let what =
@@ -242,6 +242,24 @@ impl RequestArgs {
                 return Err(Failure::say(Exit::Failed, what));
             }
             (request.nonce, request.replace) = (nonce, true);
+        }
+        if let SafeAction::Call {
+            to,
+            value_wei,
+            data,
+        } = request.action.clone()
+        {
+            check_call(
+                &mut context.console,
+                &chain,
+                wallet.address,
+                &PlainCall {
+                    to,
+                    value_wei,
+                    data,
+                },
+            )
+            .await?;
         }
         Ok(PreparedRequest {
             request: SignatureRequest::Safe(request),

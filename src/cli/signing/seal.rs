@@ -3,29 +3,27 @@
 //! The command needs no genesis document, since the program that reads the signature verifies it.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::signers::{NOTICE, SignatureAnswer, SignatureStatus};
 use aegis_client::{Answer, Client, certificate};
 use aegis_crypto::Digest;
 use aegis_explain::approval::{listed, word};
-use aegis_explain::time::local;
 use aegis_files::secret;
 use aegis_gate::draw_run;
 use aegis_ledger::acts::RequestSignature;
 use aegis_ledger::{
-    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest,
-    SignerSubject, Status,
+    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject,
 };
 use clap::Args;
-use jiff::Timestamp;
 
 use super::follow::Follower;
+use super::nonces::earlier_transaction;
+use super::output;
 use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
 use super::request::{PreparedRequest, RequestArgs};
 use crate::connection::context::Context;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::voter::acts::give;
@@ -160,7 +158,7 @@ async fn ask(
     name: &Name,
 ) -> Result<AskedSignature, Failure> {
     let signer = DecidingSigner::read(context, client, name).await?;
-    let prepared = args.request.prepare(&signer, timeout(context)).await?;
+    let prepared = args.request.prepare(context, &signer).await?;
     let PreparedRequest {
         mut request,
         title,
@@ -194,7 +192,7 @@ async fn ask(
                 }
                 context
                     .console
-                    .note(earlier_transaction(client, &failure).await)?;
+                    .note(earlier_transaction(client, failure).await?)?;
                 safe.nonce = safe.nonce.saturating_add(1);
                 draft.subject = SignerSubject::Sign(request.clone());
             }
@@ -214,35 +212,6 @@ async fn ask(
         request: Some(request),
         out: args.out.clone().or(out),
     })
-}
-
-/// Says what to do about the request that has a nonce, which the refusal names first.
-async fn earlier_transaction(client: &Client, refusal: &Failure) -> String {
-    let text = refusal.to_string();
-    let earlier = match text
-        .split_whitespace()
-        .find_map(|word| word.parse::<ProposalNo>().ok())
-    {
-        Some(id) => client.proposal(id).await.ok(),
-        None => None,
-    };
-    let has_failed = |status| {
-        matches!(
-            status,
-            Status::Rejected
-                | Status::NoQuorum
-                | Status::NoConsensus
-                | Status::Expired
-                | Status::Cancelled
-        )
-    };
-    match earlier.filter(|it| it.status.known().is_some_and(has_failed)) {
-        Some(earlier) => format!(
-            "{text}, and was refused or withdrawn. First send its empty transaction: aegis seal --resume {} --empty",
-            earlier.proposal_id
-        ),
-        None => format!("an earlier transaction must be sent first: {text}"),
-    }
 }
 
 /// Has the built-in signer sign the certified statement of a proposal.
@@ -269,7 +238,12 @@ async fn statement(
         out: args.out.clone(),
     };
     let signature = asked.signature(context, client, args).await?;
-    asked.write(context, &signature)
+    output::write(
+        context,
+        asked.request.as_ref(),
+        &signature,
+        asked.out.as_deref(),
+    )
 }
 
 async fn finish(
@@ -292,7 +266,12 @@ async fn finish(
         follower.execute(context).await?;
     }
     let signature = asked.signature(context, client, args).await?;
-    asked.write(context, &signature)
+    output::write(
+        context,
+        asked.request.as_ref(),
+        &signature,
+        asked.out.as_deref(),
+    )
 }
 
 fn timeout(context: &Context<'_>) -> Duration {
@@ -381,59 +360,5 @@ impl AskedSignature {
             ));
         }
         Ok(answer)
-    }
-
-    fn write(
-        &self,
-        context: &mut Context<'_>,
-        signature: &Answer<SignatureAnswer>,
-    ) -> Result<(), Failure> {
-        let output = signature.output.as_deref().unwrap_or_default();
-        let file = self.out.as_deref().filter(|out| *out != Path::new("-"));
-        if let Some(file) = file {
-            let unable = format!("cannot write {}", file.display());
-            let written = fs::write(file, format!("{output}\n")).map_err(Failure::context(unable));
-            written.map_err(|failure| {
-                failure.advise(format_args!(
-                    "print it with: aegis seal --resume {}",
-                    self.id
-                ))
-            })?;
-            context
-                .console
-                .note(format_args!("wrote {}", file.display()))?;
-        }
-        if let Some(note) = self.use_of(output) {
-            context.console.note(note)?;
-        }
-        match file {
-            _ if context.wants_json() => context.show_json(&signature.raw),
-            Some(_) => Ok(()),
-            None => output
-                .lines()
-                .try_for_each(|line| context.console.line(plain(line))),
-        }
-    }
-
-    /// Says how long a certificate is valid, or where a transaction must be sent.
-    fn use_of(&self, output: &str) -> Option<String> {
-        match self.request.as_ref()? {
-            SignatureRequest::Ssh(ssh) => {
-                let until_s = ssh.public_key.certified_until_s(output)?;
-                let until = Timestamp::from_second(until_s.try_into().ok()?).ok()?;
-                Some(match until > Timestamp::now() {
-                    true => format!("the certificate is valid until {}", local(until)),
-                    false => format!(
-                        "warning: the certificate has expired at {}; ask again",
-                        local(until)
-                    ),
-                })
-            }
-            SignatureRequest::Safe(safe) => Some(format!(
-                "anybody can send this data to {} on the chain {}, once the Safe has reached the nonce {}",
-                safe.wallet.address, safe.wallet.chain_id, safe.nonce
-            )),
-            _ => None,
-        }
     }
 }

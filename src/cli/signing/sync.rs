@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use aegis_answers::signers::SignerAnswer;
 use aegis_client::Client;
+use aegis_crypto::evm::{Address, ModuleRemoval};
 use aegis_explain::approval::listed;
 use aegis_ledger::{Name, SafeAction, SignatureRequest, SignerKind, SignerSubject};
 use clap::Args;
@@ -13,8 +14,9 @@ use super::definition::{redefine, set_people};
 use super::key::{once_published, seat_addresses};
 use super::owners::WantedOwners;
 use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
+use super::safe_checks::warn_of_others;
 use crate::connection::context::Context;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]
 pub(crate) struct SyncArgs {
@@ -28,6 +30,9 @@ pub(crate) struct SyncArgs {
     /// safe: take the Safe's next nonce from an earlier request
     #[arg(long, conflicts_with = "people")]
     replace: bool,
+    /// safe: propose to remove this module, which can pay without a decision
+    #[arg(long, value_name = "ADDRESS", conflicts_with = "people")]
+    remove_module: Option<Address>,
     #[command(flatten)]
     proposal: ProposalArgs,
 }
@@ -41,6 +46,10 @@ pub(super) async fn run(
     let signer = DecidingSigner::of(context, client, &args.name, &answer).await?;
     match signer.definition.kind {
         SignerKind::Safe(_) if !args.people => owners(context, client, args, &signer).await,
+        _ if args.remove_module.is_some() => Err(Failure::say(
+            Exit::Usage,
+            "--remove-module needs a signer of the kind safe",
+        )),
         _ => people(context, client, args, &signer, answer).await,
     }
 }
@@ -84,16 +93,29 @@ async fn owners(
         former: &answer.former_addresses,
         quorum: client.committee().await?.quorum,
     };
-    let (title, action) = match wanted.next_change(&safe.owners, safe.threshold) {
-        Some(change) => ("Update the owners of", SafeAction::ChangeOwners(change)),
-        None if knows_owners(&answer, &safe) => {
+    warn_of_others(
+        &mut context.console,
+        &args.name,
+        &safe,
+        &[wanted.seats, wanted.former].concat(),
+    )?;
+    let (title, action) = match (
+        args.remove_module,
+        wanted.next_change(&safe.owners, safe.threshold),
+    ) {
+        (Some(module), _) => (
+            "Remove a module of",
+            SafeAction::RemoveModule(removal(&safe, module)?),
+        ),
+        (None, Some(change)) => ("Update the owners of", SafeAction::ChangeOwners(change)),
+        (None, None) if knows_owners(&answer, &safe) => {
             let (need, of) = (safe.threshold, safe.owners.len());
             return context.console.note(format_args!(
                 "nothing to do: all seats own the Safe, and {need} of its {of} owners must sign"
             ));
         }
         // The cluster learns the owners from the transactions that it signs.
-        None => ("Confirm the owners of", SafeAction::Empty),
+        (None, None) => ("Confirm the owners of", SafeAction::Empty),
     };
     let mut request = safe.request(action);
     request.replace = args.replace;
@@ -114,6 +136,22 @@ async fn owners(
         "send the output of `aegis seal --resume {id}` to the Safe, then run this command again"
     ))?;
     print_id(context, id)
+}
+
+fn removal(safe: &SafeState, module: Address) -> Result<ModuleRemoval, Failure> {
+    let previous = safe
+        .modules
+        .iter()
+        .copied()
+        .take_while(|it| *it != module)
+        .last();
+    match safe.modules.contains(&module) {
+        true => Ok(ModuleRemoval { previous, module }),
+        false => Err(Failure::say(
+            Exit::NotFound,
+            format_args!("the Safe has no module {module}"),
+        )),
+    }
 }
 
 /// Returns true if the cluster, when it checks a change of the committee, counts the seats as the Safe does.

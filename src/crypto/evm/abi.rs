@@ -41,6 +41,14 @@ pub(super) fn dynamic(bytes: &[u8]) -> Vec<u8> {
     encoded
 }
 
+/// Splits off the value that [`dynamic`] has encoded.
+pub(super) fn split_dynamic(encoded: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (len, rest) = encoded.split_first_chunk::<WORD_LEN>()?;
+    let len = usize::from_be_bytes(*len.last_chunk()?);
+    let (padded, rest) = rest.split_at_checked(len.checked_next_multiple_of(WORD_LEN)?)?;
+    Some((padded.get(..len)?, rest))
+}
+
 /// The input or the output of a call. Its text is `0x` and hexadecimal digits.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CallData(pub Vec<u8>);

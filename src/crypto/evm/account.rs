@@ -29,6 +29,9 @@ pub enum ParseAddressError {
 }
 
 impl Address {
+    /// Nobody has a key for this address.
+    pub const ZERO: Self = Self([0; ADDRESS_LEN]);
+
     /// Reads an argument or a result of a call. Returns `None` if the word is too large for an address.
     #[must_use]
     pub fn from_word(word: &Word) -> Option<Self> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::abi::{CallData, WORD_LEN, Word, dynamic, keccak, length, number};
+use super::abi::{CallData, WORD_LEN, Word, dynamic, keccak, length, number, split_dynamic};
 use super::account::{Address, OwnerSignature};
 
 const DOMAIN_TYPE: &str = "EIP712Domain(uint256 chainId,address verifyingContract)";
@@ -15,15 +15,20 @@ const EXECUTE: &str =
 /// Where the arguments of variable length begin, after the ten words of [`EXECUTE`].
 const EXECUTE_HEAD_LEN: usize = 10 * WORD_LEN;
 
-/// A plain call from a Safe. The fields for delegate calls and gas refunds are always zero, so a call that fails
-/// reverts as a whole and does not use its nonce.
+/// A call from a Safe. The fields for delegate calls and gas refunds are always zero, so a call that reverts does not use its
+/// nonce.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlainCall {
+    pub to: Address,
+    pub value_wei: u128,
+    pub data: CallData,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SafeTransaction {
     pub chain_id: u64,
     pub safe: Address,
-    pub to: Address,
-    pub value_wei: u128,
-    pub data: CallData,
+    pub call: PlainCall,
     pub nonce: u64,
 }
 
@@ -32,7 +37,9 @@ impl SafeTransaction {
     #[must_use]
     pub fn hash(&self) -> Word {
         let domain = [keccak(DOMAIN_TYPE), number(self.chain_id), self.safe.word()];
-        let fields = self.fields(keccak(&self.data.0), number(self.nonce));
+        let fields = self
+            .call
+            .fields(keccak(&self.call.data.0), number(self.nonce));
         let transaction = keccak([&keccak(TRANSACTION_TYPE), fields.as_flattened()].concat());
         keccak([&b"\x19\x01"[..], &keccak(domain.concat()), &transaction].concat())
     }
@@ -42,17 +49,66 @@ impl SafeTransaction {
     #[must_use]
     pub fn execution(&self, signatures: &BTreeMap<Address, OwnerSignature>) -> CallData {
         let signatures: Vec<u8> = signatures.values().flat_map(|it| it.to_bytes()).collect();
+        self.call.execution(&signatures)
+    }
+}
+
+impl PlainCall {
+    /// Returns the call that a Safe makes when it gets this data. Returns `None` for a delegate call, a gas refund, and
+    /// an unusual encoding, which the Safe might read otherwise.
+    #[must_use]
+    pub fn executed_by(execution: &CallData) -> Option<Self> {
+        let arguments = execution
+            .0
+            .strip_prefix(CallData::call(EXECUTE, &[]).0.as_slice())?;
+        let (head, rest) = arguments.split_at_checked(EXECUTE_HEAD_LEN)?;
+        let [to, value_wei] = head.as_chunks::<WORD_LEN>().0.first_chunk()?;
+        let (data, rest) = split_dynamic(rest)?;
+        let (signatures, _) = split_dynamic(rest)?;
+        let call = Self {
+            to: Address::from_word(to)?,
+            value_wei: u128::from_be_bytes(*value_wei.last_chunk()?),
+            data: CallData(data.to_vec()),
+        };
+        (call.execution(signatures) == *execution).then_some(call)
+    }
+
+    fn execution(&self, signatures: &[u8]) -> CallData {
         let data = dynamic(&self.data.0);
         let signatures_at = EXECUTE_HEAD_LEN.saturating_add(data.len());
         let fields = self.fields(length(EXECUTE_HEAD_LEN), length(signatures_at));
         let head = CallData::call(EXECUTE, &fields);
-        CallData([head.0, data, dynamic(&signatures)].concat())
+        CallData([head.0, data, dynamic(signatures)].concat())
     }
 
-    /// Returns the ten words of the hash and of the call, which differ only in the third and the last.
+    /// Returns the ten words of the hash and of the execution, which differ only in the third and the last.
     fn fields(&self, data: Word, last: Word) -> [Word; 10] {
         let (to, value, zero) = (self.to.word(), number(self.value_wei), [0; WORD_LEN]);
         [to, value, data, zero, zero, zero, zero, zero, zero, last]
+    }
+}
+
+/// Encodes the item before another one in a linked list of a Safe. The address 1 is the head of such a list.
+fn link(previous: Option<Address>) -> Word {
+    previous.map_or(number(1_u8), |it| it.word())
+}
+
+/// A call with which a Safe disables a module. `previous` is the module before it in the Safe's list, or `None` if it is
+/// the first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ModuleRemoval {
+    pub previous: Option<Address>,
+    pub module: Address,
+}
+
+impl ModuleRemoval {
+    #[must_use]
+    pub fn data(&self) -> CallData {
+        CallData::call(
+            "disableModule(address,address)",
+            &[link(self.previous), self.module.word()],
+        )
     }
 }
 
@@ -115,8 +171,6 @@ impl OwnerChange {
 
     #[must_use]
     pub fn data(&self) -> CallData {
-        // The address 1 is the head of the Safe's linked list.
-        let link = |previous: Option<Address>| previous.map_or(number(1_u8), |it| it.word());
         match *self {
             Self::Swap { previous, old, new } => CallData::call(
                 "swapOwner(address,address,address)",
@@ -147,6 +201,31 @@ mod tests {
     use crate::digest::Digest;
     use crate::evm::account::tests::key;
 
+    fn call() -> PlainCall {
+        PlainCall {
+            to: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8"
+                .parse()
+                .unwrap(),
+            value_wei: 2_500_000_000_000_000_000,
+            data: "0xc0ffee".parse().unwrap(),
+        }
+    }
+
+    #[test]
+    fn an_execution_is_read_only_if_every_byte_is_accounted_for() {
+        let execution = call().execution(&[7; 65]);
+        assert_eq!(PlainCall::executed_by(&execution), Some(call()));
+        for place in 0..execution.0.len() {
+            let mut changed = execution.clone();
+            changed.0[place] ^= 0x80;
+            let is_in_signatures = execution.0[place] == 7;
+            let is_same = PlainCall::executed_by(&changed) == Some(call());
+            assert_eq!(is_same, is_in_signatures, "{place}");
+            changed.0.truncate(place);
+            assert_eq!(PlainCall::executed_by(&changed), None);
+        }
+    }
+
     #[test]
     fn hash_signature_and_call_are_those_that_ethers_computes() {
         let transaction = SafeTransaction {
@@ -154,11 +233,7 @@ mod tests {
             safe: "0x5FbDB2315678afecb367f032d93F642f64180aa3"
                 .parse()
                 .unwrap(),
-            to: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8"
-                .parse()
-                .unwrap(),
-            value_wei: 2_500_000_000_000_000_000,
-            data: "0xc0ffee".parse().unwrap(),
+            call: call(),
             nonce: 7,
         };
         let hash = transaction.hash();

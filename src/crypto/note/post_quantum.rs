@@ -51,6 +51,17 @@ impl PostQuantumKey {
         &self.0
     }
 
+    /// Verifies the output of [`PostQuantumSecret::sign_digest`].
+    #[must_use]
+    pub fn has_signed_digest(&self, digest: &Digest, signature: &[u8]) -> bool {
+        self.verifies(digest.as_bytes(), signature)
+    }
+
+    fn verifies(&self, message: &[u8], signature: &[u8]) -> bool {
+        let key = UnparsedPublicKey::new(&ML_DSA_44, &self.0);
+        key.verify(message, signature).is_ok()
+    }
+
     fn with_kind(&self) -> Vec<u8> {
         [[KIND].as_slice(), &self.0].concat()
     }
@@ -89,6 +100,12 @@ impl PostQuantumSecret {
     ) -> Option<SignatureLine> {
         let signature = self.sign(&cosigner.cosigned_message(checkpoint, time_s)?);
         Some(cosigner.line([time_s.to_be_bytes().as_slice(), &signature].concat()))
+    }
+
+    /// Signs a digest. Checkpoints and lists of keys are longer, so the signature is valid for neither.
+    #[must_use]
+    pub fn sign_digest(&self, digest: &Digest) -> Vec<u8> {
+        self.sign(digest.as_bytes())
     }
 
     pub(super) fn sign(&self, message: &[u8]) -> Vec<u8> {
@@ -158,8 +175,7 @@ impl PostQuantumCosigner {
     }
 
     pub(super) fn verifies(&self, message: &[u8], signature: &[u8]) -> bool {
-        let key = UnparsedPublicKey::new(&ML_DSA_44, self.key.as_bytes());
-        key.verify(message, signature).is_ok()
+        self.key.verifies(message, signature)
     }
 
     pub(super) fn line(&self, signature: Vec<u8>) -> SignatureLine {

@@ -260,6 +260,7 @@ impl Command {
             Self::RefuseProposal { .. } => Level::Three,
             Self::ReportCleaning { .. } => Level::Four,
             Self::JointKey(_) | Self::Decrypt { .. } => Level::Five,
+            Self::PostQuantum(PostQuantumStep::Prove(..)) => Level::Seven,
             Self::CompareTables | Self::Sign(_) | Self::PostQuantum(_) => Level::Six,
             Self::Act(act)
             | Self::Signed {

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{CommitteeRecord, Record, SeatRecord, key};
+use crate::tables::record::{CommitteeRecord, CoreRecord, Record, SeatRecord, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::joint_key::SeatSignature;
@@ -27,6 +27,8 @@ pub enum PostQuantumStep {
     Announce(Box<KeyAnnouncement>),
     /// The newest list as a note with the two signatures of one seat.
     SignList(String),
+    /// An announcement with the signature of the announced key. From level 7 on, no other announcement counts.
+    Prove(Box<KeyAnnouncement>, Vec<u8>),
 }
 
 /// A seat's quantum-safe key, signed with its Ed25519 key.
@@ -50,6 +52,14 @@ impl KeyAnnouncement {
     fn digest(cluster: &Digest, key: &PostQuantumKey) -> Digest {
         let hasher = Hasher::tagged("aegis/post-quantum-key/1").digest(cluster);
         hasher.bytes(key.as_bytes()).finish()
+    }
+
+    /// The digest that the announced key signs, so that no seat can claim the key of another.
+    fn possession(&self, cluster: &Digest) -> Digest {
+        let hasher = Hasher::tagged("aegis/post-quantum-possession/1").digest(cluster);
+        hasher
+            .bytes(&self.seat_key.public_key().to_bytes())
+            .finish()
     }
 
     fn is_signed(&self, cluster: &Digest) -> bool {
@@ -85,13 +95,14 @@ impl KeyListRecord {
         [key::number(list.epoch()), key::number(keys)].concat()
     }
 
-    /// Reads the signatures that a list has so far.
+    /// Reads the signatures that a list has so far. Its row can have a list with a key that a seat had falsely claimed.
     fn note(archive: &dyn Archive, list: &KeyList) -> Result<Option<Note>, ArchiveError> {
         let record = Self::read(archive, &Self::row_key(list))?;
         let note = record.map(|record| Note::parse(record.0.as_bytes()));
-        note.transpose().map_err(|error| ArchiveError {
+        let note = note.transpose().map_err(|error| ArchiveError {
             reason: format!("{}: {error}", Self::NAME),
-        })
+        })?;
+        Ok(note.filter(|note| note.text() == list.to_string()))
     }
 }
 
@@ -133,8 +144,15 @@ impl PostQuantumKeys {
             return Ok(None);
         };
         let Some(cosigner) = self.cosigner(cluster, seat) else {
-            let announcement = KeyAnnouncement::sign(cluster, seat_key, secret.public());
-            return Ok(Some(PostQuantumStep::Announce(Box::new(announcement))));
+            let announcement = Box::new(KeyAnnouncement::sign(cluster, seat_key, secret.public()));
+            let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
+            return Ok(Some(match level.proves_post_quantum_keys() {
+                true => {
+                    let proof = secret.sign_digest(&announcement.possession(cluster));
+                    PostQuantumStep::Prove(announcement, proof)
+                }
+                false => PostQuantumStep::Announce(announcement),
+            }));
         };
         let list = self.list(cluster, committee);
         let Some(list) = list.filter(|_| *cosigner.key() == secret.public()) else {
@@ -201,7 +219,19 @@ impl Ledger {
         let (cluster, keys) = (&self.trust.cluster_id, tx.read::<PostQuantumKeys>(&[])?);
         match (step, keys, self.committee()) {
             (PostQuantumStep::Start, None, _) => tx.put(Vec::new(), &PostQuantumKeys::default()),
-            (PostQuantumStep::Announce(new), Some(keys), Some(committee)) => {
+            (PostQuantumStep::Announce(new), Some(keys), Some(committee))
+                if !self.core.level.proves_post_quantum_keys() =>
+            {
+                if let Some(keys) = keys.with(cluster, committee, *new) {
+                    tx.put(Vec::new(), &keys);
+                }
+            }
+            (PostQuantumStep::Prove(new, proof), Some(mut keys), Some(committee))
+                if new.key.has_signed_digest(&new.possession(cluster), &proof) =>
+            {
+                // Another seat may have claimed this key below level 7.
+                keys.0
+                    .retain(|it| it.key != new.key || it.seat_key == new.seat_key);
                 if let Some(keys) = keys.with(cluster, committee, *new) {
                     tx.put(Vec::new(), &keys);
                 }

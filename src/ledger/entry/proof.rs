@@ -58,9 +58,11 @@ impl Command {
             Self::JointKey(_)
             | Self::Decrypt { .. }
             | Self::Sign(_)
-            | Self::PostQuantum(PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_)) => {
-                EntryProof::Seat
-            }
+            | Self::PostQuantum(
+                PostQuantumStep::Announce(_)
+                | PostQuantumStep::SignList(_)
+                | PostQuantumStep::Prove(..),
+            ) => EntryProof::Seat,
             Self::Restored { incarnation, .. } => EntryProof::DataFolder {
                 incarnation: *incarnation,
             },

@@ -106,10 +106,14 @@ impl KeyStock {
         keys.find(|it| !it.is_being_made() && it.key() == Some(key))
     }
 
-    /// Returns true if the seats are making new shares of this key.
-    pub(crate) fn is_reshared(&self, joint_key: &JointKeyRecord) -> bool {
-        let mut previous = self.keys.values().filter_map(|it| it.previous.as_ref());
-        previous.any(|previous| previous.id == joint_key.id)
+    /// Returns the new shares of this key that the seats are making.
+    pub(crate) fn new_shares_of(&self, joint_key: &JointKeyRecord) -> Option<&JointKeyRecord> {
+        let mut keys = self.keys.values();
+        keys.find(|it| {
+            it.previous
+                .as_ref()
+                .is_some_and(|previous| previous.id == joint_key.id)
+        })
     }
 
     /// Returns true if a secret vote is repeated as soon as a joint key is ready.

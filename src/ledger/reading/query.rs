@@ -118,8 +118,8 @@ pub use recount::{
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
 pub use signers::{
-    SignatureState, all_signers, allows_signers, requested_signer, signature, signer_newcomers,
-    signer_voters, signers_state, signing_key,
+    SignatureState, all_signers, allows_signers, invalid_shares, requested_signer,
+    seats_needing_shares, signature, signer_newcomers, signer_voters, signers_state, signing_key,
 };
 pub use signing::{
     DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage,

@@ -228,6 +228,7 @@ fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveErro
         | Table::KeyQueue
         | Table::SignersState
         | Table::SignerSlots
+        | Table::InvalidShares
         | Table::Chores => RowOwner::Everybody,
     })
 }

@@ -40,4 +40,11 @@ pub enum FormatFault {
     NoSeat(Address),
     #[error("after this change the threshold must be from {min} to {max}")]
     Threshold { min: u8, max: usize },
+    #[error(
+        "the transaction with the nonce {nonce} changes these owners; send it first, and then ask again. If the Safe has got \
+         them back since, run `aegis signer sync`"
+    )]
+    BehindOwnerChange { nonce: u64 },
+    #[error("after this change, the {others} owners who are no seats could pay alone")]
+    OthersPayAlone { others: usize },
 }

@@ -8,7 +8,8 @@ use super::tasks::joint_keys;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record, key,
+    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord,
+    Record, key,
 };
 use crate::tables::statement;
 use crate::types::ids::ProposalNo;
@@ -28,8 +29,12 @@ pub(crate) fn awaits_message(
         _ => joint_key.waits_for(message.seat),
     };
     let now = joint_key.since;
+    let rules = (
+        genesis.trust(),
+        CoreRecord::read(archive, &[])?.unwrap_or_default().level,
+    );
     Ok(is_wanted
-        && joint_key.is_signed(archive, genesis.trust(), message, &Signatures::default())?
+        && joint_key.is_signed(archive, rules, message, &Signatures::default())?
         && joint_key.clone().take(message.clone(), now).is_ok())
 }
 

@@ -6,17 +6,18 @@
 
 use std::collections::BTreeMap;
 
-use aegis_crypto::committee::SeatNo;
+use aegis_crypto::committee::{SeatCount, SeatNo};
 use aegis_crypto::secret::{Complaint, Deal, KeyRecord, KeySetup, Verdict};
 use aegis_crypto::{Digest, Hasher, Signatures};
 
+use super::holders::ActingKeys;
 use crate::refusals::reason::Reason;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
 use crate::types::ids::LedgerTime;
 use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep};
+use crate::types::level::Level;
 
 /// How long a step waits for the other seats, in milliseconds of ledger time.
 pub const KEY_STEP_MS: u64 = 10_000;
@@ -83,8 +84,8 @@ impl JointKeyRecord {
         }
     }
 
-    /// Returns true if the present step waits for this seat. A dealer has the number of the
-    /// [dealing epoch](Self::dealing_epoch).
+    /// Returns true if the present step waits for this seat. A dealer of new shares has the number that it has in the
+    /// epoch of its old share.
     pub(crate) fn waits_for(&self, seat: SeatNo) -> bool {
         let is_member = self.announcements.contains_key(&seat);
         match self.stage {
@@ -108,20 +109,30 @@ impl JointKeyRecord {
     pub(crate) fn is_signed(
         &self,
         archive: &dyn Archive,
-        trust: &TrustRoot,
+        (trust, level): (&TrustRoot, Level),
         message: &JointKeyMessage,
         signatures: &Signatures,
     ) -> Result<bool, ArchiveError> {
-        let epoch = match message.step {
-            JointKeyStep::Deal(_) => self.dealing_epoch(),
-            _ => self.id.epoch,
-        };
-        let committee = epochs::committee(archive, trust, epoch)?;
-        let mut seats = committee.iter().flat_map(|committee| &committee.seats);
-        Ok(seats.nth(message.seat.0.into()).is_some_and(|seat| {
-            let signer = seat.public_key.public_key();
-            message.verify(&self.id, signer, signatures).is_ok()
-        }))
+        let is_deal = matches!(message.step, JointKeyStep::Deal(_));
+        let keys = self.acting_keys(archive, (trust, level), is_deal)?;
+        let mut keys = keys.of_seat(message.seat);
+        Ok(keys.any(|key| message.verify(&self.id, key, signatures).is_ok()))
+    }
+
+    /// Reads the keys of the seats that deal, or else of those that get or have these shares.
+    pub(crate) fn acting_keys(
+        &self,
+        archive: &dyn Archive,
+        (trust, level): (&TrustRoot, Level),
+        of_dealers: bool,
+    ) -> Result<ActingKeys, ArchiveError> {
+        match &self.previous {
+            Some(previous) if of_dealers => {
+                ActingKeys::of_holders(archive, trust, previous.id.epoch, level)
+            }
+            _ if self.is_used() => ActingKeys::of_holders(archive, trust, self.id.epoch, level),
+            _ => ActingKeys::of_makers(archive, trust, self.id.epoch),
+        }
     }
 
     /// Applies a message whose signature was verified. A repeated message has no effect.
@@ -192,14 +203,24 @@ impl JointKeyRecord {
         Ok(())
     }
 
-    /// `seats` is the size of the committee. Returns `None` if the key is finished.
-    fn step_count(&self, seats: u8) -> Option<StepCount> {
-        let members = self.announcements.len();
-        // New shares for the same committee must not leave out a seat that has one now.
-        let is_repair = self.previous.is_some() && self.dealing_epoch() == self.id.epoch;
-        let holders = if is_repair { seats } else { self.threshold };
+    /// Returns the number of seats that must get a share.
+    fn holders_needed(&self, seats: SeatCount, level: Level) -> u8 {
+        match &self.previous {
+            // New shares for the same committee must not leave out a seat that has one now.
+            Some(previous) if previous.id.epoch == self.id.epoch => seats.count(),
+            // A dishonest seat can confirm its share and never use it.
+            Some(_) if level.keeps_old_shares() => {
+                self.threshold.saturating_add(seats.faults_max())
+            }
+            _ => self.threshold,
+        }
+    }
+
+    /// Returns `None` if the key is finished.
+    fn step_count(&self, seats: SeatCount, level: Level) -> Option<StepCount> {
+        let (members, holders) = (self.announcements.len(), self.holders_needed(seats, level));
         let (taken, needed, all) = match (self.stage, &self.previous) {
-            (KeyStage::Announcing, _) => (members, holders, seats.into()),
+            (KeyStage::Announcing, _) => (members, holders, seats.count().into()),
             (KeyStage::Dealing, None) => (self.deals.len(), self.threshold, members),
             (KeyStage::Dealing, Some(PreviousShares { record, .. })) => {
                 (self.deals.len(), record.threshold(), record.seats().len())
@@ -215,8 +236,8 @@ impl JointKeyRecord {
     ///
     /// Returns `None` if it waits for seats that a new attempt would need as well. So a cluster in which too many seats
     /// are away does not fill its log with attempts.
-    pub(crate) fn step_ends_at(&self, seats: u8) -> Option<LedgerTime> {
-        let StepCount { taken, needed, .. } = self.step_count(seats)?;
+    pub(crate) fn step_ends_at(&self, seats: SeatCount, level: Level) -> Option<LedgerTime> {
+        let StepCount { taken, needed, .. } = self.step_count(seats, level)?;
         let can_do_without = match self.stage {
             KeyStage::Announcing => false,
             KeyStage::Dealing => self.previous.is_none(),
@@ -226,15 +247,17 @@ impl JointKeyRecord {
     }
 
     /// Ends the present step if all seats have taken it, or if its time is over.
-    pub(crate) fn advance(&mut self, seats: u8, now: LedgerTime) -> Progress {
-        let Some(StepCount { taken, needed, all }) = self.step_count(seats) else {
+    pub(crate) fn advance(&mut self, seats: SeatCount, level: Level, now: LedgerTime) -> Progress {
+        let Some(StepCount { taken, needed, all }) = self.step_count(seats, level) else {
             return Progress::Continues;
         };
         // Too many deals were wrong.
         if self.stage == KeyStage::Confirming && self.record.is_none() {
             return Progress::GivenUp;
         }
-        let is_over = self.step_ends_at(seats).is_some_and(|end| now >= end);
+        let is_over = self
+            .step_ends_at(seats, level)
+            .is_some_and(|end| now >= end);
         if taken < all && !is_over {
             return Progress::Continues;
         }
@@ -246,7 +269,7 @@ impl JointKeyRecord {
             KeyStage::Dealing => self.add_up_deals(now),
             _ => self.enter(KeyStage::Ready, now),
         }
-        self.advance(seats, now)
+        self.advance(seats, level, now)
     }
 
     fn enter(&mut self, stage: KeyStage, now: LedgerTime) {

@@ -21,6 +21,7 @@ pub(crate) mod awaited;
 pub(crate) mod certificate;
 pub(crate) mod counting;
 pub(crate) mod decryption;
+pub(crate) mod holders;
 pub(crate) mod making;
 pub(crate) mod progress;
 pub(crate) mod rules;

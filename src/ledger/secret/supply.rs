@@ -8,7 +8,8 @@
 //! | a signer needs the signing key, and there is none | the seats make it; it is then always in use |
 //! | the committee changes | keys that are ready are deleted; the holders of a key in use deal shares to the new seats |
 //!
-//! The previous shares stay valid until the new ones are confirmed. Then they are deleted.
+//! The previous shares stay in use until so many seats have confirmed new ones that the honest ones among them are a quorum.
+//! Then they are deleted.
 
 use aegis_crypto::committee::SeatCount;
 
@@ -129,10 +130,10 @@ impl Ledger {
             return None;
         }
         if !joint_key.is_used() {
-            return joint_key.step_ends_at(makers.seats.count());
+            return joint_key.step_ends_at(makers.seats, self.core.level);
         }
         let is_wanted = joint_key.is_share_wanted || joint_key.id.epoch != makers.epoch;
-        let begins = is_wanted && !self.key_stock.is_reshared(joint_key);
+        let begins = is_wanted && self.key_stock.new_shares_of(joint_key).is_none();
         // The pause keeps a lying seat from causing one attempt right after the other.
         begins.then(|| joint_key.since.plus_ms(KEY_STEP_MS))
     }
@@ -225,7 +226,7 @@ impl Ledger {
         makers: KeyMakers,
         mut joint_key: JointKeyRecord,
     ) {
-        if joint_key.advance(makers.seats.count(), tx.time) == Progress::GivenUp {
+        if joint_key.advance(makers.seats, self.core.level, tx.time) == Progress::GivenUp {
             return self.key_stock.delete(tx, joint_key.id.number);
         }
         if let (KeyStage::Ready, Some(previous)) = (joint_key.stage, &joint_key.previous) {
@@ -264,7 +265,12 @@ impl Ledger {
         let over = || Refusal::invalid("key", Reason::KeyStepOver(number));
         let mut joint_key = joint_key.ok_or_else(over)?;
         let invalid = |reason| Refusal::invalid("step", reason);
-        if !joint_key.is_signed(tx.archive, &self.trust, &message, &self.signatures)? {
+        if !joint_key.is_signed(
+            tx.archive,
+            (&self.trust, self.core.level),
+            &message,
+            &self.signatures,
+        )? {
             return Err(invalid(Reason::InvalidKeyMessage(seat)).into());
         }
         joint_key.take(message, tx.time).map_err(invalid)?;

@@ -12,8 +12,8 @@ use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::epochs;
 use crate::tables::genesis::{Genesis, TrustRoot};
+use crate::tables::record::{CoreRecord, ProposalRecord, Record, key};
 use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
-use crate::tables::record::{ProposalRecord, Record, key};
 use crate::tables::table::Table;
 use crate::types::ids::ProposalNo;
 use crate::types::joint_key::JointKeyId;
@@ -112,15 +112,14 @@ pub fn seat_tasks(
     let mut keys = joint_keys(archive)?;
     keys.sort_by_key(|key| !key.is_used());
     let mut tasks = Vec::new();
+    let (trust, level) = (
+        genesis.trust(),
+        CoreRecord::read(archive, &[])?.unwrap_or_default().level,
+    );
     for joint_key in &keys {
-        let epoch = match joint_key.stage {
-            KeyStage::Dealing => joint_key.dealing_epoch(),
-            _ => joint_key.id.epoch,
-        };
-        let trust = genesis.trust();
-        let committee = epochs::committee(archive, trust, epoch)?;
-        let committee = committee.and_then(|record| record.committee().ok());
-        let Some(seat) = committee.and_then(|committee| committee.seat_of(seat_key)) else {
+        let is_dealing = joint_key.stage == KeyStage::Dealing;
+        let acting = joint_key.acting_keys(archive, (trust, level), is_dealing)?;
+        let Some(seat) = acting.seat_of(seat_key) else {
             continue;
         };
         let verifier = KeyVerifier {

@@ -9,7 +9,7 @@ use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::signer::SignerFault;
 use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::archive::Archive;
+use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
     CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SafeOwners, SeatRecord, SignerRecord,
 };
@@ -50,7 +50,9 @@ impl Ledger {
             return Ok(());
         };
         let next = present.changed(change, &self.trust)?;
-        if signing_shares(archive)?.is_some_and(|shares| !can_reshare(&shares, present, &next)) {
+        if let Some(shares) = signing_shares(archive)?
+            && !self.can_reshare(archive, &shares, present, &next)?
+        {
             return Err(refuse(SignerFault::StrandsKey));
         }
         let mut stranded = None;
@@ -65,14 +67,28 @@ impl Ledger {
         })?;
         stranded.map_or(Ok(()), |no| Err(refuse(SignerFault::StrandsSafe(no))))
     }
-}
 
-/// Returns true if the seats that stay can deal new shares to the next committee.
-fn can_reshare(shares: &JointKeyRecord, present: &CommitteeRecord, next: &[SeatRecord]) -> bool {
-    let seats = (0..).map(SeatNo).zip(&present.seats);
-    let holders =
-        seats.filter(|(no, seat)| shares.confirmations.contains_key(no) && next.contains(seat));
-    shares.id.epoch == present.epoch
-        && holders.count() >= shares.threshold.into()
-        && next.len() >= KEY_SEATS_MIN.into()
+    /// Returns true if the seats that stay can deal new shares to the next committee. A seat with a new key counts once it
+    /// asks for new shares, since its node runs then.
+    fn can_reshare(
+        &self,
+        archive: &dyn Archive,
+        shares: &JointKeyRecord,
+        present: &CommitteeRecord,
+        next: &[SeatRecord],
+    ) -> Result<bool, ArchiveError> {
+        if shares.id.epoch != present.epoch && !self.core.level.keeps_old_shares() {
+            return Ok(false);
+        }
+        let holders = shares.confirming_seats(archive, &self.trust)?;
+        let new_shares = self.key_stock.new_shares_of(shares);
+        let new_shares = new_shares.filter(|it| it.id.epoch == present.epoch);
+        let seats = (0..).map(SeatNo).zip(&present.seats);
+        let dealers = seats.filter(|(no, seat)| {
+            let has_asked = new_shares.is_some_and(|it| it.announcements.contains_key(no));
+            let is_holder = |it: &SeatRecord| it == *seat || (has_asked && it.name == seat.name);
+            next.contains(seat) && holders.iter().any(is_holder)
+        });
+        Ok(dealers.count() >= shares.threshold.into() && next.len() >= KEY_SEATS_MIN.into())
+    }
 }

@@ -1,9 +1,11 @@
 //! Applies the seats' contributions to threshold signatures. A contribution that is late or repeated has no effect.
 
+use std::collections::BTreeMap;
+
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::evm::OwnerSignature;
-use aegis_crypto::secret::{KeyRecord, SignatureShare, SigningSession};
-use aegis_crypto::{SeatCount, Signatures};
+use aegis_crypto::secret::{KeyRecord, NonceCommitment, SignatureShare, SigningSession};
+use aegis_crypto::{Kid, SeatCount, Signatures};
 
 use super::decided::{Signable, present_signer, refuse, signer};
 use super::format::Message;
@@ -11,17 +13,19 @@ use crate::authority::permission::forbidden;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::signer::SignerFault;
+use crate::secret::holders::ActingKeys;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{
-    JointKeyRecord, KeyStage, OpenSession, Record, SafeOwners, SignatureRecord, SignerRecord,
-    SigningProgress, SigningRecord, ThresholdSignature, key,
+    InvalidShareRecord, JointKeyRecord, KeyStage, OpenSession, Record, SafeOwners, SignatureRecord,
+    SignerRecord, SigningProgress, SigningRecord, ThresholdSignature, key,
 };
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::LedgerTime;
 use crate::types::joint_key::{JointKeyId, SeatSignature};
+use crate::types::level::Level;
 use crate::types::principal::Principal;
 use crate::types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep};
 
@@ -46,6 +50,8 @@ pub(crate) struct ContributionEffect {
     /// The signature, if the signing is finished.
     signature: Option<ThresholdSignature>,
     signer: Option<SignerRecord>,
+    /// An invalid share, and the key that has signed it.
+    evidence: Option<(Kid, InvalidShareRecord)>,
 }
 
 impl ContributionEffect {
@@ -56,7 +62,8 @@ impl ContributionEffect {
 
 /// The result of a seat's share.
 enum ShareResult {
-    Invalid,
+    /// The share does not fit the session with these commitments.
+    Invalid(BTreeMap<SeatNo, NonceCommitment>),
     Counted,
     Finished(ThresholdSignature),
 }
@@ -67,6 +74,7 @@ pub(crate) struct ContributionReader<'a> {
     pub(crate) trust: &'a TrustRoot,
     pub(crate) signatures: &'a Signatures,
     pub(crate) now: LedgerTime,
+    pub(crate) level: Level,
 }
 
 fn invalid() -> CommandError {
@@ -108,7 +116,7 @@ impl ContributionReader<'_> {
         if sessions.steps_of(seat) != turn.number || sessions.excluded.contains(&seat) {
             return Ok(None);
         }
-        self.check_step(step, signature, &shares)?;
+        let kid = self.check_step(step, signature, &shares)?;
         // The seat's session may have ended since it made its share. Then only its next commitment counts.
         let result = match (step.share, sessions.session_of_mut(seat)) {
             (Some(share), Some(session)) => {
@@ -116,10 +124,20 @@ impl ContributionReader<'_> {
             }
             _ => ShareResult::Counted,
         };
-        let mut signature = None;
+        let mut effect = ContributionEffect::default();
         match result {
-            ShareResult::Finished(finished) => signature = Some(finished),
-            ShareResult::Invalid => sessions.exclude(seat),
+            ShareResult::Finished(finished) => effect.signature = Some(finished),
+            ShareResult::Invalid(commitments) => {
+                sessions.exclude(seat);
+                let record = InvalidShareRecord {
+                    at: self.now,
+                    step: step.clone(),
+                    signature: *signature,
+                    commitments,
+                    shares,
+                };
+                effect.evidence = self.level.keeps_invalid_shares().then_some((kid, record));
+            }
             ShareResult::Counted => {
                 if !sessions.commit(seat, step.commitment, shares.threshold(), self.now) {
                     return Ok(None);
@@ -127,31 +145,24 @@ impl ContributionReader<'_> {
             }
         }
         signing.progress = SigningProgress::Joint(sessions);
-        Ok(Some(ContributionEffect {
-            signing: Some(signing),
-            signature,
-            signer: None,
-        }))
+        effect.signing = Some(signing);
+        Ok(Some(effect))
     }
 
+    /// Returns the thumbprint of the key that has signed a valid step.
     fn check_step(
         &self,
         step: &SigningStep,
         signature: &SeatSignature,
         shares: &KeyRecord,
-    ) -> Result<(), CommandError> {
-        let seat = step.turn.seat;
-        let committee = epochs::committee(self.archive, self.trust, step.turn.key.epoch)?;
-        let mut seats = committee.iter().flat_map(|committee| &committee.seats);
-        let is_signed = seats.nth(seat.0.into()).is_some_and(|seat| {
-            let (key, digest) = (seat.public_key.public_key(), step.digest());
-            signature.verify(key, &digest, self.signatures).is_ok()
-        });
-        let has_share = shares.seats().any(|holder| holder == seat);
-        match is_signed && has_share && step.commitment.is_valid() {
-            true => Ok(()),
-            false => Err(invalid()),
-        }
+    ) -> Result<Kid, CommandError> {
+        let (seat, digest) = (step.turn.seat, step.digest());
+        let keys =
+            ActingKeys::of_holders(self.archive, self.trust, step.turn.key.epoch, self.level)?;
+        let mut keys = keys.of_seat(seat);
+        let signer = keys.find(|key| signature.verify(key, &digest, self.signatures).is_ok());
+        let is_valid = shares.seats().any(|holder| holder == seat) && step.commitment.is_valid();
+        Ok(signer.filter(|_| is_valid).ok_or_else(invalid)?.kid())
     }
 
     fn take_share(
@@ -170,7 +181,7 @@ impl ContributionReader<'_> {
         let session = SigningSession::new(shares, &signing.signer, &open.commitments, &message);
         let session = session.map_err(|_| invalid())?;
         if session.verify(seat, &share).is_err() {
-            return Ok(ShareResult::Invalid);
+            return Ok(ShareResult::Invalid(open.commitments.clone()));
         }
         open.shares.insert(seat, share);
         if open.shares.len() < open.commitments.len() {
@@ -216,11 +227,9 @@ impl ContributionReader<'_> {
             effect.signature = Some(ThresholdSignature::Owners(std::mem::take(signed)));
             if decision.decided.is_approved() {
                 let document = &decision.decided.document;
-                let changed = decision.format()?.owners_after();
-                effect.signer = Some(SignerRecord {
-                    owners: changed.or(Some(SafeOwners { owners, threshold })),
-                    ..present_signer(self.archive, document, &decision.named)?
-                });
+                let mut signer = present_signer(self.archive, document, &decision.named)?;
+                decision.format()?.record_signature(&mut signer, self.level);
+                effect.signer = Some(signer);
             }
         }
         effect.signing = Some(signing);
@@ -281,10 +290,16 @@ impl Ledger {
             trust: &self.trust,
             signatures: &self.signatures,
             now: tx.time,
+            level: self.core.level,
         }
         .effect_of(message)?;
         if let Some(signer) = &effect.signer {
             tx.put(key::signer(signer.space.as_ref(), &signer.name), signer);
+        }
+        if let Some((kid, evidence)) = &effect.evidence
+            && tx.read::<InvalidShareRecord>(&key::kid(kid))?.is_none()
+        {
+            tx.put(key::kid(kid), evidence);
         }
         match (effect.signing, effect.signature) {
             (None, _) => {}

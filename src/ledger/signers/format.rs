@@ -7,10 +7,11 @@ use crate::decisions::result::FullResult;
 use crate::documents::document::Document;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
-use crate::tables::record::{FrozenTerms, SafeOwners, SignerRecord, ThresholdSignature};
+use crate::tables::record::{FrozenTerms, SignerRecord, ThresholdSignature};
 use crate::tables::statement::Statement;
 use crate::types::ids::{LedgerTime, Name, ProposalNo};
 use crate::types::kinds::Outcome;
+use crate::types::level::Level;
 use crate::types::principal::Principal;
 
 /// The rules of one kind of signer. The pair of a signer's settings and a request implements them.
@@ -45,10 +46,8 @@ pub(crate) trait Format {
     /// Builds the message. `key` is the signer's Ed25519 key, unless the seats sign as owners.
     fn message(&self, decided: &Decided, key: Option<&PublicKey>) -> Result<Message, Refusal>;
 
-    /// Returns the owners that the Safe has after an approved transaction, if it changes them.
-    fn owners_after(&self) -> Option<SafeOwners> {
-        None
-    }
+    /// Notes in the signer's record what follows from an approved request that the seats have signed.
+    fn record_signature(&self, _signer: &mut SignerRecord, _level: Level) {}
 
     /// Returns the text that the other program reads.
     fn render(&self, decided: &Decided, signature: &ThresholdSignature) -> Result<String, Refusal>;
@@ -59,6 +58,7 @@ pub struct Submission<'a> {
     pub author: &'a Principal,
     pub document: &'a Document,
     pub now: LedgerTime,
+    pub level: Level,
     pub signer: &'a SignerRecord,
     /// The earlier request with the same slot, unless a change of the signer has made it useless.
     pub slot_taken_by: Option<ProposalNo>,

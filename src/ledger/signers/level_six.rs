@@ -3,13 +3,14 @@
 
 #![expect(dead_code, reason = "all that counts is whether a subject can be read")]
 
+use aegis_crypto::evm::{Address, CallData, OwnerChange};
 use aegis_crypto::ssh::SshKey;
 use serde::Deserialize;
 
 use super::ballot::{BallotRequest, BallotSettings};
 use super::file::{FileRequest, FileSettings};
 use super::jwt::{JwtRequest, JwtSettings};
-use super::safe::{SafeRequest, SafeSettings};
+use super::safe::{SafeSettings, Wallet};
 use crate::types::ids::{AgentId, Name};
 use crate::types::kinds::Category;
 
@@ -66,4 +67,30 @@ pub(super) struct SshRequest {
     public_key: SshKey,
     login: String,
     lifetime_s: u32,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct SafeRequest {
+    wallet: Wallet,
+    action: SafeAction,
+    nonce: u64,
+    #[serde(default)]
+    replace: bool,
+    owners: Vec<Address>,
+    threshold: u8,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+enum SafeAction {
+    Call {
+        to: Address,
+        #[serde(with = "crate::tables::statement::text")]
+        value_wei: u128,
+        #[serde(default)]
+        data: CallData,
+    },
+    ChangeOwners(OwnerChange),
+    Empty,
 }

@@ -100,6 +100,7 @@ fn defined_signer(
             has_owner_keys: new.kind.has_owner_keys(),
             addresses: BTreeMap::new(),
             owners: None,
+            owner_change: None,
         });
     }
     let present = present_signer(&archive, document, named)?;

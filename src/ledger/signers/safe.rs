@@ -5,7 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use aegis_crypto::evm::{Address, CallData, OwnerChange, SafeTransaction};
+use aegis_crypto::evm::{
+    Address, CallData, ModuleRemoval, OwnerChange, PlainCall, SafeTransaction,
+};
 use aegis_crypto::{PublicKey, SeatCount};
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +16,8 @@ use crate::documents::document::Document;
 use crate::refusals::format::{CALL_DATA_LEN_MAX, FormatFault, SAFE_OWNERS_MAX};
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
-use crate::tables::record::{SafeOwners, SignerRecord, ThresholdSignature};
+use crate::tables::record::{SafeOwners, SignedOwnerChange, SignerRecord, ThresholdSignature};
+use crate::types::level::Level;
 
 /// A Safe on one chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,6 +62,7 @@ pub enum SafeAction {
     ChangeOwners(OwnerChange),
     /// The transaction only uses its nonce.
     Empty,
+    RemoveModule(ModuleRemoval),
 }
 
 impl SafeRequest {
@@ -72,14 +76,17 @@ impl SafeRequest {
                 data,
             }) => (*to, *value_wei, data.clone()),
             Some(SafeAction::ChangeOwners(change)) => (safe, 0, change.data()),
+            Some(SafeAction::RemoveModule(removal)) => (safe, 0, removal.data()),
             Some(SafeAction::Empty) | None => (safe, 0, CallData::default()),
         };
         SafeTransaction {
             chain_id: self.wallet.chain_id,
             safe,
-            to,
-            value_wei,
-            data,
+            call: PlainCall {
+                to,
+                value_wei,
+                data,
+            },
             nonce: self.nonce,
         }
     }
@@ -90,6 +97,28 @@ impl SafeRequest {
         };
         let (owners, threshold) = change.applied_to(&self.owners, self.threshold)?;
         Some(SafeOwners { owners, threshold })
+    }
+
+    fn named_owners(&self) -> SafeOwners {
+        SafeOwners {
+            owners: self.owners.clone(),
+            threshold: self.threshold,
+        }
+    }
+
+    /// Returns the last signed change of this Safe's owners. `aegis signer sync` confirms the owners that the chain has with
+    /// an empty transaction, so that one overrides the change.
+    fn known_change<'s>(&self, signer: &'s SignerRecord) -> Option<&'s SignedOwnerChange> {
+        let confirms_owners = self.action == SafeAction::Empty && !self.replace;
+        let Wallet { chain_id, address } = self.wallet;
+        let change = signer.owner_change.as_ref().filter(|_| !confirms_owners);
+        change.filter(|it| (it.chain_id, it.safe) == (chain_id, address))
+    }
+
+    /// Returns true if the transaction comes after a change, but names the owners from before it.
+    fn is_behind(&self, change: &SignedOwnerChange) -> bool {
+        let [named, before] = [&self.owners, &change.before.owners].map(BTreeSet::from_iter);
+        self.nonce > change.nonce && self.threshold == change.before.threshold && named == before
     }
 
     fn check_owners(&self) -> Result<(), Refusal> {
@@ -120,7 +149,7 @@ impl SafeRequest {
     }
 
     /// Checks that the seats can sign, and that a change of owners concerns only seats and leaves a quorum in control.
-    fn check_seats(&self, signer: &SignerRecord) -> Result<(), Refusal> {
+    fn check_seats(&self, signer: &SignerRecord, level: Level) -> Result<(), Refusal> {
         let seats = BTreeSet::from_iter(signer.addresses.values().map(|(address, _)| *address));
         let seats_among =
             |owners: &[Address]| owners.iter().filter(|it| seats.contains(it)).count();
@@ -148,6 +177,14 @@ impl SafeRequest {
         let min = SeatCount::new(max)
             .map_or(need, SeatCount::quorum)
             .min(need);
+        let others = after.owners.len().saturating_sub(max);
+        let gives_control = (usize::from(after.threshold)..usize::from(need)).contains(&others);
+        if gives_control && level.guards_safe_owners() {
+            return Err(Refusal::invalid(
+                "change_owners",
+                FormatFault::OthersPayAlone { others },
+            ));
+        }
         match (min.into()..=max).contains(&after.threshold.into()) {
             true => Ok(()),
             false => Err(Refusal::invalid(
@@ -187,7 +224,15 @@ impl Format for (&SafeSettings, &SafeRequest) {
             let nonce = request.nonce;
             return Err(Refusal::NonceInUse { nonce, proposal });
         }
-        request.check_seats(submission.signer)
+        let change = request.known_change(submission.signer);
+        if let Some(change) = change.filter(|it| request.is_behind(it)) {
+            let nonce = change.nonce;
+            return Err(Refusal::invalid(
+                "owners",
+                FormatFault::BehindOwnerChange { nonce },
+            ));
+        }
+        request.check_seats(submission.signer, submission.level)
     }
 
     /// A refused replacement yields no empty transaction, since that could cancel an approved one.
@@ -209,9 +254,24 @@ impl Format for (&SafeSettings, &SafeRequest) {
         })
     }
 
-    fn owners_after(&self) -> Option<SafeOwners> {
+    fn record_signature(&self, signer: &mut SignerRecord, level: Level) {
         let (_, request) = self;
-        request.changed_owners()
+        let known = request.known_change(signer);
+        if known.is_some_and(|it| request.nonce < it.nonce || request.is_behind(it)) {
+            return;
+        }
+        let changed = request.changed_owners();
+        signer.owner_change = match changed {
+            Some(_) => level.guards_safe_owners().then(|| SignedOwnerChange {
+                chain_id: request.wallet.chain_id,
+                safe: request.wallet.address,
+                nonce: request.nonce,
+                before: request.named_owners(),
+            }),
+            // A transaction with the same nonce replaces the change.
+            None => known.filter(|it| it.nonce != request.nonce).cloned(),
+        };
+        signer.owners = Some(changed.unwrap_or_else(|| request.named_owners()));
     }
 
     fn render(&self, decided: &Decided, signature: &ThresholdSignature) -> Result<String, Refusal> {
@@ -231,6 +291,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+    use crate::tables::record::Record as _;
     use crate::types::ids::ProposalNo;
     use crate::types::joint_key::SeatSignature;
 
@@ -238,13 +299,13 @@ mod tests {
         format!("0x{number:040}").parse().unwrap()
     }
 
-    /// The seats have the addresses 11 to 15, of which 15 is new. The owner 99 is a recovery key.
-    fn checked(action: &Value, owners: &[u8]) -> Result<(), String> {
+    /// The seats have the addresses 11 to 15, of which 15 is new. Owners from 97 on are recovery keys.
+    fn signer() -> SignerRecord {
         let seat = |number| {
             let kid = SecretKey::from_seed(&[number; 32]).public().kid();
             (kid, (address(number), SeatSignature::new(&[0; 64])))
         };
-        let signer = SignerRecord {
+        SignerRecord {
             space: None,
             name: "treasury".parse().unwrap(),
             id: Digest::ZERO,
@@ -255,18 +316,69 @@ mod tests {
             has_owner_keys: true,
             addresses: (11..=15).map(seat).collect(),
             owners: None,
-        };
+            owner_change: None,
+        }
+    }
+
+    fn request(
+        action: &Value,
+        owners: &[u8],
+        threshold: u8,
+        nonce: u64,
+    ) -> Result<SafeRequest, String> {
         let owners: Vec<_> = owners.iter().copied().map(address).collect();
         let request = json!({
-            "wallet": {"chain_id": 1, "address": address(50)}, "action": action, "nonce": 0, "owners": owners,
-            "threshold": 3,
+            "wallet": {"chain_id": 1, "address": address(50)}, "action": action, "nonce": nonce, "owners": owners,
+            "threshold": threshold,
         });
         let request = from_slice_strict(request.to_string().as_bytes(), JsonLimits::default());
-        let request: SafeRequest = request.map_err(|error| error.to_string())?;
+        request.map_err(|error| error.to_string())
+    }
+
+    fn checked(action: &Value, owners: &[u8]) -> Result<(), String> {
+        let request = request(action, owners, 3, 0)?;
         let checked = request.check_owners().and_then(|()| request.check_action());
         checked
-            .and_then(|()| request.check_seats(&signer))
+            .and_then(|()| request.check_seats(&signer(), Level::LATEST))
             .map_err(|refusal| refusal.to_string())
+    }
+
+    #[test]
+    fn a_lower_threshold_must_stay_out_of_reach_of_other_owners() {
+        let lower = json!({"change_owners": {"threshold": {"threshold": 3}}});
+        let is_accepted = |owners: &[u8], level| {
+            let request = request(&lower, owners, 4, 0).unwrap();
+            request.check_seats(&signer(), level).is_ok()
+        };
+        assert!(is_accepted(&[11, 12, 13, 14, 98, 99], Level::Seven));
+        assert!(!is_accepted(&[11, 12, 13, 14, 97, 98, 99], Level::Seven));
+        assert!(is_accepted(&[11, 12, 13, 14, 97, 98, 99], Level::Six));
+    }
+
+    #[test]
+    fn a_payment_does_not_undo_a_change_of_the_owners_unless_it_replaces_it() {
+        let add = json!({"change_owners": {"add": {"new": address(15), "threshold": 4}}});
+        let pay = json!({"call": {"to": address(60), "value_wei": "1"}});
+        let threshold_after = |action: &Value, nonce, level| {
+            let mut signer = signer();
+            for (action, nonce) in [(&add, 5), (action, nonce)] {
+                let request = request(action, &[11, 12, 13, 14], 3, nonce).unwrap();
+                (&SafeSettings { wallet: None }, &request).record_signature(&mut signer, level);
+                signer = SignerRecord::decode(&signer.encode()).unwrap();
+            }
+            (
+                signer.owners.unwrap().threshold,
+                signer.owner_change.is_some(),
+            )
+        };
+        assert_eq!(threshold_after(&pay, 4, Level::Seven), (4, true));
+        assert_eq!(threshold_after(&pay, 6, Level::Seven), (4, true));
+        assert_eq!(threshold_after(&pay, 5, Level::Seven), (3, false));
+        assert_eq!(
+            threshold_after(&json!("empty"), 6, Level::Seven),
+            (3, false)
+        );
+        assert_eq!(threshold_after(&pay, 6, Level::Six), (3, false));
     }
 
     #[test]

@@ -158,7 +158,14 @@ impl Ledger {
             (SignerSubject::Sign(request), Some((record, definition))) => AdmittedForSigner {
                 signer_use: SignerUse::Sign,
                 wants_key: false,
-                slot: admit_request(tx, author, document, record, definition, request)?,
+                slot: admit_request(
+                    (tx, self.core.level),
+                    author,
+                    document,
+                    record,
+                    definition,
+                    request,
+                )?,
             },
             _ => AdmittedForSigner {
                 signer_use: SignerUse::Define,
@@ -251,7 +258,7 @@ fn present_definition(
 
 /// Runs the checks of the signer's kind, and returns the slot that the request claims.
 fn admit_request(
-    tx: &Transaction<'_>,
+    (tx, level): (&Transaction<'_>, Level),
     author: &Principal,
     document: &Document,
     signer: &SignerRecord,
@@ -273,6 +280,7 @@ fn admit_request(
         author,
         document,
         now: tx.time,
+        level,
         signer,
         slot_taken_by,
     })?;

@@ -55,8 +55,9 @@ pub use proposal::{
 };
 pub use setting::SettingRecord;
 pub use signer::{
-    FormerSigningKey, OpenSession, SafeOwners, SignatureRecord, SignerRecord, SignersStateRecord,
-    SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
+    FormerSigningKey, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord,
+    SignedOwnerChange, SignerRecord, SignersStateRecord, SigningProgress, SigningRecord,
+    SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use summary::{AgentSummary, HeldKey};
 pub use token::{TokenGrant, TokenHolder, TokenRecord, TokenRole};

@@ -226,6 +226,8 @@ tables! {
     Demands = 78, "demands", Seven, texts: None, answers: None, person: None;
     /// The numbers of proposals whose requests to signers were revoked; values are empty.
     RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None;
+    /// The first invalid share of a threshold signature that a seat has signed, by the thumbprint of its key.
+    InvalidShares = 80, "invalid_shares", Seven, texts: None, answers: None, person: None;
 }
 
 impl Table {

@@ -38,6 +38,7 @@ mod guests;
 mod hidden;
 mod histories;
 mod invitations;
+mod key_changes;
 mod keys;
 mod levels;
 mod lifecycle;

@@ -66,9 +66,13 @@ fn new_shares_can_arrive_during_the_decryption() {
     world.wait_s(60);
     while world.key_in_use(no).unwrap().id.epoch == 0 {
         for seat in 0..5 {
-            let mut tasks = world.seat_tasks(seat).into_iter();
-            if let Some(task) = tasks.find(|it| !matches!(it.action, SeatAction::Decrypt { .. })) {
-                let command = seats.command(seat, &task);
+            let tasks = world.seat_tasks(seat).into_iter();
+            let tasks = tasks.filter(|it| !matches!(it.action, SeatAction::Decrypt { .. }));
+            for command in Vec::from_iter(
+                tasks
+                    .filter_map(|task| seats.try_command(seat, &task))
+                    .take(1),
+            ) {
                 world.run(Principal::System, command).unwrap();
             }
         }

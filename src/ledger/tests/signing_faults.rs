@@ -287,7 +287,7 @@ fn the_key_outlives_all_seats_that_have_made_it() {
         let world = &mut cluster.world;
         let change = world.decide_on_seat_key(&format!("v{old}"), old + 4);
         world.recount_and_certify(change);
-        let new = json!({"name": "v3", "public_key": Jwk::from(seat_key(9).public())});
+        let new = json!({"name": format!("v{}", (old + 1) % 4), "public_key": Jwk::from(seat_key(9).public())});
         let early = world.propose_change(json!({"rotate": new})).unwrap_err();
         assert!(early.to_string().contains("too few seats"), "{early}");
         claims_of(&cluster.finish(id), &key);

@@ -295,6 +295,21 @@ impl Signing {
         outcome
     }
 
+    /// Lets the first three seats begin a session, in which one of them sends an invalid share.
+    pub fn send_invalid_share(&mut self, liar: u8) -> SigningStep {
+        for seat in 0..3 {
+            let step = self.step(seat).unwrap();
+            self.send(seat, step).unwrap();
+        }
+        let share = Some(codec::decode(&[1; 32], "share").unwrap());
+        let step = SigningStep {
+            share,
+            ..self.step(liar).unwrap()
+        };
+        self.send(liar, step.clone()).unwrap();
+        step
+    }
+
     pub fn state(&self, id: SignatureId) -> SignatureState {
         query::signature(&self.world.tables, &self.world.genesis, id).unwrap()
     }

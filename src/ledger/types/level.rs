@@ -130,6 +130,13 @@
 //! | an `emergency_action` that sets `signers.new_key` | changes nothing in the ledger | replaces the signing key at once |
 //! | a replaced signing key | is forgotten | stays listed if the decision says so |
 //! | SSH certificates | permit no forwarding | can permit port forwarding |
+//! | new shares for another committee replace the old ones | when a quorum has confirmed them | when a quorum and f more seats have |
+//! | a seat that gets a new key | can no longer use its shares | keeps its shares |
+//! | an invalid share of a threshold signature | is forgotten with the signing | is kept as evidence |
+//! | a quantum-safe key | is announced with the seat key alone | also signs its announcement |
+//! | a transaction behind a signed change of a Safe's owners | can name the old owners | cannot name them |
+//! | a change of a Safe's threshold | can let other owners pay alone | cannot let them |
+//! | a module of a Safe | cannot be removed | can be removed |
 
 use std::fmt;
 
@@ -623,7 +630,27 @@ impl Level {
         self >= Self::Seven
     }
 
-    /// Returns true if a signer can require signed requests, and can permit forwarding.
+    /// Returns true if old shares stay until the new ones survive dishonest seats, and if seats keep them under new keys.
+    pub(crate) fn keeps_old_shares(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if an invalid share of a threshold signature is kept as evidence.
+    pub(crate) fn keeps_invalid_shares(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a quantum-safe key must sign its own announcement.
+    pub(crate) fn proves_post_quantum_keys(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if the ledger remembers a change of a Safe's owners, and refuses a threshold that others reach alone.
+    pub(crate) fn guards_safe_owners(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if a signer can require signed requests, can permit forwarding, and can remove a module of its Safe.
     pub(crate) fn has_signer_options(self) -> bool {
         self >= Self::Seven
     }

@@ -2,6 +2,7 @@
 
 mod raised;
 mod set_back;
+mod signing;
 mod snapshots;
 mod undecrypted;
 
@@ -85,9 +86,10 @@ impl NodeAlarms {
         alarms.extend(self.comparisons.alarms());
         alarms.extend(drafts::alarms(&self.drafting));
         let now = LedgerTime(SystemClock.now_ms());
-        // The error can be ignored here, since a node stops if its store cannot be read.
-        let undecrypted = undecrypted::alarm(&self.store.view(), &self.genesis, now);
-        alarms.extend(undecrypted.ok().flatten());
+        // The errors can be ignored here, since a node stops if its store cannot be read.
+        let view = self.store.view();
+        alarms.extend(undecrypted::alarm(&view, &self.genesis, now).ok().flatten());
+        alarms.extend(signing::alarms(&view, &self.genesis).unwrap_or_default());
         alarms.extend(self.api_certificate.alarm());
         alarms.extend(self.distrusted_nodes());
         self.raised

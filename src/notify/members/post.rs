@@ -11,7 +11,8 @@ use super::letters::{LetterWriter, MemberLetter};
 use super::records::{DailyCounts, MemberRecords};
 use crate::cluster::NotifyingCluster;
 use crate::error::NotifyError;
-use crate::mail::{MailConnection, Mailer, blames_recipient};
+use crate::mail::{MailConnection, Mailer};
+use crate::mail_refusals::RefusalCause;
 use crate::notes::Notes;
 use crate::outbound::DeliveryError;
 use crate::schedule::{AddressedMessage, Retries};
@@ -22,7 +23,7 @@ pub(super) const TURN_MAX: usize = 100;
 const WARNINGS_A_DAY: u32 = 5;
 /// The most mails about comments that a member gets in a day.
 const COMMENT_MAILS_A_DAY: u32 = 5;
-/// A mail that the server refuses permanently is given up after this many attempts.
+/// A mail whose recipient the server refuses permanently is given up after this many attempts.
 const REFUSALS_MAX: u32 = 3;
 /// The pause after which a limit is read again, since the operator may raise it.
 const LIMIT_PAUSE: SignedDuration = SignedDuration::from_secs(60);
@@ -51,7 +52,7 @@ impl Allowance<'_> {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum PostResult {
     Sent,
-    /// The server has refused the mail for good.
+    /// The server has refused the recipient for good.
     GivenUp,
     /// The mail can be tried again from this time on.
     Failed(Timestamp),
@@ -152,6 +153,7 @@ impl Post {
             Ok(()) => PostResult::Sent,
             Err(error)
                 if error.retry_after.is_some()
+                    && RefusalCause::of(&error) == RefusalCause::Recipient
                     && self.retries.failures(&attempt) + 1 >= REFUSALS_MAX =>
             {
                 self.notes
@@ -199,7 +201,7 @@ impl Post {
         error: &DeliveryError,
     ) -> Result<Timestamp, NotifyError> {
         // Members enter their own addresses, so a wrong one must not raise an alert.
-        let pause = match blames_recipient(error) {
+        let pause = match RefusalCause::of(error) == RefusalCause::Recipient {
             true => self.retries.fail_unreported(attempt, error),
             false => self.retries.fail(attempt, error),
         };

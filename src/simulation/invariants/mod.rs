@@ -30,6 +30,7 @@ pub enum Invariant {
     BallotsCount,
     HonestNodesRun,
     Recovery,
+    KeyKept,
 }
 
 impl fmt::Display for Invariant {
@@ -46,6 +47,7 @@ impl fmt::Display for Invariant {
             }
             Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
             Self::Recovery => "once the faults end, the cluster works and the doctor says so",
+            Self::KeyKept => "one seat cannot lock the signing key",
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }

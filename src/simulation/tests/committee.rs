@@ -1,6 +1,7 @@
 //! Every decision gets a certificate, no matter what one of the four machines does.
 
 use aegis_simulation::cluster::Cluster;
+use aegis_simulation::rotation::Rotation;
 
 use crate::support::{WITNESS, assert_nobody_is_convicted, assert_tables_agree, begun, seconds};
 
@@ -111,4 +112,30 @@ fn without_a_quorum_nothing_is_certified_and_nothing_is_lost() {
     );
     cluster.start(WITNESS);
     cluster.certified(1, &proposal);
+}
+
+/// The seat of node 2 gets a new key, but its operator swaps the key file only after node 4 has lost its share.
+#[test]
+fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
+    let mut cluster = begun(Cluster::with_committee());
+    let mut rotation = Rotation::propose(&mut cluster, 2);
+    rotation.want_key(&mut cluster, 1);
+    cluster.run_for(seconds(3));
+    rotation.want_key(&mut cluster, 1);
+    rotation.vote(&mut cluster, 1);
+    let finding = cluster.finding("signing_key_at_risk");
+    assert!(
+        finding["problem"].as_str().unwrap().ends_with("node-2"),
+        "{finding}"
+    );
+    cluster.run_for(seconds(35));
+    cluster.kill(WITNESS);
+    assert!(rotation.swap(&mut cluster, 1));
+    rotation.review(&mut cluster);
+
+    cluster.start(WITNESS);
+    cluster.until("all seats have new shares", |it| {
+        it.alarm(1, "signing_key_at_risk").is_none().then_some(())
+    });
+    assert_tables_agree(&mut cluster);
 }

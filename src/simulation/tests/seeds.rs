@@ -27,6 +27,7 @@ pub fn calm_plan(seed: u64) -> Plan {
         faults: Vec::new(),
         suspect: 1,
         lies: Vec::new(),
+        rotated: None,
         ..Plan::of(seed)
     }
 }
@@ -66,6 +67,7 @@ fn the_same_seed_gives_the_same_trace() {
         faults: Fault::ALL.into(),
         lies: Lie::ALL.into(),
         pause_ms_max: 1_000,
+        rotated: Some(2),
         ..calm_plan(1)
     };
     let [first, second] = [plan.clone(), plan].map(|plan| trace(plan, 15));

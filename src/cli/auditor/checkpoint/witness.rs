@@ -34,9 +34,8 @@ pub(super) async fn cosign(client: &Client, witnesses: &[Url]) -> Result<Note, F
         .size();
     for witness in witnesses {
         let lines = ask(client, witness, &note, size).await?;
-        let cosigned = note.to_text() + &lines;
-        note = Note::parse(cosigned.as_bytes())
-            .map_err(Failure::context(format_args!("the answer of {witness}")))?;
+        let cosigned = Note::parse((note.to_text() + &lines).as_bytes());
+        note = cosigned.map_err(Failure::context(format_args!("the answer of {witness}")))?;
     }
     Ok(note)
 }
@@ -62,6 +61,12 @@ async fn ask(client: &Client, witness: &Url, head: &Note, size: u64) -> Result<S
         let answer = answer.map_err(unreachable)?.unwrap_or_default();
         let answer = String::from_utf8_lossy(&answer).into_owned();
         match (status, answer.trim().parse()) {
+            (StatusCode::OK, _) if answer.trim().is_empty() => {
+                let what =
+                    format!("{witness} has accepted the checkpoint, but sent no cosignature");
+                return Err(Failure::say(Exit::Failed, what)
+                    .advise("it may be a mirror that cosigns later; name a witness"));
+            }
             (StatusCode::OK, _) => return Ok(answer),
             (StatusCode::CONFLICT, Ok(older)) if older <= size => {
                 known = older;

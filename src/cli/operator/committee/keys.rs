@@ -11,7 +11,7 @@ use serde_json::json;
 
 use crate::auditor::verify::TrustRoots;
 use crate::connection::context::Context;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 /// The committee members, who sign the checkpoints of the transparency log.
 struct CheckpointSigners {
@@ -30,7 +30,19 @@ pub(super) async fn run(
     let committee = client.committee().await?.value;
     let (cluster, seats): (Digest, Vec<(String, Jwk)>) = match roots.epochs()? {
         Some(epochs) => {
-            let known = epochs.committee(committee.epoch).map_err(Failure::failed)?;
+            let (known, newest) = (
+                epochs.committee(committee.epoch).map_err(Failure::failed)?,
+                epochs.newest().committee.epoch(),
+            );
+            if committee.epoch < newest {
+                let what = format!(
+                    "the node names the committee of epoch {}, but your files prove epoch {newest}",
+                    committee.epoch
+                );
+                return Err(
+                    Failure::say(Exit::Negative, what).advise("ask another node with --endpoint")
+                );
+            }
             let seats = known.seats.iter();
             let seats = seats.map(|seat| (seat.name.to_string(), seat.public_key));
             (epochs.cluster(), seats.collect())
@@ -43,6 +55,10 @@ pub(super) async fn run(
     };
     let signers = CheckpointSigners::new(&cluster, status.incarnation, committee.epoch, seats)
         .map_err(Failure::context("the node's committee"))?;
+    context.console.note(format_args!(
+        "that the present epoch is {} and the incarnation {} is the node's word",
+        committee.epoch, status.incarnation
+    ))?;
     if context.wants_json() {
         return context.console.json(&signers.to_json());
     }

@@ -1,7 +1,6 @@
 //! `aegis ballot find`: looks for a voter's ballot that counts, on every node or in a bundle.
 
 use std::collections::BTreeSet;
-use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -101,9 +100,7 @@ fn in_bundle(
         let outcome = statement.outcome.as_str();
         return Ok(Finding::Missing(format!("the round was {outcome}")));
     }
-    let file = File::open(bundle).map_err(Failure::context(bundle.display()))?;
-    let last = aegis_verify::last_ballot(file, &statement, voter);
-    let last = last.map_err(Failure::context(bundle.display()))?;
+    let last = trusted::last_ballots(bundle, &statement, |it| it == voter)?.remove(voter);
     Ok(match last.map(|ballot| ballot.said) {
         Some(BallotAnswer::Encrypted(ballot)) => Finding::Counts(ballot),
         _ => Finding::Missing(NO_BALLOT.to_owned()),

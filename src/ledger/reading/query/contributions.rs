@@ -24,11 +24,13 @@ pub fn awaits_contribution(
             partial_decryption,
         } => awaits_decryption(archive, *proposal, partial_decryption),
         Command::Sign(message) => {
+            let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
             let reader = ContributionReader {
                 archive,
                 trust: genesis.trust(),
                 signatures: &Signatures::default(),
-                now: CoreRecord::read(archive, &[])?.unwrap_or_default().time,
+                now: core.time,
+                level: core.level,
             };
             Ok(outcome_of(reader.effect_of(message))?.is_ok_and(|effect| !effect.is_empty()))
         }

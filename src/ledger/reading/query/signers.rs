@@ -15,8 +15,8 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    AgentSummary, ProposalRecord, Record, SeatRecord, SignatureRecord, SignerRecord, SignerUse,
-    SignersStateRecord, SigningProgress, SigningRecord, key,
+    AgentSummary, InvalidShareRecord, ProposalRecord, Record, SeatRecord, SignatureRecord,
+    SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord, key,
 };
 use crate::tables::transaction::outcome_of;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SpaceId};
@@ -39,6 +39,44 @@ pub fn signing_key(archive: &dyn Archive) -> Result<Option<KeyCertificate>, Arch
         record,
         confirmations,
     }))
+}
+
+/// Returns the present seats that have no share of the signing key, if the key would not survive the loss of another seat.
+pub fn seats_needing_shares(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+) -> Result<Vec<SeatName>, ArchiveError> {
+    let trust = genesis.trust();
+    let Some((shares, present)) = signing_shares(archive)?.zip(epochs::newest(archive, trust)?)
+    else {
+        return Ok(Vec::new());
+    };
+    let (holders, seats) = (
+        shares.confirming_seats(archive, trust)?,
+        present.seats.into_iter(),
+    );
+    let (with, without): (Vec<_>, Vec<_>) = seats.partition(|seat| holders.contains(seat));
+    Ok(match with.len() > shares.threshold.into() {
+        true => Vec::new(),
+        false => without.into_iter().map(|seat| seat.name).collect(),
+    })
+}
+
+/// Returns the present seats whose keys have signed an invalid share of a threshold signature, with the first such share.
+pub fn invalid_shares(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+) -> Result<Vec<(SeatName, InvalidShareRecord)>, ArchiveError> {
+    let mut found = Vec::new();
+    for seat in epochs::newest(archive, genesis.trust())?
+        .into_iter()
+        .flat_map(|it| it.seats)
+    {
+        let record =
+            InvalidShareRecord::read(archive, &key::kid(&seat.public_key.public_key().kid()))?;
+        found.extend(record.map(|record| (seat.name, record)));
+    }
+    Ok(found)
 }
 
 /// Returns the signers of all spaces, also those that have ended.

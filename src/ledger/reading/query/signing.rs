@@ -13,6 +13,7 @@ use super::certified::certificate;
 use super::succession::is_proven;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
+use crate::secret::holders::ActingKeys;
 use crate::secret::tasks::{DealtShares, shares_for_signing};
 use crate::signers::contributions::signing_shares;
 use crate::signers::decided::{Signable, SignerDecision, refuse};
@@ -23,7 +24,8 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress, SigningRecord, key,
+    CommitteeRecord, CoreRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress,
+    SigningRecord, key,
 };
 use crate::tables::statement::Statement;
 use crate::tables::table::Table;
@@ -80,18 +82,16 @@ pub fn signing_tasks(
     if signings.is_empty() {
         return Ok(Vec::new());
     }
-    let seat_in = |committee: Option<CommitteeRecord>| {
-        let committee = committee.and_then(|record| record.committee().ok());
-        committee.and_then(|committee| committee.seat_of(seat_key))
-    };
-    let is_seat = seat_in(epochs::newest(archive, genesis.trust())?).is_some();
+    let trust = genesis.trust();
+    let mut seats = epochs::newest(archive, trust)?
+        .into_iter()
+        .flat_map(|it| it.seats);
+    let is_seat = seats.any(|seat| seat.public_key.public_key() == seat_key);
     let mut holder = None;
     if let Some(shares) = signing_shares(archive)? {
-        let seat = seat_in(epochs::committee(
-            archive,
-            genesis.trust(),
-            shares.id.epoch,
-        )?);
+        let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
+        let seat =
+            ActingKeys::of_holders(archive, trust, shares.id.epoch, level)?.seat_of(seat_key);
         let seat = seat.filter(|seat| shares.announcements.contains_key(seat));
         holder = seat.map(|seat| (shares.id, seat));
     }

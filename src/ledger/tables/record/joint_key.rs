@@ -164,12 +164,6 @@ impl JointKeyRecord {
         let collected = collected.filter(|it| Some(&it.shares) == self.record.as_ref());
         self.announcements.contains_key(&seat) && !collected.is_some_and(|it| it.has(seat))
     }
-
-    /// The epoch whose seats deal.
-    pub(crate) fn dealing_epoch(&self) -> u64 {
-        let previous = self.previous.as_ref();
-        previous.map_or(self.id.epoch, |previous| previous.id.epoch)
-    }
 }
 
 impl PartialDecryptionsRecord {

@@ -15,7 +15,7 @@ use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
-use crate::types::signing::SignatureId;
+use crate::types::signing::{SignatureId, SigningStep};
 
 /// A signer. Its kind and its people are in the document of the proposal that has last defined it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,6 +35,18 @@ pub struct SignerRecord {
     pub addresses: BTreeMap<Kid, (Address, SeatSignature)>,
     /// The owners of the Safe, as far as the ledger knows. Nodes never contact a chain.
     pub owners: Option<SafeOwners>,
+    /// The last change of the owners that the seats have signed, from level 7 on.
+    #[serde(skip)]
+    pub owner_change: Option<SignedOwnerChange>,
+}
+
+/// A change of a Safe's owners. The ledger cannot know whether anybody has sent it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignedOwnerChange {
+    pub chain_id: u64,
+    pub safe: Address,
+    pub nonce: u64,
+    pub before: SafeOwners,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,11 +80,11 @@ pub struct FormerSigningKey {
     pub last_proposal: ProposalNo,
 }
 
-/// The stored form. Only a state with former keys needs the second version.
+/// The stored form of a record with a field of level 7. Only a record in which this field is set needs the second version.
 #[derive(Serialize, Deserialize)]
-enum StoredSignersState<S, K> {
-    V1(S),
-    V2(S, K),
+enum Extended<R, F> {
+    V1(R),
+    V2(R, F),
 }
 
 impl SignersStateRecord {
@@ -126,6 +138,17 @@ pub struct OpenSession {
     pub shares: BTreeMap<SeatNo, SignatureShare>,
 }
 
+/// A share of a signature that does not fit its session, with what is needed to check that again.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvalidShareRecord {
+    pub at: LedgerTime,
+    pub step: SigningStep,
+    /// The seat's signature of the step.
+    pub signature: SeatSignature,
+    pub commitments: BTreeMap<SeatNo, NonceCommitment>,
+    pub shares: KeyRecord,
+}
+
 /// A finished signature. The message is not stored, since it can contain texts that must be erased.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignatureRecord {
@@ -168,6 +191,24 @@ pub struct SlotRecord {
 impl Record for SignerRecord {
     const TABLE: Table = Table::Signers;
     const NAME: &'static str = "signer";
+
+    fn encode(&self) -> Vec<u8> {
+        let stored = match &self.owner_change {
+            None => Extended::V1(self),
+            Some(change) => Extended::V2(self, change),
+        };
+        codec::encode(&stored, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        Ok(match codec::decode(bytes, Self::NAME)? {
+            Extended::V1(signer) => signer,
+            Extended::V2(signer, change) => Self {
+                owner_change: Some(change),
+                ..signer
+            },
+        })
+    }
 }
 
 impl Record for SignersStateRecord {
@@ -176,16 +217,16 @@ impl Record for SignersStateRecord {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.former_keys.is_empty() {
-            true => StoredSignersState::V1(self),
-            false => StoredSignersState::V2(self, &self.former_keys),
+            true => Extended::V1(self),
+            false => Extended::V2(self, &self.former_keys),
         };
         codec::encode(&stored, self.usual_bytes())
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
-            StoredSignersState::V1(state) => state,
-            StoredSignersState::V2(state, former_keys) => Self {
+            Extended::V1(state) => state,
+            Extended::V2(state, former_keys) => Self {
                 former_keys,
                 ..state
             },
@@ -206,4 +247,9 @@ impl Record for SignatureRecord {
 impl Record for SlotRecord {
     const TABLE: Table = Table::SignerSlots;
     const NAME: &'static str = "slot of a signer";
+}
+
+impl Record for InvalidShareRecord {
+    const TABLE: Table = Table::InvalidShares;
+    const NAME: &'static str = "invalid share of a signature";
 }

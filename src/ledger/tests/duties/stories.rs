@@ -278,6 +278,7 @@ fn token() -> World {
     approve(&mut cluster.world, no);
     cluster.world.wait_s(1);
     cluster.execute(no).unwrap();
+    cluster.send_invalid_share(0);
     cluster.finish(SignatureId::of(no));
     administer(&mut cluster.world, acts::RevokeRequest { proposal: no });
     cluster.world

@@ -56,6 +56,9 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         Table::SignerSlots => Treatment::Named(
             "signers have used nonces of a Safe, and can sign other transactions with the same nonces",
         ),
+        Table::InvalidShares => Treatment::Named(
+            "a seat has signed an invalid share of a threshold signature; give it a new key",
+        ),
         Table::Looks => Treatment::Named("the looks of pages were changed: aegis space look --help"),
         Table::HostNames => Treatment::Named("host names were changed: aegis space look --help"),
         Table::PostQuantumKeys => Treatment::Named(

@@ -1,0 +1,135 @@
+//! A seat gets a new key while the seats make the signing key, or soon afterwards. Each step is tried until it succeeds.
+
+use std::fs;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::cluster::{AGENTS, BallotTerms, Cluster, PATIENCE};
+use crate::faults::restart;
+use crate::invariants::Invariant;
+
+const KEY_FILE: &str = "new-seat-key.pem";
+const KEYS: &str = "/signers/decisions/jwks";
+
+pub struct Rotation {
+    pub node: u64,
+    /// Two certified proposals. The first request for a signature has the seats make the signing key.
+    subjects: [String; 2],
+    terms: BallotTerms,
+    is_key_wanted: bool,
+    voters: u32,
+    is_swapped: bool,
+    /// The public key, once all seats have had shares of it.
+    shared_key: Option<Value>,
+}
+
+impl Rotation {
+    /// Proposes the new key. The cluster must be calm, and must have no proposal yet.
+    pub fn propose(cluster: &mut Cluster, node: u64) -> Self {
+        cluster.cli_ok("act allow-signers");
+        let subjects = ["First", "Second"].map(|title| cluster.decide(1, title));
+        cluster.certificate(1, &subjects[1]);
+        let asked = cluster.cli_json(&format!(
+            "committee rotate-key node-{node} --out {KEY_FILE}"
+        ));
+        Self {
+            node,
+            subjects,
+            terms: cluster.ballot(1, asked["proposal_id"].as_str().unwrap()),
+            is_key_wanted: false,
+            voters: 0,
+            is_swapped: false,
+            shared_key: None,
+        }
+    }
+
+    fn request(&self, cluster: &mut Cluster, via: u64, subject: usize) -> bool {
+        let path = format!("/proposals/{}/signature", self.subjects[subject]);
+        let answer = cluster.try_post(via, &path, None, &json!({"signer": "decisions"}));
+        answer.is_some_and(|it| it.status < 300)
+    }
+
+    /// Has the seats begin the signing key, through the node `via`.
+    pub fn want_key(&mut self, cluster: &mut Cluster, via: u64) {
+        self.is_key_wanted = self.is_key_wanted || self.request(cluster, via, 0);
+        let keys = cluster
+            .get_stale(via, "/committee")
+            .map(|it| it.body["joint_keys"].clone());
+        if keys.is_some_and(|it| it["has_signing_key"] == true && it["lacking_shares"] == 0)
+            && self.shared_key.is_none()
+        {
+            self.shared_key = cluster.get_stale(via, KEYS).map(|it| it.body);
+        }
+    }
+
+    /// Lets the agents approve the new key.
+    pub fn vote(&mut self, cluster: &mut Cluster, via: u64) {
+        while self.voters < AGENTS {
+            let claims = cluster.claims(&self.terms, self.voters + 1, "for");
+            let answer = cluster.try_post(
+                via,
+                "/votes",
+                None,
+                &Cluster::signed(self.voters + 1, &claims),
+            );
+            if answer.is_none_or(|it| it.status >= 500 || it.status == 429) {
+                return;
+            }
+            self.voters += 1;
+        }
+    }
+
+    /// Restarts the node with its new key, if the node `via` shows the new committee. Returns true once that is done.
+    pub fn swap(&mut self, cluster: &mut Cluster, via: u64) -> bool {
+        if !self.is_swapped
+            && cluster
+                .get_stale(via, "/committee")
+                .is_some_and(|it| it.body["epoch"] == 1)
+        {
+            cluster.note(self.node, "* gets its new seat key");
+            fs::copy(
+                cluster.world.path(KEY_FILE),
+                cluster.file(self.node, "seat-key.pem"),
+            )
+            .unwrap();
+            restart(cluster, self.node);
+            self.is_swapped = true;
+        }
+        self.is_swapped
+    }
+
+    /// Takes the remaining steps after the faults have ended. A liar may have lost ballots, or have stopped the cluster.
+    pub fn finish(&mut self, cluster: &mut Cluster, via: u64) {
+        cluster.within(PATIENCE, |cluster| {
+            self.voters = 0;
+            self.want_key(cluster, via);
+            self.vote(cluster, via);
+            cluster.run_for(Duration::from_secs(1));
+            self.swap(cluster, via)
+                .then(|| cluster.is_ready(self.node))?
+                .then_some(())
+        });
+    }
+
+    /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and the doctor
+    /// must say so.
+    pub fn review(&self, cluster: &mut Cluster) {
+        let via = cluster.running()[0];
+        let path = format!("/proposals/{}/signature", self.subjects[1]);
+        let signed = cluster.within(PATIENCE, |cluster| {
+            self.request(cluster, via, 1);
+            cluster.run_for(Duration::from_secs(1));
+            cluster
+                .get_stale(via, &path)
+                .filter(|it| it.body["status"] == "signed")
+        });
+        let is_kept = match &self.shared_key {
+            Some(key) => signed.is_some() && cluster.get(via, KEYS).body == *key,
+            None => {
+                signed.is_some() || cluster.doctor().to_string().contains("signing_key_at_risk")
+            }
+        };
+        Invariant::KeyKept.require(is_kept, || format!("the doctor says {}", cluster.doctor()));
+    }
+}
