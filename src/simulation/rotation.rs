@@ -3,7 +3,7 @@
 use std::fs;
 use std::time::Duration;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::cluster::{AGENTS, BallotTerms, Cluster, PATIENCE};
 use crate::faults::restart;
@@ -17,7 +17,6 @@ pub struct Rotation {
     /// Two certified proposals. The first request for a signature has the seats make the signing key.
     subjects: [String; 2],
     terms: BallotTerms,
-    is_key_wanted: bool,
     voters: u32,
     is_swapped: bool,
     /// The public key, once all seats have had shares of it.
@@ -37,28 +36,28 @@ impl Rotation {
             node,
             subjects,
             terms: cluster.ballot(1, asked["proposal_id"].as_str().unwrap()),
-            is_key_wanted: false,
             voters: 0,
             is_swapped: false,
             shared_key: None,
         }
     }
 
-    fn request(&self, cluster: &mut Cluster, via: u64, subject: usize) -> bool {
-        let path = format!("/proposals/{}/signature", self.subjects[subject]);
-        let answer = cluster.try_post(via, &path, None, &json!({"signer": "decisions"}));
-        answer.is_some_and(|it| it.status < 300)
+    fn request(&self, cluster: &mut Cluster, subject: usize) {
+        cluster.spawn_cli(&format!(
+            "act request-signature {} decisions",
+            self.subjects[subject]
+        ));
     }
 
-    /// Has the seats begin the signing key, through the node `via`.
+    /// Has the seats begin the signing key, unless the node `via` shows one.
     pub fn want_key(&mut self, cluster: &mut Cluster, via: u64) {
-        self.is_key_wanted = self.is_key_wanted || self.request(cluster, via, 0);
-        let keys = cluster
-            .get_stale(via, "/committee")
-            .map(|it| it.body["joint_keys"].clone());
-        if keys.is_some_and(|it| it["has_signing_key"] == true && it["lacking_shares"] == 0)
-            && self.shared_key.is_none()
-        {
+        let Some(committee) = cluster.get_stale(via, "/committee") else {
+            return;
+        };
+        let keys = &committee.body["joint_keys"];
+        if keys["has_signing_key"] != true {
+            self.request(cluster, 0);
+        } else if keys["lacking_shares"] == 0 && self.shared_key.is_none() {
             self.shared_key = cluster.get_stale(via, KEYS).map(|it| it.body);
         }
     }
@@ -112,24 +111,24 @@ impl Rotation {
         });
     }
 
-    /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and the doctor
+    /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and an alarm
     /// must say so.
     pub fn review(&self, cluster: &mut Cluster) {
         let via = cluster.running()[0];
         let path = format!("/proposals/{}/signature", self.subjects[1]);
-        let signed = cluster.within(PATIENCE, |cluster| {
-            self.request(cluster, via, 1);
-            cluster.run_for(Duration::from_secs(1));
-            cluster
-                .get_stale(via, &path)
-                .filter(|it| it.body["status"] == "signed")
+        let kept = cluster.within(PATIENCE, |cluster| {
+            self.request(cluster, 1);
+            cluster.run_for(Duration::from_secs(2));
+            let signature = cluster.get_stale(via, &path);
+            let is_signed = signature.is_some_and(|it| it.body["status"] == "signed");
+            let is_kept = match &self.shared_key {
+                Some(key) => is_signed && cluster.get(via, KEYS).body == *key,
+                None => is_signed || cluster.alarm(via, "signing_key_at_risk").is_some(),
+            };
+            is_kept.then_some(())
         });
-        let is_kept = match &self.shared_key {
-            Some(key) => signed.is_some() && cluster.get(via, KEYS).body == *key,
-            None => {
-                signed.is_some() || cluster.doctor().to_string().contains("signing_key_at_risk")
-            }
-        };
-        Invariant::KeyKept.require(is_kept, || format!("the doctor says {}", cluster.doctor()));
+        Invariant::KeyKept.require(kept.is_some(), || {
+            format!("the doctor says {}", cluster.doctor())
+        });
     }
 }

@@ -279,6 +279,7 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
             (log.contains(reason) && !log.contains("Accepted")).then_some(())
         })
         .await;
+        fs::remove_file(four.path("invalid")).unwrap();
     }
 
     let id = printed(aegis(four, &seal("id.pub --login guest --detach")));

@@ -142,21 +142,19 @@ pub(super) fn of_a_model(four: &Four, decided: &str) {
 
     let ask = "gate --detach of-model --need 1 --of model --agent a --key a.pem --genesis c/genesis.json -- echo root";
     let id = printed(aegis(four, ask));
-    node.try_all_lies("look_up and answer_approval", || {
-        let shown = model.call(
+    node.try_all_lies("look_up", || {
+        model.call(
             "look_up",
             &json!({"id": id}),
             fields(&["title", "action", "effect"]),
-        );
-        let answered = model.call(
+        )
+    });
+    node.try_all_lies("answer_approval", || {
+        model.call(
             "answer_approval",
             &json!({"id": id, "approve": true}),
             |_| Value::Null,
-        );
-        Reaction {
-            has_refused: answered.has_refused,
-            ..shown
-        }
+        )
     });
     let id = printed(aegis(four, "propose -q --open --title Tables"));
     node.try_all_lies("vote", || {
@@ -230,6 +228,7 @@ pub(super) fn of_pages(four: &Four, request: &str, decided: &str) {
             &["Roof", "Approved", "Rejected", "ballots"],
         ),
     ] {
+        let mut right = None;
         node.try_all_lies(&format!("ui /{id}"), || {
             let page = browser.get(&format!("/{id}"));
             let main = between(&page, "<main", "</main>").unwrap_or_default();
@@ -238,9 +237,12 @@ pub(super) fn of_pages(four: &Four, request: &str, decided: &str) {
                 .filter_map(|tag| Some(tag.split_once('>')?.1));
             let texts =
                 Vec::from_iter(texts.filter(|text| proved.iter().any(|it| text.contains(it))));
+            // The digest covers the terms that the page shows, and the cluster refuses a ballot with other ones.
+            let digest = json!(between(main, r#"name="digest" value=""#, "\""));
             Reaction {
-                has_refused: !main.contains(claim),
-                proved: json!([texts, between(main, r#"name="digest" value=""#, "\"")]),
+                has_refused: !main.contains(claim)
+                    || *right.get_or_insert(digest.clone()) != digest,
+                proved: json!(texts),
                 text: main.replace('<', "\n<"),
             }
         });

@@ -81,7 +81,9 @@ impl<'f> LyingNode<'f> {
         let url = serve_all(move |method, path, body| {
             let (mut replay, json) = (shared.lock().unwrap(), "content-type: application/json\r\n");
             if method != "GET" {
-                replay.sent.push(serde_json::from_str(body).unwrap_or_default());
+                replay
+                    .sent
+                    .push(serde_json::from_str(body).unwrap_or_default());
                 let receipt = json!({
                     "vote_id": "vote_1_1", "proposal_id": "prop_99", "status": "voting", "digest": "0".repeat(64),
                     "timestamp": "2027-01-01T00:00:00Z", "created_at": "2027-01-01T00:00:00Z",
