@@ -6,9 +6,9 @@ use aegis_ledger::count::{OPTIONS_MAX, OptionNo, Weight};
 
 use super::amount::ONE_PPB;
 use super::fault::FileFault;
-use super::names::ids;
-use super::ranked::{BallotMerger, FileRanking};
-use super::{Candidate, Election, FileRemarks, ReadOptions};
+use super::names::{ids, numbered_names};
+use super::ranked::{BallotMerger, FileRanking, options_in};
+use super::{Candidate, Election, FileReading, FileRemarks, ReadOptions};
 
 /// The ballots while a file is read. Candidates have their positions in the file.
 #[derive(Debug, Default)]
@@ -18,8 +18,12 @@ pub(super) struct Ballots {
     pub(super) remarks: FileRemarks,
     /// Whether the ranks are categories, as in a `.cat` file. An empty one is then no mistake.
     pub(super) has_categories: bool,
-    /// The candidates that the election leaves out. No ballot may name them.
+    /// Whether all voters can have chosen the same candidate, so that the file names no other.
+    pub(super) allows_one: bool,
+    /// The candidates that the election leaves out.
     pub(super) withdrawn: BTreeSet<OptionNo>,
+    /// The names of the candidates that the file calls by their numbers.
+    given_names: Vec<String>,
 }
 
 /// The candidates that a voter has marked for one rank.
@@ -72,6 +76,7 @@ impl Ballots {
     pub(super) fn new(options: &ReadOptions) -> Self {
         Self {
             skipped_ranks_max: options.skipped_ranks_max,
+            given_names: options.names.clone(),
             ..Self::default()
         }
     }
@@ -90,7 +95,17 @@ impl Ballots {
     /// If a rank is left out, the next one takes its place. If a candidate is named more than once, the best rank counts.
     /// There is a remark for both.
     pub(super) fn cast(&mut self, voters: Weight, ranks: &[MarkedRank]) {
-        if voters.heads == 0 {
+        self.cast_judged(voters, ranks, MarkedRank::default());
+    }
+
+    /// Like [`Self::cast`], for voters who have no opinion about some candidates.
+    pub(super) fn cast_judged(
+        &mut self,
+        voters: Weight,
+        ranks: &[MarkedRank],
+        unjudged: MarkedRank,
+    ) {
+        if voters == Weight::default() {
             return;
         }
         let ranks = match self.has_categories {
@@ -100,13 +115,13 @@ impl Ballots {
         let mut named = [OptionNo(0); OPTIONS_MAX];
         let (mut seen, mut length, mut ties) = (MarkedRank::default(), 0, 0);
         for rank in ranks {
-            let mut new = rank.marks & !seen.marks;
+            let (new, start) = (rank.marks & !seen.marks, length);
             seen.join(*rank);
-            while new != 0 {
-                let place = u8::try_from(new.trailing_zeros()).expect("a set has 64 bits");
-                named[length] = OptionNo(place);
-                new &= new - 1;
-                ties |= u64::from(new != 0) << length;
+            for option in options_in(new) {
+                if length > start {
+                    ties |= 1 << (length - 1);
+                }
+                named[length] = option;
                 length += 1;
             }
         }
@@ -118,6 +133,7 @@ impl Ballots {
         let ranking = FileRanking {
             named: &named[..length],
             ties,
+            unjudged: unjudged.marks,
             is_first_empty: self.has_categories && ranks[0].is_empty(),
         };
         self.merger.add(ranking, voters);
@@ -143,14 +159,17 @@ impl Ballots {
         ranks
     }
 
-    /// Builds the election. There must be 2 to [`OPTIONS_MAX`] names, all different.
+    /// Builds the election. There must be at most [`OPTIONS_MAX`] names, all different.
     pub(super) fn into_election(
         mut self,
         title: Option<String>,
         names: Vec<String>,
     ) -> Result<Election, FileFault> {
-        check_candidates(names.len())?;
-        let mut numbers = vec![OptionNo(0); names.len()];
+        let names = numbered_names(names, &self.given_names)?;
+        if !(self.allows_one && names.len() == 1) {
+            check_candidates(names.len())?;
+        }
+        let mut numbers = vec![None; names.len()];
         let (withdrawn, standing): (Vec<_>, Vec<_>) = (0..)
             .map(OptionNo)
             .zip(names)
@@ -160,7 +179,9 @@ impl Ballots {
             withdrawn.map(|(_, name)| format!("{name} has withdrawn and is not counted."));
         self.remarks.file.extend(withdrawn);
         let (in_file, names): (Vec<_>, Vec<_>) = standing.into_iter().unzip();
-        check_candidates(names.len())?;
+        if !self.withdrawn.is_empty() {
+            check_candidates(names.len())?;
+        }
         let mut known = BTreeSet::new();
         if let Some(name) = names.iter().find(|name| !known.insert(name.as_str())) {
             return Err(FileFault::SameName { name: name.clone() });
@@ -168,13 +189,13 @@ impl Ballots {
         let mut order: Vec<_> = ids(&names).into_iter().zip(names).zip(in_file).collect();
         order.sort_unstable();
         for (number, (_, in_file)) in (0..).zip(&order) {
-            numbers[usize::from(in_file.0)] = OptionNo(number);
+            numbers[usize::from(in_file.0)] = Some(OptionNo(number));
         }
         let mut ballots = self.merger.finish();
         if ballots.iter().next().is_none() && self.remarks.blank == 0 {
             return Err(FileFault::NoBallots);
         }
-        ballots.renumber(&numbers);
+        self.remarks.blank += ballots.renumber(&numbers, self.has_categories);
         let candidates = order
             .into_iter()
             .map(|((id, name), _)| Candidate { id, name });
@@ -185,6 +206,7 @@ impl Ballots {
             has_categories: self.has_categories,
             seats: None,
             budget: None,
+            reading: FileReading::default(),
             remarks: self.remarks,
         })
     }

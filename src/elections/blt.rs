@@ -294,17 +294,9 @@ impl<'t> BltRecord<'t> {
                     ballots.remarks.unnamed += voters;
                     break;
                 }
-                let mut rank = MarkedRank::default();
-                for found in choice.split('=') {
-                    let option = option(found, candidates).map_err(|fault| self.explain(fault))?;
-                    if !ballots.withdrawn.contains(&option) {
-                        rank.mark(option);
-                    }
-                }
-                // A rank with only withdrawn candidates is left out. It is not a skipped choice.
-                if !rank.is_empty() {
-                    ranks.push(rank);
-                }
+                let marks = choice.split('=').map(|found| option(found, candidates));
+                let rank = marks.collect::<Result<_, _>>();
+                ranks.push(rank.map_err(|fault| self.explain(fault))?);
             }
             ballots.cast(unweighted(voters), &ranks);
         }

@@ -2,10 +2,10 @@
 
 use aegis_ledger::Winners;
 use aegis_ledger::count::{
-    self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, Stv, Totals, Weight,
+    self, FundedOptions, OptionNo, Preferences, Runoff, Schulze, SchulzeOrder, Stv, Totals, Weight,
 };
 
-use super::{Election, ElectionBudget};
+use super::{BudgetScoring, Election, ElectionBudget};
 
 impl Election {
     /// Counts the first choices. A ballot with several is not counted.
@@ -21,7 +21,19 @@ impl Election {
     /// Counts the first rank of each ballot as approvals. With a limit of choices, further ranks count as far as they fit
     /// into it, and a ballot with too many first choices is not counted.
     pub fn approval(&self, choose: Option<usize>) -> Totals {
-        let ballots = self.ballots.iter().map(|(ranking, voters)| {
+        count::approval(self.candidates.len(), self.approvals(choose))
+    }
+
+    /// The power of the ballots that [`Self::approval`] counts for somebody.
+    pub fn approving_power(&self, choose: Option<usize>) -> u128 {
+        let valid = self
+            .approvals(choose)
+            .filter(|(approved, _)| !approved.is_empty());
+        valid.map(|(_, voters)| voters.power).sum()
+    }
+
+    fn approvals(&self, choose: Option<usize>) -> impl Iterator<Item = (&[OptionNo], Weight)> {
+        self.ballots.iter().map(move |(ranking, voters)| {
             let first = ranking.first();
             let approved = match choose {
                 Some(most) if self.has_categories => ranking.best(most.min(first.len())),
@@ -29,8 +41,7 @@ impl Election {
                 None => first,
             };
             (approved, voters)
-        });
-        count::approval(self.candidates.len(), ballots)
+        })
     }
 
     pub fn runoff(&self) -> (Runoff, Winners) {
@@ -42,11 +53,11 @@ impl Election {
     }
 
     pub fn schulze(&self) -> Schulze {
-        count::schulze(self.candidates.len(), self.rankings())
+        self.preferences().schulze()
     }
 
     pub fn schulze_seats(&self, seats: usize) -> (SchulzeOrder, Winners) {
-        count::schulze_seats(self.candidates.len(), seats, self.rankings())
+        self.preferences().seats(seats)
     }
 
     /// Funds projects. A ballot supports all projects that it ranks, as far as they fit into the limit of choices.
@@ -69,9 +80,29 @@ impl Election {
         }
     }
 
-    fn rankings(&self) -> impl Iterator<Item = (impl Iterator<Item = &[OptionNo]>, Weight)> {
-        let ballots = self.ballots.iter();
-        ballots.map(|(ranking, voters)| (ranking.ranks(), voters))
+    /// Returns the votes or points of each project.
+    pub fn scores(&self, scoring: &BudgetScoring) -> Vec<u128> {
+        let mut scores = vec![0_u128; self.candidates.len()];
+        for (ranking, voters) in self.ballots.iter() {
+            for (above, option) in (0..).zip(ranking.named()) {
+                let points = match scoring {
+                    BudgetScoring::Votes => 1,
+                    BudgetScoring::Places(first) => first.saturating_sub(above),
+                    BudgetScoring::Points(points) => return points.clone(),
+                };
+                let score = &mut scores[usize::from(option.0)];
+                *score = score.saturating_add(voters.power.saturating_mul(points));
+            }
+        }
+        scores
+    }
+
+    fn preferences(&self) -> Preferences {
+        let mut preferences = Preferences::new(self.candidates.len());
+        for (ranking, voters) in self.ballots.iter() {
+            preferences.add(ranking.ranks(), ranking.unjudged(), voters);
+        }
+        preferences
     }
 
     fn strict_rankings(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> {

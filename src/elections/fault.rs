@@ -56,10 +56,7 @@ pub(super) enum FileFault {
     Name { found: String },
     #[error("two candidates are called {name:?}; tell them apart in the file")]
     SameName { name: String },
-    #[error(
-        "the file has {found} candidates, but 2 to {OPTIONS_MAX} can be counted; if there are more, remove the \
-         weakest"
-    )]
+    #[error("the file has {found} candidates, but 2 to {OPTIONS_MAX} can be counted")]
     Candidates { found: usize },
     #[error("the file has no ballots")]
     NoBallots,
@@ -78,24 +75,65 @@ pub(super) enum FileFault {
     #[error("the file has {found} names for {candidates} candidates")]
     Names { found: usize, candidates: usize },
     #[error(
-        "this table has no column with a heading like `1st choice`, and none with ranks; it needs one row of \
-         headings, a row for each ballot, and a column for each choice or for each candidate; in a workbook, it must be \
-         the first sheet"
+        "no column of this table looks like a question with names, ranks or ticks; name one with --question; the table needs \
+         a row of headings and a row for each ballot, and in a workbook it must be the first sheet"
     )]
     NoLayout,
     #[error(
-        "the numbers can mean ranks or candidates; use the candidates' names as headings, or `Rank 1`, `Rank 2`"
+        "the numbers can mean ranks or candidates; add --cells ranks if each column is a candidate, or --cells choices if the \
+         first column has the first choices"
     )]
     Ambiguous,
     #[error(
-        "the column {column:?} has {found:?}, which is not a rank; leave the cell empty if there is none, or, if the \
-         column is not a candidate, name it with --ignore or --weights"
+        "the column {column:?} has {found:?}, which is not {expected}; {hint}if it means no choice, add --replace {replacement:?}; \
+         if the column is not a candidate, name it with --ignore or --weights",
+        replacement = format!("{found}=")
     )]
-    Rank { column: String, found: String },
+    Cell {
+        column: String,
+        found: String,
+        expected: &'static str,
+        hint: &'static str,
+    },
+    #[error(
+        "the numbers seem to be scores, since {evidence}; add --cells scores if the highest is best, or --cells ranks if 1 is best; \
+         --question names another question"
+    )]
+    Scores { evidence: String },
+    #[error(
+        "--cells {cells} does not fit the question {question:?}; choose another one with --question"
+    )]
+    UnfitCells {
+        cells: &'static str,
+        question: String,
+    },
+    #[error(
+        "the table seems to have a row for each candidate or choice, and a column for each voter; add --transpose, or \
+         --no-transpose if each row is a ballot"
+    )]
+    Transposed,
+    #[error(
+        "the same voter, {voter:?}, is in the lines {lines}; say which rows count with --repeated-voters first, last or all, \
+         or add --ignore {column:?} if that column does not name voters"
+    )]
+    RepeatedVoter {
+        voter: String,
+        lines: String,
+        column: String,
+    },
+    #[error(
+        "this export from Snapshot does not say what kind of vote it was; add --cells approvals, --cells shares for a weighted \
+         vote, or --cells choices for rankings; a quadratic vote looks like a weighted one, and cannot be counted"
+    )]
+    SnapshotKind,
+    #[error(
+        "--names gives the names of the candidates 1 to {names}, but the file has the candidate {found:?}"
+    )]
+    Unnumbered { found: String, names: usize },
     #[error("this ballot comes after the 0 that ends the ballots in line {end}; remove that 0")]
     EndedEarly { end: u64 },
     #[error(
-        "--question, --weights, --candidate and --ignore are only for tables, and this file has another format"
+        "options about columns, rows and cells are only for tables, and this file has another format"
     )]
     NoTable,
     #[error("there are more than {most} {what}; remove those that are not needed")]
@@ -107,14 +145,17 @@ pub(super) enum FileFault {
         columns: String,
     },
     #[error(
-        "the table has several questions; choose one with --question and its number: {questions}"
+        "the table has several questions; choose one with --question and its number: {questions}{hint}"
     )]
-    Questions { questions: String },
+    Questions {
+        questions: String,
+        hint: &'static str,
+    },
     #[error("--question {given:?} does not name one question; the questions are {questions}")]
     UnknownQuestion { given: String, questions: String },
     #[error(
-        "the column {column:?} looks like a choice, but its rank is not clear; use the headings `Choice 1`, `Choice 2` \
-         and so on, each once, or name the column with --ignore"
+        "the column {column:?} looks like a choice, but its rank is not clear; name the columns of all choices with \
+         --choice, the best first, or this one with --ignore"
     )]
     UnplacedChoice { column: String },
     #[error(
@@ -128,21 +169,18 @@ pub(super) enum FileFault {
     #[error("the heading {found:?} is a ballot; add a first row with headings like `1st choice`")]
     NoHeadings { found: String },
     #[error(
-        "a second question seems to begin at the column {column:?}, since ballots have two first ranks; use headings like \
-         `Question [Ann]`, or, if it is one question, name the column with --candidate"
+        "a second question seems to begin at the column {column:?}, since ballots have two first ranks; name the columns of \
+         the other question with --ignore, or, if it is one question, this column with --candidate"
     )]
     JoinedQuestions { column: String },
     #[error(
-        "{question:?} seems to have ratings, where 1 is the worst, but only ranks can be counted; if 1 is the best, put \
-         the word `rank` into its headings"
-    )]
-    Ratings { question: String },
-    #[error(
-        "the lists in the column {column:?} do not all name every candidate, so their order may mean nothing; put the \
-         word `ranking` or `approval` into its heading"
+        "the lists in the column {column:?} do not all name every candidate, so their order may mean nothing; add --cells \
+         approvals for check boxes, --cells ranks for rankings, or --cells choices if each cell is one answer"
     )]
     UnclearLists { column: String },
-    #[error("it is not clear which candidates {found:?} names; write `|` between them")]
+    #[error(
+        "it is not clear which candidates {found:?} names; say it with --replace, with `|` between the names"
+    )]
     SharedRank { found: String },
     #[error(
         "--candidate is for tables with a column for each candidate, but this question has names in its cells"
@@ -166,8 +204,6 @@ pub(super) enum FileFault {
          the separator, or add the missing heading"
     )]
     Overlong { found: usize, headings: usize },
-    #[error("this row begins with {found:?}, so it seems not to be a ballot; remove it")]
-    Totals { found: String },
     #[error("{what} is missing: the file is incomplete or was edited")]
     Lacks { what: String },
     #[error("{what} appears twice; remove one")]

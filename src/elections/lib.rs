@@ -21,12 +21,15 @@ mod abif;
 mod amount;
 mod ballots;
 mod blt;
+mod candidates;
 mod count;
 mod fault;
 mod names;
+mod options;
 mod pabulib;
 mod preflib;
 mod ranked;
+mod reading;
 mod scottish;
 mod table;
 #[cfg(test)]
@@ -39,9 +42,12 @@ use aegis_ledger::OptionId;
 use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 
 use ballots::Ballots;
+pub use candidates::UnknownCandidate;
 use fault::FileFault;
 pub use fault::UncountableFile;
+pub use options::{CellContent, ReadOptions, RepeatedVoters};
 pub use ranked::{BallotList, FileRanking};
+pub use reading::{FileReading, TableReading};
 
 /// The longest file that is read, in bytes.
 const FILE_BYTES_MAX: usize = 256 << 20;
@@ -49,23 +55,6 @@ const JSON: ForeignFile = ForeignFile {
     what: "JSON, for which there is no common election format",
     way_out: "export it as CSV, .blt or ABIF",
 };
-
-/// What the user says about a file. Columns of tables are named by their headings.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ReadOptions {
-    /// The text encoding. By default it is detected.
-    pub encoding: Option<String>,
-    /// A ballot ends where it leaves out more ranks in a row than this. By default, no gap ends a ballot.
-    pub skipped_ranks_max: Option<usize>,
-    /// The question to count, by its number or a part of its text.
-    pub question: Option<String>,
-    /// The column with the weight of each ballot.
-    pub weights: Option<String>,
-    /// Columns that belong to candidates, although they look like something else.
-    pub candidates: Vec<String>,
-    /// Columns that are not counted.
-    pub ignored: Vec<String>,
-}
 
 /// An election with all its ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,6 +70,7 @@ pub struct Election {
     pub seats: Option<u32>,
     /// The money to spend, if the candidates are projects.
     pub budget: Option<ElectionBudget>,
+    pub reading: FileReading,
     pub remarks: FileRemarks,
 }
 
@@ -94,6 +84,21 @@ pub struct ElectionBudget {
     pub scale: u64,
     /// Whether the file names a rule that spends what equal shares leave over.
     pub is_completed: bool,
+    /// The rule that the file names, in lower case.
+    pub rule: Option<String>,
+    pub scoring: BudgetScoring,
+    /// The least score with which a project can be funded.
+    pub score_min: u128,
+}
+
+/// What the score of a project consists of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BudgetScoring {
+    Votes,
+    /// The first place of a ranking gives this many points, and each further place one less.
+    Places(u128),
+    /// The sum of each candidate's points, in parts per billion.
+    Points(Vec<u128>),
 }
 
 /// A candidate, whom voters can rank.
@@ -212,22 +217,21 @@ impl ElectionFormat {
     }
 
     fn parse(self, file: &DecodedFile, options: &ReadOptions) -> Result<Election, UncountableFile> {
-        let names_columns = options.question.is_some()
-            || options.weights.is_some()
-            || !options.candidates.is_empty()
-            || !options.ignored.is_empty();
-        if names_columns && self != Self::Table {
+        if options.are_for_tables() && self != Self::Table {
             return Err(FileFault::NoTable.at(1));
         }
         let (text, ballots) = (file.text(), Ballots::new(options));
-        match self {
-            Self::Preflib => preflib::parse(text, ballots),
-            Self::Blt => blt::parse(text, ballots),
-            Self::Abif => abif::parse(text, ballots),
-            Self::Pabulib => pabulib::parse(file.sheet(), ballots),
-            Self::Scottish => scottish::parse(file.sheet(), ballots),
-            Self::Table => table::parse(file, options, ballots),
-        }
+        let (format, election) = match self {
+            Self::Preflib => ("PrefLib", preflib::parse(text, ballots)),
+            Self::Blt => ("BLT", blt::parse(text, ballots)),
+            Self::Abif => ("ABIF", abif::parse(text, ballots)),
+            Self::Pabulib => ("Pabulib", pabulib::parse(file.sheet(), ballots)),
+            Self::Scottish => ("scot-elex", scottish::parse(file.sheet(), ballots)),
+            Self::Table => ("table", table::parse(file, options, ballots)),
+        };
+        let mut election = election?;
+        election.reading.format = format;
+        Ok(election)
     }
 }
 

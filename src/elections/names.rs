@@ -35,6 +35,35 @@ pub(super) fn title(text: &str) -> Option<String> {
     line(text).map(|title| title.chars().take(TITLE_CHARS_MAX).collect())
 }
 
+/// Replaces the numbers by which a file calls its candidates with the `given` names, and adds those that it does not mention.
+pub(super) fn numbered_names(
+    numbers: Vec<String>,
+    given: &[String],
+) -> Result<Vec<String>, FileFault> {
+    if given.is_empty() {
+        return Ok(numbers);
+    }
+    let mut places = Vec::new();
+    for number in &numbers {
+        let place = number
+            .parse()
+            .ok()
+            .filter(|place| (1..=given.len()).contains(place));
+        places.push(place.ok_or_else(|| FileFault::Unnumbered {
+            found: fault::quoted(number),
+            names: given.len(),
+        })?);
+    }
+    let others: Vec<usize> = (1..=given.len())
+        .filter(|place| !places.contains(place))
+        .collect();
+    places
+        .iter()
+        .chain(&others)
+        .map(|place| name(&given[place - 1]))
+        .collect()
+}
+
 /// Makes an id from each name. Names with letters outside a to z get a number instead.
 pub(super) fn ids(names: &[String]) -> Vec<OptionId> {
     let mut taken = BTreeSet::new();

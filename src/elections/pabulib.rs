@@ -25,11 +25,13 @@ use super::amount::{ONE_PPB, amount};
 use super::ballots::{Ballots, MarkedRank, check_candidates};
 use super::fault::{FileFault, UncountableFile, check_claim, quoted};
 use super::names::{NAME_CHARS_MAX, key, name, title};
-use super::{Election, ElectionBudget};
+use super::{BudgetScoring, Election, ElectionBudget};
 
 const SECTIONS: [&str; 3] = ["META", "PROJECTS", "VOTES"];
 /// The keys of META that are read.
-const KEYS: [&str; 6] = [
+const KEYS: [&str; 8] = [
+    "max_length",
+    SCORE_MIN,
     "budget",
     "description",
     "num_projects",
@@ -37,8 +39,8 @@ const KEYS: [&str; 6] = [
     "rule",
     "vote_type",
 ];
-/// The names of the rules that Aegis has: equal shares, and its completion by raising the shares.
-const EQUAL_SHARES: &str = "equalshares";
+const SCORE_MIN: &str = "min_project_score_threshold";
+/// The name of equal shares with their completion by raising the shares.
 const COMPLETED: &str = "equalshares/add1";
 /// The columns of PROJECTS and VOTES that are read.
 const COLUMNS: [&str; 6] = ["project_id", "cost", "name", "vote", "points", "weight"];
@@ -61,6 +63,8 @@ struct PabulibFile {
     places: BTreeMap<String, usize>,
     ballots: Ballots,
     votes: u64,
+    /// The most projects of a ballot.
+    longest: usize,
 }
 
 struct PabulibHeadings {
@@ -72,6 +76,8 @@ struct PabulibProject {
     id: String,
     name: String,
     cost_ppb: u128,
+    /// The sum of its points, times the ballots' weights.
+    points: u128,
 }
 
 /// How the ballots of a file order their projects.
@@ -182,7 +188,13 @@ impl PabulibFile {
             || id.clone(),
             |name| name.chars().take(NAME_CHARS_MAX).collect(),
         );
-        self.projects.push(PabulibProject { id, name, cost_ppb });
+        self.projects.push(PabulibProject {
+            id,
+            name,
+            cost_ppb,
+
+            points: 0,
+        });
         Ok(())
     }
 
@@ -203,13 +215,24 @@ impl PabulibFile {
                 .ok_or_else(|| FileFault::UnknownProject { found: quoted(id) })
         });
         let named = named.collect::<Result<Vec<_>, _>>()?;
-        let ranks = match kind {
-            VoteType::Approval => vec![named.into_iter().collect()],
-            VoteType::Ordinal => named.into_iter().map(MarkedRank::from).collect(),
-            VoteType::Points => by_points(&named, headings.required(row, "points")?)?,
+        let (ranks, points) = match kind {
+            VoteType::Approval => (vec![named.iter().copied().collect()], Vec::new()),
+            VoteType::Ordinal => (
+                named.iter().copied().map(MarkedRank::from).collect(),
+                Vec::new(),
+            ),
+            VoteType::Points => {
+                let points = points(headings.required(row, "points")?, named.len())?;
+                (by_points(&named, &points), points)
+            }
         };
         let weight = headings.cell(row, "weight");
         let power = weight.map_or(Ok(ONE_PPB), |weight| amount("the weight", weight, None))?;
+        for (option, points) in named.iter().zip(points) {
+            let sum = &mut self.projects[usize::from(option.0)].points;
+            *sum = sum.saturating_add(points.saturating_mul(power) / ONE_PPB);
+        }
+        self.longest = self.longest.max(named.len());
         self.votes += 1;
         self.ballots.cast(Weight { heads: 1, power }, &ranks);
         Ok(())
@@ -254,26 +277,40 @@ impl PabulibFile {
         }
         let (line, budget) = self.stated("budget", last)?;
         let budget_ppb = amount("the budget", budget, None).map_err(|fault| fault.at(line))?;
-        let (names, remarks) = (self.names(), self.remarks(self.vote_type(last)?));
-        let is_completed = self.rule().is_some_and(|rule| rule == COMPLETED);
+        let (names, kind) = (self.names(), self.vote_type(last)?);
+        let score_min = self.stated_amount(SCORE_MIN).unwrap_or(0);
+        let first_place =
+            (self.stated_amount("max_length").unwrap_or(0) / ONE_PPB).max(self.longest as u128);
+        let rule = self.meta.get("rule").map(|(_, rule)| quoted(&key(rule)));
         let title = self
             .meta
             .get("description")
             .and_then(|(_, text)| title(text));
         let election = self.ballots.into_election(title, names.clone());
         let mut election = election.map_err(|fault| fault.at(last))?;
-        let costs: BTreeMap<_, _> = names
-            .iter()
-            .zip(self.projects.iter().map(|project| project.cost_ppb))
-            .collect();
-        let costs: Vec<_> = election
+        let places: BTreeMap<_, _> = names.iter().zip(0..).collect();
+        let places = election
             .candidates
             .iter()
-            .map(|candidate| costs[&candidate.name])
-            .collect();
-        let whole = in_whole_numbers(budget_ppb, &costs, is_completed);
-        election.budget = Some(whole.ok_or_else(|| FileFault::Decimals.at(line))?);
-        election.remarks.file = remarks;
+            .map(|candidate| places[&candidate.name]);
+        let (costs, points): (Vec<_>, _) = places
+            .map(|at: usize| (self.projects[at].cost_ppb, self.projects[at].points))
+            .unzip();
+        let (amount, costs, scale) =
+            in_whole_numbers(budget_ppb, &costs).ok_or_else(|| FileFault::Decimals.at(line))?;
+        election.budget = Some(ElectionBudget {
+            amount,
+            costs,
+            scale,
+            is_completed: rule.as_deref() == Some(COMPLETED),
+            rule,
+            scoring: match kind {
+                VoteType::Approval => BudgetScoring::Votes,
+                VoteType::Ordinal => BudgetScoring::Places(first_place),
+                VoteType::Points => BudgetScoring::Points(points),
+            },
+            score_min,
+        });
         if election.is_weighted() {
             election
                 .remarks
@@ -299,26 +336,9 @@ impl PabulibFile {
         names.collect()
     }
 
-    fn rule(&self) -> Option<String> {
-        self.meta.get("rule").map(|(_, rule)| key(rule))
-    }
-
-    fn remarks(&self, kind: VoteType) -> Vec<String> {
-        let rule = self
-            .rule()
-            .filter(|rule| ![EQUAL_SHARES, COMPLETED].contains(&rule.as_str()));
-        let rule = rule.map(|rule| {
-            format!(
-                "The file names the rule {:?}. Aegis funds projects by equal shares, so the official result can differ.",
-                quoted(&rule)
-            )
-        });
-        let kind = (kind != VoteType::Approval).then(|| {
-            "The ballots rank the projects or give them points, but for the budget a ballot supports all its projects \
-             alike."
-                .to_owned()
-        });
-        rule.into_iter().chain(kind).collect()
+    /// Returns `None` also for a text like `None`, which files have for "no limit".
+    fn stated_amount(&self, key: &'static str) -> Option<u128> {
+        amount(key, &self.meta.get(key)?.1, Some('.')).ok()
     }
 }
 
@@ -371,33 +391,33 @@ fn items(list: &str) -> impl Iterator<Item = &str> {
         .filter(|item| !item.is_empty())
 }
 
-/// Ranks projects by their points. A project without points is not ranked.
-fn by_points(projects: &[OptionNo], points: &str) -> Result<Vec<MarkedRank>, FileFault> {
-    let points = items(points).map(|points| amount("a number of points", points, Some('.')));
-    let points = points.collect::<Result<Vec<_>, _>>()?;
-    if points.len() != projects.len() {
-        return Err(FileFault::Points {
-            projects: projects.len(),
+fn points(cell: &str, projects: usize) -> Result<Vec<u128>, FileFault> {
+    let points = items(cell).map(|points| amount("a number of points", points, Some('.')));
+    match points.collect::<Result<Vec<_>, _>>()? {
+        points if points.len() == projects => Ok(points),
+        points => Err(FileFault::Points {
+            projects,
             points: points.len(),
-        });
+        }),
     }
+}
+
+/// Ranks projects by their points. A project without points is not ranked.
+fn by_points(projects: &[OptionNo], points: &[u128]) -> Vec<MarkedRank> {
     let mut ranks = BTreeMap::<_, MarkedRank>::new();
     for (project, points) in projects
         .iter()
         .zip(points)
-        .filter(|(_, points)| *points > 0)
+        .filter(|(_, points)| **points > 0)
     {
         ranks.entry(Reverse(points)).or_default().mark(*project);
     }
-    Ok(ranks.into_values().collect())
+    ranks.into_values().collect()
 }
 
-/// Multiplies all amounts by the least power of ten that makes them whole, since the ledger counts whole numbers.
-fn in_whole_numbers(
-    budget_ppb: u128,
-    costs_ppb: &[u128],
-    is_completed: bool,
-) -> Option<ElectionBudget> {
+/// Multiplies all amounts by the least power of ten that makes them whole, since the ledger counts whole numbers. Returns the
+/// budget, the costs and that power.
+fn in_whole_numbers(budget_ppb: u128, costs_ppb: &[u128]) -> Option<(u64, Vec<u64>, u64)> {
     let mut unit_ppb = ONE_PPB;
     while costs_ppb
         .iter()
@@ -407,10 +427,6 @@ fn in_whole_numbers(
         unit_ppb /= 10;
     }
     let whole = |ppb: &u128| u64::try_from(ppb / unit_ppb).ok();
-    Some(ElectionBudget {
-        amount: whole(&budget_ppb)?,
-        costs: costs_ppb.iter().map(whole).collect::<Option<_>>()?,
-        scale: whole(&ONE_PPB)?,
-        is_completed,
-    })
+    let costs = costs_ppb.iter().map(whole).collect::<Option<_>>()?;
+    Some((whole(&budget_ppb)?, costs, whole(&ONE_PPB)?))
 }

@@ -7,7 +7,7 @@ use aegis_ledger::count::{OptionNo, Weight};
 use hashbrown::hash_table::Entry;
 use hashbrown::{DefaultHashBuilder, HashTable};
 
-/// The different ballots of an election, in the order of the file.
+/// The ballots of an election, in the order of the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BallotList {
     /// The candidates of all rankings, one ranking after the other.
@@ -21,6 +21,7 @@ struct ListedRanking {
     power: u128,
     heads: u64,
     ties: u64,
+    unjudged: u64,
     /// The position of the first candidate in `named`.
     start: u32,
     length: u8,
@@ -33,6 +34,8 @@ pub struct FileRanking<'b> {
     pub(super) named: &'b [OptionNo],
     /// Bit `n` is set if the candidate at position `n` has the same rank as the next one. The candidates of a rank are sorted.
     pub(super) ties: u64,
+    /// A bit for each candidate about whom the voter has no opinion.
+    pub(super) unjudged: u64,
     /// Whether the voter approves nobody, and still orders some candidates. Only a `.cat` file can say this.
     pub(super) is_first_empty: bool,
 }
@@ -56,18 +59,41 @@ impl BallotList {
         })
     }
 
-    /// Gives each candidate the number that `numbers` has at its position. No two candidates may get the same.
-    pub(super) fn renumber(&mut self, numbers: &[OptionNo]) {
-        for option in &mut self.named {
-            *option = numbers[usize::from(option.0)];
-        }
-        for entry in self.entries.iter().filter(|entry| entry.ties != 0) {
-            let mut start = entry.start as usize;
+    /// Gives each candidate the number that `numbers` has at its position, or removes it. No two candidates may get the same.
+    /// Returns the number of ballots that have become blank.
+    pub(super) fn renumber(&mut self, numbers: &[Option<OptionNo>], has_categories: bool) -> u64 {
+        let number = |option: OptionNo| numbers[usize::from(option.0)];
+        let (mut blank, mut end) = (0, 0);
+        self.entries.retain_mut(|entry| {
+            let (start, mut next, mut ties) = (end, entry.start as usize, 0);
             for length in rank_lengths(entry.length.into(), entry.ties) {
-                self.named[start..start + length].sort_unstable();
-                start += length;
+                let rank = end;
+                for at in next..next + length {
+                    if let Some(option) = number(self.named[at]) {
+                        self.named[end] = option;
+                        end += 1;
+                    }
+                }
+                self.named[rank..end].sort_unstable();
+                ties = (rank + 1..end).fold(ties, |ties, at| ties | 1 << (at - 1 - start));
+                entry.is_first_empty |= has_categories && end == start;
+                next += length;
             }
-        }
+            let unjudged = options_in(entry.unjudged).filter_map(number);
+            entry.unjudged = unjudged.fold(0, |bits, option| bits | 1 << option.0);
+            entry.start = start.try_into().expect("it has not grown");
+            entry.length = (end - start).try_into().expect("it has not grown");
+            entry.ties = ties;
+            blank += u64::from(end == start) * entry.heads;
+            end > start
+        });
+        self.named.truncate(end);
+        blank
+    }
+
+    /// Reads "No opinion" like an empty cell.
+    pub fn rank_unjudged_last(&mut self) {
+        self.entries.iter_mut().for_each(|entry| entry.unjudged = 0);
     }
 }
 
@@ -76,6 +102,7 @@ impl ListedRanking {
         FileRanking {
             named: &named[self.start as usize..][..self.length.into()],
             ties: self.ties,
+            unjudged: self.unjudged,
             is_first_empty: self.is_first_empty,
         }
     }
@@ -104,6 +131,7 @@ impl BallotMerger {
                     power: voters.power,
                     heads: voters.heads,
                     ties: ranking.ties,
+                    unjudged: ranking.unjudged,
                     start: named.len().try_into().expect(FITS),
                     length: u8::try_from(ranking.named.len())
                         .expect("there are at most 64 candidates"),
@@ -131,6 +159,11 @@ impl<'b> FileRanking<'b> {
         lengths.filter_map(move |length| rest.split_off(..length))
     }
 
+    /// The candidates about whom the voter has no opinion.
+    pub fn unjudged(self) -> impl Iterator<Item = OptionNo> {
+        options_in(self.unjudged)
+    }
+
     /// The candidates of the first rank.
     pub fn first(self) -> &'b [OptionNo] {
         let first = self.ranks().next().filter(|_| !self.is_first_empty);
@@ -156,6 +189,15 @@ impl<'b> FileRanking<'b> {
     pub const fn is_overvoted(self) -> bool {
         self.ties != 0
     }
+}
+
+/// Returns the candidates whose bits are set.
+pub(super) fn options_in(mut bits: u64) -> impl Iterator<Item = OptionNo> {
+    std::iter::from_fn(move || {
+        let first = u8::try_from(bits.trailing_zeros()).expect("a set has 64 bits");
+        bits &= bits.checked_sub(1)?;
+        Some(OptionNo(first))
+    })
 }
 
 /// Returns the number of candidates in each rank of a ranking.

@@ -2,6 +2,8 @@
 //! not elections.
 
 mod formats;
+mod guesses;
+mod layouts;
 mod tables;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,7 +89,10 @@ fn named(election: &Election) -> BTreeMap<String, u64> {
         });
         (ranks.collect::<Vec<_>>().join(">"), voters.heads)
     });
-    ballots.collect()
+    ballots.fold(BTreeMap::new(), |mut all, (ranks, heads)| {
+        *all.entry(ranks).or_default() += heads;
+        all
+    })
 }
 
 fn read_text(text: &str) -> Result<Election, UncountableFile> {
@@ -332,7 +337,7 @@ fn an_error_names_the_faulty_line_and_what_is_missing() {
             PLACES,
             "1st choice;2nd choice;3rd choice",
             "a;b;c",
-            "line 1: this table has no column with a heading like",
+            "line 1: the table has several questions",
         ),
     ] {
         assert!(text.contains(from), "{from:?}");
@@ -365,7 +370,7 @@ fn unclear_marks_are_skipped_with_a_remark() {
 fn a_ballot_can_end_where_it_leaves_out_too_many_ranks() {
     let places =
         "Rank 1,Rank 2,Rank 3,Rank 4\nAnn,,Bob,\nAnn,undervote,,Bob\n,,Bob,Ann\nBob,Bob,Bob,Ann\n";
-    let ranks = "Ann,Bob\n1,3\n1,4\n4,3\n2,1\n";
+    let ranks = "Ann,Bob,Cyd,Dan\n1,3\n1,4\n4,3\n2,1\n";
     let blt = "2 1\n1 1 - 2 0\n1 1 - - 2 0\n1 - - 2 1 0\n1 2 2 2 1 0\n0\nAnn\nBob\n";
     for text in [places, ranks, blt] {
         for (skipped_ranks_max, expected, remarks) in [
@@ -785,7 +790,7 @@ proptest! {
         let text: String = text.into_iter().collect();
         if let Ok(election) = read_text(&text) {
             let known = election.candidates.len();
-            prop_assert!((2..=OPTIONS_MAX).contains(&known));
+            prop_assert!((1..=OPTIONS_MAX).contains(&known));
             prop_assert!(election.budget.iter().all(|budget| budget.costs.len() == known));
             for (ranking, voters) in election.ballots.iter() {
                 let mut seen = BTreeSet::new();

@@ -14,6 +14,8 @@ pub struct ElectionOutcome {
     tied: Vec<String>,
     /// Those of the tied options that have a seat by the rule for ties. Empty if a tie decides nothing.
     favoured: Vec<String>,
+    /// The reason for seats that stay empty without a tie.
+    vacancy: String,
 }
 
 impl ElectionOutcome {
@@ -30,7 +32,12 @@ impl ElectionOutcome {
             elected: elected.iter().map(&name).collect(),
             tied: tied.iter().map(&name).collect(),
             favoured: favoured.map(&name).collect(),
+            vacancy: "no other option has a vote".to_owned(),
         })
+    }
+
+    pub(crate) fn with_vacancy(self, vacancy: String) -> Self {
+        Self { vacancy, ..self }
     }
 
     /// Returns `None` until voting has ended and its answers are shown, and if no option is elected or tied.
@@ -118,7 +125,7 @@ impl ElectionOutcome {
                 1 => "1 seat stays".to_owned(),
                 seats => format!("{seats} seats stay"),
             };
-            return Some(format!("{vacant} empty, since no other option has a vote."));
+            return Some(format!("{vacant} empty, since {}.", self.vacancy));
         }
         let prize = match (self.seats, self.tied_seats()) {
             (1, _) => String::new(),

@@ -46,7 +46,7 @@ pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
 pub use option_count::{
     CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption,
-    Funding, OptionCount, RaisedShares, runoff_order, votes,
+    Funding, GreedyFunding, OptionCount, OptionNames, RaisedShares, Vacancy, runoff_order, votes,
 };
 pub use rules::{rules, share_text};
 pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};

@@ -3,6 +3,7 @@
 //!
 //! The conclusion says who leads. Whether that decides the vote also depends on the quorum, which is not known here.
 
+mod funding;
 mod seats;
 mod stv;
 
@@ -11,13 +12,14 @@ use std::cmp::Reverse;
 use aegis_answers::plain;
 use aegis_answers::results::{OfferedOption, ProposalResults};
 use aegis_ledger::count::{
-    BrokenTie, Completion, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
+    BrokenTie, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
 };
 use aegis_ledger::{FullResult, OptionId, Status, Winners};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-pub use self::seats::{ElectionCount, ElectionFigures};
+pub use self::funding::{FundedOption, Funding, GreedyFunding, RaisedShares};
+pub use self::seats::{ElectionCount, ElectionFigures, Vacancy};
 use crate::sentence::joined;
 
 /// The power of one vote. Counts have power in parts per billion.
@@ -33,67 +35,6 @@ pub enum OptionCount {
     Schulze(Schulze),
     Funded(Funding),
     Election(ElectionCount),
-}
-
-/// The count of a budget vote.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct Funding {
-    pub funded: Vec<FundedOption>,
-    pub left_ppb: u128,
-    pub completion: Option<RaisedShares>,
-}
-
-/// The completion of a budget. Its amounts have decimals if they are from an election file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(from = "Completion")]
-pub struct RaisedShares {
-    /// The money that was added for each ballot.
-    pub added_ppb: u128,
-    /// The raised budget.
-    pub budget_ppb: u128,
-}
-
-impl From<Completion> for RaisedShares {
-    fn from(Completion { added, budget }: Completion) -> Self {
-        let [added_ppb, budget_ppb] = [added, budget].map(|units| u128::from(units) * VOTE_PPB);
-        Self {
-            added_ppb,
-            budget_ppb,
-        }
-    }
-}
-
-impl Funding {
-    /// The number of ballots that approve an option. `None` if it is not funded, since the count has no figure then.
-    #[must_use]
-    pub fn supporters(&self, option: OptionNo) -> Option<u64> {
-        let funded = self.funded.iter().find(|funded| funded.option == option);
-        funded.map(|funded| funded.supporters.heads)
-    }
-
-    /// Says how much of the budget is not spent, and what was done to spend more.
-    #[must_use]
-    pub fn left(&self) -> String {
-        let left = format!("{} of the budget is left.", votes(self.left_ppb));
-        match &self.completion {
-            None => left,
-            Some(RaisedShares { added_ppb: 0, .. }) => {
-                format!("{left} Larger shares would fund nothing more that fits into it.")
-            }
-            Some(raise) => format!(
-                "{left} To spend more of it, the shares were raised by {} for each ballot, as if the budget were {}.",
-                votes(raise.added_ppb),
-                votes(raise.budget_ppb)
-            ),
-        }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-pub struct FundedOption {
-    pub option: OptionNo,
-    pub supporters: Weight,
-    pub paid_ppb: u128,
 }
 
 /// A count as people read it: a table of figures, and sentences about it.
@@ -201,14 +142,15 @@ impl OptionCount {
                 elected: places(&elected),
                 tied: places(&tied),
             },
+            vacancy: None,
             figures,
         }))
     }
 
     /// Explains the count. `names` are the names of the options, by index.
     #[must_use]
-    pub fn sheet(&self, names: &[String]) -> CountSheet {
-        let options = OptionNames(names);
+    pub fn sheet<'n>(&self, names: impl Into<OptionNames<'n>>) -> CountSheet {
+        let options = names.into();
         let (table, notes) = match self {
             Self::Totals(totals) => (totals_table(&totals.options, options), Vec::new()),
             Self::Runoff(runoff) => (runoff_table(runoff, options), ties(runoff, options)),
@@ -217,15 +159,10 @@ impl OptionCount {
                 let table = pairs_table(&schulze.pairwise, &order, options);
                 (table, vec![full_order(&order, options)])
             }
-            Self::Funded(funding) => {
-                return CountSheet {
-                    conclusion: not_funded(funding, options),
-                    ..CountSheet::of(funding_table(funding, options))
-                };
-            }
+            Self::Funded(funding) => return funding.sheet(options),
             Self::Election(election) => return election.sheet(options),
         };
-        let (who, how) = self.leader(names);
+        let (who, how) = self.leader(options);
         CountSheet {
             notes,
             conclusion: vec![format!("{who} {how}.")],
@@ -247,8 +184,8 @@ impl OptionCount {
 
     /// Returns the leading option and the reason. Together they form a sentence.
     #[must_use]
-    pub fn leader(&self, names: &[String]) -> (String, String) {
-        let names = OptionNames(names);
+    pub fn leader<'n>(&self, names: impl Into<OptionNames<'n>>) -> (String, String) {
+        let names = names.into();
         match self {
             Self::Totals(totals) => match totals.leaders.as_slice() {
                 [leader] => {
@@ -336,12 +273,33 @@ fn with_numbers(json: &str) -> String {
     text
 }
 
-#[derive(Clone, Copy)]
-struct OptionNames<'n>(&'n [String]);
+/// The names of the options, by index.
+#[derive(Clone, Copy, Debug)]
+pub struct OptionNames<'n> {
+    pub names: &'n [String],
+    /// Whether their order is not that of their ids, but one that was set to break ties.
+    pub has_tie_order: bool,
+}
+
+impl<'n, T: AsRef<[String]> + ?Sized> From<&'n T> for OptionNames<'n> {
+    fn from(names: &'n T) -> Self {
+        Self {
+            names: names.as_ref(),
+            has_tie_order: false,
+        }
+    }
+}
 
 impl OptionNames<'_> {
+    const fn tie_order(self) -> &'static str {
+        match self.has_tie_order {
+            true => "the order for ties",
+            false => "the order of the ids",
+        }
+    }
+
     fn of(self, OptionNo(place): OptionNo) -> String {
-        let name = self.0.get(usize::from(place));
+        let name = self.names.get(usize::from(place));
         name.map_or_else(|| format!("option {place}"), |name| plain(name))
     }
 
@@ -359,7 +317,10 @@ impl OptionNames<'_> {
                 let others = self.list(others);
                 (
                     self.of(*first),
-                    format!("is tied with {others} and comes first in the order of the ids"),
+                    format!(
+                        "is tied with {others} and comes first in {}",
+                        self.tie_order()
+                    ),
                 )
             }
         }
@@ -481,7 +442,7 @@ fn ties(runoff: &Runoff, names: OptionNames<'_>) -> Vec<String> {
 
 fn describe_tie(round: u32, tie: &BrokenTie, leaver: &str, names: OptionNames<'_>) -> String {
     let rounds = tie.rounds.iter().map(|round| format!("round {round}"));
-    let by_id = tie.by_id.then(|| "the order of the ids".to_owned());
+    let by_id = tie.by_id.then(|| names.tie_order().to_owned());
     let decided: Vec<_> = rounds.chain(by_id).collect();
     format!(
         "After round {round} {} were tied for the fewest votes; {} decided that {leaver} is eliminated.",
@@ -543,39 +504,4 @@ fn pairs_table(
             .collect(),
         columns: columns.collect(),
     }
-}
-
-fn funding_table(funding: &Funding, names: OptionNames<'_>) -> FigureTable {
-    let column = |heading: &str, cell: fn(&FundedOption) -> String| FigureColumn {
-        heading: heading.to_owned(),
-        cells: funding
-            .funded
-            .iter()
-            .map(|funded| Figure::plain(cell(funded)))
-            .collect(),
-    };
-    let funded = funding.funded.iter();
-    FigureTable {
-        heading: "Funded",
-        rows: funded.map(|funded| names.of(funded.option)).collect(),
-        columns: vec![
-            column("Paid", |funded| votes(funded.paid_ppb)),
-            column("Supporters", |funded| funded.supporters.heads.to_string()),
-        ],
-    }
-}
-
-/// Lists the options that get no money, and says how much is left.
-fn not_funded(funding: &Funding, names: OptionNames<'_>) -> Vec<String> {
-    let is_funded = |option| funding.funded.iter().any(|funded| funded.option == option);
-    let others = (0..).map(OptionNo).zip(names.0).map(|(option, _)| option);
-    let others: Vec<_> = others.filter(|option| !is_funded(*option)).collect();
-    let others = (!others.is_empty()).then(|| {
-        format!(
-            "Not funded: {}. The option that costs its supporters least is funded first (of equals, the first \
-             by id), as long as the supporters can pay from their shares.",
-            names.list(&others)
-        )
-    });
-    others.into_iter().chain([funding.left()]).collect()
 }

@@ -137,6 +137,15 @@ impl SheetRow {
         }
     }
 
+    /// Returns a copy with other texts in its cells.
+    #[must_use]
+    pub fn mapped<'r>(&'r self, change: impl Fn(&'r str) -> &'r str) -> Self {
+        Self {
+            line: self.line,
+            cells: self.cells().map(change).collect(),
+        }
+    }
+
     /// The number of cells, including empty ones.
     #[must_use]
     pub fn width(&self) -> usize {

@@ -1,5 +1,8 @@
 //! `aegis count`: counts an election file without a cluster, with the ledger's own code.
 
+mod budget;
+mod field;
+mod reading;
 mod remarks;
 mod report;
 mod rules;
@@ -7,9 +10,10 @@ mod rules;
 mod tests;
 
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use aegis_elections::{Election, ReadOptions};
+use aegis_elections::Election;
+use aegis_explain::OptionNames;
 use clap::Args;
 
 use crate::connection::context::Context;
@@ -17,6 +21,7 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 use crate::voter::sheet;
+pub(crate) use reading::ElectionFileArgs;
 pub(crate) use remarks::remarks;
 pub(crate) use rules::seats;
 use rules::{CountRuleArgs, FileCount};
@@ -32,50 +37,14 @@ pub(crate) struct CountArgs {
     reading: ElectionFileArgs,
 }
 
-#[derive(Debug, Args)]
-pub(crate) struct ElectionFileArgs {
-    /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
-    #[arg(long, value_name = "NAME")]
-    encoding: Option<String>,
-    /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1
-    #[arg(long, value_name = "N", hide_short_help = true)]
-    max_skipped_ranks: Option<usize>,
-    /// The question to count if a table has several: its number, or a part of its text
-    #[arg(long)]
-    question: Option<String>,
-    /// The column of a table with the weight of each ballot; by default one with a heading like `weight` or `voting power`
-    #[arg(long, value_name = "COLUMN")]
-    weights: Option<String>,
-    /// A column of a table that has a candidate's ranks, although it looks like something else; can be repeated
-    #[arg(long, value_name = "COLUMN")]
-    candidate: Vec<String>,
-    /// A column of a table that is not counted; can be repeated
-    #[arg(long, value_name = "COLUMN")]
-    ignore: Vec<String>,
-}
-
-impl ElectionFileArgs {
-    /// Reads a file, and prints the remarks about it.
-    pub(crate) fn read(&self, context: &mut Context<'_>, file: &Path) -> Result<Election, Failure> {
-        let options = ReadOptions {
-            encoding: self.encoding.clone(),
-            skipped_ranks_max: self.max_skipped_ranks,
-            question: self.question.clone(),
-            weights: self.weights.clone(),
-            candidates: self.candidate.clone(),
-            ignored: self.ignore.clone(),
-        };
-        let election = aegis_elections::read(file, &options).map_err(Failure::failed)?;
-        for remark in &election.remarks.file {
-            context.console.note(plain(remark))?;
-        }
-        Ok(election)
-    }
-}
-
 pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Failure> {
-    let election = args.reading.read(context, &args.file)?;
-    let counted = args.rules.count(&election)?;
+    let mut election = args
+        .reading
+        .read(context, &args.file, args.rules.is_for_approval())?;
+    let counted = args.rules.count(&mut election)?;
+    for remark in counted.budget_remarks(&election) {
+        context.console.note(plain(&remark))?;
+    }
     if context.wants_json() {
         return context.console.json(&report::report(&election, &counted));
     }
@@ -84,14 +53,18 @@ pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Fai
 
 fn render(election: &Election, counted: &FileCount) -> String {
     let names = election.names();
+    let names = OptionNames {
+        names: &names,
+        has_tie_order: counted.field.has_tie_order(),
+    };
     let seats = counted.settings.seats;
     let found = match counted.results.as_slice() {
-        [one] => sheet::render(&one.count, &names),
+        [one] => sheet::render(&one.count, names),
         several => {
             let winners = if seats == 1 { "WINNER" } else { "ELECTED" };
             let mut table = TextTable::new(&["METHOD", winners, ""]);
             for result in several {
-                let (who, how) = result.count.leader(&names);
+                let (who, how) = result.count.leader(names);
                 table.row(&[&result.method.as_str(), &who, &how]);
             }
             table.to_string()
@@ -101,7 +74,7 @@ fn render(election: &Election, counted: &FileCount) -> String {
         .title
         .as_deref()
         .map_or_else(String::new, |title| plain(title) + "\n");
-    let (voters, candidates) = (election.voters(), names.len());
+    let (voters, candidates) = (election.voters(), names.names.len());
     let weighted = if election.is_weighted() {
         " weighted"
     } else {
@@ -112,13 +85,17 @@ fn render(election: &Election, counted: &FileCount) -> String {
     } else {
         format!(", {seats} seats")
     };
+    let reading = plain(&election.reading.to_string());
     write!(
         text,
-        "{voters}{weighted} ballots, {candidates} candidates{seats}\n\n{found}"
+        "{voters}{weighted} ballots, {candidates} candidates{seats}\n{reading}\n\n{found}"
     )
     .expect("writing to a string cannot fail");
     match counted.remarks(election).as_slice() {
         [] => text,
-        remarks => format!("{text}\n\n{}", remarks.join("\n")),
+        remarks => format!(
+            "{text}\n\n{}",
+            Vec::from_iter(remarks.iter().map(|it| plain(it))).join("\n")
+        ),
     }
 }

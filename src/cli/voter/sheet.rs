@@ -2,15 +2,14 @@
 
 use std::fmt::{self, Write as _};
 
-use aegis_explain::{Figure, FigureTable, OptionCount};
+use aegis_explain::{Figure, FigureTable, OptionCount, OptionNames};
 
 use crate::terminal::table::{TextTable, width};
 
 /// The largest width of a table, in characters. Further columns continue in another table below.
 const WIDTH_MAX: usize = 100;
 
-/// Renders a count as text. `names` are the names of the options, by index.
-pub(crate) fn render(count: &OptionCount, names: &[String]) -> String {
+pub(crate) fn render<'n>(count: &OptionCount, names: impl Into<OptionNames<'n>>) -> String {
     let sheet = count.sheet(names);
     let mut text = Grid(&sheet.table).to_string();
     let stages = (1_u32..).zip(&sheet.stages);

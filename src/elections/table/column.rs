@@ -2,16 +2,21 @@
 
 use hashbrown::HashMap;
 
-use super::heading::{has_word, rank};
-use crate::fault::quoted;
+use super::form::FormHeading;
+use super::heading::{bracketed, has_word, letters, names_choice, rank};
+use super::identity::{Identities, IdentityKind};
+use super::scale::{direction, labelled};
+use crate::fault::{FileFault, quoted};
 use crate::names::key;
 
 /// The number of different cells that are kept of each column.
 const EXAMPLES_MAX: usize = 16;
 /// The number of different cells of each column whose kind is remembered, which is enough for all candidates.
 const KINDS_MAX: usize = 128;
+/// CIVS and Elekto write this for a candidate whom a ballot compares with nobody.
+const NO_OPINION: &str = "no opinion";
 /// Cells that mean that the voter has made no choice.
-const UNRANKED: [&str; 14] = [
+const UNRANKED: [&str; 16] = [
     "",
     "-",
     "--",
@@ -20,7 +25,9 @@ const UNRANKED: [&str; 14] = [
     "n/a",
     "n.a",
     "#n/a",
-    "no opinion",
+    NO_OPINION,
+    "no preference",
+    "no choice",
     "no answer",
     "not ranked",
     "unranked",
@@ -54,7 +61,10 @@ const IDS: [&str; 13] = [
     "timestamp",
 ];
 /// Words in headings of columns that say who has voted. Candidates can be voters too.
-const VOTER_WORDS: [&str; 7] = [
+const VOTER_WORDS: [&str; 10] = [
+    "email",
+    "mail",
+    "address",
     "id",
     "name",
     "voter",
@@ -74,6 +84,8 @@ pub(super) enum ColumnRole {
     Count,
     Weights,
     Ignored,
+    /// A form program has added it.
+    Form,
 }
 
 /// A column, with statistics about its cells.
@@ -82,6 +94,12 @@ pub(super) struct Column {
     /// The position in the table, from 0.
     pub(super) at: usize,
     pub(super) heading: String,
+    /// The form program's id for the column.
+    pub(super) code: String,
+    /// Whether the heading is like `Question [Ann]`, so that a number with any label is a rank.
+    pub(super) is_in_grid: bool,
+    pub(super) identities: Identities,
+    pub(super) has_no_opinion: bool,
     /// The letters and digits of the heading, in lower case.
     letters: String,
     pub(super) role: ColumnRole,
@@ -114,18 +132,16 @@ enum CellKind {
 }
 
 impl CellKind {
-    fn of(text: &str) -> Self {
-        let is_number = || {
-            text.bytes().any(|byte| byte.is_ascii_digit())
-                && text
-                    .replace(',', ".")
-                    .parse::<f64>()
-                    .is_ok_and(f64::is_finite)
-        };
-        match rank(text) {
+    fn of(text: &str, is_in_grid: bool) -> Self {
+        // Times and addresses differ in each row, so the slow checks would run for each.
+        if text.contains('@') || is_time(text) {
+            return Self::Text;
+        }
+        let label = || labelled(text).filter(|_| is_in_grid || direction(text).is_some());
+        match rank(text).or_else(label) {
             Some(number) => Self::Whole(number),
             None if is_unranked(text) || is_empty_or_option(text) => Self::Unranked,
-            None if is_number() => Self::OtherNumber,
+            None if number(text).is_some() => Self::OtherNumber,
             None => Self::Text,
         }
     }
@@ -144,7 +160,22 @@ pub(super) struct Cell {
     pub(super) text: String,
 }
 
-fn is_among(cell: &str, words: &[&str]) -> bool {
+fn number(text: &str) -> Option<f64> {
+    let has_digit = text.bytes().any(|byte| byte.is_ascii_digit());
+    let number = has_digit.then(|| text.replace(',', ".").parse::<f64>());
+    number?.ok().filter(|number| number.is_finite())
+}
+
+/// Whether a cell has a date with the time of day.
+pub(super) fn is_time(cell: &str) -> bool {
+    cell.contains(':') && cell.bytes().filter(u8::is_ascii_digit).count() >= 7
+}
+
+pub(super) fn is_no_opinion(cell: &str) -> bool {
+    is_among(cell, &[NO_OPINION])
+}
+
+pub(super) fn is_among(cell: &str, words: &[&str]) -> bool {
     // Forms write no-break spaces and full-width letters.
     let plain = (!cell.is_ascii()).then(|| key(cell));
     let cell = plain.as_deref().unwrap_or(cell).trim_end_matches('.');
@@ -160,14 +191,20 @@ pub(super) fn is_empty_or_option(cell: &str) -> bool {
 }
 
 impl Column {
-    pub(super) fn new(at: usize, heading: &str) -> Self {
+    pub(super) fn new(at: usize, FormHeading { text, code, is_own }: FormHeading) -> Self {
         Self {
             at,
-            heading: heading.replace('\n', " "),
-            letters: key(heading)
-                .chars()
-                .filter(|char| char.is_alphanumeric())
-                .collect(),
+            code,
+            role: if is_own {
+                ColumnRole::Form
+            } else {
+                ColumnRole::Open
+            },
+            is_in_grid: bracketed(&text)
+                .is_some_and(|(_, name)| !names_choice(name) && rank(name).is_none()),
+            identities: Identities::of(&text),
+            letters: letters(&text),
+            heading: text.replace('\n', " "),
             ..Self::default()
         }
     }
@@ -184,6 +221,9 @@ impl Column {
             return;
         }
         let found = kind.whole();
+        if kind == CellKind::Text || self.identities.kind != IdentityKind::Address {
+            self.identities.add(text);
+        }
         let cell = || Cell {
             line,
             text: quoted(text),
@@ -215,8 +255,9 @@ impl Column {
     }
 
     fn examine_new_cell(&mut self, text: &str) -> CellKind {
-        let kind = CellKind::of(text);
+        let kind = CellKind::of(text, self.is_in_grid);
         if kind == CellKind::Unranked {
+            self.has_no_opinion |= is_no_opinion(text);
             self.unranked.get_or_insert_with(|| text.to_owned());
         } else if self.examples.len() < EXAMPLES_MAX
             && !self.examples.iter().any(|known| known == text)
@@ -229,11 +270,60 @@ impl Column {
         kind
     }
 
+    fn kind(&self, text: &str) -> CellKind {
+        let known = self.kinds.get(text).copied();
+        known.unwrap_or_else(|| match text {
+            "" => CellKind::Unranked,
+            text => CellKind::of(text, self.is_in_grid),
+        })
+    }
+
     /// Returns the rank in a cell of this column.
     pub(super) fn rank(&self, text: &str) -> Option<u64> {
-        self.kinds
-            .get(text)
-            .map_or_else(|| rank(text), |kind| kind.whole())
+        self.kind(text).whole()
+    }
+
+    /// Returns the number in a cell of this column, or `None` for no choice.
+    pub(super) fn score(&self, text: &str) -> Result<Option<f64>, FileFault> {
+        match self.kind(text) {
+            CellKind::Unranked => Ok(None),
+            CellKind::Whole(score) => Ok(Some(u32::try_from(score).map_or(f64::MAX, f64::from))),
+            CellKind::OtherNumber => Ok(number(text)),
+            CellKind::Text => Err(self.odd_cell(text, "a number", "")),
+        }
+    }
+
+    pub(super) fn odd_cell(
+        &self,
+        text: &str,
+        expected: &'static str,
+        hint: &'static str,
+    ) -> FileFault {
+        FileFault::Cell {
+            column: self.label(),
+            found: quoted(text),
+            expected,
+            hint,
+        }
+    }
+
+    /// The first different cells that say something, in no order.
+    pub(super) fn answers(&self) -> impl Iterator<Item = &str> + Clone {
+        let kinds = self
+            .kinds
+            .iter()
+            .filter(|(_, kind)| **kind != CellKind::Unranked);
+        kinds.map(|(text, _)| &**text)
+    }
+
+    /// The candidate in a heading like `Question [Ann]`, or else the heading.
+    pub(super) fn name(&self) -> &str {
+        bracketed(&self.heading).map_or(&self.heading, |(_, name)| name)
+    }
+
+    /// Whether the heading has a question mark.
+    pub(super) fn asks(&self) -> bool {
+        self.heading.contains(['?', '？', '؟'])
     }
 
     /// The heading, or the position if there is none.
@@ -260,7 +350,8 @@ impl Column {
 
     /// Whether the heading is like `Ballot 7`, as in a table with a column instead of a row for each ballot.
     pub(super) fn is_ballot(&self) -> bool {
-        ["ballot", "voter"].contains(&self.letters.trim_end_matches(char::is_numeric))
+        ["ballot", "voter", "judge", "juror", "member", "reviewer"]
+            .contains(&self.letters.trim_end_matches(char::is_numeric))
     }
 
     pub(super) fn is_id(&self) -> bool {

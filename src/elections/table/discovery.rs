@@ -1,84 +1,28 @@
-//! Finds the questions of a table, and chooses the one to count.
+//! Finds the questions of a table.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::answers::{self, is_beside_the_vote};
 use super::column::{Column, ColumnRole, is_unranked};
-use super::heading::{ChoiceColumns, names_choice};
+use super::heading::{ChoiceColumns, bracketed, is_proper, points};
 use super::lists::NameList;
-use super::questions::{Certainty, QuestionLayout, TableQuestion, unplaced};
-use super::ranks;
+use super::questions::{Certainty, QuestionLayout, TableQuestion};
+use super::scale::{BestNumber, asks_for_ratings, direction};
 use super::survey::ElectionTable;
+use super::{ranks, ticks};
+use crate::CellContent;
 use crate::fault::{FileFault, listed, quoted};
-use crate::names::{key, title};
 
-pub(super) fn choose(
-    table: &ElectionTable<'_>,
-    wanted: Option<&str>,
-) -> Result<TableQuestion, FileFault> {
-    let mut all = find(table)?;
-    all.sort_by_key(|question| {
-        (
-            Reverse(question.certainty),
-            question.columns.iter().min().copied(),
-        )
+/// Returns the questions, the most certain first.
+pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, FileFault> {
+    let mut questions = of_points(table);
+    let taken = columns_of(&questions);
+    // Numbers in the question of a grid are no places.
+    let headings = table.open().filter(|column| {
+        !taken.contains(&column.at) && !(column.is_in_grid && column.numbers > column.texts)
     });
-    let described = |questions: &[TableQuestion]| {
-        listed(questions.iter().enumerate().map(|(at, question)| {
-            format!("{} {:?}", at + 1, title(&question.name).unwrap_or_default())
-        }))
-    };
-    let Some(best) = all.first().map(|question| question.certainty) else {
-        let mut choices = table
-            .open()
-            .filter(|column| !column.is_empty() && names_choice(&column.heading));
-        return Err(choices.next_back().map_or(FileFault::NoLayout, unplaced));
-    };
-    let rivals = all.partition_point(|question| question.certainty == best);
-    let at = match wanted {
-        Some(given) => position(&all, given).ok_or_else(|| FileFault::UnknownQuestion {
-            given: given.to_owned(),
-            questions: described(&all),
-        })?,
-        None if rivals > 1 => {
-            return Err(FileFault::Questions {
-                questions: described(&all[..rivals]),
-            });
-        }
-        None => 0,
-    };
-    let mut question = all.swap_remove(at);
-    if wanted.is_some() {
-        question.title = title(&question.name);
-        question.others = all.into_iter().flat_map(|other| other.columns).collect();
-    }
-    Ok(question)
-}
-
-/// Finds a question by its number, its name, or a part of its name that no other has.
-fn position(questions: &[TableQuestion], given: &str) -> Option<usize> {
-    if let Some(number) = given
-        .parse::<usize>()
-        .ok()
-        .filter(|number| (1..=questions.len()).contains(number))
-    {
-        return Some(number - 1);
-    }
-    let wanted = key(given);
-    let only = |fits: fn(&str, &str) -> bool| {
-        let mut found = (0..questions.len()).filter(|at| fits(&key(&questions[*at].name), &wanted));
-        found.next().filter(|_| found.next().is_none())
-    };
-    only(|name, wanted| name == wanted).or_else(|| only(|name, wanted| name.contains(wanted)))
-}
-
-fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, FileFault> {
-    let mut questions = Vec::new();
-    let series = ChoiceColumns::find(
-        table
-            .open()
-            .map(|column| (column.at, column.heading.as_str())),
-    );
+    let series = ChoiceColumns::find(headings.map(|column| (column.at, column.heading.as_str())));
     let (said, unsaid): (Vec<_>, Vec<_>) = series.iter().partition(|series| series.are_said());
     questions.extend(
         said.into_iter()
@@ -89,7 +33,8 @@ fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, FileFault> {
         .open()
         .filter(|column| !taken.contains(&column.at))
         .filter_map(|column| {
-            let (list, is_certain) = NameList::of(column)?;
+            let (list, is_certain) = NameList::of(column)
+                .filter(|(list, _)| list.is_complete || !is_beside_the_vote(column))?;
             let certainty = if is_certain {
                 Certainty::Certain
             } else {
@@ -110,35 +55,78 @@ fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, FileFault> {
     {
         let question = of_series(table, series);
         let mut columns = series.columns.iter().map(|at| &table.columns[*at]);
-        if question.is_none() && series.are_bare && columns.any(|column| column.numbers > 0) {
+        let is_unsaid = question.is_none() && table.options.cells.is_none();
+        if is_unsaid && series.are_bare && columns.any(|column| column.numbers > 0) {
             return Err(FileFault::Ambiguous);
         }
         match question {
+            // A number in one heading says nothing, as in `First name`.
+            Some(question) if question.columns.len() == 1 && !series.are_questions() => {}
+            Some(question)
+                if question.certainty == Certainty::Possible
+                    && table
+                        .pick(&question.columns)
+                        .into_iter()
+                        .any(is_beside_the_vote) => {}
             Some(question) if series.are_questions() && !is_ranking(table, &question) => {
                 let columns = question.columns.iter().map(|at| &table.columns[*at]);
-                questions.extend(columns.filter(|column| column.texts > column.numbers).map(
-                    |column| {
-                        TableQuestion::new(
-                            &column.heading,
-                            QuestionLayout::Places,
-                            vec![column.at],
-                            Certainty::Possible,
-                        )
-                    },
-                ));
+                let columns = columns.filter(|column| column.texts > column.numbers);
+                questions.extend(columns.map(|column| TableQuestion {
+                    certainty: Certainty::Possible,
+                    ..answers::of_column(column, table.options)
+                }));
             }
             question => questions.extend(question),
         }
     }
     taken = columns_of(&questions);
     questions.extend(grids(table, &taken));
+    questions.extend(ticks::find(table, &columns_of(&questions)));
     taken = columns_of(&questions);
     if !questions.iter().any(|question| {
         question.layout == QuestionLayout::Grid && question.certainty == Certainty::Certain
     }) {
         questions.extend(of_plain_ranks(table, &taken));
     }
+    questions.extend(answers::find(table, &columns_of(&questions)));
+    questions.sort_by_key(|question| {
+        (
+            Reverse(question.certainty),
+            question.columns.iter().min().copied(),
+        )
+    });
     Ok(questions)
+}
+
+/// Finds the columns with names under headings like `Chair [3 points]`.
+fn of_points(table: &ElectionTable<'_>) -> Vec<TableQuestion> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for column in table.open().filter(|column| column.texts >= column.numbers) {
+        if let Some((points, question)) = points(&column.heading) {
+            groups
+                .entry(question)
+                .or_default()
+                .push((Reverse(points), column));
+        }
+    }
+    let questions = groups.into_values().filter_map(|mut columns| {
+        columns.sort_by_key(|(points, _)| *points);
+        let are_different =
+            columns.len() > 1 && columns.windows(2).all(|pair| pair[0].0 != pair[1].0);
+        let (first, positions) = (
+            columns[0].1,
+            columns.iter().map(|(_, column)| column.at).collect(),
+        );
+        (are_different && first.texts > 0).then(|| {
+            TableQuestion::new(
+                &first.heading,
+                QuestionLayout::Points,
+                positions,
+                Certainty::Certain,
+            )
+        })
+    });
+    questions.collect()
 }
 
 /// Whether columns have the same names, and hardly any row has its first name twice.
@@ -163,14 +151,11 @@ fn columns_of(questions: &[TableQuestion]) -> BTreeSet<usize> {
 
 /// Returns the question of numbered headings, unless their cells are ranks.
 fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQuestion> {
-    let columns: Vec<_> = series
-        .columns
-        .iter()
-        .map(|at| &table.columns[*at])
-        .collect();
+    let columns = table.pick(&series.columns);
     let texts: u64 = columns.iter().map(|column| column.texts).sum();
     let numbers: u64 = columns.iter().map(|column| column.numbers).sum();
-    if texts <= numbers && !(numbers > 0 && series.are_said()) {
+    let has_choices = series.are_said() || table.options.cells == Some(CellContent::Choices);
+    if texts <= numbers && !(numbers > 0 && has_choices) {
         return None;
     }
     let certainty = match columns.as_slice() {
@@ -186,10 +171,20 @@ fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQ
         }
         _ => Certainty::Possible,
     };
+    let (heading, mut positions) = (&columns.first()?.heading, series.columns.clone());
+    if !series.are_said() && direction(heading) == Some(BestNumber::Highest) {
+        positions.reverse();
+        return Some(TableQuestion::new(
+            heading,
+            QuestionLayout::Points,
+            positions,
+            certainty,
+        ));
+    }
     Some(TableQuestion::new(
-        &columns.first()?.heading,
+        heading,
         QuestionLayout::Places,
-        series.columns.clone(),
+        positions,
         certainty,
     ))
 }
@@ -208,7 +203,7 @@ fn grids(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<TableQuestio
         });
         groups
     };
-    let mut groups = grouped(|heading| Some(ranks::bracketed(heading)?.0));
+    let mut groups = grouped(|heading| Some(bracketed(heading)?.0));
     if groups.is_empty() {
         // Names can have a dash too, but in one question most ballots do not have several first ranks.
         groups = grouped(|heading| Some(heading.rsplit_once(" - ")?.0));
@@ -219,8 +214,9 @@ fn grids(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<TableQuestio
             groups.clear();
         }
     }
-    let questions = groups.into_iter().map(|(name, columns)| {
-        let certainty = if ranks::asks_for_ratings(name) {
+    let questions = groups.into_iter().map(|(name, mut columns)| {
+        columns.retain(|column| column.numbers > 0 || !is_beside_the_vote(column));
+        let certainty = if asks_for_ratings(name) {
             Certainty::Possible
         } else {
             Certainty::Certain
@@ -241,23 +237,49 @@ fn of_plain_ranks(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Option<
         ColumnRole::Open => !taken.contains(&column.at) && ranks::is_candidate(column),
         role => role == ColumnRole::Candidate,
     });
-    let ranked: Vec<_> = columns
-        .clone()
-        .filter(|column| column.numbers > 0)
-        .collect();
+    let mut columns: Vec<_> = columns.collect();
+    // A heading with a question mark is a question of its own, unless its numbers can be ranks among the others.
+    let rows = table.sample.iter();
+    let proper = rows.filter(|row| {
+        is_proper(
+            columns
+                .iter()
+                .map(|it| it.rank(row.cell(it.at)).unwrap_or(0)),
+        )
+    });
+    if proper.count() * 2 <= table.sample.len() {
+        let is_asked = |column: &Column| {
+            column.role == ColumnRole::Open && (column.asks() || !column.code.is_empty())
+        };
+        let (all, plain) = (
+            columns.len() as u64,
+            columns.iter().filter(|column| !is_asked(column)).count(),
+        );
+        let fits = |column: &Column| {
+            column.odd.is_none()
+                && column
+                    .greatest
+                    .as_ref()
+                    .is_some_and(|(rank, _)| *rank <= all)
+        };
+        columns.retain(|column| !is_asked(column) || (plain > 1 && fits(column)));
+    }
+    let ranked: Vec<_> = columns.iter().filter(|column| column.numbers > 0).collect();
     let firsts: u64 = ranked.iter().map(|column| column.firsts).sum();
     let certainty = match ranked.len() {
-        0 => return None,
         2.. if firsts * 2 > table.rows => Certainty::Likely,
         2.. if firsts > 0 => Certainty::Plausible,
-        _ if taken.is_empty() => Certainty::Possible,
+        1.. if taken.is_empty() && (columns.len() > 1 || table.open().any(ranks::is_doubtful)) => {
+            Certainty::Possible
+        }
         _ => return None,
     };
     let names = listed(ranked.iter().map(|column| quoted(&column.label())));
+    let positions = columns.iter().map(|column| column.at).collect();
     Some(TableQuestion::new(
         &names,
         QuestionLayout::Ranks,
-        columns.map(|column| column.at).collect(),
+        positions,
         certainty,
     ))
 }

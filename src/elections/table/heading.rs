@@ -30,6 +30,9 @@ const PLACE_WORDS: [&str; 15] = [
     "keuze",
 ];
 
+const POINT_WORDS: [&str; 10] = [
+    "point", "points", "pt", "pts", "star", "stars", "punkt", "punkte", "punto", "puntos",
+];
 /// Words before the number of a question.
 const QUESTION_WORDS: [&str; 3] = ["q", "question", "frage"];
 /// The length of the part of a heading that is searched, in bytes. A file without line ends is a single heading.
@@ -200,6 +203,41 @@ fn pattern(words: &[HeadingWord], at: usize, has_ids: bool) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
+/// Returns the points in a heading like `Chair [3 points]`, and the rest of the heading.
+pub(super) fn points(heading: &str) -> Option<(u64, String)> {
+    let words: Vec<_> = split(heading).into_iter().map(|word| word.text).collect();
+    let is_points = |word: &str| POINT_WORDS.contains(&word);
+    let (at, points) = words.iter().enumerate().rev().find_map(|(at, word)| {
+        let digits = word.trim_end_matches(char::is_alphabetic);
+        let mut around = words[at.saturating_sub(1)..].iter().take(3);
+        let has_word = is_points(&word[digits.len()..]) || around.any(|word| is_points(word));
+        Some((at, digits.parse().ok().filter(|_| has_word)?))
+    })?;
+    let rest = words
+        .iter()
+        .enumerate()
+        .filter(|(place, word)| *place != at && !is_points(word));
+    Some((
+        points,
+        rest.map(|(_, word)| word.as_str())
+            .collect::<Vec<_>>()
+            .join(" "),
+    ))
+}
+
+/// Splits a heading like `Rank them [Ann]` into the question and the name.
+pub(super) fn bracketed(heading: &str) -> Option<(&str, &str)> {
+    heading.strip_suffix(']')?.rsplit_once('[')
+}
+
+/// The letters and digits of a heading, in lower case.
+pub(super) fn letters(heading: &str) -> String {
+    key(heading)
+        .chars()
+        .filter(|char| char.is_alphanumeric())
+        .collect()
+}
+
 /// Whether a heading has one of these words.
 pub(super) fn has_word(heading: &str, wanted: &[&str]) -> bool {
     split(heading)
@@ -275,4 +313,14 @@ pub(super) fn rank(cell: &str) -> Option<u64> {
         .filter(|word| !PLACE_WORDS.contains(word));
     let rank = ordinal(words.next()?)?;
     words.next().is_none().then_some(rank)
+}
+
+/// Whether the ranks are 1, 2, 3 and so on, in any order, and there is at least one. A 0 stands for no rank.
+pub(super) fn is_proper(ranks: impl Iterator<Item = u64>) -> bool {
+    let (mut count, mut seen) = (0, 0_u128);
+    for rank in ranks.filter(|rank| *rank > 0) {
+        count += 1;
+        seen |= 1 << (rank.min(128) - 1);
+    }
+    count > 0 && seen.trailing_ones() == count
 }

@@ -4,16 +4,17 @@ use aegis_spreadsheets::SheetRow;
 use hashbrown::HashMap;
 
 use super::column::{Column, ColumnRole};
+use super::commas::{CommaParts, InnerCommas};
 use super::heading::{names_choice, rank};
 use super::lists::{ListMeaning, NameList};
-use super::questions::{TableQuestion, unplaced};
+use super::questions::{CellReading, QuestionLayout, TableQuestion, unplaced};
 use super::spellings::{CellMeaning, NamedCandidates};
 use super::survey::ElectionTable;
 use super::voters::VoterColumns;
-use crate::Election;
 use crate::ballots::Ballots;
 use crate::fault::{FileFault, UncountableFile, quoted};
 use crate::names::{are_similar, name};
+use crate::{CellContent, Election};
 
 /// The most different cells of a table: each candidate, and many combinations of candidates.
 const CELLS_MAX: usize = 4_096;
@@ -33,32 +34,44 @@ struct ChoiceCells {
     positions: HashMap<String, usize>,
 }
 
+/// Takes the choices from the cells of a question.
+struct ChoiceReader<'q> {
+    columns: &'q [usize],
+    list: Option<NameList>,
+    commas: Option<InnerCommas>,
+}
+
 /// Reads the rows twice, since only all cells together show what each of them means.
 pub(super) fn parse(
     table: &ElectionTable<'_>,
     question: &TableQuestion,
     voters: &VoterColumns,
-    list: Option<NameList>,
     mut ballots: Ballots,
-) -> Result<Election, UncountableFile> {
+) -> Result<(Election, CellReading), UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     if question.columns.len() > CHOICES_MAX {
         return Err(at_head(TOO_MANY_CHOICES));
     }
+    let reader = ChoiceReader::new(table, question)?;
     let mut written = ChoiceCells::default();
-    let blank = table.ballots(|row| {
-        let choices = choices(row, question, list)?;
-        choices.into_iter().try_for_each(|cell| written.add(cell))
+    table.ballots(|row| {
+        reader
+            .choices(row)?
+            .into_iter()
+            .try_for_each(|cell| written.add(cell))
     })?;
-    let candidates = NamedCandidates::read(&written.cells).map_err(at_head)?;
-    check_columns(table, question, voters, list, &candidates).map_err(at_head)?;
-    let meaning = list.map_or(ListMeaning::Ranking, |list| list.meaning);
-    ballots.add_empty_rows(blank);
+    let cells = written.cells.iter().map(|cell| match reader.list {
+        Some(_) => table.options.replaced(cell).to_owned(),
+        None => cell.clone(),
+    });
+    let candidates = NamedCandidates::read(&cells.collect::<Vec<_>>()).map_err(at_head)?;
+    check_columns(table, question, voters, reader.list, &candidates).map_err(at_head)?;
+    let meaning = meaning(table, question, reader.list);
     let mut ranks = Vec::new();
     table.ballots(|row| {
         let voters = voters.of(row)?;
         ranks.clear();
-        for cell in choices(row, question, list)? {
+        for cell in reader.choices(row)? {
             let CellMeaning::Candidates(rank) = candidates.meanings[written.positions[cell]] else {
                 // The voter's choice is unknown, so the ballot ends here.
                 ballots.remarks.unnamed += voters.heads;
@@ -78,33 +91,105 @@ pub(super) fn parse(
         }
         Ok(())
     })?;
+    let reading = match (meaning, reader.list, question.columns.len()) {
+        (ListMeaning::Approval, ..) => (CellContent::Approvals, "approvals, in no order"),
+        (_, Some(_), _) => (CellContent::Ranks, "rankings, the first name is best"),
+        (_, None, 1) => (CellContent::Choices, "one choice"),
+        _ if question.layout == QuestionLayout::Points => {
+            (CellContent::Choices, "choices, the most points first")
+        }
+        _ => (CellContent::Choices, "choices, the best first"),
+    };
     ballots.remarks.file.extend(candidates.remarks);
+    let joined = candidates
+        .names
+        .iter()
+        .filter(|name| reader.commas.is_some() && name.contains(','));
+    ballots.remarks.file.extend(joined.map(|name| {
+        format!("{name:?} counts as one candidate, since no cell has a part of it alone.")
+    }));
+    ballots.allows_one = question.columns.len() == 1;
     let mut election = ballots
         .into_election(None, candidates.names)
         .map_err(at_head)?;
     let similar = remarks_on_similar_names(&election);
     election.remarks.file.extend(similar);
-    Ok(election)
+    Ok((election, reading))
 }
 
-/// Returns the choices of a row, the best first.
-fn choices<'r>(
-    row: &'r SheetRow,
+/// Says whether the order of the choices means something.
+fn meaning(
+    table: &ElectionTable<'_>,
     question: &TableQuestion,
     list: Option<NameList>,
-) -> Result<Vec<&'r str>, FileFault> {
-    let cells = question.columns.iter().map(|at| row.cell(*at));
-    let choices: Vec<_> = match list {
-        Some(list) => cells
-            .flat_map(|cell| list.items(cell))
-            .take(CHOICES_MAX + 1)
-            .collect(),
-        None => cells.collect(),
-    };
-    if choices.len() > CHOICES_MAX {
-        return Err(TOO_MANY_CHOICES);
+) -> ListMeaning {
+    match (table.options.cells.or(question.cells), list) {
+        (Some(CellContent::Approvals), _) => ListMeaning::Approval,
+        (Some(_), _) | (None, None) => ListMeaning::Ranking,
+        (None, Some(list)) => match list.meaning {
+            ListMeaning::Unsaid if table.options.is_for_approval && !list.is_complete => {
+                ListMeaning::Approval
+            }
+            meaning => meaning,
+        },
     }
-    Ok(choices)
+}
+
+impl<'q> ChoiceReader<'q> {
+    fn new(
+        table: &ElectionTable<'_>,
+        question: &'q TableQuestion,
+    ) -> Result<Self, UncountableFile> {
+        let (columns, cells) = (question.columns.as_slice(), table.options.cells);
+        let list = match question.layout {
+            QuestionLayout::List(list) if cells != Some(CellContent::Choices) => Some(list),
+            _ => None,
+        };
+        let mut commas = None;
+        if list.is_some_and(NameList::has_unclear_commas) {
+            let mut parts = CommaParts::default();
+            table.ballots(|row| {
+                parts.add(row.cell(columns[0]));
+                match parts.len() {
+                    ..CELLS_MAX => Ok(()),
+                    found => Err(FileFault::Candidates { found }),
+                }
+            })?;
+            // If the user says that there are lists and no cell shows where, each comma separates.
+            commas = Some(parts.settle()).filter(|commas| commas.has_lists);
+            if commas.is_none() && cells.is_none() {
+                return Err(FileFault::UnclearLists {
+                    column: quoted(&question.name),
+                }
+                .at(table.head));
+            }
+        }
+        Ok(Self {
+            columns,
+            list,
+            commas,
+        })
+    }
+
+    /// Returns the choices of a row, the best first.
+    fn choices<'r>(&self, row: &'r SheetRow) -> Result<Vec<&'r str>, FileFault> {
+        let cells = self.columns.iter().map(|at| row.cell(*at));
+        let choices: Vec<_> = match (&self.commas, self.list) {
+            (Some(commas), _) => cells
+                .flat_map(|cell| commas.items(cell))
+                .take(CHOICES_MAX + 1)
+                .collect(),
+            (None, Some(list)) => cells
+                .flat_map(|cell| list.items(cell))
+                .take(CHOICES_MAX + 1)
+                .collect(),
+            (None, None) => cells.collect(),
+        };
+        if choices.len() > CHOICES_MAX {
+            return Err(TOO_MANY_CHOICES);
+        }
+        Ok(choices)
+    }
 }
 
 impl ChoiceCells {
@@ -140,7 +225,13 @@ fn check_columns(
         .iter()
         .map(|at| &table.columns[*at].heading)
     {
-        if is_name(heading) || list.is_some_and(|list| list.items(heading).any(is_name)) {
+        // In a single column without a heading, other ballots repeat the first one.
+        let is_repeated =
+            table.columns.len() == 1 && list.is_none() && table.skipped.repeated_head.is_some();
+        if is_repeated
+            || is_name(heading)
+            || list.is_some_and(|list| list.items(heading).any(is_name))
+        {
             return Err(FileFault::NoHeadings {
                 found: quoted(heading),
             });
@@ -158,7 +249,8 @@ fn check_columns(
         if names_choice(&column.heading) {
             return cells.any(|cell| candidates.of(cell).is_some());
         }
-        !column.is_about_voter()
+        !column.asks()
+            && !column.is_about_voter()
             && cells.filter(|cell| is_name(cell)).count() * 2 > column.examples.len()
     };
     let mut others = table.open().filter(|column| {
@@ -189,7 +281,7 @@ fn remarks_on_similar_names(election: &Election) -> Vec<String> {
         .into_iter()
         .filter(|(a, b)| together[*a] & 1 << b == 0);
     let remarks = similar.map(|(a, b)| {
-        format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: spell them alike.", names[a], names[b])
+        format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: add --replace {:?}.", names[a], names[b], format!("{}={}", names[b], names[a]))
     });
     remarks.collect()
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::column::Column;
 use super::lists::NameList;
+use crate::CellContent;
 use crate::fault::{FileFault, quoted};
 
 /// The columns that together have one ballot in each row.
@@ -14,6 +15,8 @@ pub(super) struct TableQuestion {
     pub(super) layout: QuestionLayout,
     pub(super) columns: Vec<usize>,
     pub(super) certainty: Certainty,
+    /// The meaning of the cells, if the way in which the question was found shows it.
+    pub(super) cells: Option<CellContent>,
     /// The columns of the table's other questions.
     pub(super) others: BTreeSet<usize>,
     /// The name, if the user has chosen the question.
@@ -23,6 +26,8 @@ pub(super) struct TableQuestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum QuestionLayout {
     Places,
+    /// A column for each number of points, with names in the cells.
+    Points,
     List(NameList),
     /// A column for each candidate, with only the name as its heading.
     Ranks,
@@ -33,7 +38,11 @@ pub(super) enum QuestionLayout {
 /// How certain it is that columns are a question of the election. Only the most certain ones compete to be counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Certainty {
-    /// `Address 1`, a list without an order, ratings
+    /// Columns with numbers or a single answer, under a heading that does not ask
+    Weak,
+    /// Columns whose answers repeat, as those to any question of a form do
+    Plain,
+    /// `Option 1`, a list without an order, ratings
     Possible,
     /// Columns with small numbers
     Plausible,
@@ -55,9 +64,37 @@ impl TableQuestion {
             layout,
             columns,
             certainty,
+            cells: None,
             others: BTreeSet::new(),
             title: None,
         }
+    }
+
+    pub(super) const fn has_candidate_columns(&self) -> bool {
+        matches!(self.layout, QuestionLayout::Ranks | QuestionLayout::Grid)
+    }
+
+    pub(super) const fn can_have(&self, cells: CellContent) -> bool {
+        match cells {
+            CellContent::Scores => {
+                self.has_candidate_columns() || matches!(self.layout, QuestionLayout::Points)
+            }
+            CellContent::Shares => self.has_candidate_columns(),
+            CellContent::Choices => !self.has_candidate_columns(),
+            CellContent::Ranks => {
+                self.columns.len() > 1 || matches!(self.layout, QuestionLayout::List(_))
+            }
+            CellContent::Approvals => true,
+        }
+    }
+}
+
+/// What the cells of a question were taken for, as an option and in words.
+pub(super) type CellReading = (CellContent, &'static str);
+
+pub(super) fn unclear(column: &Column) -> FileFault {
+    FileFault::UnclearColumn {
+        column: quoted(&column.label()),
     }
 }
 

@@ -8,16 +8,17 @@ use std::collections::BTreeSet;
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 use aegis_spreadsheets::SheetRow;
 
-use super::column::{Column, ColumnRole};
-use super::heading::{has_word, names_choice, rank};
-use super::lists::RANKING_WORDS;
-use super::questions::{QuestionLayout, TableQuestion, unplaced};
+use super::answers::is_beside_the_vote;
+use super::column::{Column, ColumnRole, is_no_opinion};
+use super::heading::{bracketed, is_proper, names_choice, rank};
+use super::identity::IdentityKind;
+use super::questions::{QuestionLayout, TableQuestion, unclear, unplaced};
+use super::scale::asks_for_ratings;
 use super::survey::ElectionTable;
-use super::voters::{VoterColumns, looks_like_weights, may_be_weights};
-use crate::Election;
-use crate::ballots::{Ballots, MarkedRank, check_candidates};
+use super::voters::{looks_like_weights, may_be_weights};
+use crate::CellContent;
+use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, UncountableFile, quoted};
-use crate::names::name;
 
 /// The highest number that always counts as a rank. With more candidates, their number is the limit.
 const RANKS_LEAST: usize = 10;
@@ -25,26 +26,17 @@ const RANKS_LEAST: usize = 10;
 const PATTERN_ROWS_LEAST: usize = 3;
 /// A column with ranks and at most so many different texts is a candidate's, with unknown words for "not ranked".
 const UNKNOWN_WORDS_MAX: usize = 2;
-const RATING_WORDS: [&str; 7] = [
-    "rate", "rating", "ratings", "score", "scores", "stars", "points",
-];
-
-/// Splits a heading like `Rank them [Ann]` into the question and the name.
-pub(super) fn bracketed(heading: &str) -> Option<(&str, &str)> {
-    heading.strip_suffix(']')?.rsplit_once('[')
-}
-
-pub(super) fn asks_for_ratings(question: &str) -> bool {
-    has_word(question, &RATING_WORDS) && !has_word(question, &RANKING_WORDS)
-}
 
 /// Whether a column belongs to a candidate, as far as it shows by itself. It is empty if nobody has ranked the candidate.
 pub(super) fn is_candidate(column: &Column) -> bool {
-    let is_unranked = column.is_empty() && column.unranked.is_none();
+    let is_unranked = column.is_empty() && column.unranked.is_none() && !is_beside_the_vote(column);
     let is_row_number =
         column.is_serial() && usize::try_from(column.numbers).is_ok_and(|rows| rows > OPTIONS_MAX);
-    let is_other =
-        column.heading.is_empty() || column.is_id() || is_row_number || is_doubtful(column);
+    let is_other = column.heading.is_empty()
+        || column.is_id()
+        || column.identities.kind != IdentityKind::Address
+        || is_row_number
+        || is_doubtful(column);
     !is_other && (is_unranked || has_ranks(column))
 }
 
@@ -62,14 +54,8 @@ fn has_small_numbers(column: &Column) -> bool {
 }
 
 /// Whether a heading can name a candidate as well as something else.
-fn is_doubtful(column: &Column) -> bool {
+pub(super) fn is_doubtful(column: &Column) -> bool {
     column.is_called(&["no"]) || may_be_weights(column)
-}
-
-fn unclear(column: &Column) -> FileFault {
-    FileFault::UnclearColumn {
-        column: quoted(&column.label()),
-    }
 }
 
 /// Adds the columns that only the other candidates show to be candidates.
@@ -78,11 +64,7 @@ pub(super) fn complete(
     question: &mut TableQuestion,
 ) -> Result<(), UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
-    let mut known: Vec<_> = question
-        .columns
-        .iter()
-        .map(|at| &table.columns[*at])
-        .collect();
+    let mut known = table.pick(&question.columns);
     let check_most = |known: &[&Column]| match known.len() {
         found if found > OPTIONS_MAX => Err(at_head(FileFault::Candidates { found })),
         _ => Ok(()),
@@ -110,7 +92,13 @@ pub(super) fn complete(
     known.extend(added);
     check_most(&known)?;
     question.columns = known.iter().map(|column| column.at).collect();
-    for column in weights {
+    // Only ranks leave gaps that another column can fill.
+    let are_ranks = table
+        .options
+        .cells
+        .is_none_or(|cells| cells == CellContent::Ranks)
+        && known.iter().all(|column| column.odd.is_none());
+    for column in weights.into_iter().filter(|_| are_ranks) {
         match RankFit::of(table, column, &known) {
             RankFit {
                 collides: true,
@@ -158,65 +146,32 @@ impl RankFit {
 fn ranks_of(row: &SheetRow, columns: &[&Column]) -> Vec<u64> {
     columns
         .iter()
-        .map(|column| rank(row.cell(column.at)).unwrap_or(0))
+        .map(|column| column.rank(row.cell(column.at)).unwrap_or(0))
         .collect()
 }
 
-pub(super) fn parse(
-    table: &ElectionTable<'_>,
-    question: &TableQuestion,
-    voters: &VoterColumns,
-    mut ballots: Ballots,
-) -> Result<Election, UncountableFile> {
-    let at_head = |fault: FileFault| fault.at(table.head);
-    let own: BTreeSet<_> = question.columns.iter().copied().collect();
-    let (columns, others): (Vec<_>, Vec<_>) = table
-        .columns
-        .iter()
-        .partition(|column| own.contains(&column.at) || column.role == ColumnRole::Candidate);
-    if columns.len() < 2 || columns.iter().all(|column| column.is_ballot()) {
-        return Err(at_head(FileFault::NoLayout));
-    }
-    check_candidates(columns.len()).map_err(at_head)?;
-    if question.layout == QuestionLayout::Grid && asks_for_ratings(&question.name) {
-        return Err(at_head(FileFault::Ratings {
-            question: quoted(&question.name),
-        }));
-    }
-    check_cells(&columns)?;
-    let others = others.into_iter().filter(|column| {
-        column.role == ColumnRole::Open
-            && !question.others.contains(&column.at)
-            && !voters.contains(column.at)
-    });
-    check_others(others, question.layout).map_err(at_head)?;
-    if question.layout == QuestionLayout::Ranks {
-        check_one_question(table, &columns).map_err(at_head)?;
-    }
-    let names = names(&columns).map_err(at_head)?;
-    let mut ranks = vec![MarkedRank::default(); rank_max(&columns)];
-    let blank = table.ballots(|row| {
-        ranks.fill(MarkedRank::default());
-        for (option, column) in (0..).map(OptionNo).zip(&columns) {
-            // `check_cells` has refused all other numbers.
-            let at = column
-                .rank(row.cell(column.at))
-                .and_then(|rank| usize::try_from(rank - 1).ok());
-            if let Some(at) = at {
-                ranks[at].mark(option);
-            }
+/// Sorts the candidates of a row into `ranks`. Returns those about whom the voter has no opinion.
+pub(super) fn order(
+    row: &SheetRow,
+    columns: &[&Column],
+    ranks: &mut Vec<MarkedRank>,
+) -> MarkedRank {
+    let mut unjudged = MarkedRank::default();
+    ranks.clear();
+    ranks.resize(rank_max(columns), MarkedRank::default());
+    for (option, column) in (0..).map(OptionNo).zip(columns) {
+        let cell = row.cell(column.at);
+        // `check_cells` has refused all other numbers.
+        match column
+            .rank(cell)
+            .and_then(|rank| usize::try_from(rank - 1).ok())
+        {
+            Some(at) => ranks[at].mark(option),
+            None if column.has_no_opinion && is_no_opinion(cell) => unjudged.mark(option),
+            None => {}
         }
-        ballots.cast(voters.of(row)?, &ranks);
-        Ok(())
-    })?;
-    ballots.add_empty_rows(blank);
-    if let Some(word) = columns.iter().find_map(|column| column.unranked.as_ref()) {
-        let remark = format!(
-            "Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks."
-        );
-        ballots.remarks.file.push(remark);
     }
-    ballots.into_election(None, names).map_err(at_head)
+    unjudged
 }
 
 fn rank_max(columns: &[&Column]) -> usize {
@@ -224,20 +179,23 @@ fn rank_max(columns: &[&Column]) -> usize {
 }
 
 /// Refuses a cell that is not a rank.
-fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
+pub(super) fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
     let most = u64::try_from(rank_max(columns)).unwrap_or(u64::MAX);
     for column in columns {
         let greatest = column.greatest.as_ref().filter(|(rank, _)| *rank > most);
         if let Some(cell) = column.odd.as_ref().or(greatest.map(|(_, cell)| cell)) {
-            let (column, found) = (column.label(), cell.text.clone());
-            return Err(FileFault::Rank { column, found }.at(cell.line));
+            let hint = match column.score(&cell.text) {
+                Ok(_) => "if the highest number is best, add --cells scores; ",
+                Err(_) => "",
+            };
+            return Err(column.odd_cell(&cell.text, "a rank", hint).at(cell.line));
         }
     }
     Ok(())
 }
 
 /// Refuses a column that is not counted, but may have a part of the ballots.
-fn check_others<'c>(
+pub(super) fn check_others<'c>(
     others: impl Iterator<Item = &'c Column>,
     layout: QuestionLayout,
 ) -> Result<(), FileFault> {
@@ -255,6 +213,7 @@ fn check_others<'c>(
         if may_be_ranks
             && layout == QuestionLayout::Grid
             && is_candidate(column)
+            && !column.asks()
             && !is_index
             && !is_rating
         {
@@ -268,7 +227,10 @@ fn check_others<'c>(
 }
 
 /// Refuses ballots that are proper rankings only without one column, or only up to one column.
-fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
+pub(super) fn check_one_question(
+    table: &ElectionTable<'_>,
+    columns: &[&Column],
+) -> Result<(), FileFault> {
     let rows = table.sample.iter().map(|row| ranks_of(row, columns));
     let rows: Vec<_> = rows
         .filter(|ranks| ranks.iter().any(|rank| *rank > 0))
@@ -279,7 +241,7 @@ fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<
     }
     let count = |holds: &dyn Fn(&[u64]) -> bool| rows.iter().filter(|ranks| holds(ranks)).count();
     let nearly_all = |holds: &dyn Fn(&[u64]) -> bool| count(holds) * 10 >= rows.len() * 9;
-    if count(&|ranks| !is_proper(ranks.iter())) * 2 <= rows.len() {
+    if count(&|ranks| !is_proper(ranks.iter().copied())) * 2 <= rows.len() {
         return Ok(());
     }
     for (at, column) in columns
@@ -288,7 +250,7 @@ fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<
         .filter(|(_, column)| column.role == ColumnRole::Open)
     {
         if columns.len() > 2
-            && nearly_all(&|ranks| is_proper(ranks[..at].iter().chain(&ranks[at + 1..])))
+            && nearly_all(&|ranks| is_proper(ranks[..at].iter().chain(&ranks[at + 1..]).copied()))
         {
             return Err(unclear(column));
         }
@@ -297,32 +259,11 @@ fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<
         .iter()
         .any(|column| column.role == ColumnRole::Candidate);
     for (at, column) in columns.iter().enumerate().skip(2).filter(|_| !is_named) {
-        if nearly_all(&|ranks| is_proper(ranks[..at].iter()) && ranks[at..].contains(&1)) {
+        if nearly_all(&|ranks| is_proper(ranks[..at].iter().copied()) && ranks[at..].contains(&1)) {
             return Err(FileFault::JoinedQuestions {
                 column: quoted(&column.label()),
             });
         }
     }
     Ok(())
-}
-
-/// Whether the ranks are 1, 2, 3 and so on, in any order, and there is at least one. None is greater than 64.
-fn is_proper<'r>(ranks: impl Iterator<Item = &'r u64>) -> bool {
-    let (count, seen) = ranks
-        .filter(|rank| **rank > 0)
-        .fold((0, 0_u128), |(count, seen), rank| {
-            (count + 1, seen | 1 << (rank - 1))
-        });
-    count > 0 && seen == (1 << count) - 1
-}
-
-/// Returns the candidates' names, without the question if all headings have the same.
-fn names(columns: &[&Column]) -> Result<Vec<String>, FileFault> {
-    let headings = columns.iter().map(|column| column.heading.as_str());
-    let parts: Option<Vec<_>> = headings.map(bracketed).collect();
-    let inner = parts.filter(|parts| parts.windows(2).all(|pair| pair[0].0 == pair[1].0));
-    match inner {
-        Some(parts) => parts.into_iter().map(|(_, inner)| name(inner)).collect(),
-        None => columns.iter().map(|column| name(&column.label())).collect(),
-    }
 }

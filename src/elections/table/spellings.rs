@@ -127,6 +127,6 @@ fn remarks(spellings: &[String]) -> Vec<String> {
         .cloned()
         .collect();
     let doubtful = (is_empty_or_option(first) || first == "0")
-        .then(|| format!("{first:?} counts as a candidate. If it means that there is no choice, empty these cells."));
+        .then(|| format!("{first:?} counts as a candidate. If it means that there is no choice, name it with --withdraw."));
     merged(first, &others).into_iter().chain(doubtful).collect()
 }

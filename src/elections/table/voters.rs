@@ -4,6 +4,7 @@ use aegis_ledger::count::Weight;
 use aegis_spreadsheets::SheetRow;
 
 use super::column::{Column, ColumnRole};
+use super::form::FormProgram;
 use super::heading::has_word;
 use super::questions::TableQuestion;
 use super::survey::ElectionTable;
@@ -165,7 +166,7 @@ fn heads(cell: &str) -> Result<u64, FileFault> {
 
 impl WeightColumn {
     fn examine(table: &ElectionTable<'_>, column: &Column) -> Result<Self, UncountableFile> {
-        let mut mark = table.is_workbook.then_some('.');
+        let mut mark = (table.is_workbook || table.is_from(FormProgram::Snapshot)).then_some('.');
         if mark.is_none() {
             table.ballots(|row| {
                 mark = mark.or_else(|| decimal_mark(row.cell(column.at)));

@@ -50,9 +50,11 @@ fn a_pabulib_file_has_approvals_costs_and_a_budget() {
         costs: vec![1_000, 2_505, 6_000],
         scale: 10,
         is_completed: false,
+        rule: Some("greedy".to_owned()),
+        scoring: BudgetScoring::Votes,
+        score_min: 0,
     };
     assert_eq!(election.budget, Some(expected));
-    assert_remark(PABULIB, "the rule \"greedy\"");
     let completed = read_text(&PABULIB.replace("greedy", "equalshares/add1")).unwrap();
     assert!(completed.budget.unwrap().is_completed && completed.remarks.file.is_empty());
     assert_eq!(
@@ -69,7 +71,10 @@ fn a_pabulib_file_has_approvals_costs_and_a_budget() {
 fn the_ballots_of_a_pabulib_file_can_have_ranks_points_and_weights() {
     let ordinal = PABULIB.replace("approval", "ordinal");
     assert_eq!(ballots(&ordinal), "1 Bench, 1 Park>Pool, 1 Pool>Park");
-    assert_remark(&ordinal, "supports all its projects alike");
+    assert_eq!(
+        read_text(&ordinal).unwrap().budget.unwrap().scoring,
+        BudgetScoring::Places(2)
+    );
     let with = |column: &str, cells: [&str; 4]| {
         let (head, _) = PABULIB.split_once("age").unwrap();
         let [a, b, c, d] = cells;

@@ -208,7 +208,7 @@ fn other_numbers_do_not_become_a_candidate() {
     );
     assert_refused(
         "Rate them [Ann],Rate them [Bob]\n5,1\n",
-        "seems to have ratings",
+        "seem to be scores",
     );
     assert_eq!(
         ballots("Ann,Bob,Cyd\n1,1,\n1,,1\n1,1,\n"),
@@ -222,7 +222,9 @@ fn a_candidate_is_not_dropped_for_its_cells_or_its_heading() {
         let text = format!("Ann,Bob,Cyd\n1,{word},{word}\n1,{word},{word}\n2,1,{word}\n");
         assert_eq!(ballots(&text), "2 Ann, 1 Bob>Ann");
         assert_eq!(read_text(&text).unwrap().candidates.len(), 3);
-        assert_remark(&text, "count as empty");
+        if word != "No opinion" {
+            assert_remark(&text, "count as empty");
+        }
     }
     assert_refused(
         "Ann,Bob,Cyd\n1,egal,2\n1,egal,2\n2,1,3\n",
@@ -234,10 +236,9 @@ fn a_candidate_is_not_dropped_for_its_cells_or_its_heading() {
 
 #[test]
 fn rows_that_are_not_ballots_are_not_counted() {
-    assert_refused(
-        "Voter,Ann,Bob\na,1,2\nb,1,2\nTotal,2,4\n",
-        "line 4: this row begins with \"Total\"",
-    );
+    let summed = "Voter,Ann,Bob\na,1,2\nb,1,2\nTotal,2,4\n";
+    assert_eq!(ballots(summed), "2 Ann>Bob");
+    assert_remark(summed, "Line 4 sums up the others");
     assert_eq!(
         ballots("Rank 1,Rank 2\nShell,Total\nTotal,Shell\n"),
         "1 Shell>Total, 1 Total>Shell"
@@ -311,10 +312,7 @@ fn numbered_questions_are_choices_only_if_their_cells_are_rankings() {
         assert_refused(text, "1 \"Q1\", 2 \"Q2\"");
         assert_eq!(ballots_with(text, "question", "Q1"), "1 No, 1 Yes");
     }
-    assert_refused(
-        "Name,Ballot 1,Ballot 2\nAnn,1,2\nBob,2,1\n",
-        "a row for each ballot",
-    );
+    assert_refused("Name,Ballot 1,Ballot 2\nAnn,1,2\nBob,2,1\n", "--transpose");
 }
 
 #[test]
@@ -476,10 +474,11 @@ proptest! {
         }
         let election = read_text(&text).map_err(|refused| TestCaseError::fail(format!("{refused}: {text}")))?;
         let names = election.names();
-        let found = election.ballots.iter().map(|(ranking, voters)| {
+        let mut found = BTreeMap::new();
+        for (ranking, voters) in election.ballots.iter() {
             let order = ranking.until_overvote().iter().map(|option| names[usize::from(option.0)].clone());
-            (order.collect::<Vec<_>>(), voters.power)
-        });
-        prop_assert_eq!(found.collect::<BTreeMap<_, _>>(), expected, "{}", text);
+            *found.entry(order.collect::<Vec<_>>()).or_insert(0) += voters.power;
+        }
+        prop_assert_eq!(found, expected, "{}", text);
     }
 }

@@ -5,7 +5,7 @@ use aegis_ledger::count::{OptionNo, Runoff, SchulzeOrder, SeatTotals, Stv};
 
 use super::{
     CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order, pairs_table,
-    runoff_table, stv, ties, totals_table,
+    runoff_table, stv, ties, totals_table, votes,
 };
 use crate::election::ElectionOutcome;
 
@@ -15,7 +15,38 @@ pub struct ElectionCount {
     pub seats: u32,
     /// If a tie decides nothing, no tied option is elected.
     pub winners: Winners,
+    /// Absent if seats stay empty only for lack of votes, or because of a tie.
+    pub vacancy: Option<Vacancy>,
     pub figures: ElectionFigures,
+}
+
+/// The rule that has left seats empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Vacancy {
+    /// The option that means "none of these" has won a seat.
+    NoneOfThese(OptionNo),
+    /// No further option has more than half of the valid votes.
+    NoMajority { valid: u128, run_off: Vec<OptionNo> },
+}
+
+impl Vacancy {
+    fn cause(&self, has_winners: bool, names: OptionNames<'_>) -> String {
+        match (self, has_winners) {
+            (Self::NoneOfThese(option), false) => format!("{} has won", names.of(*option)),
+            (Self::NoneOfThese(option), true) => format!("{} comes next", names.of(*option)),
+            (Self::NoMajority { valid, .. }, _) => {
+                let who = if has_winners {
+                    "no other option"
+                } else {
+                    "no option"
+                };
+                format!(
+                    "{who} has more than half of the {} valid votes",
+                    votes(*valid)
+                )
+            }
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,10 +81,19 @@ impl ElectionCount {
                 "This count shows one way to break the tie. Another way gives another result.";
             sheet.notes.push(note.to_owned());
         }
-        sheet.conclusion = outcome.map_or_else(
-            || vec!["Nobody is elected.".to_owned()],
-            |outcome| outcome.sentences(),
-        );
+        sheet.conclusion = match (outcome, self.cause(names)) {
+            (Some(outcome), Some(cause)) => outcome.with_vacancy(cause).sentences(),
+            (Some(outcome), None) => outcome.sentences(),
+            (None, Some(cause)) => vec![format!("Nobody is elected, since {cause}.")],
+            (None, None) => vec!["Nobody is elected.".to_owned()],
+        };
+        if let Some(Vacancy::NoMajority { run_off, .. }) = &self.vacancy
+            && run_off.len() > 1
+        {
+            sheet
+                .conclusion
+                .push(format!("Hold a run-off between {}.", names.list(run_off)));
+        }
         sheet
     }
 
@@ -69,7 +109,16 @@ impl ElectionCount {
             true => String::new(),
             false => format!("; {} are tied", names.list(tied)),
         };
-        (who, format!("{verb} elected{tie}"))
+        let cause = self.cause(names).map(|cause| format!("; {cause}"));
+        (
+            who,
+            format!("{verb} elected{tie}{}", cause.unwrap_or_default()),
+        )
+    }
+
+    fn cause(&self, names: OptionNames<'_>) -> Option<String> {
+        let has_winners = !self.winners.elected.is_empty();
+        Some(self.vacancy.as_ref()?.cause(has_winners, names))
     }
 
     fn outcome(&self, names: OptionNames<'_>) -> Option<ElectionOutcome> {

@@ -109,7 +109,7 @@ fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<String> 
 
 fn broken(tie: &StageTie, state: &str, question: &str, names: OptionNames<'_>) -> String {
     let stages = tie.stages.iter().map(|stage| format!("stage {stage}"));
-    let by_id = tie.by_id.then(|| "the order of the ids".to_owned());
+    let by_id = tie.by_id.then(|| names.tie_order().to_owned());
     let deciding: Vec<_> = stages.chain(by_id).collect();
     let (tied, deciding) = (names.list(&tie.options), deciding.join(" and then "));
     format!("{tied} {state}; {deciding} decides {question}.")

@@ -9,6 +9,7 @@
 //! | [`schulze()`] | a ranking of some options, which can be equal | the option with the strongest paths |
 //! | [`stv()`] | a ranking of some options | the options that reach the quota, or remain for the last seats |
 //! | [`shares()`] | any number of options | all options that their supporters can pay for |
+//! | [`greedy()`] | any number of options, or points | the options with the most votes, as far as the budget goes |
 //!
 //! Each function is pure, and returns data with which people can follow the count by hand. The caller can group
 //! identical ballots; neither the grouping nor the order changes the result. A ballot contains each option at most
@@ -18,6 +19,7 @@
 //! Sums and comparisons are exact for a million electors with a power of 10^15 parts per billion each, and saturate far
 //! above that. [`strength_ppb`] and [`shares()`] document what they round.
 
+mod greedy;
 mod runoff;
 mod schulze;
 mod shares;
@@ -31,10 +33,11 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::types::choice::{OPTIONS_MAX, OptionNo};
 pub use crate::types::counting::TieRule;
+pub use greedy::{GreedyRule, greedy};
 pub use runoff::{
     BrokenTie, Elimination, Runoff, RunoffRound, TiedRunoff, Transfers, runoff, runoff_winners,
 };
-pub use schulze::{Schulze, SchulzeOrder, schulze, schulze_by_support, schulze_seats};
+pub use schulze::{Preferences, Schulze, SchulzeOrder, schulze, schulze_by_support, schulze_seats};
 pub use shares::{
     Completion, EXACT_MAX, Fraction, Funded, FundedOptions, shares, shares_completed,
     shares_rounded,
@@ -60,7 +63,7 @@ impl Weight {
 }
 
 /// A set of options, with one bit for each option number.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct OptionSet(u64);
 
 impl OptionSet {

@@ -101,7 +101,7 @@ pub fn schulze<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
     ballots: impl IntoIterator<Item = (R, Weight)>,
 ) -> Schulze {
-    count(Preferences::of(options, ballots), Strength::of_link)
+    Preferences::of(options, ballots).schulze()
 }
 
 /// Like [`schulze`], but gives seats to the first options of the order.
@@ -111,14 +111,7 @@ pub fn schulze_seats<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     seats: usize,
     ballots: impl IntoIterator<Item = (R, Weight)>,
 ) -> (SchulzeOrder, Winners) {
-    let preferences = Preferences::of(options, ballots);
-    let ranked = preferences.ranked;
-    let counted = SchulzeOrder::from(count(preferences, Strength::of_link));
-    // The options that no ballot ranks are the last group.
-    let groups = counted.order.iter().cloned();
-    let groups = groups.filter(|group| group.iter().any(|option| ranked.contains(*option)));
-    let winners = Winners::of_order(groups, seats);
-    (counted, winners)
+    Preferences::of(options, ballots).seats(seats)
 }
 
 /// Like [`schulze`], but the strength of a link depends only on its support.
@@ -161,31 +154,73 @@ fn count(preferences: Preferences, strength: impl Fn(u128, u128) -> Strength) ->
 }
 
 /// The sums of all ballots.
-struct Preferences {
+#[derive(Clone, Debug)]
+pub struct Preferences {
     pairwise: Matrix,
     /// The options that a ballot with power ranks.
     ranked: OptionSet,
 }
 
 impl Preferences {
+    #[must_use]
+    pub fn new(options: usize) -> Self {
+        Self {
+            pairwise: matrix(options, |_, _| 0),
+            ranked: OptionSet::EMPTY,
+        }
+    }
+
     fn of<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
         options: usize,
         ballots: impl IntoIterator<Item = (R, Weight)>,
     ) -> Self {
-        let all: OptionSet = OptionNo::all(options).collect();
-        let (mut pairwise, mut ranked) = (matrix(options, |_, _| 0), OptionSet::EMPTY);
-        for (ranking, weight) in ballots.into_iter().filter(|(_, weight)| weight.power > 0) {
-            let mut below = all;
-            for group in ranking {
-                let group = group.as_ref();
-                below = below.without(group.iter().copied().collect());
-                for option in group {
-                    prefer(&mut pairwise, *option, below, weight.power);
-                }
-            }
-            ranked = ranked.union(all.without(below));
+        let mut preferences = Self::new(options);
+        for (ranking, weight) in ballots {
+            preferences.add(ranking, [], weight);
         }
-        Self { pairwise, ranked }
+        preferences
+    }
+
+    /// Adds a ballot. It counts in no pair with an option that it leaves `unjudged`.
+    pub fn add(
+        &mut self,
+        ranking: impl IntoIterator<Item: AsRef<[OptionNo]>>,
+        unjudged: impl IntoIterator<Item = OptionNo>,
+        weight: Weight,
+    ) {
+        if weight.power == 0 {
+            return;
+        }
+        let all: OptionSet = OptionNo::all(self.pairwise.len()).collect();
+        let judged = all.without(unjudged.into_iter().collect());
+        let mut below = judged;
+        for group in ranking {
+            let group = group.as_ref();
+            below = below.without(group.iter().copied().collect());
+            for option in group {
+                prefer(&mut self.pairwise, *option, below, weight.power);
+            }
+        }
+        self.ranked = self.ranked.union(judged.without(below));
+    }
+
+    /// See [`schulze`].
+    #[must_use]
+    pub fn schulze(self) -> Schulze {
+        count(self, Strength::of_link)
+    }
+
+    /// See [`schulze_seats`].
+    #[must_use]
+    pub fn seats(self, seats: usize) -> (SchulzeOrder, Winners) {
+        let ranked = self.ranked;
+        let counted = SchulzeOrder::from(self.schulze());
+        let groups = counted.order.iter().map(|group| {
+            let options = group.iter().copied();
+            options.filter(|option| ranked.contains(*option)).collect()
+        });
+        let winners = Winners::of_order(groups, seats);
+        (counted, winners)
     }
 }
 

@@ -1,10 +1,8 @@
 //! The methods that add up votes: plurality, approval and quadratic voting.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 
+use super::winners::by_power;
 use super::{OptionNo, Weight, Winners};
 
 /// The total of each option.
@@ -38,13 +36,7 @@ impl SeatTotals {
 }
 
 fn with_most_power(totals: &[Weight], seats: usize) -> Winners {
-    let mut order: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for (option, total) in OptionNo::all(totals.len()).zip(totals) {
-        if total.power > 0 {
-            order.entry(Reverse(total.power)).or_default().push(option);
-        }
-    }
-    Winners::of_order(order.into_values(), seats)
+    Winners::of_order(by_power(totals.iter().map(|total| total.power)), seats)
 }
 
 impl Totals {
@@ -52,6 +44,23 @@ impl Totals {
     #[must_use]
     pub fn winners(&self, seats: usize) -> Winners {
         with_most_power(&self.options, seats)
+    }
+
+    /// Whether an option has more than half of the power of the `valid` ballots.
+    #[must_use]
+    pub fn has_majority(&self, option: OptionNo, valid: u128) -> bool {
+        let total = self.options.get(option.index());
+        total.is_some_and(|total| total.power > valid.saturating_sub(total.power))
+    }
+
+    /// Returns the options for a run-off about the seats that are left after `filled` ones: twice as many as there are seats,
+    /// and all that are tied with the last of them.
+    #[must_use]
+    pub fn run_off(&self, filled: usize, seats: usize) -> Vec<OptionNo> {
+        let places = seats.saturating_sub(filled).saturating_mul(2);
+        let Winners { elected, tied } = self.winners(filled.saturating_add(places));
+        let others = tied.into_iter().filter(|option| !elected.contains(option));
+        elected.iter().copied().chain(others).skip(filled).collect()
     }
 
     /// Returns the first of the leaders.

@@ -1,6 +1,7 @@
 //! The winners of a count, and the ties that decide between them.
 
-use std::collections::VecDeque;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::{OptionNo, OptionSet};
 use crate::types::counting::TieRule;
@@ -42,6 +43,16 @@ impl Winners {
         winners
     }
 
+    /// Leaves the seat of the first winner that `is_barred` empty, and all later ones. Returns that winner.
+    pub fn stop_at(&mut self, is_barred: impl Fn(OptionNo) -> bool) -> Option<OptionNo> {
+        let first = self.elected.iter().position(|option| is_barred(*option))?;
+        let barred = self.elected.split_off(first);
+        if !self.elected.iter().any(|option| self.tied.contains(option)) {
+            self.tied.clear();
+        }
+        barred.first().copied()
+    }
+
     /// Applies a rule for ties.
     #[must_use]
     pub fn under(mut self, rule: TieRule) -> Self {
@@ -50,6 +61,19 @@ impl Winners {
         }
         self
     }
+}
+
+/// Returns the options that have power in groups of equal ones, best first.
+pub(super) fn by_power(
+    powers: impl ExactSizeIterator<Item = u128>,
+) -> impl Iterator<Item = Vec<OptionNo>> {
+    let mut order: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (option, power) in OptionNo::all(powers.len()).zip(powers) {
+        if power > 0 {
+            order.entry(Reverse(power)).or_default().push(option);
+        }
+    }
+    order.into_values()
 }
 
 /// Breaks the ties of one count.

@@ -173,7 +173,9 @@ fn difference(
             counted["choices"][side]["heads"].as_str() == Some(&heads.to_string())
         };
         let options = count.full_result.as_ref();
-        sides.iter().all(is_counted) && options.is_none_or(|it| it.get() == result)
+        count.secret == state.secret
+            && sides.iter().all(is_counted)
+            && options.is_none_or(|it| it.get() == result)
     });
     let parts = [
         ("text", has_text),

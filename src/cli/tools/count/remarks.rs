@@ -3,6 +3,12 @@
 use aegis_elections::Election;
 use aegis_ledger::Method;
 
+#[rustfmt::skip]
+const WRITE_INS: [&str; 8] = [
+    "writein", "writeins", "undeclaredwritein", "undeclaredwriteins", "unresolvedwritein", "uwi", "other",
+    "otherpleasespecify",
+];
+
 /// Returns a sentence for each kind of irregular ballot that matters to one of the methods.
 pub(crate) fn remarks(
     election: &Election,
@@ -68,8 +74,33 @@ pub(crate) fn remarks(
             ),
             "The run-off counts them up to that rank.",
         ),
+        (
+            "Ballots with \"No opinion\" about a candidate",
+            election.voters_with(|ranking| ranking.unjudged().next().is_some()),
+            match methods.contains(&Method::Condorcet) {
+                true => {
+                    "With condorcet they count in no pair with that candidate; --no-opinion-last ranks the candidate last."
+                }
+                false => "They do not rank that candidate.",
+            },
+        ),
     ];
     let shown = all.into_iter().filter(|(_, count, _)| *count > 0);
     let lines = shown.map(|(which, count, rule)| format!("{which}: {count}. {rule}"));
     lines.map(|line| line.trim_end().to_owned()).collect()
+}
+
+/// Warns if one of the winners is a word that stands for many people.
+pub(super) fn write_in<'n>(mut elected: impl Iterator<Item = &'n str>) -> Option<String> {
+    let name = elected.find(|name| {
+        let letters: String = name
+            .to_lowercase()
+            .chars()
+            .filter(|char| char.is_alphabetic())
+            .collect();
+        WRITE_INS.contains(&letters.as_str())
+    })?;
+    Some(format!(
+        "Warning: {name:?} is elected, but can stand for many people. To count without it, name it with --withdraw."
+    ))
 }

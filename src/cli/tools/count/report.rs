@@ -1,10 +1,11 @@
 //! The JSON output of a count, in which candidates have their names.
 
-use aegis_elections::Election;
-use aegis_explain::{ElectionFigures, Funding, OptionCount, votes};
+use aegis_elections::{Election, FileReading};
+use aegis_explain::{ElectionCount, ElectionFigures, Funding, OptionCount, Vacancy, votes};
 use aegis_ledger::count::{OptionNo, Runoff, Stage, Weight};
 use serde_json::{Map, Value, json};
 
+use super::budget::rule_name;
 use super::rules::{FileCount, MethodCount};
 
 /// With a single method, its result is merged into the fields of the election.
@@ -14,6 +15,8 @@ pub(super) fn report(election: &Election, counted: &FileCount) -> Value {
         "title": election.title,
         "ballots": election.voters(),
         "candidates": names,
+        "reading": reading(&election.reading),
+        "file_remarks": ([election.remarks.file.clone(), counted.budget_remarks(election)].concat()),
         "remarks": counted.remarks(election),
     });
     if election.is_weighted() {
@@ -23,6 +26,16 @@ pub(super) fn report(election: &Election, counted: &FileCount) -> Value {
         report["seats"] = seats.into();
     }
     let names = CandidateNames(&names);
+    let field = &counted.field;
+    if !field.withdrawn.is_empty() {
+        report["withdrawn"] = field.withdrawn.clone().into();
+    }
+    if let Some(option) = field.none_of_these {
+        report["none_of_these"] = names.of(option).into();
+    }
+    if !field.lot.is_empty() {
+        report["lot"] = names.list(&field.lot);
+    }
     let results = counted
         .results
         .iter()
@@ -30,6 +43,21 @@ pub(super) fn report(election: &Election, counted: &FileCount) -> Value {
     match results.collect::<Vec<_>>() {
         mut results if results.len() == 1 => merge(&mut report, results.remove(0)),
         results => report["results"] = results.into(),
+    }
+    report
+}
+
+fn reading(reading: &FileReading) -> Value {
+    let mut report = json!({"summary": reading.to_string(), "format": reading.format});
+    if let Some(table) = &reading.table {
+        let more = json!({
+            "program": table.program,
+            "cells": table.cells.as_str(),
+            "columns": table.columns,
+            "transposed": table.is_transposed,
+            "rows_left_out": table.rows_left_out,
+        });
+        merge(&mut report, more);
     }
     report
 }
@@ -92,6 +120,13 @@ impl<'n> CandidateNames<'n> {
             }
             report["elected"] = self.list(&winners.elected);
             report["tied"] = self.list(&winners.tied);
+        }
+        if let OptionCount::Election(ElectionCount {
+            vacancy: Some(Vacancy::NoMajority { run_off, .. }),
+            ..
+        }) = count
+        {
+            report["run_off"] = self.list(run_off);
         }
         merge(&mut report, self.figures(count));
         report
@@ -177,6 +212,11 @@ impl<'n> CandidateNames<'n> {
         });
         let mut report =
             json!({"funded": funded.collect::<Value>(), "left": number(funding.left_ppb)});
+        if let Some(greedy) = &funding.greedy {
+            report["rule"] = rule_name(funding).into();
+            report["scores"] = self.in_order(greedy.scores.iter().copied().map(number));
+            report["tied"] = self.list(&greedy.tied);
+        }
         if let Some(completion) = &funding.completion {
             report["completion"] = json!({"added": number(completion.added_ppb), "budget": number(completion.budget_ppb)});
         }

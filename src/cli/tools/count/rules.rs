@@ -1,13 +1,14 @@
 //! The rules by which a file is counted. The user's options come first, then what the file states.
 
 use aegis_elections::{Election, ElectionBudget};
-use aegis_explain::{
-    ElectionCount, ElectionFigures, FundedOption, Funding, OptionCount, RaisedShares,
-};
-use aegis_ledger::count::Totals;
+use aegis_explain::{ElectionCount, ElectionFigures, Funding, OptionCount, Vacancy};
+use aegis_ledger::count::{OptionNo, Totals};
 use aegis_ledger::{CountingSettings, Method, TieRule, Winners};
 use clap::{Args, ValueEnum};
 
+use super::budget;
+use super::field::{CandidateField, FieldArgs};
+use super::remarks::write_in;
 use crate::author::election::TieArg;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -31,6 +32,11 @@ pub(super) struct CountRuleArgs {
     /// What a tie for the last seat means; by default the candidate's id decides
     #[arg(long, value_enum, value_name = "RULE")]
     tie: Option<TieArg>,
+    /// Elect only candidates with more than half of the valid votes, with `plurality` or `approval`
+    #[arg(long, hide_short_help = true)]
+    absolute_majority: bool,
+    #[command(flatten)]
+    field: FieldArgs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -48,10 +54,15 @@ enum CountMethod {
     Condorcet,
     /// Projects are funded by the method of equal shares; needs a Pabulib file
     Budget,
+    /// The projects with the most votes are funded first, and those that do not fit are skipped; needs a Pabulib file
+    Greedy,
+    /// Like greedy, but the count ends at the first project that does not fit
+    GreedyNoSkip,
 }
 
 pub(super) struct FileCount {
     pub(super) settings: CountingSettings,
+    pub(super) field: CandidateField,
     pub(super) results: Vec<MethodCount>,
 }
 
@@ -62,47 +73,84 @@ pub(super) struct MethodCount {
 }
 
 impl CountRuleArgs {
-    pub(super) fn count(&self, election: &Election) -> Result<FileCount, Failure> {
+    pub(super) fn is_for_approval(&self) -> bool {
+        self.method == CountMethod::Approval
+    }
+
+    pub(super) fn count(&self, election: &mut Election) -> Result<FileCount, Failure> {
+        use CountMethod::{All, Budget, Greedy, GreedyNoSkip};
+        let field = self.field.apply(election)?;
         let budget = match (self.method, &election.budget) {
-            (CountMethod::Budget, None) => {
+            (Budget | Greedy | GreedyNoSkip, None) => {
                 let failure = Failure::say(Exit::Failed, "the file has no budget and no costs");
                 return Err(failure.advise("use a Pabulib file (.pb), or another method"));
             }
-            (CountMethod::Budget | CountMethod::All, budget) => budget.as_ref(),
+            (Budget | Greedy | GreedyNoSkip | All, budget) => budget.as_ref(),
             _ => None,
         };
-        self.check_flags(budget.is_some())?;
+        self.check_flags(budget.is_some(), &field)?;
         let settings = self.settings(election, budget)?;
-        let counter = FileCounter { election, settings };
-        let results = match (self.method, budget) {
-            (_, Some(budget)) => vec![counter.equal_shares(budget)],
-            (CountMethod::Plurality, _) => vec![counter.plurality()],
-            (CountMethod::Approval, _) => vec![counter.approval()],
-            (CountMethod::RankedChoice, _) => vec![counter.ranked_choice()],
-            (CountMethod::Condorcet, _) => vec![counter.condorcet()],
-            (CountMethod::All | CountMethod::Budget, None) => vec![
-                counter.plurality(),
-                counter.approval(),
-                counter.ranked_choice(),
-                counter.condorcet(),
-            ],
+        let counter = FileCounter {
+            election,
+            settings,
+            field: &field,
+            needs_majority: self.absolute_majority,
         };
-        Ok(FileCount { settings, results })
+        let results =
+            match (self.method, budget) {
+                (Greedy | GreedyNoSkip, Some(budget)) => vec![FileCounter::of_funding(
+                    budget::greedy(election, budget, self.method == Greedy),
+                )],
+                (_, Some(budget)) => vec![FileCounter::of_funding(budget::equal_shares(
+                    election,
+                    budget,
+                    limit(&settings),
+                    settings.complete,
+                ))],
+                (CountMethod::Plurality, _) => vec![counter.plurality()],
+                (CountMethod::Approval, _) => vec![counter.approval()],
+                (CountMethod::RankedChoice, _) => vec![counter.ranked_choice()],
+                (CountMethod::Condorcet, _) => vec![counter.condorcet()],
+                (_, None) => vec![
+                    counter.plurality(),
+                    counter.approval(),
+                    counter.ranked_choice(),
+                    counter.condorcet(),
+                ],
+            };
+        for result in &results {
+            field.check_lot(election, &result.count, &result.winners.tied)?;
+        }
+        Ok(FileCount {
+            settings,
+            field,
+            results,
+        })
     }
 
     /// Refuses an option that would have no effect.
-    fn check_flags(&self, is_budget: bool) -> Result<(), Failure> {
+    fn check_flags(&self, is_budget: bool, field: &CandidateField) -> Result<(), Failure> {
         const OTHER_METHOD: &str = "leave it out, or name another --method";
+        let is_greedy = matches!(self.method, CountMethod::Greedy | CountMethod::GreedyNoSkip);
+        let has_shares = is_budget && !is_greedy;
         let has_approvals =
-            is_budget || matches!(self.method, CountMethod::All | CountMethod::Approval);
+            has_shares || matches!(self.method, CountMethod::All | CountMethod::Approval);
         let fault = if is_budget && self.seats.is_some() {
             "--seats does not apply to a budget, which funds as many projects as it can"
         } else if is_budget && self.tie.is_some() {
             "--tie does not apply to a budget"
-        } else if !is_budget && (self.complete || self.no_complete) {
-            "--complete and --no-complete apply only to a budget"
+        } else if is_budget && field.none_of_these.is_some() {
+            "--none-of-these does not apply to a budget"
+        } else if has_shares && !field.lot.is_empty() {
+            "--lot does not apply to equal shares"
+        } else if !has_shares && (self.complete || self.no_complete) {
+            "--complete and --no-complete apply only to a budget with equal shares"
         } else if !has_approvals && self.choose.is_some() {
             "--choose applies only to `approval` and `budget`"
+        } else if self.absolute_majority
+            && !matches!(self.method, CountMethod::Plurality | CountMethod::Approval)
+        {
+            "--absolute-majority applies only to `plurality` and `approval`"
         } else {
             return Ok(());
         };
@@ -156,7 +204,25 @@ fn check_most(flag: &str, number: Option<u32>, election: &Election) -> Result<()
 impl FileCount {
     pub(super) fn remarks(&self, election: &Election) -> Vec<String> {
         let methods: Vec<_> = self.results.iter().map(|result| result.method).collect();
-        super::remarks(election, &methods, limit(&self.settings))
+        let mut remarks = self.field.remarks(election);
+        remarks.extend(super::remarks(election, &methods, limit(&self.settings)));
+        let elected = self
+            .results
+            .iter()
+            .flat_map(|result| &result.winners.elected);
+        remarks.extend(write_in(elected.map(|option| election.name(*option))));
+        remarks
+    }
+
+    /// Says where the count of a budget differs from what the file asks for.
+    pub(super) fn budget_remarks(&self, election: &Election) -> Vec<String> {
+        match (
+            &election.budget,
+            self.results.first().map(|result| &result.count),
+        ) {
+            (Some(stated), Some(OptionCount::Funded(funding))) => budget::remarks(stated, funding),
+            _ => Vec::new(),
+        }
     }
 }
 
@@ -167,6 +233,8 @@ fn limit(settings: &CountingSettings) -> Option<usize> {
 struct FileCounter<'e> {
     election: &'e Election,
     settings: CountingSettings,
+    field: &'e CandidateField,
+    needs_majority: bool,
 }
 
 impl FileCounter<'_> {
@@ -175,43 +243,66 @@ impl FileCounter<'_> {
     }
 
     fn plurality(&self) -> MethodCount {
-        self.of_totals(Method::Plurality, self.election.plurality())
+        let totals = self.election.plurality();
+        let valid = totals.options.iter().map(|total| total.power).sum();
+        self.of_totals(Method::Plurality, totals, valid)
     }
 
     fn approval(&self) -> MethodCount {
+        let choose = limit(&self.settings);
         self.of_totals(
             Method::Approval,
-            self.election.approval(limit(&self.settings)),
+            self.election.approval(choose),
+            self.election.approving_power(choose),
         )
     }
 
-    fn of_totals(&self, method: Method, totals: Totals) -> MethodCount {
-        let winners = totals.winners(self.seats());
-        match self.has_one_winner(&winners) {
+    fn of_totals(&self, method: Method, totals: Totals, valid: u128) -> MethodCount {
+        let mut winners = totals.winners(self.seats());
+        let lacks_majority = |option| self.needs_majority && !totals.has_majority(option, valid);
+        let stopped = winners
+            .clone()
+            .stop_at(|option| lacks_majority(option) || self.is_none(option));
+        let mut vacancy = None;
+        if stopped.is_some_and(lacks_majority) {
+            winners.stop_at(lacks_majority);
+            let run_off = totals.run_off(winners.elected.len(), self.seats());
+            vacancy = Some(Vacancy::NoMajority { valid, run_off });
+        }
+        match vacancy.is_none() && self.has_one_winner(&winners) {
             true => MethodCount {
                 method,
                 count: OptionCount::Totals(totals),
                 winners,
             },
-            false => self.of_seats(method, ElectionFigures::Totals(totals.into()), winners),
+            false => self.of_seats(
+                method,
+                ElectionFigures::Totals(totals.into()),
+                winners,
+                vacancy,
+            ),
         }
+    }
+
+    fn is_none(&self, option: OptionNo) -> bool {
+        self.field.none_of_these == Some(option)
     }
 
     fn ranked_choice(&self) -> MethodCount {
         let method = Method::RankedChoice;
         if self.seats() > 1 {
             let (stv, winners) = self.election.stv(self.seats());
-            return self.of_seats(method, ElectionFigures::Stv(stv), winners);
+            return self.of_seats(method, ElectionFigures::Stv(stv), winners, None);
         }
         let (runoff, winners) = self.election.runoff();
         // The rounds alone do not show whether a tie has decided who wins.
-        match winners.tied.is_empty() {
+        match winners.tied.is_empty() && self.has_one_winner(&winners) {
             true => MethodCount {
                 method,
                 count: OptionCount::Runoff(runoff),
                 winners,
             },
-            false => self.of_seats(method, ElectionFigures::Runoff(runoff), winners),
+            false => self.of_seats(method, ElectionFigures::Runoff(runoff), winners, None),
         }
     }
 
@@ -219,7 +310,7 @@ impl FileCounter<'_> {
         let method = Method::Condorcet;
         if self.seats() > 1 {
             let (order, winners) = self.election.schulze_seats(self.seats());
-            return self.of_seats(method, ElectionFigures::Order(order), winners);
+            return self.of_seats(method, ElectionFigures::Order(order), winners, None);
         }
         let schulze = self.election.schulze();
         let winners = Winners {
@@ -236,46 +327,51 @@ impl FileCounter<'_> {
                 count: OptionCount::Schulze(schulze),
                 winners,
             },
-            false => self.of_seats(method, ElectionFigures::Order(schulze.into()), winners),
+            false => self.of_seats(
+                method,
+                ElectionFigures::Order(schulze.into()),
+                winners,
+                None,
+            ),
         }
     }
 
-    fn equal_shares(&self, budget: &ElectionBudget) -> MethodCount {
-        let (choose, complete) = (limit(&self.settings), self.settings.complete);
-        let counted = self.election.equal_shares(budget, choose, complete);
-        let scale = u128::from(budget.scale);
-        let funded = counted.funded.iter().map(|funded| FundedOption {
-            option: funded.option,
-            supporters: funded.supporters,
-            paid_ppb: funded.paid_ppb / scale,
-        });
-        let raise = counted.completion.map(RaisedShares::from);
+    fn of_funding(funding: Funding) -> MethodCount {
+        let winners = Winners {
+            elected: funding.funded.iter().map(|funded| funded.option).collect(),
+            tied: funding
+                .greedy
+                .iter()
+                .flat_map(|greedy| &greedy.tied)
+                .copied()
+                .collect(),
+        };
         MethodCount {
             method: Method::Budget,
-            winners: Winners {
-                elected: counted.funded.iter().map(|funded| funded.option).collect(),
-                tied: Vec::new(),
-            },
-            count: OptionCount::Funded(Funding {
-                funded: funded.collect(),
-                left_ppb: counted.left_ppb / scale,
-                completion: raise.map(|raise| RaisedShares {
-                    added_ppb: raise.added_ppb / scale,
-                    budget_ppb: raise.budget_ppb / scale,
-                }),
-            }),
+            winners,
+            count: OptionCount::Funded(funding),
         }
     }
 
     fn has_one_winner(&self, winners: &Winners) -> bool {
-        self.seats() == 1 && (winners.tied.is_empty() || self.settings.tie == TieRule::ById)
+        self.seats() == 1
+            && (winners.tied.is_empty() || self.settings.tie == TieRule::ById)
+            && !winners.elected.iter().any(|option| self.is_none(*option))
     }
 
-    fn of_seats(&self, method: Method, figures: ElectionFigures, winners: Winners) -> MethodCount {
+    fn of_seats(
+        &self,
+        method: Method,
+        figures: ElectionFigures,
+        mut winners: Winners,
+        vacancy: Option<Vacancy>,
+    ) -> MethodCount {
+        let none = winners.stop_at(|option| self.is_none(option));
         let winners = winners.under(self.settings.tie);
         let count = OptionCount::Election(ElectionCount {
             seats: self.settings.seats,
             winners: winners.clone(),
+            vacancy: vacancy.or(none.map(Vacancy::NoneOfThese)),
             figures,
         });
         MethodCount {

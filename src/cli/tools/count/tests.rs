@@ -1,6 +1,10 @@
+mod files;
+mod rules;
+
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use aegis_elections::{CellContent, ReadOptions};
 use clap::Parser;
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
@@ -19,11 +23,35 @@ struct RuleParser {
 
 fn count(election: &Election, flags: &str) -> Result<FileCount, Failure> {
     let parser = RuleParser::parse_from(["count"].into_iter().chain(flags.split_whitespace()));
-    parser.rules.count(election)
+    parser.rules.count(&mut election.clone())
 }
 
 fn counted(election: &Election, flags: &str) -> Value {
     report::report(election, &count(election, flags).unwrap())
+}
+
+#[derive(Parser)]
+struct CountParser {
+    #[command(flatten)]
+    args: CountArgs,
+}
+
+/// Counts a file as the command does, and returns its output as JSON and as text.
+fn run_on(file: &str, flags: &str) -> Result<(Value, String), String> {
+    let CountParser { args } =
+        CountParser::parse_from(["count", file].into_iter().chain(flags.split_whitespace()));
+    let mut election = args
+        .reading
+        .election(&args.file, args.rules.is_for_approval())
+        .map_err(|it| format!("{it:?}"))?;
+    let counted = args
+        .rules
+        .count(&mut election)
+        .map_err(|it| format!("{it:?}"))?;
+    Ok((
+        report::report(&election, &counted),
+        render(&election, &counted),
+    ))
 }
 
 /// Thirteen ballots, one of which gives two candidates the first rank.
@@ -42,6 +70,7 @@ fn all_methods_are_shown_side_by_side() {
     let counts = count(&election, "").unwrap();
     let expected = "\
 13 ballots, 3 candidates
+Read as ranks, 1 is best (if the highest is, add --cells scores), from the columns Zoë Þórsdóttir, 山田 花子, Οδυσσέας.
 
 METHOD         WINNER
 plurality      Zoë Þórsdóttir  has the most votes, 5
@@ -130,6 +159,7 @@ fn a_budget_is_spent_by_equal_shares() {
     );
     let expected = json!({
         "title": null, "ballots": 4, "candidates": ["Bench", "Park", "Pool"], "remarks": [],
+        "reading": {"format": "Pabulib", "summary": "Read as a file in the format Pabulib."}, "file_remarks": [],
         "method": "budget", "left": 39.5,
         "funded": [{"name": "Park", "paid": 40.5, "supporters": 2}, {"name": "Bench", "paid": 20, "supporters": 1}],
     });
@@ -185,7 +215,7 @@ fn the_seats_of_a_file_are_filled_by_the_single_transferable_vote() {
     );
     let text = render(&election, &count(&election, "").unwrap());
     assert!(
-        text.starts_with("11 ballots, 3 candidates, 2 seats\n\nMETHOD         ELECTED"),
+        text.starts_with("11 ballots, 3 candidates, 2 seats\nRead as a file in the format BLT.\n\nMETHOD         ELECTED"),
         "{text}"
     );
 }
@@ -222,7 +252,7 @@ fn every_method_names_a_tie_and_can_leave_it_undecided() {
         }
         let text = render(&election, &count(&election, flags).unwrap());
         assert!(
-            text.lines().skip(3).all(|line| line.contains("Zoe")),
+            text.lines().skip(4).all(|line| line.contains("Zoe")),
             "{text}"
         );
     }
@@ -296,7 +326,7 @@ proptest! {
         }
         // Random ranks can look like the numbers of a column that is no candidate.
         let candidates = names.iter().map(|name| (*name).clone()).collect();
-        let options = ReadOptions { candidates, ..ReadOptions::default() };
+        let options = ReadOptions { candidates, cells: Some(CellContent::Ranks), ..ReadOptions::default() };
         let election = aegis_elections::parse(text.clone().into(), &options).unwrap();
 
         let rounds = counted(&election, "--method ranked-choice")["rounds"].clone();

@@ -19,6 +19,7 @@ use clap::{Args, Subcommand, ValueEnum};
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
+use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::tools::count::{ElectionFileArgs, remarks, seats};
@@ -76,11 +77,13 @@ impl From<RankedMethod> for Method {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> Result<(), Failure> {
     let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
-    let election = args.reading.read(context, &args.file)?;
+    let mut election = args.reading.read(context, &args.file, false)?;
+    context.console.note(plain(&election.reading.to_string()))?;
     if election.is_weighted() || election.budget.is_some() {
         let text = "the file has weights or a budget, but an import gives each voter one vote";
         return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
+    rank_unjudged_last(&mut election, args.method)?;
     for remark in remarks(&election, &[args.method.into()], None) {
         context.console.note(remark)?;
     }
@@ -126,6 +129,18 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     let results = client.results(proposal).await?;
     let told = render_results(&results, &election)?;
     context.console.note(told)
+}
+
+/// A cluster's ballots cannot leave a candidate out of the comparisons. Fails if that would change the order of the candidates.
+fn rank_unjudged_last(election: &mut Election, method: RankedMethod) -> Result<(), Failure> {
+    let order = election.schulze().order();
+    election.ballots.rank_unjudged_last();
+    if method != RankedMethod::Condorcet || election.schulze().order() == order {
+        return Ok(());
+    }
+    let text = "the result depends on the cells with \"No opinion\", which a cluster can only count as the last rank";
+    Err(Failure::say(Exit::Failed, text)
+        .advise(format_args!("add --no-opinion-last, or {COUNT_IT}")))
 }
 
 /// Fails if the user has named a space, and so expects that only its members see the election.

@@ -41,6 +41,7 @@ fn render_stv(ballots: &[(&[u8], u64)], tie: TieRule) -> String {
             .map(|(ranks, weight)| (ranks.as_slice(), *weight)),
     );
     let count = ElectionCount {
+        vacancy: None,
         seats: 2,
         winners: winners.under(tie),
         figures: ElectionFigures::Stv(count),
@@ -99,6 +100,7 @@ fn condorcet_fills_seats_in_its_full_order() {
     let ranks = [vec![option(2)], vec![option(0), option(1)]];
     let (order, winners) = schulze_seats(3, 2, [(ranks.as_slice(), heads(3))]);
     let count = ElectionCount {
+        vacancy: None,
         seats: 2,
         winners,
         figures: ElectionFigures::Order(order),

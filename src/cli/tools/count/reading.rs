@@ -1,0 +1,145 @@
+//! The options that say how to read an election file.
+
+use std::path::Path;
+
+use aegis_elections::{CellContent, Election, ReadOptions, RepeatedVoters};
+use clap::{Args, ValueEnum};
+
+use crate::connection::context::Context;
+use crate::terminal::console::plain;
+use crate::terminal::failure::Failure;
+
+#[derive(Debug, Args)]
+pub(crate) struct ElectionFileArgs {
+    /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
+    #[arg(long, value_name = "NAME", hide_short_help = true)]
+    encoding: Option<String>,
+    /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1
+    #[arg(long, value_name = "N", hide_short_help = true)]
+    max_skipped_ranks: Option<usize>,
+    /// The question to count if a table has several: its number, or a part of its text
+    #[arg(long)]
+    question: Option<String>,
+    /// The column of a table with the weight of each ballot; by default one with a heading like `weight` or `voting power`
+    #[arg(long, value_name = "COLUMN", hide_short_help = true)]
+    weights: Option<String>,
+    /// A column of a table that has a candidate's ranks, although it looks like something else; can be repeated
+    #[arg(long, value_name = "COLUMN", hide_short_help = true)]
+    candidate: Vec<String>,
+    /// A column of a table that is not counted; can be repeated
+    #[arg(long, value_name = "COLUMN")]
+    ignore: Vec<String>,
+    /// What the cells of a table say; by default it is detected, and a table with two readings is refused
+    #[arg(long, value_enum, value_name = "KIND")]
+    cells: Option<CellsArg>,
+    /// The table has a column for each ballot, and a row for each candidate or choice
+    #[arg(long, hide_short_help = true)]
+    transpose: bool,
+    /// The table has a row for each ballot, although it looks like the other way round
+    #[arg(long, conflicts_with = "transpose", hide_short_help = true)]
+    no_transpose: bool,
+    /// A column of a table with a choice of each ballot, if the headings do not show their order; repeat it, the best first
+    #[arg(
+        long,
+        value_name = "COLUMN",
+        conflicts_with = "question",
+        hide_short_help = true
+    )]
+    choice: Vec<String>,
+    /// The rows that count if a voter has several; by default such a table is refused
+    #[arg(long, value_enum, value_name = "WHICH", hide_short_help = true)]
+    repeated_voters: Option<RepeatedArg>,
+    /// Also count the answers to a form that were not submitted
+    #[arg(long, hide_short_help = true)]
+    unfinished: bool,
+    /// The names of the candidates that a table calls 1, 2, 3, with commas between them; repeat it if names have commas
+    #[arg(long, value_name = "NAMES", hide_short_help = true)]
+    names: Vec<String>,
+    /// Read a cell of a table as another text, or as empty: `Anne=Ann`, `0=`; can be repeated
+    #[arg(long, value_name = "CELL=TEXT", value_parser = replacement, hide_short_help = true, allow_hyphen_values = true)]
+    replace: Vec<(String, String)>,
+    /// With `condorcet`, read "No opinion" as the last rank; by default the ballot counts in no pair with that candidate
+    #[arg(long, hide_short_help = true)]
+    no_opinion_last: bool,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum CellsArg {
+    /// Numbers of which 1 is the best, or lists with the best first
+    Ranks,
+    /// Numbers of which the highest is the best
+    Scores,
+    /// Ticks, or names in no order
+    Approvals,
+    /// One candidate in each cell, also if it is a number or has commas
+    Choices,
+    /// The parts into which each voter divides the vote
+    Shares,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum RepeatedArg {
+    First,
+    Last,
+    All,
+}
+
+fn replacement(text: &str) -> Result<(String, String), &'static str> {
+    let (from, to) = text
+        .rsplit_once('=')
+        .ok_or("write the cell, `=`, and the text to read instead")?;
+    Ok((from.trim().to_owned(), to.trim().to_owned()))
+}
+
+impl ElectionFileArgs {
+    /// Reads a file, and prints the remarks about it.
+    pub(crate) fn read(
+        &self,
+        context: &mut Context<'_>,
+        file: &Path,
+        is_for_approval: bool,
+    ) -> Result<Election, Failure> {
+        let election = self.election(file, is_for_approval)?;
+        for remark in &election.remarks.file {
+            context.console.note(plain(remark))?;
+        }
+        Ok(election)
+    }
+
+    pub(super) fn election(&self, file: &Path, is_for_approval: bool) -> Result<Election, Failure> {
+        let options = ReadOptions {
+            encoding: self.encoding.clone(),
+            skipped_ranks_max: self.max_skipped_ranks,
+            question: self.question.clone(),
+            weights: self.weights.clone(),
+            candidates: self.candidate.clone(),
+            ignored: self.ignore.clone(),
+            cells: self.cells.map(|cells| match cells {
+                CellsArg::Ranks => CellContent::Ranks,
+                CellsArg::Scores => CellContent::Scores,
+                CellsArg::Approvals => CellContent::Approvals,
+                CellsArg::Choices => CellContent::Choices,
+                CellsArg::Shares => CellContent::Shares,
+            }),
+            is_for_approval,
+            transposes: (self.transpose || self.no_transpose).then_some(self.transpose),
+            choices: self.choice.clone(),
+            repeated_voters: self.repeated_voters.map(|which| match which {
+                RepeatedArg::First => RepeatedVoters::First,
+                RepeatedArg::Last => RepeatedVoters::Last,
+                RepeatedArg::All => RepeatedVoters::All,
+            }),
+            counts_unfinished: self.unfinished,
+            names: match self.names.as_slice() {
+                [list] => list.split(',').map(str::to_owned).collect(),
+                names => names.to_vec(),
+            },
+            replacements: self.replace.clone(),
+        };
+        let mut election = aegis_elections::read(file, &options).map_err(Failure::failed)?;
+        if self.no_opinion_last {
+            election.ballots.rank_unjudged_last();
+        }
+        Ok(election)
+    }
+}

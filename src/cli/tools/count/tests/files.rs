@@ -1,0 +1,171 @@
+//! The tables in `tests/data/tables`.
+
+use super::*;
+
+pub(super) fn table(name: &str) -> String {
+    format!(
+        "{}/../../tests/data/tables/{name}",
+        env!("CARGO_MANIFEST_DIR")
+    )
+}
+
+#[track_caller]
+fn report(line: &str) -> Value {
+    let (name, flags) = line.split_once(' ').unwrap();
+    run_on(&table(&format!("{name}.csv")), flags).unwrap().0
+}
+
+#[test]
+fn exports_of_forms_are_counted_without_options_about_the_file() {
+    let (chair, boxes) = (
+        json!({"Ann": 2, "Ben": 3, "Cy": 1}),
+        json!({"Ann": 3, "Ben": 2, "Cy": 4}),
+    );
+    for name in ["first-name", "qualtrics-previews", "google-one-choice"] {
+        assert_eq!(
+            report(&format!("{name} --method plurality"))["votes"],
+            chair,
+            "{name}"
+        );
+    }
+    for name in [
+        "google-boxes",
+        "microsoft-boxes",
+        "limesurvey-boxes",
+        "ones-and-zeros",
+    ] {
+        assert_eq!(
+            report(&format!("{name} --method approval"))["votes"],
+            boxes,
+            "{name}"
+        );
+    }
+    for name in [
+        "google-labels",
+        "google-two-questions",
+        "surveymonkey-ranking",
+        "qualtrics-ranking",
+        "microsoft-ranking",
+    ] {
+        let rounds = &report(&format!("{name} --method ranked-choice"))["rounds"];
+        assert_eq!(
+            rounds[0]["votes"],
+            json!({"Ann": 4, "Ben": 3, "Cy": 2}),
+            "{name}"
+        );
+        assert_eq!(rounds[1]["votes"], json!({"Ann": 4, "Ben": 5}), "{name}");
+    }
+    for line in [
+        "points-columns --method ranked-choice",
+        "limesurvey-unfinished --method ranked-choice",
+        "no-preference --method ranked-choice",
+        "ranks-with-gaps --method condorcet",
+    ] {
+        assert_eq!(report(line)["winner"], "Ben", "{line}");
+    }
+    assert_eq!(
+        report("google-two-questions --method plurality --question treasurer")["votes"],
+        json!({"Eli": 3, "Fay": 6})
+    );
+    assert_eq!(
+        report("limesurvey-unfinished --method ranked-choice --unfinished")["winner"],
+        "Ann"
+    );
+}
+
+#[test]
+fn a_table_with_two_readings_is_refused_with_the_option_that_decides() {
+    for (name, method, option, winner) in [
+        ("scores", "condorcet", "--cells scores", "Ben"),
+        ("three-is-best", "condorcet", "--cells scores", "Ben"),
+        ("voters-in-columns", "ranked-choice", "--transpose", "Ben"),
+        (
+            "voted-twice",
+            "ranked-choice",
+            "--repeated-voters first",
+            "Ben",
+        ),
+        ("snapshot-weighted", "plurality", "--cells shares", "2"),
+        ("snapshot-weighted", "approval", "--cells shares", "2"),
+        ("snapshot-approval", "condorcet", "--cells approvals", "3"),
+        ("google-boxes", "condorcet", "--cells approvals", "Cy"),
+    ] {
+        let refusal = run_on(
+            &table(&format!("{name}.csv")),
+            &format!("--method {method}"),
+        )
+        .unwrap_err();
+        assert!(
+            refusal.contains(option.split(' ').next().unwrap()),
+            "{name}: {refusal}"
+        );
+        assert_eq!(
+            report(&format!("{name} --method {method} {option}"))["winner"],
+            winner,
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn votes_from_snapshot_count_with_their_power() {
+    for (line, votes) in [
+        (
+            "snapshot-single --method plurality",
+            json!({"1": 42.5, "2": 120.25, "3": 4.75}),
+        ),
+        (
+            "snapshot-approval --method approval",
+            json!({"1": 50.75, "2": 30, "3": 75.5}),
+        ),
+        (
+            "snapshot-weighted --method plurality --cells shares",
+            json!({"1": 15, "2": 80.5, "3": 20.25}),
+        ),
+        (
+            "snapshot-single --method plurality --names Yes,No,Later,Never",
+            json!({"Yes": 42.5, "No": 120.25, "Later": 4.75, "Never": 0}),
+        ),
+    ] {
+        assert_eq!(report(line)["votes"], votes, "{line}");
+    }
+    assert_eq!(report("snapshot-weighted --cells shares")["ballots"], 4);
+    assert!(
+        run_on(&table("snapshot-single.csv"), "--names Yes,No")
+            .unwrap_err()
+            .contains("candidates 1 to 2")
+    );
+}
+
+#[test]
+fn no_opinion_counts_in_no_pair() {
+    let pairs = &report("no-opinion --method condorcet")["pairwise"];
+    assert_eq!(
+        (&pairs["Ben"], &pairs["Ann"]["Ben"]),
+        (&json!({"Ann": 3, "Ben": 0, "Cy": 3}), &json!(1))
+    );
+    assert_eq!(
+        report("no-opinion --method condorcet --no-opinion-last")["winner"],
+        "Ann"
+    );
+    assert_eq!(
+        report("no-opinion --method condorcet --withdraw Cy")["winner"],
+        "Ben"
+    );
+}
+
+#[test]
+fn the_result_says_how_the_file_was_read() {
+    let (report, text) = run_on(&table("qualtrics-previews.csv"), "--method plurality").unwrap();
+    let summary = "Read as one choice, from the column Who should be chair? of an export from Qualtrics; 2 rows left out.";
+    assert_eq!(text.lines().nth(1), Some(summary));
+    let expected = json!({
+        "summary": summary, "format": "table", "program": "Qualtrics", "cells": "choices",
+        "columns": ["Who should be chair?"], "transposed": false, "rows_left_out": 2,
+    });
+    assert_eq!(report["reading"], expected);
+    assert_eq!(
+        report["file_remarks"][0],
+        "Previews and tests of the form, which are not counted: 2."
+    );
+}

@@ -1,0 +1,126 @@
+//! Tells the rows with ballots from the other rows of a table.
+
+use aegis_spreadsheets::{Sheet, SheetRow};
+use hashbrown::HashSet;
+
+use super::form::TableHead;
+use crate::ReadOptions;
+use crate::fault::{FileFault, UncountableFile};
+
+pub(super) struct TableRows<'t> {
+    sheet: Sheet<'t>,
+    options: &'t ReadOptions,
+    /// The text of the rows above the headings.
+    pub(super) title: String,
+    pub(super) head: TableHead,
+    /// The lines of voters who have another row that counts.
+    pub(super) superseded: HashSet<u64>,
+    /// The line that sums up the others.
+    pub(super) totals: Option<u64>,
+}
+
+/// The rows of a table that have no ballot.
+#[derive(Default)]
+pub(super) struct SkippedRows {
+    /// Empty rows between ballots, which are blank ballots. Spreadsheets write more of them below the data.
+    pub(super) empty: u64,
+    /// The first line that repeats the headings, as in files that were joined.
+    pub(super) repeated_head: Option<u64>,
+    pub(super) previews: u64,
+    pub(super) unfinished: u64,
+}
+
+impl<'t> TableRows<'t> {
+    pub(super) fn find(
+        sheet: Sheet<'t>,
+        options: &'t ReadOptions,
+    ) -> Result<Self, UncountableFile> {
+        // A row with a single cell is a title above the table, unless all rows have only one cell.
+        let least = if sheet.separator().is_some() { 2 } else { 1 };
+        let (mut rows, mut title, mut found) = (sheet.rows(), String::new(), Vec::new());
+        while found.len() < 3
+            && let Some(row) = rows.next_row()?
+        {
+            let filled = row.filled();
+            if !found.is_empty()
+                || (filled >= least && !(row.cell(0).starts_with('#') && filled == 1))
+            {
+                found.push(row.clone());
+            } else if filled > 0 {
+                title.extend(row.cells().chain([" "]));
+            }
+        }
+        if found.is_empty() {
+            return Err(FileFault::NoLayout.at(1));
+        }
+        let head = TableHead::read(found.remove(0), &found);
+        Ok(Self {
+            sheet,
+            options,
+            title,
+            head,
+            superseded: HashSet::new(),
+            totals: None,
+        })
+    }
+
+    /// Calls `take` for each row with a ballot.
+    pub(super) fn each(
+        &self,
+        mut take: impl FnMut(&SheetRow) -> Result<(), FileFault>,
+    ) -> Result<SkippedRows, UncountableFile> {
+        let (mut rows, mut skipped, mut empty) = (self.sheet.rows(), SkippedRows::default(), 0);
+        let head = self.head.last_line();
+        while let Some(row) = rows.next_row()? {
+            if row.line() <= head
+                || is_comment(row)
+                || self.totals == Some(row.line())
+                || self.superseded.contains(&row.line())
+            {
+                continue;
+            }
+            if row.is_blank() {
+                empty += u64::from(row.width() > 1);
+            } else if self.head.rows.iter().any(|headings| repeats(headings, row)) {
+                skipped.repeated_head.get_or_insert(row.line());
+            } else if self.head.is_preview(row) {
+                skipped.previews += 1;
+            } else if !self.options.counts_unfinished && self.head.is_unfinished(row) {
+                skipped.unfinished += 1;
+            } else {
+                skipped.empty += std::mem::take(&mut empty);
+                let taken = match self.options.replacements.is_empty() {
+                    true => take(row),
+                    false => take(&row.mapped(|cell| self.options.replaced(cell))),
+                };
+                taken.map_err(|fault| fault.at(row.line()))?;
+            }
+        }
+        Ok(skipped)
+    }
+}
+
+impl SkippedRows {
+    pub(super) fn remarks(&self) -> impl Iterator<Item = String> {
+        let (previews, unfinished) = (self.previews, self.unfinished);
+        let all = [
+            self.repeated_head.map(|line| format!("Line {line} repeats the headings. Such rows are not counted.")),
+            (previews > 0).then(|| format!("Previews and tests of the form, which are not counted: {previews}.")),
+            (unfinished > 0).then(|| format!("Answers that were not submitted: {unfinished}. To count them, add --unfinished.")),
+        ];
+        all.into_iter().flatten()
+    }
+}
+
+fn repeats(headings: &SheetRow, row: &SheetRow) -> bool {
+    // A joined file can also repeat its byte order mark.
+    let cells = row.cells().map(|cell| cell.trim_start_matches('\u{feff}'));
+    headings.cells().zip(cells).all(|(heading, cell)| heading == cell)
+        && row.filled() == headings.filled()
+        // Below headings that are only numbers, the same numbers are a ballot.
+        && row.cells().any(|cell| cell.contains(char::is_alphabetic))
+}
+
+fn is_comment(row: &SheetRow) -> bool {
+    row.cell(0).starts_with("# ") && row.filled() == 1
+}

@@ -1,0 +1,155 @@
+//! Tables with a column for each candidate, and numbers of which the highest is the best.
+
+use aegis_ledger::count::{OptionNo, Weight};
+use aegis_spreadsheets::SheetRow;
+use num_bigint::BigUint;
+
+use super::column::{Column, ColumnRole, is_unranked};
+use super::heading::bracketed;
+use super::questions::unclear;
+use super::scale::speaks_of_scores;
+use super::survey::ElectionTable;
+use crate::amount::amount;
+use crate::ballots::{Ballots, MarkedRank};
+use crate::fault::{FileFault, quoted};
+
+/// Refuses to read ranks where a title, the headings or the cells' labels speak of scores.
+pub(super) fn check_words(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
+    // One candidate can be called `Five Stars`.
+    let questions = columns.iter().map(|column| {
+        bracketed(&column.heading).map_or(column.heading.as_str(), |(question, _)| question)
+    });
+    let heading = questions
+        .clone()
+        .next()
+        .filter(|_| questions.clone().all(speaks_of_scores));
+    let labels = columns.iter().flat_map(|column| &column.examples);
+    let mut others = labels.chain([&table.source.title]).map(String::as_str);
+    match heading.or_else(|| others.find(|text| speaks_of_scores(text))) {
+        Some(text) => Err(FileFault::Scores {
+            evidence: format!("the file says {:?}", quoted(text.trim())),
+        }),
+        None => Ok(()),
+    }
+}
+
+/// Refuses to read ranks if many ballots have numbers above the number of candidates, in at least so many columns.
+pub(super) fn check_numbers(
+    table: &ElectionTable<'_>,
+    columns: &[&Column],
+    least: usize,
+) -> Result<(), FileFault> {
+    let ignored = table
+        .columns
+        .iter()
+        .filter(|column| column.role == ColumnRole::Ignored && column.numbers > column.texts);
+    let candidates = (columns.len() + ignored.count()) as u64;
+    let high = columns.iter().filter(|column| {
+        column
+            .greatest
+            .as_ref()
+            .is_some_and(|(rank, _)| *rank > candidates)
+    });
+    let greatest = table.sample.iter().filter_map(|row| {
+        columns
+            .iter()
+            .filter_map(|it| it.rank(row.cell(it.at)))
+            .max()
+    });
+    let (ballots, above) = greatest.fold((0, 0), |(all, above), rank| {
+        (all + 1, above + usize::from(rank > candidates))
+    });
+    match high.count() >= least && above >= ballots.min(2) && above * 5 >= ballots {
+        true => Err(FileFault::Scores {
+            evidence: format!(
+                "many ballots have numbers above {candidates}, the number of candidates"
+            ),
+        }),
+        false => Ok(()),
+    }
+}
+
+/// Refuses a column of numbers that are on another scale than the others, such as an age, or that count the rows.
+pub(super) fn check_scale(columns: &[&Column]) -> Result<(), FileFault> {
+    let greatest = |column: &Column| column.greatest.as_ref().map_or(0, |(number, _)| *number);
+    let mut sorted: Vec<_> = columns.iter().map(|column| greatest(column)).collect();
+    sorted.sort_unstable();
+    let usual = sorted[(sorted.len() - 1) / 2].max(5);
+    let is_other = |column: &&&Column| {
+        (greatest(column) / 2 > usual) || (column.is_serial() && column.numbers > 4)
+    };
+    let mut open = columns
+        .iter()
+        .filter(|column| column.role == ColumnRole::Open);
+    open.find(is_other)
+        .map_or(Ok(()), |column| Err(unclear(column)))
+}
+
+/// Orders the candidates of a row by their scores. A 0 is like an empty cell, unless there are lower scores.
+pub(super) fn order(
+    row: &SheetRow,
+    columns: &[&Column],
+    ranks: &mut Vec<MarkedRank>,
+) -> Result<(), FileFault> {
+    let mut scores = Vec::with_capacity(columns.len());
+    for (option, column) in (0..).map(OptionNo).zip(columns) {
+        scores.extend(
+            column
+                .score(row.cell(column.at))?
+                .map(|score| (score, option)),
+        );
+    }
+    if scores.iter().all(|(score, _)| *score >= 0.0) {
+        scores.retain(|(score, _)| *score > 0.0);
+    }
+    scores.sort_unstable_by(|a, b| b.0.total_cmp(&a.0));
+    let equal = scores.chunk_by(|a, b| a.0.total_cmp(&b.0).is_eq());
+    ranks.clear();
+    ranks.extend(equal.map(|equal| {
+        equal
+            .iter()
+            .map(|(_, option)| *option)
+            .collect::<MarkedRank>()
+    }));
+    Ok(())
+}
+
+/// Divides the weight of a row among its candidates. Each part is rounded down to nine decimals.
+pub(super) fn divide(
+    row: &SheetRow,
+    columns: &[&Column],
+    mut voters: Weight,
+    ballots: &mut Ballots,
+) -> Result<(), FileFault> {
+    let mut parts = Vec::new();
+    for (option, column) in (0..).map(OptionNo).zip(columns) {
+        let cell = row.cell(column.at);
+        let part = if is_unranked(cell) {
+            0
+        } else {
+            amount("a share", cell, None)?
+        };
+        parts.extend((part > 0).then_some((option, part)));
+    }
+    let (power, whole) = (
+        voters.power,
+        parts.iter().map(|(_, part)| part).sum::<u128>(),
+    );
+    if parts.is_empty() {
+        ballots.cast(voters, &[]);
+    }
+    for (option, part) in parts {
+        let power = (BigUint::from(power) * part / whole)
+            .try_into()
+            .expect("a part is at most the whole");
+        // The voters count once, with their first part.
+        ballots.cast(
+            Weight {
+                power,
+                heads: std::mem::take(&mut voters.heads),
+            },
+            &[option.into()],
+        );
+    }
+    Ok(())
+}
