@@ -1,6 +1,6 @@
 // The client, which reads, votes, proposes, and requests and answers approvals.
 
-import { Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved } from './errors.js';
+import { Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
 import { agreed, approvers, isCounted, verify, walk } from './verifying.js';
@@ -12,6 +12,7 @@ const NEWS_S = 10;
 const PAUSE_S = 0.5;
 const DAY_S = 86_400;
 const NOT_APPROVED = ['rejected', 'no_quorum', 'no_consensus', 'expired', 'cancelled'];
+const UNDECIDED = ['draft', 'review', 'voting', 'halted', 'escalated'];
 // A short code has the first five groups of a ballot's code.
 const SHORT_CODE_CHARS = 24;
 // The longest pause before a body is signed again. It doubles with each attempt, up to a second.
@@ -38,12 +39,19 @@ const CONFIDENCE_THRESHOLD = 0.67;
 const THRESHOLD_ROUNDS_MAX = 3;
 // The first level of a cluster that knows seats and the other settings of the count.
 const COUNTING_LEVEL = 6;
+// With `confidence_weighted`, a vote costs reputation if its reason is shorter; so does certainty with the second.
+const REASON_CHARS_MIN = 20;
+const SURE_REASON_CHARS_MIN = 50;
+// The cluster keeps the `jti` of a refused request too, so a name has several.
+const ATTEMPTS_MAX = 20;
 // An erased document has this member, and no longer has the digest that was certified.
 const ERASED_TITLE = '"title":"(erased)"';
 
 const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
 const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
   + 'rule out that the node can read your choice, give the client a `genesis` document that names a committee';
+const NO_COMMITTEE = "this cluster has no committee, so nothing proves its decisions; to take the nodes' word, create the "
+  + 'client with acceptUncertified: true';
 
 /** @typedef {Record<string, any>} Members */
 /** @typedef {import('./errors.js').Request} Request */
@@ -67,6 +75,11 @@ const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked again
  */
 
 /**
+ * The agents who have approved. If `isProved` is false, that is only the word of a node.
+ * @typedef {string[] & { isProved: boolean }} Approvers
+ */
+
+/**
  * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
  * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
  * must reach.
@@ -83,6 +96,34 @@ const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked again
 const now = () => Date.now() / 1000;
 /** @param {number} seconds */
 const sleep = (seconds) => new Promise((done) => { setTimeout(done, seconds * 1000); });
+
+/**
+ * Rejects as soon as the signal is aborted. Only for steps that change nothing.
+ * @template T
+ * @param {Promise<T>} step
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<T>}
+ */
+const unlessAborted = (step, signal) => new Promise((resolve, reject) => {
+  const abort = () => reject(signal?.reason);
+  signal?.addEventListener('abort', abort);
+  step.then(resolve, reject).finally(() => signal?.removeEventListener('abort', abort));
+  signal?.throwIfAborted();
+});
+
+/**
+ * Returns whether a document that a node has sent asks for the wanted action, and asks the wanted approvers.
+ * @param {Members} found
+ * @param {Members} wanted
+ */
+function isRequestFor(found, wanted) {
+  // The cluster compares a request with its rule, whose approvers can change.
+  const parts = (/** @type {Members} */ { type, metadata, content, electorate }) => canonical(
+    [type, metadata?.name ?? null, content.requester, content.action, metadata?.aegis?.rule?.name ?? electorate],
+  );
+  const share = (/** @type {Members} */ { quorum }) => `${quorum}`.split('/').map(Number).reduce((part, whole) => part / whole);
+  return parts(found) === parts(wanted) && (Boolean(wanted.metadata.aegis?.rule) || share(found) >= share(wanted));
+}
 
 const drawSalt = () => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
@@ -136,7 +177,8 @@ const withSaltOf = (earlier, document) => {
  * `endpoints` are nodes like `http://127.0.0.1:8003`, as an array or separated by commas. `genesis` is the text of
  * the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents signatures
  * for another cluster. `timeoutS` is the time in which one of the nodes must answer; with 0 each node is asked once.
- * `fetch` replaces the function that sends requests.
+ * With `acceptUncertified`, the nodes of a cluster without a committee are believed. `fetch` replaces the function that
+ * sends requests.
  */
 export class Client {
   /** @type {string[]} */
@@ -154,7 +196,7 @@ export class Client {
    * @param {string} [agent]
    * @param {Key} [key]
    * @param {{
-   *   genesis?: string, token?: string, timeoutS?: number,
+   *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean,
    *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
    * }} [options]
    */
@@ -164,6 +206,7 @@ export class Client {
     this.key = key;
     this.genesis = genesis;
     this.timeoutS = timeoutS;
+    this.acceptUncertified = options.acceptUncertified ?? false;
     this.#fetch = options.fetch ?? ((url, request) => fetch(url, request));
     this.#nodes = listed(endpoints).map((endpoint) => endpoint.replace(/(\/api\/v1\/consensus)?\/*$/, ''));
     for (const node of this.#nodes) {
@@ -240,26 +283,20 @@ export class Client {
    * Waits for the decision on a proposal, and verifies it. An approval can be appealed until `final_after`.
    * @param {string} proposal
    * @param {number} withinS
+   * @param {{ signal?: AbortSignal }} [options]
    * @returns {Promise<Decision>}
    */
-  async wait(proposal, withinS) {
+  async wait(proposal, withinS, { signal } = {}) {
     const end = now() + withinS;
     for (;;) {
-      try {
-        const decision = await this.#decision(proposal);
-        // After these decisions another round follows automatically.
-        if (!('next_round' in decision.statement) && decision.statement.outcome !== 'contested') {
-          return decision;
-        }
-      } catch (error) {
-        if (!(error instanceof Refused) || error.code !== 'not_certified') {
-          throw error;
-        }
+      const decision = await unlessAborted(this.#lastDecision(proposal), signal);
+      if (decision) {
+        return decision;
       }
       if (now() > end) {
         throw new Undecided(`${proposal} was not decided within ${withinS} s`);
       }
-      await sleep(PAUSE_S);
+      await unlessAborted(sleep(PAUSE_S), signal);
     }
   }
 
@@ -294,7 +331,8 @@ export class Client {
    * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
    * depending on the method (options with the same rank are in an array of their own); or the credits for each
    * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-   * reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+   * reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or 0.99 in that case.
+   * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
    * @overload
    * @param {Proposal} proposal
    * @param {Answer} answer
@@ -323,12 +361,12 @@ export class Client {
    * @param {{ reason?: string, confidence?: number, secret?: boolean }} [options]
    * @returns {Promise<string | Receipt>}
    */
-  async vote(proposal, answer, { reason, confidence = 1, secret = false } = {}) {
+  async vote(proposal, answer, { reason, confidence: given, secret = false } = {}) {
     if (!proposal.ballot) {
       throw new TypeError("pass what `read` returns: vote(await read('prop_1'), 'for')");
     }
     if (proposal.terms.joint_key) {
-      if (reason !== undefined || confidence !== 1) {
+      if (reason !== undefined || (given ?? 1) !== 1) {
         throw new TypeError('this vote is secret, so leave out `reason` and `confidence`');
       }
       const { encrypted, code } = await encryptAnswer(proposal, this.agent, answer);
@@ -341,6 +379,12 @@ export class Client {
     }
     if (secret) {
       throw new Mismatch(`the node shows ${proposal.id} as an open vote, so nothing was signed`);
+    }
+    const isWeighed = proposal.terms.method === 'confidence_weighted';
+    const { length } = [...(reason ?? '').trim()];
+    const confidence = given ?? (isWeighed && length < SURE_REASON_CHARS_MIN ? 0.99 : 1);
+    if (isWeighed && length < REASON_CHARS_MIN) {
+      console.warn(`in this vote, a reason below ${REASON_CHARS_MIN} characters costs reputation`);
     }
     const several = SEVERAL[proposal.terms.method];
     const said = typeof answer === 'string' && !SIDES.includes(answer) && several ? [answer] : answer;
@@ -413,15 +457,18 @@ export class Client {
    * Asks people or agents to approve exactly this action, for a single use.
    *
    * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
+   *
+   * All calls with the same `name` return the same request, also after a crash. To find it, they read this agent's
+   * requests of the last `lookbackS` seconds. The same name with another action throws a `RangeError`.
    * @param {string} title
    * @param {Members} action
    * @param {string | readonly string[]} [of]
    * @param {number} [need]
    * @param {number} [withinS]
-   * @param {{ reason?: string, rule?: string }} [options]
+   * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number }} [options]
    * @returns {Promise<Asked>}
    */
-  async askApproval(title, action, of = [], need = 0, withinS = 1800, { reason = '', rule = '' } = {}) {
+  async askApproval(title, action, of = [], need = 0, withinS = 1800, { reason = '', rule = '', name = '', lookbackS = Infinity } = {}) {
     const electorate = of.length ? listed(of) : [];
     const { size } = new Set(electorate);
     if (rule && (size || need)) {
@@ -430,7 +477,12 @@ export class Client {
     if (!rule && (size < electorate.length || need < 1 || need > size)) {
       throw new RangeError(`${need} of ${size} cannot approve; name enough agents, each of them once`);
     }
-    this.#trusted();
+    if (!await this.#believesNodes()) {
+      this.#trusted();
+      if (!await this.#hasCommittee()) {
+        console.warn(NO_COMMITTEE);
+      }
+    }
     /** @type {Members} */
     let asked = { electorate, quorum: `${need}/${size}` };
     if (rule) {
@@ -441,52 +493,141 @@ export class Client {
         throw new Mismatch(`the node's answer is not a request under the rule ${rule}, so nobody was asked`);
       }
     }
-    return this.#proposeInTier('/approvals', {
+    const document = {
       ...asked, type: 'approval', title, description: reason, voting_period_s: withinS,
       // Nobody else knows the random number, so the approval is valid for this run only.
       content: {
         requester: this.agent, run_sha256: await sha256(crypto.getRandomValues(new Uint8Array(32))), action,
       },
-    }, '');
+    };
+    return name
+      ? this.#askOnce({ ...document, metadata: { ...asked.metadata, name } }, lookbackS)
+      : this.#proposeInTier('/approvals', document, '');
+  }
+
+  /**
+   * @param {Members} document
+   * @param {number} lookbackS
+   * @returns {Promise<Asked>}
+   */
+  async #askOnce(document, lookbackS) {
+    const { name } = document.metadata;
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
+      const id = (await this.newestRequest((found) => found === name, lookbackS))?.proposal_id;
+      if (id) {
+        const text = await this.#read(pathOf(id, 'document'));
+        if (!isRequestFor(JSON.parse(text), document)) {
+          throw new RangeError(`${id} has the name '${name}', but another action or other approvers`);
+        }
+        return { id, document: text };
+      }
+      try {
+        return await this.#proposeInTier('/approvals', document, await sha256(`approval/${name}/${attempt}`), false);
+      } catch (error) {
+        if (!(error instanceof Refused) || error.code !== 'idempotency_mismatch') {
+          throw error;
+        }
+      }
+    }
+    throw new RangeError(`too many requests with the name '${name}' were refused`);
+  }
+
+  /**
+   * Returns the proposal of this agent's newest request for approval whose name fits. It is one node's word.
+   * @param {(name: string) => boolean} fits
+   * @param {number} lookbackS
+   * @returns {Promise<Members | undefined>}
+   */
+  async newestRequest(fits, lookbackS) {
+    const own = `/proposals?type=approval&limit=200&author=${encodeURIComponent(this.agent)}`;
+    for await (const found of this.each(own, 'proposals')) {
+      if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
+        break;
+      }
+      if (typeof found.metadata?.name === 'string' && fits(found.metadata.name)) {
+        return found;
+      }
+    }
+    return undefined;
   }
 
   /**
    * Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only after that.
+   * If `signal` ends the wait, nothing is used.
    *
    * Every error means no. This includes `Unanswered`: the approval may be used up, so ask again.
    * @param {Asked} asked
-   * @returns {Promise<string[]>}
+   * @param {{ signal?: AbortSignal }} [options]
+   * @returns {Promise<Approvers>}
    */
-  async awaitApproval(asked) {
-    const end = now() + JSON.parse(asked.document).voting_period_s + this.timeoutS;
+  async awaitApproval(asked, { signal } = {}) {
+    await this.waitForApproval(asked, { signal });
+    return this.useApproval(asked, { signal });
+  }
+
+  /**
+   * Waits until a node shows an approval as given, and uses nothing. Throws `Pending` after `withinS`.
+   * @param {Asked} asked
+   * @param {{ withinS?: number, signal?: AbortSignal }} [options]
+   * @returns {Promise<void>}
+   */
+  async waitForApproval(asked, { withinS, signal } = {}) {
+    if (!this.acceptUncertified && !await this.#hasCommittee()) {
+      throw new Refused({ status: 409, code: 'not_certified', detail: NO_COMMITTEE });
+    }
+    const end = now() + (withinS ?? JSON.parse(asked.document).voting_period_s + this.timeoutS);
     // This must be less than the time that each node has to answer.
-    const newsS = Math.floor(Math.min(NEWS_S, this.timeoutS / (this.#nodes.length + 1)));
-    /** @type {Members} */
-    let approval = { status: 'pending' };
-    while (approval.status === 'pending') {
+    const newsS = Math.min(NEWS_S, this.timeoutS / (this.#nodes.length + 1));
+    while (!await unlessAborted(this.#isGiven(asked, Math.floor(Math.max(0, Math.min(newsS, end - now())))), signal)) {
       if (now() > end) {
-        throw new Undecided(`no node has shown a decision on ${asked.id}`);
+        throw new Pending(asked.id);
       }
-      try {
-        approval = await this.get(`/approvals/${asked.id}?wait=${newsS}s`);
-      } catch (error) {
-        if (!(error instanceof Unserved)) {
-          throw error;
-        }
-      }
-      if (approval.status === 'pending') {
-        await sleep(PAUSE_S);
-      }
+      await unlessAborted(sleep(PAUSE_S), signal);
     }
-    if (approval.status !== 'approved') {
-      throw new NotApproved(approval);
+  }
+
+  /**
+   * Returns whether an approval is given, or else still pending.
+   * @param {Asked} asked
+   * @param {number} waitS
+   */
+  async #isGiven({ id }, waitS) {
+    const approval = await this.get(`/approvals/${id}?wait=${waitS}s`).catch((error) => {
+      if (error instanceof Unserved) {
+        return { status: 'pending' };
+      }
+      throw error;
+    });
+    if (['pending', 'approved'].includes(approval.status)) {
+      return approval.status === 'approved';
     }
-    const approved = await this.#approved(asked);
+    const isCancelled = approval.status === 'refused' && (await this.get(`/proposals/${id}`)).status === 'cancelled';
+    throw new NotApproved(isCancelled && !approval.refused_by.length ? { ...approval, withdrawn: true } : approval);
+  }
+
+  /**
+   * Verifies an approval that was given, uses it up, and returns the agents who have approved.
+   * @param {Asked} asked
+   * @param {{ signal?: AbortSignal }} [options]
+   * @returns {Promise<Approvers>}
+   */
+  async useApproval(asked, { signal } = {}) {
+    const isProved = !await this.#believesNodes();
+    const approved = isProved ? await this.#approved(asked) : (await this.get(`/approvals/${asked.id}`)).approved_by.sort();
     const order = { aud: await this.#id(), command: 'execute', proposal: asked.id };
     // A dishonest node could let several machines begin, so one node more than may be dishonest must confirm.
-    const takers = Math.floor((JSON.parse(this.genesis).committee.length - 1) / 3) + 1;
+    const takers = isProved ? Math.floor((JSON.parse(this.genesis).committee.length - 1) / 3) + 1 : 1;
+    signal?.throwIfAborted();
     await this.#sendSigned(`/approvals/${asked.id}/use`, 'aegis-command+jws', order, {}, takers);
-    return approved;
+    return Object.defineProperty(approved, 'isProved', { value: isProved });
+  }
+
+  /**
+   * Withdraws a request, so that nobody needs to answer it and nobody can use it.
+   * @param {Asked} asked
+   */
+  async withdraw({ id }) {
+    await this.step(id, 'cancel');
   }
 
   /**
@@ -739,18 +880,19 @@ export class Client {
    * @param {string} path
    * @param {Members} members
    * @param {string} name
+   * @param {boolean} [finds]
    * @returns {Promise<Asked>}
    */
-  async #proposeInTier(path, members, name) {
+  async #proposeInTier(path, members, name, finds = true) {
     const document = await this.#written(members);
     try {
-      return { id: await this.#propose(path, document, name), document };
+      return { id: await this.#propose(path, document, name, finds), document };
     } catch (error) {
       const raised = error instanceof Refused ? withTier(document, error.problem.tier?.needs ?? {}) : document;
       if (raised === document) {
         throw error;
       }
-      return { id: await this.#propose(path, raised, name && await sha256(`${name}/tier`)), document: raised };
+      return { id: await this.#propose(path, raised, name && await sha256(`${name}/tier`), finds), document: raised };
     }
   }
 
@@ -758,16 +900,17 @@ export class Client {
    * @param {string} path
    * @param {string} document
    * @param {string} name
+   * @param {boolean} [finds] whether to return an earlier proposal that has this name and this document
    * @returns {Promise<string>}
    */
-  async #propose(path, document, name) {
+  async #propose(path, document, name, finds = true) {
     const digest = await sha256(document);
     const claims = { aud: await this.#id(), digest, ...(name ? { jti: name } : {}) };
     const body = `${document.slice(0, -1)},"signature":"${await this.#sign('aegis-proposal+jws', claims)}"}`;
     try {
       return (await this.send({ method: 'POST', path, body })).proposal_id;
     } catch (error) {
-      if (name && error instanceof Refused && error.code === 'idempotency_mismatch') {
+      if (name && finds && error instanceof Refused && error.code === 'idempotency_mismatch') {
         const own = `/proposals?author=${encodeURIComponent(this.agent)}`;
         for await (const proposal of this.each(own, 'proposals')) {
           const raised = withTier(document, { category: proposal.category, absent: proposal.counting?.absent });
@@ -795,6 +938,49 @@ export class Client {
       throw new TypeError('to verify decisions, the client needs the genesis document from somebody you trust');
     }
     return this.genesis;
+  }
+
+  /** If the genesis document names a committee, no node can deny it. */
+  async #hasCommittee() {
+    return this.#knowsCommittee() || Boolean((await this.get('/status')).committee);
+  }
+
+  async #believesNodes() {
+    return this.acceptUncertified && !await this.#hasCommittee();
+  }
+
+  /**
+   * Returns the decision after which no further round follows, if there is one yet.
+   * @param {string} proposal
+   * @returns {Promise<Decision | undefined>}
+   */
+  async #lastDecision(proposal) {
+    try {
+      const decision = await this.#decision(proposal);
+      return 'next_round' in decision.statement || decision.statement.outcome === 'contested' ? undefined : decision;
+    } catch (error) {
+      if (!(error instanceof Refused) || error.code !== 'not_certified') {
+        throw error;
+      }
+      return await this.#hasCommittee() ? undefined : this.#unprovedDecision(proposal);
+    }
+  }
+
+  /**
+   * @param {string} proposal
+   * @returns {Promise<Decision | undefined>}
+   */
+  async #unprovedDecision(proposal) {
+    if (!this.acceptUncertified) {
+      throw new Undecided(NO_COMMITTEE);
+    }
+    const found = await this.get(`/proposals/${encodeURIComponent(proposal)}`);
+    return UNDECIDED.includes(found.status) ? undefined : {
+      certificate: '',
+      statement: { proposal, outcome: found.outcome ?? found.status, unproved: true },
+      document: await this.get(pathOf(proposal, 'document')),
+      result: found.voting_opened_at ? (await this.get(pathOf(proposal, 'results'))).full_result : undefined,
+    };
   }
 
   /**

@@ -348,8 +348,10 @@ export class SharedState {
    * @param {string} name
    * @param {unknown} value
    */
-  set(name, value) {
-    return this.#change(name, { set: value });
+  async set(name, value) {
+    // With this time, the write never replaces a later one if it is sent again. Older nodes give none.
+    const { write_time_ms: time } = await this.#member.get(sharedPathOf(name));
+    return this.#change(name, { set: value, ...(time !== undefined && { time_ms: time }) });
   }
 
   /** @param {string} name */

@@ -74,7 +74,16 @@ export class Undecided extends AegisError {
   get name() { return 'Undecided'; }
 }
 
-/** An approval was refused or used before, or too few people answered. `approval` has their answers and reasons. */
+/** The request `id` still waits for its approvers. It stays open. */
+export class Pending extends Undecided {
+  /** @param {string} id */
+  constructor(id) {
+    super(`no node has shown a decision on ${id}`);
+    this.id = id;
+  }
+}
+
+/** An approval was refused, withdrawn or used before, or too few people answered. `approval` has their answers and reasons. */
 export class NotApproved extends AegisError {
   get name() { return 'NotApproved'; }
 
@@ -84,7 +93,8 @@ export class NotApproved extends AegisError {
     const reasons = approval.reasons ?? {};
     const named = (approval.refused_by ?? []).map((/** @type {string} */ who) => (reasons[who] ? `${who} (${reasons[who]})` : who));
     const [refused, silent] = [named, approval.awaits ?? []].map((who) => who.join(', '));
-    const why = refused ? `refused by ${refused}` : `too few answered in time; no answer from ${silent}`;
+    const unanswered = refused ? `refused by ${refused}` : `too few answered in time; no answer from ${silent}`;
+    const why = approval.withdrawn ? 'it was withdrawn' : unanswered;
     // The people of a signer can also decide by a vote. Then this is its proposal.
     const voted = approval.proposal_id && `${approval.proposal_id} has the status ${approval.status}`;
     super(voted || (approval.status === 'used' ? 'it was used before' : why));

@@ -1,5 +1,6 @@
 // A client for Aegis clusters, which takes part in decisions and verifies them.
 
+/** @typedef {import('./client.js').Approvers} Approvers */
 /** @typedef {import('./client.js').Asked} Asked */
 /** @typedef {import('./client.js').Proposal} Proposal */
 /** @typedef {import('./client.js').Receipt} Receipt */
@@ -9,8 +10,9 @@
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
 export {
-  AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved,
+  AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved,
 } from './errors.js';
 export { follow } from './events.js';
+export { requiresApproval } from './guard.js';
 export { Key } from './signing.js';
 export { verify } from './verifying.js';

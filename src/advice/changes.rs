@@ -22,9 +22,9 @@ pub(crate) fn last_approved<'h>(
 ) -> Option<(&'h ComparedProposal, CommonPart)> {
     let alike = history.accepted().filter_map(|other| {
         let has_same_rule = subject.rule().is_some() && subject.rule() == other.rule();
-        let common = match subject.program() {
+        let common = match subject.callee() {
             _ if !subject.is_approval() || subject.signer() != other.signer() => return None,
-            Some(program) if other.program() == Some(program) => CommonPart::Program,
+            Some(program) if other.callee() == Some(program) => CommonPart::Program,
             _ if has_same_rule => CommonPart::Rule,
             None if subject.content().names().eq(other.content().names()) => CommonPart::Fields,
             _ => return None,

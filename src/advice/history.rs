@@ -93,8 +93,19 @@ impl ComparedProposal {
 
     /// Returns the program, if this is the approval of a command.
     pub(crate) fn program(&self) -> Option<&str> {
-        let program = self.content().at(&["program"]).as_text();
-        program.filter(|_| self.is_approval())
+        self.text_of_action("program")
+    }
+
+    /// Returns the program, or the tool of a call.
+    pub(crate) fn callee(&self) -> Option<&str> {
+        self.program().or_else(|| self.text_of_action("tool"))
+    }
+
+    fn text_of_action(&self, name: &str) -> Option<&str> {
+        self.content()
+            .at(&[name])
+            .as_text()
+            .filter(|_| self.is_approval())
     }
 
     /// Returns the name of the approval rule that the request follows.

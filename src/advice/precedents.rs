@@ -7,6 +7,7 @@ use aegis_answers::advice::{AppealState, Precedent, PrecedentReport, ReportedRes
 use aegis_ledger::{Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Status, query};
 
 use crate::history::{ComparedProposal, SpaceHistory};
+use crate::json::JsonTree;
 use crate::similarity::{WordBag, ranked};
 
 pub(crate) const PRECEDENTS_MAX: usize = 3;
@@ -28,6 +29,8 @@ fn words(proposal: &ComparedProposal) -> WordBag {
     let mut bag = WordBag::default();
     let parts = if proposal.program().is_some() {
         vec![content.at(&["program"]), content.at(&["arguments"])]
+    } else if proposal.callee().is_some() && *content.at(&["arguments"]) != JsonTree::Null {
+        vec![content.at(&["tool"]), content.at(&["arguments"])]
     } else if proposal.is_approval() {
         content.names().for_each(|name| bag.add(name));
         vec![content]

@@ -7,7 +7,7 @@ mod terms;
 use aegis_answers::advice::{AdviceWarning, ReportedResult, WarningKind};
 use aegis_ledger::{Archive, ArchiveError, LedgerTime, Outcome, query};
 
-use crate::history::{ComparedProposal, SpaceHistory};
+use crate::history::{ComparedProposal, SpaceHistory, approved_by};
 use crate::json::quoted;
 use crate::precedents::{PRECEDENTS_MAX, Rollbacks, precedent};
 use list::WarningList;
@@ -81,7 +81,19 @@ impl WarningChecks<'_> {
             return Ok(false);
         }
         // A request also ends as rejected if nobody answers it.
-        let request = query::approval(self.archive, other.no())?;
-        Ok(request.is_none_or(|request| !request.refused_by.is_empty()))
+        let Some(request) = query::approval(self.archive, other.no())? else {
+            return Ok(true);
+        };
+        // A refusal no longer warns once its author has approved a similar request.
+        let mut refusing = request.refused_by;
+        for later in self
+            .similar
+            .iter()
+            .filter(|it| it.no() > other.no() && it.is_approved())
+        {
+            let approving = approved_by(self.archive, later.no())?;
+            refusing.retain(|id| !approving.contains(id));
+        }
+        Ok(!refusing.is_empty())
     }
 }

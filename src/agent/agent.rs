@@ -1,27 +1,27 @@
 //! The MCP tools with which a model acts as an agent.
 
+mod asking;
+mod waiting;
+
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
-use aegis_answers::{Target, Time, exact_json, may_be_rounded, rounded_number};
+use aegis_answers::{Target, Time, may_be_rounded, rounded_number};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::encryption::{self, CommitteeSource};
-use aegis_client::follow::{self, EventFollower};
 use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
-use aegis_client::{
-    ApprovalRequest, CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering, trusted,
-};
+use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
-use aegis_gate::{RequiredApprovals, TrustedFiles, use_up};
-use aegis_ledger::query::ApprovalStatus;
+use aegis_gate::TrustedFiles;
 use aegis_ledger::{
-    AgentId, BallotAnswer, Choice, CountingSettings, Outcome, Principal, ProposalNo, ProposalType,
-    Standing, Status, TieRule,
+    AgentId, BallotAnswer, Choice, CountingSettings, Method, ProposalNo, ProposalType, Standing,
+    Status, TieRule,
 };
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
@@ -31,26 +31,22 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 use tokio::sync::OnceCell;
-use tokio::time::{Instant, timeout_at};
+use uuid::Uuid;
 
 use super::arguments::{self, unquote};
 use super::drafts::{DraftAction, DraftLookup, SharedAction};
 use super::reading;
-use super::run::{self, ModelRun};
 use super::tools::{
-    ApprovalAnswer, ApprovalArguments, Awaited, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions,
-    NewProposal, Nothing, Use, Vote, schema,
+    ApprovalAnswer, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions, NewProposal, Nothing, Vote,
+    schema, strict,
 };
 use super::views;
 use crate::error::{AgentError, wrong};
 
-/// The default wait for a decision. Most MCP clients wait longer than this for a tool.
-const WAIT: Duration = Duration::from_secs(45);
-const WAIT_MAX: Duration = Duration::from_secs(300);
 /// The longest wait for the certificate of a receipt.
 const RECEIPT_PATIENCE: Duration = Duration::from_secs(30);
-/// The default time that approvers have to answer, in seconds.
-const WITHIN_S: u64 = 1_800;
+/// With `confidence_weighted`, a confidence of 1 counts against a voter whose reason has fewer characters.
+const SURE_REASON_CHARS_MIN: usize = 50;
 /// The most open proposals that are checked for whether the agent still has to vote.
 const OPEN_MAX: usize = 50;
 /// The fields of a proposal document that are not strings.
@@ -74,6 +70,7 @@ pub struct ModelAgent {
     pub key: SecretKey,
     pub orderer: CommandKeys,
     pub powers: ModelPermissions,
+    pub has_strict_schemas: bool,
     pub trust: TrustedFiles,
     /// Converts a call of one of [`READ_TOOLS`] to the path and query of a request.
     pub tool_request: fn(&str, &Map<String, Value>) -> Result<String, String>,
@@ -91,6 +88,8 @@ pub struct ModelSession {
     admitted: OnceCell<()>,
     /// The approvals that the model has read: a digest of their content for each id.
     shown: Mutex<BTreeMap<ProposalNo, Digest>>,
+    /// The longest wait that the client accepts, or 0 while it has given up on none.
+    wait_max_s: AtomicU64,
 }
 
 impl Tools for ModelAgent {
@@ -99,7 +98,22 @@ impl Tools for ModelAgent {
     }
 
     fn tools(&self) -> Vec<Tool> {
-        self.powers.tools()
+        let tools = self.powers.tools().into_iter();
+        tools
+            .map(|tool| {
+                if self.has_strict_schemas {
+                    strict(tool)
+                } else {
+                    tool
+                }
+            })
+            .collect()
+    }
+
+    fn cancelled(&self, name: &str, after: Duration) {
+        if name == "wait_for_decision" {
+            self.shorten_waits(after);
+        }
     }
 
     fn has(&self, name: &str) -> bool {
@@ -165,12 +179,13 @@ impl ModelAgent {
             }
             "wait_for_decision" => self.wait(read(name, arguments)?).await,
             "request_approval" => self.ask(read(name, arguments)?).await,
+            "withdraw_approval" => self.withdraw(&read(name, arguments)?).await,
             "vote" => self.vote(read(name, arguments)?).await,
             "answer_approval" => self.answer(read(name, arguments)?).await,
             "propose" => {
                 let proposal: NewProposal = read(name, arguments)?;
                 Ok(self
-                    .submit(&proposal.document().map_err(wrong)?.to_string())
+                    .submit(&proposal.document().map_err(wrong)?.to_string(), None)
                     .await?)
             }
             "look_up" => {
@@ -198,7 +213,8 @@ impl ModelAgent {
             // The remaining tool takes a complete proposal document.
             _ => {
                 unquote(&mut arguments, &STRUCTURED);
-                self.submit(&Value::Object(arguments).to_string()).await
+                self.submit(&Value::Object(arguments).to_string(), None)
+                    .await
             }
         }
     }
@@ -232,14 +248,19 @@ impl ModelAgent {
         }
     }
 
-    async fn submit(&self, document: &str) -> Result<Value, AgentError> {
+    async fn submit(&self, document: &str, jti: Option<&str>) -> Result<Value, AgentError> {
         let document = document_of(&self.client, Some(&self.id), document).await?;
-        let answer = match self.client.submit_signed(&document, self.signer()).await {
+        let jti = jti.map_or_else(|| Uuid::new_v4().simple().to_string(), str::to_owned);
+        let answer = match self
+            .client
+            .submit_named(&document, self.signer(), jti.clone())
+            .await
+        {
             Ok(answer) => answer,
             Err(error) => {
                 let tiered = TieredDocument::after(&self.client, error, &document).await?;
                 self.client
-                    .submit_signed(&tiered.text, self.signer())
+                    .submit_named(&tiered.text, self.signer(), jti + "/tier")
                     .await?
             }
         };
@@ -335,169 +356,6 @@ impl ModelAgent {
         Ok(cast.iter().all(|cast| cast.round != ballot.form.round))
     }
 
-    async fn wait(&self, awaited: Awaited) -> Result<Value, AgentError> {
-        let seconds = awaited.seconds.map(Duration::from_secs);
-        let end = Instant::now() + seconds.unwrap_or(WAIT).min(WAIT_MAX);
-        if let Some(approval) = self.approval(&awaited.id).await? {
-            let approval = self.wait_for_approval(approval, end).await?;
-            let mut answer = self.show(&approval);
-            answer["decided"] = json!(approval.status != ApprovalStatus::Pending);
-            let is_approved = matches!(
-                approval.status.known(),
-                Some(ApprovalStatus::Approved | ApprovalStatus::Used)
-            );
-            let certified = self
-                .add_proof(&mut answer, &awaited.id, is_approved)
-                .await?;
-            answer["approved"] =
-                json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
-            answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
-            return Ok(answer);
-        }
-        let has_committee = self
-            .client
-            .has_committee(&self.client.genesis().await?)
-            .await?;
-        // The position in the events is read before the proposal, so that no event in between is missed.
-        let from = follow::now(&self.client).await?;
-        let mut news = EventFollower::new(&self.client, from).about(&awaited.id);
-        loop {
-            let answer = self.client.results(&awaited.id).await?;
-            let is_open = answer.results.status.known().is_some_and(Status::is_active);
-            let is_decided = answer.certified || (!has_committee && !is_open);
-            let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
-            if is_decided || !has_time {
-                let results: Value = answer.raw.read()?;
-                let mut shown = json!({"decided": is_decided, "results": results});
-                self.add_proof(&mut shown, &awaited.id, answer.certified)
-                    .await?;
-                return Ok(shown);
-            }
-        }
-    }
-
-    /// Adds the certified outcome of a decision to an answer, if the trusted files can prove it, and marks the rest.
-    async fn add_proof(
-        &self,
-        answer: &mut Value,
-        id: &str,
-        is_decided: bool,
-    ) -> Result<Option<Outcome>, AgentError> {
-        let TrustedFiles {
-            genesis, foundings, ..
-        } = &self.trust;
-        let mut outcome = None;
-        if let Some(file) = genesis.as_deref().filter(|_| is_decided)
-            && trusted::liars_max(file, foundings)?.is_some()
-        {
-            let id = id
-                .parse()
-                .map_err(|error| wrong(format!("`id`: {error}")))?;
-            let source = CommitteeSource::read(Some(file), foundings)?;
-            outcome = match source.certified(&self.client, id, RECEIPT_PATIENCE).await {
-                Err(error) if error.is_unknown_committee() => None,
-                statement => Some(statement?.outcome),
-            };
-        }
-        answer["certified_outcome"] = json!(outcome.map(Outcome::as_str));
-        answer["unproved"] = json!("all other fields are the node's word");
-        Ok(outcome)
-    }
-
-    async fn wait_for_approval(
-        &self,
-        mut approval: ApprovalDetails,
-        end: Instant,
-    ) -> Result<ApprovalDetails, AgentError> {
-        while approval.status == ApprovalStatus::Pending {
-            let left = end.saturating_duration_since(Instant::now()).as_secs();
-            if left == 0 {
-                break;
-            }
-            let (id, wait) = (
-                approval.approval_id,
-                self.longest_wait.min(Duration::from_secs(left)),
-            );
-            approval = self.client.approval_on_change(id, wait).await?.value;
-        }
-        Ok(approval)
-    }
-
-    async fn ask(&self, request: ApprovalArguments) -> Result<Value, AgentError> {
-        // Checks first whether a receipt could be verified, so that nobody is asked for an approval that could not be
-        // used.
-        self.trust.begin(&self.client).await?;
-        let (asked, need, mut metadata) = match &request.rule {
-            Some(rule) if request.approvers.is_empty() && request.need.is_none() => {
-                let rule = rule
-                    .parse()
-                    .map_err(|error| wrong(format!("`rule`: {error}")))?;
-                let requester = Principal::Agent(self.id.clone());
-                let ruled = RequiredApprovals::under_rule(&self.client, &rule, &requester).await?;
-                let approvers = ruled.approvers.iter().map(ToString::to_string);
-                (approvers.collect(), ruled.need, ruled.metadata)
-            }
-            Some(_) => return Err(wrong("with `rule`, leave out `approvers` and `need`")),
-            None => {
-                let named = u64::try_from(request.approvers.len()).unwrap_or(u64::MAX);
-                let need = request.need.unwrap_or(named);
-                if named == 0 || need > named {
-                    let what = format!("`need` is {need}, but `approvers` names {named}");
-                    return Err(wrong(what));
-                }
-                let need = u32::try_from(need).map_err(wrong)?;
-                (request.approvers, need, json!({}))
-            }
-        };
-        let run = ModelRun::draw();
-        let asking = ApprovalRequest {
-            requester: self.id.as_str(),
-            title: &request.title,
-            reason: &request.reason,
-            action: &request.action,
-            approvers: &asked,
-            need,
-            within_s: request.within.unwrap_or(WITHIN_S),
-            run_sha256: run.sha256(&self.key),
-        };
-        let mut document = asking.document()?;
-        metadata["nonce"] = json!(run.nonce);
-        document["metadata"] = metadata;
-        self.submit(&document.to_string()).await
-    }
-
-    async fn use_approval(&self, arguments: Map<String, Value>) -> Result<Value, AgentError> {
-        let wanted: Use = read("use_approval", arguments)?;
-        self.admit().await?;
-        let id: ProposalNo = wanted
-            .id
-            .parse()
-            .map_err(|error| wrong(format!("`id`: {error}")))?;
-        let document = self.client.document(id).await?;
-        let digest = Digest::of(&document.body);
-        if !run::is_own(&document.body, self.id.as_str(), &self.key) {
-            return Err(wrong(format!(
-                "you have not requested {id} with request_approval, so you cannot use it"
-            )));
-        }
-        let approval = self.client.approval(id).await?;
-        if approval.status != ApprovalStatus::Approved {
-            return Err(wrong(format!(
-                "{id} is {}; do not carry out its action",
-                approval.status
-            )));
-        }
-        let trust = self.trust.begin(&self.client).await?;
-        if let Some(trust) = &trust {
-            trust
-                .check(&self.client, id, digest, RECEIPT_PATIENCE)
-                .await?;
-        }
-        use_up(&self.orderer, &self.client, trust.as_ref(), id).await?;
-        let document = exact_json(&String::from_utf8_lossy(&document.body)).map_err(wrong)?;
-        Ok(json!({"go": true, "action": document["content"]["action"]}))
-    }
-
     async fn vote(&self, vote: Vote) -> Result<Value, AgentError> {
         let ballot = CheckedBallotForm::read(&self.client, &vote.id).await?;
         if ballot.is_approval {
@@ -526,7 +384,17 @@ impl ModelAgent {
                 )));
             }
         }
-        let confidence = vote.confidence.unwrap_or(1.0).to_string();
+        let is_brief = vote
+            .reason
+            .as_deref()
+            .unwrap_or_default()
+            .trim()
+            .chars()
+            .count()
+            < SURE_REASON_CHARS_MIN;
+        let is_weighed = ballot.terms.method == Method::ConfidenceWeighted.as_str();
+        let usual = if is_weighed && is_brief { 0.99 } else { 1.0 };
+        let confidence = vote.confidence.unwrap_or(usual).to_string();
         let confidence = answer::parse_confidence(&confidence).map_err(of("confidence"))?;
         encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
         let trust = &self.trust;
@@ -613,14 +481,17 @@ impl NewProposal {
             title: self.title.clone(),
             description: self.description.as_ref().unwrap_or(&self.title).clone(),
             method: self.options.as_ref().map(|_| method.to_owned()),
-            counting: CountingSettings {
-                seats: self.seats.unwrap_or(1),
-                choose: self.choose,
-                tie: match self.undecided_tie {
-                    Some(true) => TieRule::Undecided,
-                    _ => TieRule::ById,
+            counting: match self.options {
+                None => CountingSettings::default(),
+                Some(_) => CountingSettings {
+                    seats: self.seats.unwrap_or(1),
+                    choose: self.choose,
+                    tie: match self.undecided_tie {
+                        Some(true) => TieRule::Undecided,
+                        _ => TieRule::ById,
+                    },
+                    ..CountingSettings::default()
                 },
-                ..CountingSettings::default()
             },
             threshold: threshold.transpose()?,
             electorate: self.voters.as_ref().map(|voters| json!(voters)),
@@ -662,6 +533,24 @@ fn read<T: DeserializeOwned>(tool: &str, arguments: Map<String, Value>) -> Resul
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_optional_argument_has_a_value_that_means_absent() {
+        let arguments = json!({"title": "Lunch", "description": "", "options": [], "method": "approval", "seats": 3,
+            "choose": 0, "undecided_tie": true, "threshold": "", "voters": [], "hours": 0});
+        let [strict, plain] = [arguments, json!({"title": "Lunch"})].map(|it| {
+            read::<NewProposal>("propose", it.as_object().unwrap().clone())
+                .unwrap()
+                .document()
+        });
+        assert_eq!(strict, plain);
+        for (given, expected) in [(-1, None), (0, Some(0.0))] {
+            let arguments =
+                json!({"id": "prop_1", "answer": "for", "confidence": given, "reason": ""});
+            let vote: Vote = read("vote", arguments.as_object().unwrap().clone()).unwrap();
+            assert_eq!((vote.confidence, vote.reason), (expected, None));
+        }
+    }
 
     #[test]
     fn a_model_proposes_an_election_with_labels() {

@@ -22,6 +22,9 @@ fn understood(
     let none = Map::new();
     let known = schema.get("properties").and_then(Value::as_object);
     let known = known.unwrap_or(&none);
+    let required = schema.get("required").and_then(Value::as_array);
+    let mut required = required.into_iter().flatten().filter_map(Value::as_str);
+    let is_required = |name: &str| required.clone().any(|it| it == name);
     let mut understood = Map::new();
     for (name, value) in arguments {
         let Some(property) = known.get(&name) else {
@@ -32,20 +35,29 @@ fn understood(
             };
             return Err(format!("there is no argument `{name}`; {names}"));
         };
-        if !value.is_null() {
+        if !value.is_null() && (is_required(&name) || !is_absent(&name, &value)) {
             let value =
                 meant(property, value).map_err(|wanted| format!("`{name}` must be {wanted}"))?;
             understood.insert(name, value);
         }
     }
-    let required = schema.get("required").and_then(Value::as_array);
-    let mut required = required.into_iter().flatten().filter_map(Value::as_str);
     match required.find(|name| !understood.contains_key(*name)) {
         Some(missing) => {
             let what = known[missing]["description"].as_str().unwrap_or_default();
             Err(format!("`{missing}` is missing: {what}"))
         }
         None => Ok(understood),
+    }
+}
+
+/// Strict modes make a model send every argument, so each optional one has a value that means "absent".
+fn is_absent(name: &str, value: &Value) -> bool {
+    match (name, value) {
+        ("old" | "text" | "value", _) => false,
+        ("confidence" | "seconds", value) => value.as_f64() == Some(-1.0),
+        (_, Value::String(text)) => text.is_empty(),
+        (_, Value::Array(items)) => items.is_empty(),
+        (_, value) => value.as_f64() == Some(0.0),
     }
 }
 

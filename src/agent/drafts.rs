@@ -59,9 +59,9 @@ pub(super) struct SharedAction {
     name: Option<String>,
     /// The whole number, the item, or the register's JSON value as text
     value: Option<String>,
-    /// For add: creates the object with this type if it does not exist
+    /// For add: creates the object if it does not exist, as a g_counter, pn_counter or or_set
     #[serde(rename = "type")]
-    #[schemars(with = "Option<String>", extend("enum" = ["g_counter", "pn_counter", "or_set"]))]
+    #[schemars(with = "Option<String>")]
     kind: Option<SharedType>,
 }
 

@@ -30,7 +30,8 @@ pub(super) struct ApprovalArguments {
     #[serde(default)]
     pub(super) reason: String,
     /// Exactly what will be done, with every important detail, in fields of your choice
-    #[schemars(extend("properties" = {"what": {"type": "string", "description": "What will be done"}}))]
+    #[schemars(extend("properties" = {"what": {"type": "string", "description": "What will be done"},
+        "details_json": {"type": "string", "description": "More fields, as the JSON text of an object"}}))]
     pub(super) action: Map<String, Value>,
     /// The ids of the approvers, never your own; `browse` lists agents
     #[serde(default)]
@@ -38,10 +39,11 @@ pub(super) struct ApprovalArguments {
     /// The rule that names the approvers, like production; then leave out `approvers` and `need`
     pub(super) rule: Option<String>,
     /// How many must approve; all if absent
-    #[schemars(range(min = 1))]
     pub(super) need: Option<u64>,
     /// How many seconds the approvers have to answer; 1800 if absent
     pub(super) within: Option<u64>,
+    /// Your name for this request; a repeat with the same name asks nobody again
+    pub(super) name: Option<String>,
 }
 
 /// The decision to wait for.
@@ -49,11 +51,12 @@ pub(super) struct ApprovalArguments {
 pub(super) struct Awaited {
     /// The proposal or approval, like prop_17
     pub(super) id: String,
-    /// How many seconds to wait, at most 300; 45 if absent. Many clients give up after 60
+    /// How many seconds to wait, at most 300; -1 for the default
+    #[schemars(with = "Option<i64>")]
     pub(super) seconds: Option<u64>,
 }
 
-/// The approval to use.
+/// The approval to use or to withdraw.
 #[derive(Debug, Deserialize, JsonSchema)]
 pub(super) struct Use {
     /// The approval, like prop_17
@@ -68,9 +71,10 @@ pub(super) struct Vote {
     /// `for`, `against` or `abstain`; with options, the one you choose, those you approve of (`a,b`), a ranking
     /// (`a>b=c`) or your credits (`a:9,b:1`)
     pub(super) answer: String,
-    /// Your confidence, from 0 to 1
+    /// Your confidence, from 0 to 1; -1 for none
     pub(super) confidence: Option<f64>,
-    /// Your reason, which is public
+    /// Your reason, which is public. With `confidence_weighted`, fewer than 20 characters cost reputation, and a confidence
+    /// of 0 or 1 needs 50
     pub(super) reason: Option<String>,
 }
 
@@ -98,10 +102,8 @@ pub(super) struct NewProposal {
     #[schemars(extend("enum" = ["plurality", "approval", "ranked_choice", "condorcet"]))]
     pub(super) method: Option<String>,
     /// How many options are elected; 1 if absent
-    #[schemars(range(min = 1))]
     pub(super) seats: Option<u32>,
     /// With approval: how many options a voter can choose
-    #[schemars(range(min = 1))]
     pub(super) choose: Option<u32>,
     /// Whether a tie between options decides nothing; otherwise the first id wins
     pub(super) undecided_tie: Option<bool>,
@@ -110,7 +112,6 @@ pub(super) struct NewProposal {
     /// The ids of the voters; everybody if absent
     pub(super) voters: Option<Vec<String>>,
     /// How many hours voting lasts
-    #[schemars(range(min = 1))]
     pub(super) hours: Option<u64>,
 }
 
@@ -139,7 +140,7 @@ const ANSWER_APPROVAL: &str = "answer_approval";
 pub(super) const DRAFT_TOOLS: [&str; 3] = ["read_draft", "change_draft", "shared"];
 
 /// Every tool, the most important ones first.
-static TOOLS: LazyLock<[Tool; 12]> = LazyLock::new(|| {
+static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
     let reads = || ToolAnnotations::new().read_only(true).open_world(false);
     let adds = || ToolAnnotations::new().destructive(false).open_world(false);
     [
@@ -153,13 +154,18 @@ static TOOLS: LazyLock<[Tool; 12]> = LazyLock::new(|| {
         tool::<Awaited>(
             "wait_for_decision",
             "Wait until an approval or a proposal is decided. If `decided` is false, there is no decision yet: call \
-             this tool again. An approval was given only if `approved` is true.",
+             this tool again. An approval was given only if `approved` is true. If `used` is true, do not act again.",
             reads(),
         ),
         tool::<Use>(
             "use_approval",
             "Use an approval that you have requested, right before you carry out its action. This works once. Only \
              if `go` is true in the answer, carry out exactly the returned action, once.",
+            adds(),
+        ),
+        tool::<Use>(
+            "withdraw_approval",
+            "Withdraw a request of yours that you no longer need.",
             adds(),
         ),
         tool::<Nothing>(
@@ -251,6 +257,26 @@ fn tool<T: JsonSchema + 'static>(
     let schema = schema.as_object().cloned().unwrap_or_default();
     let mut tool = Tool::new(name, description, schema);
     tool.annotations = Some(annotations);
+    tool
+}
+
+/// Makes every argument of a tool required, and allows no others, as OpenAI's strict mode demands. Gemini refuses that.
+pub(super) fn strict(mut tool: Tool) -> Tool {
+    fn close(schema: &mut Map<String, Value>) {
+        let Some(Value::Object(properties)) = schema.get_mut("properties") else {
+            return;
+        };
+        properties
+            .values_mut()
+            .filter_map(Value::as_object_mut)
+            .for_each(close);
+        let names = properties.keys().cloned().collect();
+        schema.extend([
+            ("required".to_owned(), names),
+            ("additionalProperties".to_owned(), false.into()),
+        ]);
+    }
+    close(Arc::make_mut(&mut tool.input_schema));
     tool
 }
 
@@ -357,6 +383,7 @@ mod tests {
                 "request_approval",
                 "wait_for_decision",
                 "use_approval",
+                "withdraw_approval",
                 "what_needs_me",
                 "propose",
                 "look_up",
@@ -365,7 +392,7 @@ mod tests {
         );
         let size = serde_json::to_vec(&DECIDING.tools()).unwrap().len();
         assert!(
-            size < 8_000,
+            size < 8_500,
             "the model reads {size} bytes of tool descriptions"
         );
         for name in ["list_agents", "read_results", "submit_proposal"] {

@@ -44,6 +44,9 @@ pub struct SharedObject {
     pub value: Value,
     /// The version of this answer. Send it as `after` to wait for a change.
     pub version: String,
+    /// Only for a register: the `time_ms` for your next write.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub write_time_ms: Option<u64>,
     /// Only after a write: the number of nodes that are known to have it on disk.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub copies: Option<usize>,
@@ -101,6 +104,10 @@ pub struct SharedChangeRequest {
     /// The new value of a register. It can be null.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
     pub set: Option<Value>,
+    /// With `set`: the `write_time_ms` that you have just read. The write then never replaces a later one, however late it
+    /// is sent again. Without it, the write gets the time at which it arrives.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub time_ms: Option<u64>,
 }
 
 /// Reads `null` as a value, and not as an absent field.

@@ -4,11 +4,15 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use aegis_answers::approvals::{self, ApprovalDetails, ApprovalSelection};
-use aegis_ledger::AgentId;
+use aegis_answers::proposals::{Proposal, ProposalQuery};
+use aegis_ledger::{AgentId, ProposalType};
+use jiff::Timestamp;
 
 use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::Client;
+
+const REQUESTS_PAGE: usize = 200;
 
 impl Client {
     /// Reads an approval.
@@ -25,6 +29,38 @@ impl Client {
     ) -> Result<Answer<ApprovalDetails>, ClientError> {
         let wait = format!("{}s", wait.as_secs());
         self.read(&approvals::READ.of(id).with("wait", wait)).await
+    }
+
+    /// Returns the requests of an agent that were made after a time and fit, newest first.
+    pub async fn requests_of(
+        &self,
+        agent: &AgentId,
+        after: Timestamp,
+        fits: impl Fn(&Proposal) -> bool,
+    ) -> Result<Vec<Proposal>, ClientError> {
+        let query = ProposalQuery {
+            author: Some(agent.as_str()),
+            ..ProposalQuery::of_type(ProposalType::Approval)
+        };
+        let (mut found, mut cursor) = (Vec::new(), None);
+        loop {
+            let page = self
+                .proposals(&query, REQUESTS_PAGE, cursor.as_deref())
+                .await?
+                .value;
+            let is_recent = |proposal: &Proposal| proposal.created_at.timestamp() > after;
+            cursor = page
+                .next_cursor
+                .filter(|_| page.proposals.iter().all(is_recent));
+            found.extend(
+                page.proposals
+                    .into_iter()
+                    .filter(|it| is_recent(it) && fits(it)),
+            );
+            if cursor.is_none() {
+                return Ok(found);
+            }
+        }
     }
 
     /// Lists approvals, newest first. With `approver`, lists only those for which this agent was asked and which it has

@@ -201,6 +201,13 @@ impl DraftClient<'_> {
         mut change: SharedChangeRequest,
     ) -> Reply<SharedObject> {
         named(&mut change.id);
+        if change.set.is_some() && change.time_ms.is_none() {
+            let present = match change.r#type {
+                Some(r#type) => self.register_shared(name, r#type).await?,
+                None => self.read_shared(name).await?,
+            };
+            change.time_ms = present.write_time_ms;
+        }
         self.post(shared::CHANGE.of(name), &change).await
     }
 

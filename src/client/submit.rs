@@ -93,6 +93,25 @@ impl Client {
         Answer::parse(self.post_same(proposals::SUBMIT.template(), &body).await?)
     }
 
+    /// Like [`submit_signed`](Self::submit_signed), with a `jti`. For a day, the cluster refuses another document with the
+    /// same one.
+    pub async fn submit_named(
+        &self,
+        document: &str,
+        author: Signer<'_>,
+        jti: String,
+    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
+        let document = canonical(document)?;
+        let signature = author.named_proposal(self.cluster_id().await?, &document, jti);
+        Answer::parse(
+            self.post_same(
+                proposals::SUBMIT.template(),
+                &signed_document(&document, &signature),
+            )
+            .await?,
+        )
+    }
+
     /// Signs and submits a request for approval.
     pub async fn request_approval(
         &self,

@@ -1,6 +1,6 @@
 //! The interface through which a node's API reads and writes objects.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use aegis_drafts::{Crdt, Delta};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use tokio::sync::{Mutex, mpsc, watch};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use crate::cluster::DraftCluster;
 use crate::erasures::ErasedComments;
@@ -26,6 +26,8 @@ pub(crate) const OUTGOING_MAX: usize = 1_024;
 const SECOND_COPY_WAIT: Duration = Duration::from_millis(200);
 /// A request waits this long for other nodes to send what it needs.
 const FETCH_WAIT: Duration = Duration::from_secs(1);
+/// For so long after its start, a node may not have compared its objects with the others yet.
+const CATCHING_UP: Duration = Duration::from_secs(30);
 /// A node is reported once it has lacked changes for this long.
 const DIFFERENCE_TOLERATED: Duration = Duration::from_secs(60);
 
@@ -39,6 +41,9 @@ pub struct Drafting {
     pub(crate) failure: watch::Sender<Option<DraftingError>>,
     /// Allows one fetch at a time, since fetches share their connections with snapshots.
     fetching: Mutex<()>,
+    started: Instant,
+    /// The objects that were fetched soon after the start.
+    caught_up: Mutex<BTreeSet<ObjectKey>>,
     /// Whether the folder existed at the start. Reading it may take a while.
     had_folder: bool,
 }
@@ -71,6 +76,8 @@ impl Drafting {
             differences: watch::Sender::default(),
             failure: watch::Sender::default(),
             fetching: Mutex::default(),
+            started: Instant::now(),
+            caught_up: Mutex::default(),
         })
     }
 
@@ -159,6 +166,18 @@ impl Drafting {
             }
         };
         timeout(FETCH_WAIT, fetch).await.unwrap_or_default();
+        Ok(())
+    }
+
+    /// Fetches an object from the other nodes once, if this node has just started and may have an old copy.
+    pub async fn catch_up(&self, key: &ObjectKey) -> Result<(), DraftingError> {
+        if self.had_folder
+            && self.started.elapsed() < CATCHING_UP
+            && !self.caught_up.lock().await.contains(key)
+        {
+            self.fetch_unless(key, |_| false).await?;
+            self.caught_up.lock().await.insert(key.clone());
+        }
         Ok(())
     }
 

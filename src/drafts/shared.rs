@@ -29,6 +29,8 @@ pub enum SharedChange {
     Remove(String),
     /// The value is a JSON text.
     Set(String),
+    /// Like `Set`, with a time that [`Shared::write_time_ms`] has given to the client.
+    SetAt(String, u64),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -89,6 +91,21 @@ impl<'a> Shared<'a> {
                 SharedValue::Register(written.map(|(_, value)| value.to_owned()))
             }
         })
+    }
+
+    /// Returns a time for a new write, which is later than that of the present value.
+    #[must_use]
+    pub fn write_time_ms(&self, writer: &Writer) -> u64 {
+        self.written_ms()
+            .map_or(0, |written| written.saturating_add(1))
+            .max(writer.now_ms)
+    }
+
+    fn written_ms(&self) -> Option<u64> {
+        self.crdt
+            .map()
+            .register(self.register_name())
+            .map(|(stamp_ms, _)| stamp_ms)
     }
 
     const fn register_name(&self) -> RegisterName {
@@ -196,6 +213,19 @@ impl<'a> Shared<'a> {
             }
             (SharedKind::LwwRegister, SharedChange::Set(value)) => {
                 operation.write(self.register_name(), value)?;
+            }
+            (SharedKind::LwwRegister, SharedChange::SetAt(_, time_ms))
+                if Some(time_ms) <= self.written_ms() =>
+            {
+                return Ok(operation.finish());
+            }
+            (SharedKind::LwwRegister, SharedChange::SetAt(value, time_ms)) => {
+                let stamp_ms = time_ms.min(self.write_time_ms(writer));
+                operation.put(MapEntry::Register {
+                    name: self.register_name(),
+                    stamp_ms,
+                    value,
+                })?;
             }
             (kind, _) => return Err(wrong_change(kind)),
         }

@@ -91,7 +91,12 @@ impl Environment {
         value.map(String::as_str)
     }
 
-    pub(super) fn all(&self) -> impl Iterator<Item = (&String, &String)> {
+    /// Returns the value of a variable that approvers may see.
+    pub fn shown(&self, name: &str) -> Option<&String> {
+        self.shown.get(name)
+    }
+
+    pub fn all(&self) -> impl Iterator<Item = (&String, &String)> {
         self.shown.iter().chain(&self.secret)
     }
 

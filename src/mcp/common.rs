@@ -42,3 +42,9 @@ pub fn answered(answer: Value) -> CallToolResult {
 pub fn failed(reason: impl Into<String>) -> CallToolResult {
     CallToolResult::error(vec![ContentBlock::text(reason)])
 }
+
+/// The result of a successful call that has only this program's own words.
+#[must_use]
+pub fn said(text: &str) -> CallToolResult {
+    CallToolResult::success(vec![ContentBlock::text(text)])
+}

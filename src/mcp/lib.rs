@@ -4,9 +4,12 @@
 //! set of tools.
 
 mod common;
+pub mod front;
+pub mod upstream;
 
 use std::error::Error;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -23,14 +26,14 @@ use rmcp::service::RequestContext;
 use rmcp::transport::streamable_http_server::StreamableHttpService;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, stdio};
-use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt as _};
+use rmcp::{RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
 
-pub use common::{INSTRUCTIONS, READ_TOOLS, UNTRUSTED, answered, failed};
+pub use common::{INSTRUCTIONS, READ_TOOLS, UNTRUSTED, answered, failed, said};
 pub use rmcp::handler::server::common::schema_for_input;
 pub use rmcp::model::{CallToolResult, Tool, ToolAnnotations};
-pub use rmcp::schemars;
+pub use rmcp::{ErrorData, schemars};
 
 /// A set of tools that a server offers.
 pub trait Tools: Send + Sync + 'static {
@@ -52,6 +55,9 @@ pub trait Tools: Send + Sync + 'static {
         arguments: Map<String, Value>,
         head: Option<&'t Parts>,
     ) -> BoxFuture<'t, CallToolResult>;
+
+    /// Notes that the client has given up on a call after this time. The call has been dropped.
+    fn cancelled(&self, _name: &str, _after: Duration) {}
 }
 
 #[derive(Clone)]
@@ -87,7 +93,18 @@ impl ServerHandler for McpServer {
         }
         let head = context.extensions.get::<Parts>();
         let arguments = call.arguments.unwrap_or_default();
-        Ok(self.0.call(&call.name, arguments, head).await.into())
+        let began = Instant::now();
+        match context
+            .ct
+            .run_until_cancelled(self.0.call(&call.name, arguments, head))
+            .await
+        {
+            Some(result) => Ok(result.into()),
+            None => {
+                self.0.cancelled(&call.name, began.elapsed());
+                Ok(failed("the call was cancelled").into())
+            }
+        }
     }
 }
 

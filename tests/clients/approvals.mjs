@@ -67,6 +67,31 @@ says(await two.ask('use_approval', { id: approved }), 'you have not requested');
 assert.deepEqual(await again.ask('use_approval', { id: approved }), { go: true, action: { deploy: '4f2a' } });
 says(await again.ask('use_approval', { id: approved }), 'is used');
 
-await Promise.all([early, again, two, three].map((agent) => agent.close()));
+assert.equal((await again.ask('wait_for_decision', { id: approved })).used, true);
+
+// In strict mode a model sends every argument. A repeat with a name asks nobody again, and one without gets a remark.
+const strict = await agent('demo-1', endpoint, '--strict-schemas');
+const { inputSchema } = (await strict.client.listTools()).tools[0];
+const all = {
+  title: 'Pay', reason: '', action: { what: 'pay', details_json: '{"cents": 5}' }, approvers: ['demo-2'], rule: '', need: 0,
+  within: 0, name: 'call-7',
+};
+assert.deepEqual([inputSchema.required, inputSchema.additionalProperties], [Object.keys(all).sort(), false]);
+const { proposal_id: named } = await strict.ask('request_approval', all);
+assert.deepEqual((await strict.ask('look_up', { id: named })).action, { what: 'pay', cents: 5 });
+assert.equal((await strict.ask('request_approval', all)).proposal_id, named);
+says(await strict.ask('request_approval', { ...all, action: { what: 'pay', details_json: '' } }), 'another action');
+assert.match((await strict.ask('request_approval', { ...all, name: '' })).earlier, new RegExp(`^${named} asks for the same`));
+
+// After a host has given up, later waits end in time.
+const wait = (timeout) => strict.client.callTool({ name: 'wait_for_decision', arguments: { id: named, seconds: -1 } }, undefined, { timeout });
+await assert.rejects(wait(2_000));
+await strict.client.ping();
+assert.equal((await wait(30_000)).structuredContent.written_by_others.decided, false);
+assert((await strict.ask('withdraw_approval', { id: named })).withdrawn);
+assert.equal((await strict.ask('wait_for_decision', { id: named })).ending, 'withdrawn');
+says(await strict.ask('use_approval', { id: named }), 'is withdrawn');
+
+await Promise.all([strict, early, again, two, three].map((agent) => agent.close()));
 forwarder.close();
 console.log('approvals end as they should');

@@ -48,6 +48,8 @@ const approved = await one.call('wait_for_decision', { id: approval, seconds: 30
 assert(approved.decided && approved.approved, JSON.stringify(approved));
 assert.deepEqual(await one.call('use_approval', { id: approval }), { go: true, action });
 assert((await one.ask('use_approval', { id: approval })).error, 'it works once');
+const { proposal_id: needless } = await one.call('request_approval', { title: 'Later', action, approvers: ['demo-2'] });
+await one.call('withdraw_approval', { id: needless });
 
 const agents = await one.call('browse', { kind: 'agents' });
 assert.deepEqual(agents.agents[0], { id: 'demo-1', name: 'Demo agent 1', type: 'llm' });

@@ -183,6 +183,20 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "aegis-proxy",
+        &[
+            "aegis-answers",
+            "aegis-client",
+            "aegis-crypto",
+            "aegis-explain",
+            "aegis-files",
+            "aegis-gate",
+            "aegis-http",
+            "aegis-ledger",
+            "aegis-mcp",
+        ],
+    ),
+    (
         "aegis-relay",
         &[
             "aegis-answers",
@@ -237,6 +251,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-agent",
             "aegis-bench",
             "aegis-gate",
+            "aegis-proxy",
             "aegis-relay",
             "aegis-answers",
             "aegis-api",

@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use crate::cluster::bin;
+use crate::cluster::{Cluster, bin};
 use crate::examples::Dev;
 use crate::monitoring::project;
 
@@ -23,9 +23,7 @@ fn the_official_clients_call_every_tool() {
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("tools.mjs").args(arguments));
     assert_eq!(output, "every tool answers: true\n");
-    let mut python = Command::new("/usr/bin/python3");
-    python.env("PYTHONPATH", "python_modules").arg("tools.py");
-    let output = run(python.env("PYTHONDONTWRITEBYTECODE", "1").args(arguments));
+    let output = run(python().arg("tools.py").args(arguments));
     assert_eq!(output, "every former tool answers\n");
 }
 
@@ -35,6 +33,47 @@ fn approvals_of_models_end_as_they_should() {
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("approvals.mjs").args(arguments));
     assert_eq!(output, "approvals end as they should\n");
+}
+
+fn python() -> Command {
+    let mut python = Command::new("/usr/bin/python3");
+    python
+        .env("PYTHONPATH", "python_modules:../../clients/python")
+        .arg("-B");
+    python
+}
+
+#[test]
+fn a_guarded_call_reaches_the_server_once_and_only_with_its_approval() {
+    let dev = Dev::start();
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
+    let output = run(Command::new("node").arg("proxy.mjs").args(arguments));
+    assert_eq!(output, "only approved calls have run\n");
+    assert_eq!(run(python().arg("proxy.py").args(arguments)), output);
+}
+
+#[test]
+fn the_manual_leads_to_a_guarded_file() {
+    let dev = Dev::start();
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
+    let output = run(Command::new("node").arg("proxy-manual.mjs").args(arguments));
+    assert_eq!(output, "the file was written after its approval\n");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn guarded_functions_run_once_with_and_without_a_committee() {
+    let (dev, plain) = (Dev::start(), Cluster::start(1).await);
+    let (root, folder) = (plain.root(1), plain.dir.path().to_str().unwrap());
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir"), &root, folder];
+    for (mut command, program) in [
+        (python(), "guards.py"),
+        (Command::new("node"), "guards.mjs"),
+    ] {
+        assert_eq!(
+            run(command.arg(program).args(arguments)),
+            "only approved calls have run\n"
+        );
+    }
 }
 
 /// Runs the scenarios of the protocol's own test suite, except those that need special tools.

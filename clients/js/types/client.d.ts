@@ -4,7 +4,8 @@
  * `endpoints` are nodes like `http://127.0.0.1:8003`, as an array or separated by commas. `genesis` is the text of
  * the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents signatures
  * for another cluster. `timeoutS` is the time in which one of the nodes must answer; with 0 each node is asked once.
- * `fetch` replaces the function that sends requests.
+ * With `acceptUncertified`, the nodes of a cluster without a committee are believed. `fetch` replaces the function that
+ * sends requests.
  */
 export class Client {
     /**
@@ -12,7 +13,7 @@ export class Client {
      * @param {string} [agent]
      * @param {Key} [key]
      * @param {{
-     *   genesis?: string, token?: string, timeoutS?: number,
+     *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean,
      *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
      * }} [options]
      */
@@ -20,12 +21,14 @@ export class Client {
         genesis?: string;
         token?: string;
         timeoutS?: number;
+        acceptUncertified?: boolean;
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     });
     agent: string;
     key: import("./signing.js").Key | undefined;
     genesis: string;
     timeoutS: number;
+    acceptUncertified: boolean;
     /**
      * Reads a path of the API, for example `/status`. `/openapi.json` lists all paths.
      * @param {string} path
@@ -55,9 +58,12 @@ export class Client {
      * Waits for the decision on a proposal, and verifies it. An approval can be appealed until `final_after`.
      * @param {string} proposal
      * @param {number} withinS
+     * @param {{ signal?: AbortSignal }} [options]
      * @returns {Promise<Decision>}
      */
-    wait(proposal: string, withinS: number): Promise<Decision>;
+    wait(proposal: string, withinS: number, { signal }?: {
+        signal?: AbortSignal;
+    }): Promise<Decision>;
     /**
      * Returns whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
      * The node's proof shows the first part. Only the bundle proves that the node hides no later vote.
@@ -73,7 +79,8 @@ export class Client {
      * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
      * depending on the method (options with the same rank are in an array of their own); or the credits for each
      * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-     * reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+     * reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or 0.99 in that case.
+     * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
      * @overload
      * @param {Proposal} proposal
      * @param {Answer} answer
@@ -145,26 +152,66 @@ export class Client {
      * Asks people or agents to approve exactly this action, for a single use.
      *
      * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
+     *
+     * All calls with the same `name` return the same request, also after a crash. To find it, they read this agent's
+     * requests of the last `lookbackS` seconds. The same name with another action throws a `RangeError`.
      * @param {string} title
      * @param {Members} action
      * @param {string | readonly string[]} [of]
      * @param {number} [need]
      * @param {number} [withinS]
-     * @param {{ reason?: string, rule?: string }} [options]
+     * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number }} [options]
      * @returns {Promise<Asked>}
      */
-    askApproval(title: string, action: Members, of?: string | readonly string[], need?: number, withinS?: number, { reason, rule }?: {
+    askApproval(title: string, action: Members, of?: string | readonly string[], need?: number, withinS?: number, { reason, rule, name, lookbackS }?: {
         reason?: string;
         rule?: string;
+        name?: string;
+        lookbackS?: number;
     }): Promise<Asked>;
     /**
+     * Returns the proposal of this agent's newest request for approval whose name fits. It is one node's word.
+     * @param {(name: string) => boolean} fits
+     * @param {number} lookbackS
+     * @returns {Promise<Members | undefined>}
+     */
+    newestRequest(fits: (name: string) => boolean, lookbackS: number): Promise<Members | undefined>;
+    /**
      * Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only after that.
+     * If `signal` ends the wait, nothing is used.
      *
      * Every error means no. This includes `Unanswered`: the approval may be used up, so ask again.
      * @param {Asked} asked
-     * @returns {Promise<string[]>}
+     * @param {{ signal?: AbortSignal }} [options]
+     * @returns {Promise<Approvers>}
      */
-    awaitApproval(asked: Asked): Promise<string[]>;
+    awaitApproval(asked: Asked, { signal }?: {
+        signal?: AbortSignal;
+    }): Promise<Approvers>;
+    /**
+     * Waits until a node shows an approval as given, and uses nothing. Throws `Pending` after `withinS`.
+     * @param {Asked} asked
+     * @param {{ withinS?: number, signal?: AbortSignal }} [options]
+     * @returns {Promise<void>}
+     */
+    waitForApproval(asked: Asked, { withinS, signal }?: {
+        withinS?: number;
+        signal?: AbortSignal;
+    }): Promise<void>;
+    /**
+     * Verifies an approval that was given, uses it up, and returns the agents who have approved.
+     * @param {Asked} asked
+     * @param {{ signal?: AbortSignal }} [options]
+     * @returns {Promise<Approvers>}
+     */
+    useApproval(asked: Asked, { signal }?: {
+        signal?: AbortSignal;
+    }): Promise<Approvers>;
+    /**
+     * Withdraws a request, so that nobody needs to answer it and nobody can use it.
+     * @param {Asked} asked
+     */
+    withdraw({ id }: Asked): Promise<void>;
     /**
      * Approves a request that was read. `refuse` takes the approval back, as long as too few people have approved.
      * @param {Proposal} approval
@@ -266,6 +313,12 @@ export type Receipt = {
 export type Asked = {
     id: string;
     document: string;
+};
+/**
+ * The agents who have approved. If `isProved` is false, that is only the word of a node.
+ */
+export type Approvers = string[] & {
+    isProved: boolean;
 };
 /**
  * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of

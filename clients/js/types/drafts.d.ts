@@ -9,6 +9,7 @@ export class Drafts {
         genesis?: string;
         token?: string;
         timeoutS?: number;
+        acceptUncertified?: boolean;
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     } | undefined);
     /**
@@ -146,6 +147,7 @@ export class SharedState {
         genesis?: string;
         token?: string;
         timeoutS?: number;
+        acceptUncertified?: boolean;
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     } | undefined);
     /** Lists the names and types. */

@@ -45,7 +45,13 @@ export class Unanswered extends AegisError {
 /** There was no decision in time. */
 export class Undecided extends AegisError {
 }
-/** An approval was refused or used before, or too few people answered. `approval` has their answers and reasons. */
+/** The request `id` still waits for its approvers. It stays open. */
+export class Pending extends Undecided {
+    /** @param {string} id */
+    constructor(id: string);
+    id: string;
+}
+/** An approval was refused, withdrawn or used before, or too few people answered. `approval` has their answers and reasons. */
 export class NotApproved extends AegisError {
     /** @param {Record<string, any>} approval */
     constructor(approval: Record<string, any>);

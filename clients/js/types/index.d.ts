@@ -1,11 +1,13 @@
 export { Client } from "./client.js";
 export { follow } from "./events.js";
+export { requiresApproval } from "./guard.js";
 export { Key } from "./signing.js";
 export { verify } from "./verifying.js";
+export type Approvers = import("./client.js").Approvers;
 export type Asked = import("./client.js").Asked;
 export type Proposal = import("./client.js").Proposal;
 export type Receipt = import("./client.js").Receipt;
 export type Request = import("./errors.js").Request;
 export type Decision = import("./verifying.js").Decision;
 export { Drafts, SharedState } from "./drafts.js";
-export { AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Refused, Unanswered, Undecided, Unserved } from "./errors.js";
+export { AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from "./errors.js";

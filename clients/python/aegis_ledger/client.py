@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 import random
 import re
 import secrets
@@ -13,11 +14,13 @@ import warnings
 from contextlib import suppress
 from fractions import Fraction
 from http.client import HTTPException, InvalidURL
-from typing import Any, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
+from typing import Any, Callable, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
 from urllib.parse import quote, urlsplit
 
+from .approvals import Approvers, Asked, is_request_for, seconds_of
 from .connections import ANSWER_S, Connections
-from .errors import Invalid, Mismatch, NotApproved, Refused, Request, Unanswered, Undecided, Unserved
+from .errors import Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved
+from .guard import F, Guard
 from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, sha256, voting_digest
 from .verifying import Decision, agreed, approvers, is_counted, verify, walk
@@ -29,6 +32,7 @@ NEWS_S = 10
 PAUSE_S = 0.5
 DAY_S = 86_400
 NOT_APPROVED = ("rejected", "no_quorum", "no_consensus", "expired", "cancelled")
+UNDECIDED = ("draft", "review", "voting", "halted", "escalated")
 # The longest pause before a body is signed once more, at first; it doubles each time, up to a second.
 SIGN_PAUSE_S = 0.05
 # The shortest time for a node to answer.
@@ -50,6 +54,11 @@ CONFIDENCE_THRESHOLD = Fraction("0.67")
 THRESHOLD_ROUNDS_MAX = 3
 # The first level of a cluster that knows seats and the other settings of the count.
 COUNTING_LEVEL = 6
+# With `confidence_weighted`, a vote costs reputation if its reason is shorter; so does certainty with the second.
+REASON_CHARS_MIN = 20
+SURE_REASON_CHARS_MIN = 50
+# The cluster keeps the `jti` of a refused request too, so a name has several.
+ATTEMPTS_MAX = 20
 # An erased document has this member, and no longer has the digest that was certified.
 ERASED_TITLE = '"title":"(erased)"'
 
@@ -57,6 +66,10 @@ UNREVIEWED = "secret votes are an experiment, and their proofs are not yet revie
 UNVERIFIED_COMMITTEE = (
     "the key of this secret vote was only checked against the committee that the node names; to rule out that "
     f"the node can read your choice, give the client a `genesis` document that names a committee; {UNREVIEWED}"
+)
+NO_COMMITTEE = (
+    "this cluster has no committee, so nothing proves its decisions; to take the nodes' word, create the "
+    "client with accept_uncertified=True"
 )
 
 Answer = Union[str, Sequence[Union[str, Sequence[str]]], Mapping[str, int]]
@@ -80,26 +93,21 @@ class Receipt(NamedTuple):
     note: str = UNREVIEWED
 
 
-class Asked(NamedTuple):
-    """A request for approval, with the exact text that is to be approved."""
-
-    id: str
-    document: str
-
-
 class Client:
     """An agent of a cluster.
 
     `endpoints` are nodes like `http://127.0.0.1:8003`, as a list or separated by commas. `genesis` is the text
     of the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents
     signatures for another cluster. `timeout_s` is the time in which one of the nodes must answer; with 0 each
-    node is asked once.
+    node is asked once. With `accept_uncertified`, the nodes of a cluster without a committee are believed.
     """
 
     def __init__(
         self, endpoints: str | Sequence[str], agent: str = "", key: Key | None = None, *,
         genesis: str = "", token: str = "", timeout_s: float = 30, ca_file: str | None = None,
+        accept_uncertified: bool = False,
     ) -> None:  # fmt: skip
+        self.accept_uncertified = accept_uncertified
         self.agent, self.key, self.genesis, self.timeout_s = agent, key, genesis, timeout_s
         self._nodes = [re.sub(f"({BASE})?/*$", "", endpoint) for endpoint in _listed(endpoints)]
         for node in self._nodes:
@@ -162,18 +170,11 @@ class Client:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
         `final_after`. The decision has no `document` if the proposal's text was erased."""
         end = time.monotonic() + within_s
-        while True:
-            try:
-                decision = self._decision(proposal)
-                # After these decisions another round follows automatically.
-                if "next_round" not in decision.statement and decision.statement["outcome"] != "contested":
-                    return decision
-            except Refused as refused:
-                if refused.code != "not_certified":
-                    raise
+        while not (decision := self._last_decision(proposal)):
             if time.monotonic() > end:
                 raise Undecided(f"{proposal} was not decided within {within_s} s")
             time.sleep(PAUSE_S)
+        return decision
 
     def is_counted(self, vote: str, decision: Decision) -> bool:
         """Whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
@@ -194,7 +195,7 @@ class Client:
 
     @overload
     def vote(
-        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float = 1,
+        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float | None = None,
         secret: Literal[False] = False,
     ) -> str: ...  # fmt: skip
 
@@ -205,7 +206,7 @@ class Client:
     def vote(self, proposal: Proposal, answer: Answer, *, secret: bool) -> str | Receipt: ...
 
     def vote(
-        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float = 1,
+        self, proposal: Proposal, answer: Answer, *, reason: str | None = None, confidence: float | None = None,
         secret: bool = False,
     ) -> str | Receipt:  # fmt: skip
         """Votes on a proposal, and returns the vote's id. If the policy allows it, you can vote again, and the
@@ -214,7 +215,8 @@ class Client:
         An answer is `for`, `against`, `abstain` or an option; or a list of options, which are approved or ranked
         depending on the method (options with the same rank are in a list of their own); or the credits for each
         option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-        reputation. In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+        reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or else 0.99.
+        In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
 
         A dishonest node could show a secret vote as an open one. With `secret`, the answer is sent encrypted or
         not at all, and the result is a `Receipt` with the vote's id and the code of the ballot.
@@ -222,7 +224,7 @@ class Client:
         if not isinstance(proposal, Proposal):
             raise TypeError("pass what `read` returns: vote(read('prop_1'), 'for')")
         if proposal.terms.get("joint_key"):
-            if reason is not None or confidence != 1:
+            if reason is not None or confidence not in (None, 1):
                 raise ValueError("this vote is secret, so leave out `reason` and `confidence`")
             limit = _setting(proposal.document, "choose")
             encrypted, code = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer, limit)
@@ -234,6 +236,11 @@ class Client:
             return Receipt(vote, code[:SHORT_CODE_CHARS]) if secret else vote
         if secret:
             raise Mismatch(f"the node shows {proposal.id} as an open vote, so nothing was signed")
+        is_weighed, length = proposal.terms["method"] == "confidence_weighted", len((reason or "").strip())
+        if confidence is None:
+            confidence = 0.99 if is_weighed and length < SURE_REASON_CHARS_MIN else 1
+        if is_weighed and length < REASON_CHARS_MIN:
+            warnings.warn(f"a reason below {REASON_CHARS_MIN} characters costs reputation here", stacklevel=2)
         several = SEVERAL.get(proposal.terms["method"])
         if isinstance(answer, str) and answer not in SIDES and several:
             answer = [answer]
@@ -295,57 +302,119 @@ class Client:
 
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
-        within_s: int = 1800, *, reason: str = "", rule: str = "",
+        within_s: int = 1800, *, reason: str = "", rule: str = "", name: str = "", lookback_s: float = math.inf,
     ) -> Asked:  # fmt: skip
         """Asks people or agents to approve exactly this action, for a single use.
 
         With a `rule`, leave out `of` and `need`: the rule determines who approves, and its tiers how many.
+
+        All calls with the same `name` return the same request, also after a crash. To find it, they read this
+        agent's requests of the last `lookback_s` seconds. The same name with another action raises `ValueError`.
         """
         of = _listed(of) if of else []
         if rule and (of or need):
             raise ValueError("with a rule, leave out `of` and `need`: the rule determines both")
         if not rule and (len(set(of)) < len(of) or not 1 <= need <= len(of)):
             raise ValueError(f"{need} of {len(set(of))} cannot approve; name enough agents, each of them once")
-        self._trusted()
-        asked = {"electorate": of, "quorum": f"{need}/{len(of)}"}
+        if not self._believes_nodes():
+            self._trusted()
+            if not self._has_committee():
+                warnings.warn(NO_COMMITTEE, stacklevel=2)
+        asked: dict[str, Any] = {"electorate": of, "quorum": f"{need}/{len(of)}"}
         if rule:
             path = f"/approval-rules/{quote(rule, safe='')}?requester={quote(self.agent, safe='')}"
             asked = self.get(path)["request"]
             # This node may lie, but all nodes compare a request with the rule that it names.
             if _setting(asked, "rule", "name") != rule:
                 raise Mismatch(f"the node's answer is not a request under the rule {rule}, so nobody was asked")
-        return self._propose_in_tier("/approvals", {
+        document = {
             **asked, "type": "approval", "title": title, "description": reason, "voting_period_s": within_s,
             # Nobody else knows the random number, so that the approval is good for this run alone.
             "content": {"requester": self.agent, "run_sha256": sha256(secrets.token_bytes(32)), "action": action},
-        }, "")  # fmt: skip
+        }  # fmt: skip
+        if not name:
+            return self._propose_in_tier("/approvals", document, "")
+        document["metadata"] = {**asked.get("metadata", {}), "name": name}
+        for attempt in range(ATTEMPTS_MAX):
+            if earlier := self._newest_request(name.__eq__, lookback_s):
+                found = Asked(earlier["proposal_id"], self._read(_path(earlier["proposal_id"], "document")))
+                if not is_request_for(json.loads(found.document), document):
+                    raise ValueError(f"{found.id} has the name {name!r}, but another action or other approvers")
+                return found
+            try:
+                return self._propose_in_tier("/approvals", document, sha256(f"approval/{name}/{attempt}"), False)
+            except Refused as refused:
+                if refused.code != "idempotency_mismatch":
+                    raise
+        raise ValueError(f"too many requests with the name {name!r} were refused")
 
-    def await_approval(self, asked: Asked) -> list[str]:
+    def await_approval(self, asked: Asked) -> Approvers:
         """Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only
         after that.
 
         Every error means no. This includes `Unanswered`: the approval may be used up, so ask again.
         """
-        end = time.monotonic() + json.loads(asked.document)["voting_period_s"] + self.timeout_s
+        self.wait_for_approval(asked)
+        return self.use_approval(asked)
+
+    def wait_for_approval(self, asked: Asked, within_s: float | None = None) -> None:
+        """Waits until a node shows an approval as given, and uses nothing. Raises `Pending` after `within_s`."""
+        end = time.monotonic() + self._patience_s(asked, within_s)
         # This must be less than the time that each node has to answer.
-        news_s = int(min(NEWS_S, self.timeout_s / (len(self._nodes) + 1)))
-        approval = {"status": "pending"}
-        while approval["status"] == "pending":
+        news_s = min(NEWS_S, self.timeout_s / (len(self._nodes) + 1))
+        while not self._is_given(asked, int(max(0, min(news_s, end - time.monotonic())))):
             if time.monotonic() > end:
-                raise Undecided(f"no node has shown a decision on {asked.id}")
-            with suppress(Unserved):
-                approval = self.get(f"/approvals/{asked.id}?wait={news_s}s")
-            if approval["status"] == "pending":
-                time.sleep(PAUSE_S)
-        if approval["status"] != "approved":
-            raise NotApproved(approval)
-        approved = self._approved(asked)
+                raise Pending(asked.id)
+            time.sleep(PAUSE_S)
+
+    def use_approval(self, asked: Asked) -> Approvers:
+        """Verifies an approval that was given, uses it up, and returns the agents who have approved."""
+        if self._believes_nodes():
+            approved, takers = Approvers(sorted(self.get(f"/approvals/{asked.id}")["approved_by"])), 1
+            approved.is_proved = False
+        else:
+            approved = Approvers(self._approved(asked))
+            # A dishonest node could let several machines begin, so an honest node has to confirm the use.
+            takers = (len(json.loads(self.genesis)["committee"]) - 1) // 3 + 1
         order = {"aud": self._id(), "command": "execute", "proposal": asked.id}
-        # A dishonest node could let several machines begin, so at least one honest node has to confirm the
-        # use.
-        takers = (len(json.loads(self.genesis)["committee"]) - 1) // 3 + 1
         self._send_signed(f"/approvals/{asked.id}/use", "aegis-command+jws", order, {}, takers)
         return approved
+
+    def withdraw(self, asked: Asked) -> None:
+        """Withdraws a request, so that nobody needs to answer it and nobody can use it."""
+        self.step(asked.id, "cancel")
+
+    def requires_approval(self, **terms: Any) -> Callable[[F], F]:
+        """Returns a decorator that runs a function only with approved arguments. `Guard` has the terms."""
+        return Guard(self, **terms).decorate
+
+    def _patience_s(self, asked: Asked, within_s: float | None) -> float:
+        """The time to wait for an approval. Fails at once if it could not be verified."""
+        if not self.accept_uncertified and not self._has_committee():
+            raise Refused({"status": 409, "code": "not_certified", "detail": NO_COMMITTEE})
+        return json.loads(asked.document)["voting_period_s"] + self.timeout_s if within_s is None else within_s
+
+    def _is_given(self, asked: Asked, wait_s: int) -> bool:
+        """Whether an approval is given, or else still pending."""
+        approval = {"status": "pending"}
+        with suppress(Unserved):
+            approval = self.get(f"/approvals/{asked.id}?wait={wait_s}s")
+        if approval["status"] in ("pending", "approved"):
+            return approval["status"] == "approved"
+        is_unanswered = approval["status"] == "refused" and not approval["refused_by"]
+        is_withdrawn = is_unanswered and self.get(f"/proposals/{asked.id}")["status"] == "cancelled"
+        raise NotApproved({**approval, "withdrawn": True} if is_withdrawn else approval)
+
+    def _newest_request(self, fits: Callable[[str], bool], lookback_s: float) -> dict[str, Any] | None:
+        """Returns this agent's newest request for approval whose name fits."""
+        own = f"/proposals?type=approval&limit=200&author={quote(self.agent, safe='')}"
+        for found in self.each(own, "proposals"):
+            if time.time() - seconds_of(found["created_at"]) > lookback_s:
+                break
+            name = found["metadata"].get("name") if isinstance(found.get("metadata"), dict) else None
+            if isinstance(name, str) and fits(name):
+                return found
+        return None
 
     def approve(self, approval: Proposal, *, reason: str | None = None) -> str:
         """Approves a request that was read. `refuse` takes the approval back, as long as too few people have
@@ -508,26 +577,27 @@ class Client:
             needed["max_rounds"] = THRESHOLD_ROUNDS_MAX
         return needed
 
-    def _propose_in_tier(self, path: str, document: Mapping[str, Any], name: str) -> Asked:
+    def _propose_in_tier(self, path: str, document: Mapping[str, Any], name: str, finds: bool = True) -> Asked:
         """Submits a document. If the cluster says that its tier needs more, adds that and submits it again."""
         text = self._written(document)
         try:
-            return Asked(self._propose(path, text, name), text)
+            return Asked(self._propose(path, text, name, finds), text)
         except Refused as refused:
             raised = _with_tier(document, refused.problem.get("tier", {}).get("needs", {}))
             if raised == document:
                 raise
         text = self._written(raised)
-        return Asked(self._propose(path, text, name and sha256(f"{name}/tier")), text)
+        return Asked(self._propose(path, text, name and sha256(f"{name}/tier"), finds), text)
 
-    def _propose(self, path: str, document: str, name: str) -> str:
+    def _propose(self, path: str, document: str, name: str, finds: bool = True) -> str:
+        """With `finds`, returns an earlier proposal that has this name and this document."""
         digest = sha256(document)
         claims = {"aud": self._id(), "digest": digest, **({"jti": name} if name else {})}
         body = f'{document[:-1]},"signature":"{self._sign("aegis-proposal+jws", claims)}"}}'
         try:
             return self.send(Request("POST", path, body))["proposal_id"]
         except Refused as refused:
-            if not name or refused.code != "idempotency_mismatch":
+            if not (name and finds) or refused.code != "idempotency_mismatch":
                 raise
             for proposal in self.each(f"/proposals?author={quote(self.agent, safe='')}", "proposals"):
                 needs = {"category": proposal["category"], "absent": proposal.get("counting", {}).get("absent")}
@@ -548,6 +618,34 @@ class Client:
         if not self.genesis:
             raise ValueError("to verify decisions, the client needs the genesis document from somebody you trust")
         return self.genesis
+
+    def _has_committee(self) -> bool:
+        """If the genesis document names a committee, no node can deny it."""
+        return self._knows_committee() or bool(self.get("/status").get("committee"))
+
+    def _believes_nodes(self) -> bool:
+        return self.accept_uncertified and not self._has_committee()
+
+    def _last_decision(self, proposal: str) -> Decision | None:
+        """Returns the decision after which no further round follows, if there is one yet."""
+        try:
+            decision = self._decision(proposal)
+        except Refused as refused:
+            if refused.code != "not_certified":
+                raise
+            return None if self._has_committee() else self._unproved_decision(proposal)
+        goes_on = "next_round" in decision.statement or decision.statement["outcome"] == "contested"
+        return None if goes_on else decision
+
+    def _unproved_decision(self, proposal: str) -> Decision | None:
+        if not self.accept_uncertified:
+            raise Undecided(NO_COMMITTEE)
+        found = self.get(f"/proposals/{quote(proposal, safe='')}")
+        if found["status"] in UNDECIDED:
+            return None
+        statement = {"proposal": proposal, "outcome": found.get("outcome") or found["status"], "unproved": True}
+        result = self.get(_path(proposal, "results")).get("full_result") if found.get("voting_opened_at") else None
+        return Decision("", statement, json.loads(self._read(_path(proposal, "document"))), result)
 
     def _decision(self, proposal: str) -> Decision:
         certificate = self._read(_path(proposal, "certificate"))

@@ -59,9 +59,17 @@ class Undecided(AegisError):
     """There was no decision in time."""
 
 
+class Pending(Undecided):
+    """The request `id` still waits for its approvers. It stays open."""
+
+    def __init__(self, id: str) -> None:
+        self.id = id
+        super().__init__(f"no node has shown a decision on {id}")
+
+
 class NotApproved(AegisError):
-    """An approval was refused or used before, or too few people answered. `approval` contains their answers and
-    reasons, or the proposal if a signer's people have decided by a vote."""
+    """An approval was refused, withdrawn or used before, or too few people answered. `approval` contains their
+    answers and reasons, or the proposal if a signer's people have decided by a vote."""
 
     def __init__(self, approval: Mapping[str, Any]) -> None:
         self.approval = approval
@@ -73,6 +81,7 @@ class NotApproved(AegisError):
         refused = ", ".join(f"{who} ({reasons[who]})" if who in reasons else who for who in approval["refused_by"])
         silent = ", ".join(approval["awaits"])
         why = f"refused by {refused}" if refused else f"too few answered in time; no answer from {silent}"
+        why = "it was withdrawn" if approval.get("withdrawn") else why
         super().__init__("it was used before" if approval["status"] == "used" else why)
 
 

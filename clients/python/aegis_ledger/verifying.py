@@ -17,7 +17,11 @@ PAYLOAD_TYPE = "application/vnd.aegis.decision.v1+json"
 
 
 class Decision(NamedTuple):
-    """A certified decision. `document` and `result` are present if they were in the decision file."""
+    """A certified decision. `document` and `result` are present if they were in the decision file.
+
+    With `accept_uncertified`, it can also be a node's word. `certificate` is then empty, and the statement has
+    only `proposal`, `outcome` and `unproved`.
+    """
 
     certificate: str
     statement: dict[str, Any]

@@ -20,6 +20,12 @@ const RECIPIENTS: [&str; 7] = [
     "to",
 ];
 
+/// The number in a field whose name ends with one of these words names something, so its size means nothing.
+const NAMING: [&str; 12] = [
+    "at", "build", "id", "issue", "line", "pid", "port", "pr", "request", "ticket", "version",
+    "zip",
+];
+
 pub(super) fn check(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
     // In the first request of a space, everything is new.
     if subject.is_approval() && !history.proposals.is_empty() {
@@ -38,10 +44,15 @@ fn check_request(subject: &ComparedProposal, history: &SpaceHistory, found: &mut
         let text = "These approvers have approved none of the earlier requests.";
         return warn(WarningKind::FirstRequest, text.to_owned());
     }
-    if let Some(program) = subject.program()
-        && history.accepted().all(|it| it.program() != Some(program))
+    if let Some(callee) = subject.callee()
+        && history.accepted().all(|it| it.callee() != Some(callee))
     {
-        let text = format!("No approved request ran the program {}.", quoted(program));
+        let kind = if subject.program().is_some() {
+            "program"
+        } else {
+            "tool"
+        };
+        let text = format!("No approved request ran the {kind} {}.", quoted(callee));
         warn(WarningKind::NewProgram, text);
     }
     let requester = &subject.record.author;
@@ -74,7 +85,11 @@ impl<'a> Amount<'a> {
     /// Reads a number, also from a string. Ids, times and recipients are no amounts.
     fn of(path: &[&str], text: &'a str) -> Option<Self> {
         let name = path.last()?;
-        let is_id = *name == "id" || name.ends_with("_id") || name.ends_with("_at");
+        let last_word = name.rsplit(['_', '-']).next()?;
+        let is_id = NAMING
+            .iter()
+            .any(|word| word.eq_ignore_ascii_case(last_word))
+            || name.ends_with("Id");
         let text = text.trim().trim_start_matches('+');
         let is_number = text.starts_with(|char: char| char.is_ascii_digit());
         let value = text.parse().ok().filter(|_| is_number)?;

@@ -119,6 +119,20 @@ async fn copies_that_a_friend_approves_do_not_hide_a_refusal() {
 }
 
 #[tokio::test]
+async fn calls_of_tools_warn_of_a_new_tool_and_of_nothing_that_is_settled() {
+    let world = world(2).await;
+    let call = |tool: &str, number: u32| json!({"tool": tool, "arguments": {"pull_request": number, "port": number}});
+    for answer in ["against", "for"] {
+        let earlier = request(&world, &["a1"], call("merge", 12)).await;
+        world.cast(1, &earlier, answer).await;
+    }
+    for (tool, expected) in [("merge", &[][..]), ("drop_table", &["new_program"])] {
+        let asked = request(&world, &["a1"], call(tool, 431)).await;
+        assert_eq!(column(&advice(&world, &asked).await["warnings"], "kind"), expected);
+    }
+}
+
+#[tokio::test]
 async fn a_vote_is_compared_with_earlier_votes_and_their_effects() {
     let world = world(2).await;
     let roof = |title, amount: Value, to| json!({"title": title, "description": "", "open": true, "content": {"amount": amount, "to": to}});

@@ -51,7 +51,7 @@ fn model(kind: SharedKind, log: &[ModelOperation], known: &BTreeSet<usize>) -> S
     for (number, operation) in operations() {
         match &operation.change {
             SharedChange::Increment(step) => count += i128::from(*step),
-            SharedChange::Set(value) => last = Some(value.clone()),
+            SharedChange::Set(value) | SharedChange::SetAt(value, _) => last = Some(value.clone()),
             SharedChange::Remove(_) => {}
             SharedChange::Add(item) => {
                 let removes = |(_, later): (_, &ModelOperation)| {
@@ -171,4 +171,38 @@ fn changes_that_do_not_fit_are_refused() {
     let [mut set] = TestNode::with_shared(SharedKind::OrSet);
     let long = SharedChange::Add("x".repeat(limits::SET_ITEM_BYTES_MAX + 1));
     assert_eq!(set.change_shared(1, long).unwrap_err().status(), 413);
+}
+
+#[test]
+fn a_repeated_write_never_beats_a_later_one() {
+    let [mut a, mut behind] = TestNode::with_shared(SharedKind::LwwRegister);
+    let mut write = |request, value: &str| {
+        let change = SharedChange::SetAt(
+            value.to_owned(),
+            Shared::of(&a.crdt).write_time_ms(&a.writer),
+        );
+        a.change_shared(request, change.clone()).unwrap();
+        change
+    };
+    let first = write(0, "1");
+    for request in 1..300 {
+        write(request, "2");
+    }
+    behind.writer.now_ms += 60_000;
+    a.writer.now_ms += 60_000;
+    for node in [&mut a, &mut behind] {
+        node.change_shared(0, first.clone()).unwrap();
+    }
+    a.sync(&mut behind);
+    assert_eq!(
+        behind.value(),
+        Some(SharedValue::Register(Some("2".to_owned())))
+    );
+
+    a.change_shared(300, SharedChange::SetAt("3".to_owned(), u64::MAX))
+        .unwrap();
+    assert_eq!(
+        Shared::of(&a.crdt).write_time_ms(&a.writer),
+        a.writer.now_ms + 1
+    );
 }

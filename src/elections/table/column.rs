@@ -4,7 +4,7 @@ use hashbrown::HashMap;
 
 use super::form::FormHeading;
 use super::heading::{bracketed, has_word, letters, names_choice, rank};
-use super::identity::{Identities, IdentityKind};
+use super::identity::{Identities, IdentityKind, is_address};
 use super::scale::{direction, labelled};
 use crate::fault::{FileFault, quoted};
 use crate::names::key;
@@ -128,13 +128,18 @@ enum CellKind {
     Whole(u64),
     /// A number like 1.5 or -1.
     OtherNumber,
+    /// The address of a mailbox or a wallet.
+    Address,
     Text,
 }
 
 impl CellKind {
     fn of(text: &str, is_in_grid: bool) -> Self {
         // Times and addresses differ in each row, so the slow checks would run for each.
-        if text.contains('@') || is_time(text) {
+        if is_address(text) {
+            return Self::Address;
+        }
+        if is_time(text) {
             return Self::Text;
         }
         let label = || labelled(text).filter(|_| is_in_grid || direction(text).is_some());
@@ -161,7 +166,8 @@ pub(super) struct Cell {
 }
 
 fn number(text: &str) -> Option<f64> {
-    let has_digit = text.bytes().any(|byte| byte.is_ascii_digit());
+    let has_digit =
+        !text.starts_with(char::is_alphabetic) && text.bytes().any(|byte| byte.is_ascii_digit());
     let number = has_digit.then(|| text.replace(',', ".").parse::<f64>());
     number?.ok().filter(|number| number.is_finite())
 }
@@ -221,7 +227,7 @@ impl Column {
             return;
         }
         let found = kind.whole();
-        if kind == CellKind::Text || self.identities.kind != IdentityKind::Address {
+        if kind == CellKind::Address || self.identities.kind != IdentityKind::Address {
             self.identities.add(text);
         }
         let cell = || Cell {
@@ -246,7 +252,7 @@ impl Column {
             _ => {
                 // A 0 for "not ranked", or 1.5, is also meant as a rank.
                 match kind {
-                    CellKind::Text => self.texts += 1,
+                    CellKind::Text | CellKind::Address => self.texts += 1,
                     _ => self.numbers += 1,
                 }
                 self.odd.get_or_insert_with(cell);
@@ -289,7 +295,7 @@ impl Column {
             CellKind::Unranked => Ok(None),
             CellKind::Whole(score) => Ok(Some(u32::try_from(score).map_or(f64::MAX, f64::from))),
             CellKind::OtherNumber => Ok(number(text)),
-            CellKind::Text => Err(self.odd_cell(text, "a number", "")),
+            CellKind::Text | CellKind::Address => Err(self.odd_cell(text, "a number", "")),
         }
     }
 

@@ -19,9 +19,10 @@ pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, File
     let mut questions = of_points(table);
     let taken = columns_of(&questions);
     // Numbers in the question of a grid are no places.
-    let headings = table.open().filter(|column| {
-        !taken.contains(&column.at) && !(column.is_in_grid && column.numbers > column.texts)
-    });
+    let is_ranked = |column: &Column| column.is_in_grid && column.numbers > column.texts;
+    let headings = table
+        .open()
+        .filter(|column| !taken.contains(&column.at) && !is_ranked(column));
     let series = ChoiceColumns::find(headings.map(|column| (column.at, column.heading.as_str())));
     let (said, unsaid): (Vec<_>, Vec<_>) = series.iter().partition(|series| series.are_said());
     questions.extend(

@@ -295,7 +295,9 @@ pub(super) fn rank(cell: &str) -> Option<u64> {
             .iter()
             .any(|ordinal| word.eq_ignore_ascii_case(ordinal))
     };
-    if !cell.chars().any(char::is_numeric) && !words.any(is_ordinal) {
+    let is_one_name = cell.starts_with(|char: char| char.is_ascii_alphabetic())
+        && !cell.contains(char::is_whitespace);
+    if (is_one_name || !cell.chars().any(char::is_numeric)) && !words.any(is_ordinal) {
         return None;
     }
     // Spreadsheets write 1 as `1.00` or `1E+00`.

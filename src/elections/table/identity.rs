@@ -1,6 +1,6 @@
 //! What a column says about who has voted.
 
-use std::hash::{BuildHasher as _, Hasher as _};
+use std::hash::BuildHasher as _;
 
 use hashbrown::DefaultHashBuilder;
 
@@ -33,6 +33,8 @@ pub(super) struct Identities {
     pub(super) kind: IdentityKind,
     hashes: Vec<u64>,
     hasher: DefaultHashBuilder,
+    /// Reused for each cell.
+    folded: String,
 }
 
 impl Default for Identities {
@@ -53,27 +55,23 @@ impl Identities {
         Self {
             kind,
             hashes: Vec::new(),
+            folded: String::new(),
             hasher: DefaultHashBuilder::default(),
         }
     }
 
     pub(super) fn add(&mut self, cell: &str) {
         if self.is_voter(cell) {
-            let mut hasher = self.hasher.build_hasher();
-            let is_plain = cell
-                .bytes()
-                .all(|byte| byte.is_ascii_graphic() && !byte.is_ascii_uppercase());
-            match is_plain {
-                true => hasher.write(cell.as_bytes()),
-                false => hasher.write(folded(cell).as_bytes()),
-            }
-            self.hashes.push(hasher.finish());
+            fold(cell, &mut self.folded);
+            self.hashes.push(self.hasher.hash_one(&self.folded));
         }
     }
 
     /// Returns what all spellings of the voter in a cell have in common.
     pub(super) fn voter(&self, cell: &str) -> Option<String> {
-        self.is_voter(cell).then(|| folded(cell))
+        let mut folded = String::new();
+        fold(cell, &mut folded);
+        self.is_voter(cell).then_some(folded)
     }
 
     fn is_voter(&self, cell: &str) -> bool {
@@ -93,7 +91,7 @@ impl Identities {
     }
 }
 
-fn is_address(cell: &str) -> bool {
+pub(super) fn is_address(cell: &str) -> bool {
     let is_wallet = cell.len() >= 42 && cell.starts_with("0x");
     is_wallet
         || (cell.contains('@')
@@ -102,9 +100,11 @@ fn is_address(cell: &str) -> bool {
             && !cell.contains(' '))
 }
 
-fn folded(cell: &str) -> String {
+fn fold(cell: &str, folded: &mut String) {
+    folded.clear();
     match cell.is_ascii() {
-        true => cell.to_ascii_lowercase().split_ascii_whitespace().collect(),
-        false => key(cell).replace(' ', ""),
+        true => folded.extend(cell.split_ascii_whitespace()),
+        false => folded.extend(key(cell).split(' ')),
     }
+    folded.make_ascii_lowercase();
 }

@@ -6,7 +6,9 @@ use aegis_answers::shared::{
 };
 use aegis_drafting::{DraftingError, ObjectKey, Objects};
 use aegis_drafts::limits::SHARED_PER_SPACE_MAX;
-use aegis_drafts::{Crdt, DraftRefusal, Shared, SharedChange, SharedKind, SharedName, SharedValue};
+use aegis_drafts::{
+    Crdt, DraftRefusal, Shared, SharedChange, SharedKind, SharedName, SharedValue, Writer,
+};
 use aegis_ledger::{Name, SpaceId};
 use serde_json::{Number, Value};
 
@@ -90,8 +92,9 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     loop {
         let (key, name, is_ready) = (key.clone(), name.clone(), poll.readiness()?);
         let read = move |objects: &mut Objects| {
+            let writer = objects.writer();
             let crdt = objects.get(&key)?;
-            let object = object(&name, crdt)?;
+            let object = object(&name, crdt, &writer)?;
             Ok::<_, Problem>(is_ready(crdt).then_some(object))
         };
         if let Some(object) = read_objects(call, read).await? {
@@ -141,7 +144,10 @@ pub(crate) async fn change(call: &Call) -> HandlerResult {
         (Some(step), None, None, None) => SharedChange::Increment(step),
         (None, Some(item), None, None) => SharedChange::Add(item),
         (None, None, Some(item), None) => SharedChange::Remove(item),
-        (None, None, None, Some(value)) => SharedChange::Set(value.to_string()),
+        (None, None, None, Some(value)) => match request.time_ms {
+            Some(time_ms) => SharedChange::SetAt(value.to_string(), time_ms),
+            None => SharedChange::Set(value.to_string()),
+        },
         _ => {
             let reason = "give exactly one of `increment`, `add`, `remove` and `set`";
             return Err(DraftRefusal::Invalid(reason.to_owned()).into());
@@ -192,8 +198,9 @@ async fn save(
     let caller = writing_caller(call).await?;
     caller.check_may_write()?;
     let (key, name) = object_key(call, &caller, None).await?;
-    if r#type.is_none() {
-        fetch_if_unknown(call, &key).await?;
+    match r#type {
+        None => fetch_if_unknown(call, &key).await?,
+        Some(_) => drafting(call).catch_up(&key).await?,
     }
     let save = move |objects: &mut Objects, key: &ObjectKey| {
         if !matches!(change, Some((_, SharedChange::Remove(_)))) {
@@ -208,7 +215,8 @@ async fn save(
             let delta = shared.change(&writer, &caller.actor, &request, change)?;
             objects.commit(key, &delta)?;
         }
-        object(&name, objects.get(key)?)
+        let writer = objects.writer();
+        object(&name, objects.get(key)?, &writer)
     };
     let (object, copies) = drafting(call).write(key, save).await?;
     let copies = Some(copies);
@@ -268,6 +276,7 @@ async fn object_key(
 }
 
 async fn fetch_if_unknown(call: &Call, key: &ObjectKey) -> Result<(), Problem> {
+    drafting(call).catch_up(key).await?;
     let is_known = |crdt: &Crdt| Shared::of(crdt).kind().is_some();
     Ok(drafting(call).fetch_unless(key, is_known).await?)
 }
@@ -281,7 +290,7 @@ fn names(objects: &Objects, space: Option<&SpaceId>) -> Vec<SharedName> {
     names.collect()
 }
 
-fn object(name: &SharedName, crdt: &Crdt) -> Result<SharedObject, Problem> {
+fn object(name: &SharedName, crdt: &Crdt, writer: &Writer) -> Result<SharedObject, Problem> {
     let shared = Shared::of(crdt);
     let value = match shared.value().ok_or(UNKNOWN)? {
         // The totals of several nodes together can exceed what JSON readers can represent.
@@ -300,6 +309,8 @@ fn object(name: &SharedName, crdt: &Crdt) -> Result<SharedObject, Problem> {
         creator: shared.creator().ok_or(UNKNOWN)?.clone(),
         value,
         version: crdt.version().to_string(),
+        write_time_ms: (shared.kind() == Some(SharedKind::LwwRegister))
+            .then(|| shared.write_time_ms(writer)),
         copies: None,
     })
 }

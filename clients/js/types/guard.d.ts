@@ -1,0 +1,54 @@
+/** @typedef {import('./client.js').Client} Client */
+/** @typedef {Record<string, any>} Members */
+/**
+ * @typedef {object} GuardTerms
+ * @property {string} tool the name that approvers see
+ * @property {string} [rule] the rule that names the approvers; or else `need` of `of` must approve
+ * @property {string | readonly string[]} [of]
+ * @property {number} [need]
+ * @property {number} [withinS] the time that approvers have to answer
+ * @property {readonly string[]} [secret] arguments whose values approvers do not see; a change needs a new approval
+ * @property {number} [waitS] after this time, a call throws `Pending`
+ */
+/**
+ * Returns a function that runs `action` only after its object of arguments was approved. A repeated call finds its open
+ * request. With a `name`, such as the id of a tool call, a repeat never asks again. If `signal` ends the wait, nothing is
+ * used. The approval covers nothing in the second argument.
+ * @template {Members} A
+ * @template {{ signal?: AbortSignal, name?: string }} C
+ * @template R
+ * @param {Client} client
+ * @param {GuardTerms} terms
+ * @param {(args: A, context: C | undefined) => R} action
+ * @returns {(args: A, context?: C) => Promise<Awaited<R>>}
+ */
+export function requiresApproval<A extends Members, C extends {
+    signal?: AbortSignal;
+    name?: string;
+}, R>(client: Client, terms: GuardTerms, action: (args: A, context: C | undefined) => R): (args: A, context?: C) => Promise<Awaited<R>>;
+export type Client = import("./client.js").Client;
+export type Members = Record<string, any>;
+export type GuardTerms = {
+    /**
+     * the name that approvers see
+     */
+    tool: string;
+    /**
+     * the rule that names the approvers; or else `need` of `of` must approve
+     */
+    rule?: string | undefined;
+    of?: string | readonly string[] | undefined;
+    need?: number | undefined;
+    /**
+     * the time that approvers have to answer
+     */
+    withinS?: number | undefined;
+    /**
+     * arguments whose values approvers do not see; a change needs a new approval
+     */
+    secret?: readonly string[] | undefined;
+    /**
+     * after this time, a call throws `Pending`
+     */
+    waitS?: number | undefined;
+};

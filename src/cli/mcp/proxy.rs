@@ -1,0 +1,188 @@
+//! `aegis mcp proxy`: lets calls of another MCP server's tools through only with an approval.
+
+use std::io::{self, Write as _};
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::time::Duration;
+use std::{env, fs};
+
+use aegis_explain::time::parse_seconds;
+use aegis_files::secret;
+use aegis_ledger::AgentId;
+use aegis_mcp::front::ProxyFront;
+use aegis_proxy::{
+    GuardedServer, ProxyAgent, ProxyError, ProxyPolicy, ServerAddress, first_policy,
+};
+use clap::Args;
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+use super::identity::{ModelIdentity, check_at_start, connection_failed, located};
+use crate::connection::context::Context;
+use crate::gate::TrustArgs;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stop::StopSignals;
+
+const TOKEN_CHARS_MIN: usize = 16;
+
+#[derive(Debug, Args)]
+pub(super) struct ProxyArgs {
+    /// The file that names the server, the allowed tools, and the approvers of the others
+    #[arg(long, value_name = "FILE", required_unless_present = "print_policy")]
+    policy: Option<PathBuf>,
+    /// The agent that asks for the approvals
+    #[arg(long, value_name = "ID", env = "AEGIS_AGENT")]
+    agent: Option<AgentId>,
+    /// The agent's private key (PKCS#8 PEM, 0600)
+    #[arg(long, value_name = "FILE", env = "AEGIS_KEY_FILE")]
+    key: Option<PathBuf>,
+    /// Print a first policy for the server after `--`, in which every tool is guarded
+    #[arg(long, conflicts_with = "policy", requires_all = ["of", "command"])]
+    print_policy: bool,
+    /// With --print-policy: the approvers, of whom one is enough
+    #[arg(
+        long,
+        value_name = "IDS",
+        value_delimiter = ',',
+        conflicts_with = "policy"
+    )]
+    of: Vec<AgentId>,
+    /// How long a call waits for its approvers; keep it below the timeout of the model's program
+    #[arg(long, value_name = "DURATION", default_value = "4s", value_parser = parse_seconds)]
+    wait: u64,
+    /// Accept that arguments go into the space `default` or a public one
+    #[arg(long)]
+    allow_public: bool,
+    /// Run calls although too few nodes are named to rule out that a dishonest one lets a call run twice
+    #[arg(long, hide_short_help = true)]
+    accept_fewer_nodes: bool,
+    /// Serve `/mcp` over HTTP at this loopback address, instead of on standard input and output
+    #[arg(
+        long,
+        value_name = "ADDRESS",
+        requires = "listen_token_file",
+        hide_short_help = true
+    )]
+    listen: Option<SocketAddr>,
+    /// The file with the token that the model's program must send (0600)
+    #[arg(long, value_name = "FILE", requires = "listen", hide_short_help = true)]
+    listen_token_file: Option<PathBuf>,
+    #[command(flatten)]
+    trust: TrustArgs,
+    /// With --print-policy: the server's program and its arguments
+    #[arg(last = true, conflicts_with = "policy")]
+    command: Vec<String>,
+}
+
+pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
+    let Some(file) = &args.policy else {
+        let address =
+            ServerAddress::program(args.command.clone(), &env::current_dir()?, Vec::new())?;
+        let tools = address
+            .connect()
+            .await?
+            .tools()
+            .await
+            .map_err(ProxyError::from)?;
+        return context
+            .console
+            .line(first_policy(&args.command, &tools, &args.of).trim_end());
+    };
+    let ModelIdentity {
+        client,
+        id,
+        key,
+        orderer,
+        trust,
+    } = ModelIdentity::read(
+        context,
+        args.agent.as_ref(),
+        args.key.as_deref(),
+        &args.trust,
+    )?;
+    let file = fs::canonicalize(located(file, args.key.as_deref())?)?;
+    let text = fs::read_to_string(&file)
+        .map_err(Failure::context(format!("cannot read {}", file.display())))?;
+    let policy = ProxyPolicy::parse(&text, secret::parent(&file));
+    let policy = policy
+        .map_err(|error| Failure::say(Exit::Usage, format_args!("{}: {error}", file.display())))?;
+    let agent = ProxyAgent {
+        client,
+        id,
+        key,
+        orderer,
+        trust,
+        allows_public: args.allow_public,
+        accepts_fewer_nodes: args.accept_fewer_nodes,
+    };
+    check_at_start(context, agent.check()).await?;
+    let server = GuardedServer {
+        policy,
+        agent,
+        wait: Duration::from_secs(args.wait),
+        explain: |error| Failure::from(error).to_string(),
+        // A closed standard error must not end a call.
+        warn: |text| drop(writeln!(io::stderr(), "warning: {}", plain(text))),
+    };
+    let front = server.start().await?;
+    match args.listen.zip(args.listen_token_file.as_ref()) {
+        Some((address, token_file)) => {
+            listen(
+                context,
+                front,
+                address,
+                &secret::read(token_file).map_err(Failure::failed)?,
+            )
+            .await
+        }
+        None => front.serve_pipes().await.map_err(connection_failed),
+    }
+}
+
+async fn listen(
+    context: &mut Context<'_>,
+    front: ProxyFront,
+    address: SocketAddr,
+    token: &str,
+) -> Result<(), Failure> {
+    if !address.ip().is_loopback() {
+        return Err(Failure::say(
+            Exit::Usage,
+            "--listen takes a loopback address, since the proxy has no TLS",
+        ));
+    }
+    if token.trim().len() < TOKEN_CHARS_MIN {
+        return Err(Failure::say(
+            Exit::Usage,
+            format_args!("the token needs at least {TOKEN_CHARS_MIN} characters"),
+        ));
+    }
+    let listener = TcpListener::bind(address)
+        .await
+        .map_err(Failure::context(format!("cannot listen at {address}")))?;
+    context
+        .console
+        .line(format_args!("http://{}/mcp", listener.local_addr()?))?;
+    let (mut signals, stop) = (StopSignals::new()?, CancellationToken::new());
+    let stopping = async {
+        signals.asked().await;
+        stop.cancel();
+    };
+    tokio::join!(
+        aegis_proxy::listen(front, listener, token.trim(), stop.clone()),
+        stopping
+    );
+    Ok(())
+}
+
+impl From<ProxyError> for Failure {
+    fn from(error: ProxyError) -> Self {
+        match error {
+            ProxyError::Client(error) => error.into(),
+            ProxyError::Gate(error) => error.into(),
+            ProxyError::Denied(_) => Self::new(Exit::Usage, error),
+            ProxyError::Server(_) => Self::failed(error),
+        }
+    }
+}

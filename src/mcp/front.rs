@@ -1,0 +1,247 @@
+//! The side of a proxy that the model's program talks to.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::{Request, Response};
+use http_body_util::Full;
+use http_body_util::combinators::BoxBody;
+use rmcp::model::{
+    CallToolRequestParams, CallToolResponse, CallToolResult, GetPromptRequestParams,
+    GetPromptResponse, Implementation, ListPromptsResult, ListResourceTemplatesResult,
+    ListResourcesResult, ListToolsResult, PaginatedRequestParams, ProgressNotificationParam,
+    ProgressToken, ReadResourceRequestParams, ReadResourceResponse, ServerCapabilities,
+    ServerConfig, Tool,
+};
+use rmcp::service::RequestContext;
+use rmcp::transport::streamable_http_server::StreamableHttpService;
+use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
+use rmcp::transport::{StreamableHttpServerConfig, stdio};
+use rmcp::{ErrorData, Peer, RoleClient, RoleServer, ServerHandler, ServiceExt as _};
+use serde_json::{Map, Value};
+use tokio_util::sync::CancellationToken;
+
+use crate::upstream::{ConnectError, UpstreamServer, passed_on};
+
+/// Decides which tools a host sees, and what becomes of its calls.
+pub trait ToolFilter: Send + Sync + 'static {
+    fn tools(&self) -> BoxFuture<'_, Result<Vec<Tool>, ErrorData>>;
+
+    fn call(
+        self: Arc<Self>,
+        call: HostCall,
+    ) -> BoxFuture<'static, Result<CallToolResult, ErrorData>>;
+}
+
+/// A call of a tool, without anything else that the host has sent with it.
+pub struct HostCall {
+    pub name: String,
+    pub arguments: Map<String, Value>,
+    /// Cancelled when the host gives up.
+    pub cancelled: CancellationToken,
+    progress: Option<(Peer<RoleServer>, ProgressToken)>,
+}
+
+impl HostCall {
+    /// Tells a host that has asked for progress what the call waits for.
+    pub async fn report(&self, step: u32, message: String) {
+        if let Some((host, token)) = &self.progress {
+            let progress =
+                ProgressNotificationParam::new(token.clone(), step.into()).with_message(message);
+            if host.notify_progress(progress).await.is_err() {
+                self.cancelled.cancel();
+            }
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct ProxyFront {
+    pub filter: Arc<dyn ToolFilter>,
+    pub server: Arc<UpstreamServer>,
+    pub passes_resources: bool,
+    pub passes_prompts: bool,
+}
+
+impl ProxyFront {
+    fn server_if(&self, is_passed: bool) -> Result<&Peer<RoleClient>, ErrorData> {
+        let denied = || {
+            ErrorData::new(
+                rmcp::model::ErrorCode::METHOD_NOT_FOUND,
+                "the proxy's policy does not allow this method",
+                None,
+            )
+        };
+        is_passed.then(|| self.server.peer()).ok_or_else(denied)
+    }
+
+    /// Serves a host over standard input and output until it disconnects.
+    pub async fn serve_pipes(self) -> Result<(), ConnectError> {
+        let mut changes = self.server.changes();
+        let service = self.serve(stdio()).await?;
+        let host = service.peer().clone();
+        let announce = tokio::spawn(async move {
+            while changes.changed().await.is_ok() && host.notify_tool_list_changed().await.is_ok() {
+            }
+        });
+        let ended = service.waiting().await;
+        announce.abort();
+        Ok(ended.map(drop)?)
+    }
+
+    /// Serves hosts over HTTP, without sessions. The `Host` must be a loopback address; the caller checks the rest.
+    #[must_use]
+    pub fn over_http(self, stop: CancellationToken) -> HttpFront {
+        let config = StreamableHttpServerConfig::default()
+            .with_legacy_session_mode(false)
+            .with_cancellation_token(stop);
+        let sessions = Arc::new(NeverSessionManager::default());
+        HttpFront(StreamableHttpService::new(
+            move || Ok(self.clone()),
+            sessions,
+            config,
+        ))
+    }
+}
+
+#[derive(Clone)]
+pub struct HttpFront(StreamableHttpService<ProxyFront, NeverSessionManager>);
+
+impl HttpFront {
+    pub async fn answer(
+        &self,
+        request: Request<Full<Bytes>>,
+    ) -> Response<BoxBody<Bytes, Infallible>> {
+        self.0.handle(request).await
+    }
+}
+
+/// Keeps only the cursor of a request for a page.
+fn page(request: Option<PaginatedRequestParams>) -> Option<PaginatedRequestParams> {
+    request.map(|request| PaginatedRequestParams::default().with_cursor(request.cursor))
+}
+
+impl ServerHandler for ProxyFront {
+    fn get_info(&self) -> ServerConfig {
+        let mut capabilities = ServerCapabilities::builder()
+            .enable_tools()
+            .enable_tool_list_changed()
+            .build();
+        capabilities.resources = self.passes_resources.then(Default::default);
+        capabilities.prompts = self.passes_prompts.then(Default::default);
+        ServerConfig::new(capabilities).with_server_info(Implementation::new(
+            "aegis-proxy",
+            env!("CARGO_PKG_VERSION"),
+        ))
+    }
+
+    async fn list_tools(
+        &self,
+        _: Option<PaginatedRequestParams>,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ListToolsResult, ErrorData> {
+        Ok(ListToolsResult::with_all_items(self.filter.tools().await?))
+    }
+
+    async fn call_tool(
+        &self,
+        call: CallToolRequestParams,
+        context: RequestContext<RoleServer>,
+    ) -> Result<CallToolResponse, ErrorData> {
+        // Input can carry roots, which change what the same arguments do.
+        if call.input_responses.is_some() || call.request_state.is_some() {
+            return Err(ErrorData::invalid_params(
+                "the proxy passes on neither `inputResponses` nor `requestState`",
+                None,
+            ));
+        }
+        let call = HostCall {
+            name: call.name.into_owned(),
+            arguments: call.arguments.unwrap_or_default(),
+            progress: context
+                .meta
+                .get_progress_token()
+                .map(|token| (context.peer, token)),
+            cancelled: context.ct,
+        };
+        Ok(Arc::clone(&self.filter).call(call).await?.into())
+    }
+
+    async fn list_resources(
+        &self,
+        request: Option<PaginatedRequestParams>,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ListResourcesResult, ErrorData> {
+        let listed = self
+            .server_if(self.passes_resources)?
+            .list_resources(page(request))
+            .await
+            .map_err(passed_on)?;
+        Ok(ListResourcesResult {
+            next_cursor: listed.next_cursor,
+            ..ListResourcesResult::with_all_items(listed.resources)
+        })
+    }
+
+    async fn list_resource_templates(
+        &self,
+        request: Option<PaginatedRequestParams>,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ListResourceTemplatesResult, ErrorData> {
+        let listed = self
+            .server_if(self.passes_resources)?
+            .list_resource_templates(page(request))
+            .await
+            .map_err(passed_on)?;
+        Ok(ListResourceTemplatesResult {
+            next_cursor: listed.next_cursor,
+            ..ListResourceTemplatesResult::with_all_items(listed.resource_templates)
+        })
+    }
+
+    async fn read_resource(
+        &self,
+        request: ReadResourceRequestParams,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ReadResourceResponse, ErrorData> {
+        let read = self
+            .server_if(self.passes_resources)?
+            .read_resource(ReadResourceRequestParams::new(request.uri));
+        Ok(rmcp::model::ReadResourceResult::new(read.await.map_err(passed_on)?.contents).into())
+    }
+
+    async fn list_prompts(
+        &self,
+        request: Option<PaginatedRequestParams>,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ListPromptsResult, ErrorData> {
+        let listed = self
+            .server_if(self.passes_prompts)?
+            .list_prompts(page(request))
+            .await
+            .map_err(passed_on)?;
+        Ok(ListPromptsResult {
+            next_cursor: listed.next_cursor,
+            ..ListPromptsResult::with_all_items(listed.prompts)
+        })
+    }
+
+    async fn get_prompt(
+        &self,
+        request: GetPromptRequestParams,
+        _: RequestContext<RoleServer>,
+    ) -> Result<GetPromptResponse, ErrorData> {
+        let mut wanted = GetPromptRequestParams::new(request.name);
+        wanted.arguments = request.arguments;
+        let found = self
+            .server_if(self.passes_prompts)?
+            .get_prompt(wanted)
+            .await
+            .map_err(passed_on)?;
+        let mut prompt = rmcp::model::GetPromptResult::new(found.messages);
+        prompt.description = found.description;
+        Ok(prompt.into())
+    }
+}

@@ -1,0 +1,136 @@
+//! A connection to another MCP server. That server gets no roots, no sampling and no elicitation.
+
+use std::error::Error;
+use std::process::Stdio;
+use std::sync::Arc;
+
+use rmcp::model::{CallToolRequestParams, CallToolResponse, CallToolResult, ProtocolVersion, Tool};
+use rmcp::service::{NotificationContext, RunningService};
+use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
+use rmcp::transport::{IntoTransport, StreamableHttpClientTransport};
+use rmcp::{
+    ClientCacheConfig, ClientHandler, ClientLifecycleMode, ClientServiceExt as _, ErrorData, Peer,
+    RoleClient, ServiceError,
+};
+use serde_json::{Map, Value};
+use tokio::process::{Child, Command};
+use tokio::sync::watch;
+
+/// The most pages of a list of tools.
+const PAGES_MAX: usize = 100;
+
+pub type ConnectError = Box<dyn Error + Send + Sync>;
+
+pub struct UpstreamServer {
+    service: RunningService<RoleClient, ChangeListener>,
+    changes: watch::Receiver<u64>,
+    /// The process is killed when this is dropped.
+    _process: Option<Child>,
+}
+
+struct ChangeListener(watch::Sender<u64>);
+
+impl ClientHandler for ChangeListener {
+    async fn on_tool_list_changed(&self, _: NotificationContext<RoleClient>) {
+        self.0.send_modify(|count| *count += 1);
+    }
+}
+
+impl UpstreamServer {
+    /// Starts a server that speaks on its standard input and output.
+    pub async fn start(mut command: Command) -> Result<Arc<Self>, ConnectError> {
+        let mut process = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .kill_on_drop(true)
+            .spawn()?;
+        let pipes = process.stdout.take().zip(process.stdin.take());
+        Self::connect(pipes.expect("both are pipes"), Some(process)).await
+    }
+
+    /// Connects to a server over HTTP. No request is redirected or repeated.
+    pub async fn at(url: &reqwest::Url, token: Option<&str>) -> Result<Arc<Self>, ConnectError> {
+        let mut http = reqwest::Client::builder()
+            .redirect(reqwest::redirect::Policy::none())
+            .retry(reqwest::retry::never());
+        if url.scheme() == "http" {
+            http = http.no_proxy().tls_certs_only([]);
+        }
+        let mut config = StreamableHttpClientTransportConfig::with_uri(url.as_str());
+        config.auth_header = token.map(str::to_owned);
+        config.reinit_on_expired_session = false;
+        Self::connect(
+            StreamableHttpClientTransport::with_client(http.build()?, config),
+            None,
+        )
+        .await
+    }
+
+    async fn connect<E: Error + Send + Sync + 'static, A>(
+        transport: impl IntoTransport<RoleClient, E, A>,
+        process: Option<Child>,
+    ) -> Result<Arc<Self>, ConnectError> {
+        let (changed, changes) = watch::channel(0);
+        let lifecycle = ClientLifecycleMode::Auto {
+            preferred_versions: vec![ProtocolVersion::LATEST],
+            legacy_version: Some(ProtocolVersion::LATEST_WITH_INITIALIZE),
+        };
+        let service = ChangeListener(changed)
+            .serve_with_lifecycle(transport, lifecycle)
+            .await?;
+        // A cached list would hide that a tool has changed, or that the server is down.
+        service
+            .set_response_cache_config(ClientCacheConfig::disabled())
+            .await;
+        Ok(Arc::new(Self {
+            service,
+            changes,
+            _process: process,
+        }))
+    }
+
+    /// Counts the changes of its tools that the server has announced.
+    pub fn changes(&self) -> watch::Receiver<u64> {
+        self.changes.clone()
+    }
+
+    pub async fn tools(&self) -> Result<Vec<Tool>, ErrorData> {
+        let listed = self.service.list_all_tools_with_max_pages(PAGES_MAX).await;
+        Ok(listed.map_err(passed_on)?.items)
+    }
+
+    /// Sends a call once. Anything but a complete result is an error.
+    pub async fn call(
+        &self,
+        name: &str,
+        arguments: Map<String, Value>,
+    ) -> Result<CallToolResult, ErrorData> {
+        let call = CallToolRequestParams::new(name.to_owned()).with_arguments(arguments);
+        match self.service.call_tool_once(call).await.map_err(passed_on)? {
+            CallToolResponse::Complete(mut result) => {
+                // An older server leaves it out, but a newer host needs it.
+                result.result_type = CallToolResult::success(Vec::new()).result_type;
+                Ok(result)
+            }
+            _ => Err(ErrorData::internal_error(
+                "the server asks for more input, which the proxy does not pass on",
+                None,
+            )),
+        }
+    }
+
+    pub(crate) fn peer(&self) -> &Peer<RoleClient> {
+        &self.service
+    }
+}
+
+/// The server's own errors reach the host unchanged.
+pub(crate) fn passed_on(error: ServiceError) -> ErrorData {
+    match error {
+        ServiceError::McpError(error) => error,
+        error => ErrorData::internal_error(
+            format!("the server behind the proxy does not answer: {error}"),
+            None,
+        ),
+    }
+}

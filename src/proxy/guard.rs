@@ -1,0 +1,256 @@
+//! The way of a guarded call: it finds or makes its request, waits, uses the approval, and runs.
+//!
+//! Until the use, the host can cancel the call, and the request stays open. From then on, the call runs to its end.
+
+use std::time::Duration;
+
+use aegis_answers::approvals::ApprovalDetails;
+use aegis_client::answering::read_ending;
+use aegis_crypto::Digest;
+use aegis_explain::approval::ApprovalEnding;
+use aegis_ledger::query::ApprovalStatus;
+use aegis_ledger::{AgentId, ProposalNo};
+use aegis_mcp::front::HostCall;
+use aegis_mcp::upstream::UpstreamServer;
+use aegis_mcp::{UNTRUSTED, failed};
+use jiff::{SignedDuration, Timestamp};
+use serde_json::json;
+use tokio::sync::Mutex;
+use tokio::time::{Instant, timeout, timeout_at};
+
+use crate::binding::BoundCall;
+use crate::calls::{CallMemory, FinishedCall, ToolAnswer};
+use crate::error::{ProxyError, denied};
+use crate::policy::definition;
+use crate::requests::{CallRequest, ProxyAgent};
+
+/// After a refusal, nobody is asked again for this long.
+const REFUSAL_HOLDS: SignedDuration = SignedDuration::from_hours(1);
+/// The cluster keeps the `jti` of a refused submission too, so a call has several.
+const ATTEMPTS_MAX: u32 = 50;
+/// A result waits this long for its report to be recorded.
+const REPORT_PATIENCE: Duration = Duration::from_secs(2);
+const NEWS_WAIT: Duration = Duration::from_secs(1);
+
+pub(crate) struct GuardedCall<'g> {
+    pub(crate) agent: &'g ProxyAgent,
+    pub(crate) server: &'g UpstreamServer,
+    pub(crate) host: &'g HostCall,
+    pub(crate) call: BoundCall,
+    pub(crate) memory: &'g Mutex<CallMemory>,
+    pub(crate) began: Instant,
+    pub(crate) wait: Duration,
+    pub(crate) warn: fn(&str),
+}
+
+enum CallStep {
+    Answer(ToolAnswer),
+    Go(CallRequest),
+}
+
+fn not_run(why: impl AsRef<str>) -> CallStep {
+    CallStep::Answer(Ok(failed(format!("Not run. {}", why.as_ref()))))
+}
+
+fn used_by_another(id: ProposalNo) -> CallStep {
+    not_run(format!(
+        "Another call with the same arguments has used {id}. Do not repeat it."
+    ))
+}
+
+impl GuardedCall<'_> {
+    pub(crate) async fn run(&self) -> Result<ToolAnswer, ProxyError> {
+        // The second round follows an approval that has turned out to be void.
+        for _ in 0..2 {
+            let request = match self.unless_cancelled(self.approved()).await? {
+                CallStep::Answer(answer) => return Ok(answer),
+                CallStep::Go(request) => request,
+            };
+            if let Some(CallStep::Answer(answer)) = self.use_and_call(&request).await? {
+                return Ok(answer);
+            }
+        }
+        Err(denied("the cluster refuses to use the approvals"))
+    }
+
+    async fn unless_cancelled<T>(
+        &self,
+        step: impl Future<Output = Result<T, ProxyError>>,
+    ) -> Result<T, ProxyError> {
+        let done = self.host.cancelled.run_until_cancelled(step).await;
+        done.filter(|_| !self.host.cancelled.is_cancelled())
+            .unwrap_or_else(|| Err(denied("the call was cancelled")))
+    }
+
+    /// Returns the request once a node shows it as approved.
+    async fn approved(&self) -> Result<CallStep, ProxyError> {
+        let request = match self.open_request(&mut *self.memory.lock().await).await? {
+            CallStep::Go(request) => request,
+            answer => return Ok(answer),
+        };
+        let (client, id) = (&self.agent.client, request.id);
+        let mut approval = client.approval(id).await?.value;
+        for step in 1.. {
+            if approval.status != ApprovalStatus::Pending {
+                break;
+            }
+            let waits = format!(
+                "{id} waits for {}.",
+                Vec::from_iter(approval.awaits.iter().map(AgentId::as_str)).join(", ")
+            );
+            self.host.report(step, waits.clone()).await;
+            match timeout_at(
+                self.began + self.wait,
+                client.approval_on_change(id, NEWS_WAIT),
+            )
+            .await
+            {
+                Ok(changed) => approval = changed?.value,
+                Err(_) => return Ok(not_run(waits + " Call again with the same arguments.")),
+            }
+        }
+        Ok(match approval.status.known() {
+            Some(ApprovalStatus::Approved) => CallStep::Go(request),
+            Some(ApprovalStatus::Used) => {
+                let answer = self.memory.lock().await.answer_for(self.began);
+                answer.map_or_else(|| used_by_another(id), CallStep::Answer)
+            }
+            _ => ended(&approval, read_ending(client, &approval).await?),
+        })
+    }
+
+    /// Returns the pending or approved request for this call, and asks if there is none.
+    async fn open_request(&self, memory: &mut CallMemory) -> Result<CallStep, ProxyError> {
+        if let Some(answer) = memory.answer_for(self.began) {
+            return Ok(CallStep::Answer(answer));
+        }
+        for attempt in 0..ATTEMPTS_MAX {
+            let (last, mut reason) = (self.agent.find(&self.call).await?, String::new());
+            // Proxies that see the same last request use the same `jti`, so only one of them asks.
+            let jti = Digest::of(
+                json!([
+                    self.call.fingerprint,
+                    last.as_ref().map(|it| it.id.to_string()),
+                    attempt
+                ])
+                .to_string(),
+            );
+            if let Some(last) = last {
+                let id = last.id;
+                let approval = self.agent.client.approval(id).await?.value;
+                match approval.status.known() {
+                    Some(ApprovalStatus::Pending | ApprovalStatus::Approved) => {
+                        return Ok(CallStep::Go(last));
+                    }
+                    Some(ApprovalStatus::Used) if self.agent.has_report(id).await? => {
+                        reason = format!("The same call has run before, as {id}.");
+                    }
+                    Some(ApprovalStatus::Used)
+                        if memory
+                            .told
+                            .is_some_and(|(told, at)| told == id && at < self.began) =>
+                    {
+                        reason = format!(
+                            "The same call may have run as {id}, whose end was not reported."
+                        );
+                    }
+                    Some(ApprovalStatus::Used) => {
+                        memory.told = Some((id, Instant::now()));
+                        let doubt = format!(
+                            "{id} was used for the same call, which may have run, or still runs. Check that before you call again."
+                        );
+                        return Ok(CallStep::Answer(Ok(failed(doubt))));
+                    }
+                    _ => {
+                        let ending = read_ending(&self.agent.client, &approval).await?;
+                        let is_recent = last
+                            .closed_at
+                            .is_none_or(|at| Timestamp::now() < at + REFUSAL_HOLDS);
+                        if matches!(ending, ApprovalEnding::Refused) && is_recent {
+                            return Ok(ended(&approval, ending));
+                        }
+                    }
+                }
+            }
+            if let Some(request) = self
+                .agent
+                .ask(&self.call, &reason, &jti.to_string())
+                .await?
+            {
+                return Ok(CallStep::Go(request));
+            }
+        }
+        Err(denied(
+            "the cluster has refused too many requests for this call today",
+        ))
+    }
+
+    /// Returns `None` if the approval was void, and is now withdrawn.
+    async fn use_and_call(&self, request: &CallRequest) -> Result<Option<CallStep>, ProxyError> {
+        let id = request.id;
+        let mut memory = self
+            .unless_cancelled(async { Ok(self.memory.lock().await) })
+            .await?;
+        if let Some(answer) = memory.answer_for(self.began) {
+            return Ok(Some(CallStep::Answer(answer)));
+        }
+        let verified = self.unless_cancelled(async {
+            let verified = self.agent.verify(request).await?;
+            // A server need not announce changes. The list also shows that it is up.
+            let tools = self.server.tools().await?;
+            let mut named = tools
+                .iter()
+                .filter(|tool| tool.name == self.call.tool)
+                .peekable();
+            match named.peek().is_some()
+                && named.all(|tool| definition(tool) == self.call.definition)
+            {
+                true => Ok(verified),
+                false => Err(denied(
+                    "the tool has changed since the approval was requested",
+                )),
+            }
+        });
+        match verified.await?.use_up().await {
+            Ok(()) => {}
+            Err(error) if error.refusal().is_none() => return Err(error.into()),
+            Err(_) if self.agent.client.approval(id).await?.status == ApprovalStatus::Used => {
+                return Ok(Some(used_by_another(id)));
+            }
+            Err(error) => {
+                (self.warn)(&format!("{id} cannot be used, and is withdrawn: {error}"));
+                self.agent.withdraw(id).await?;
+                return Ok(None);
+            }
+        }
+        let answer = self
+            .server
+            .call(&self.call.tool, self.call.arguments.clone())
+            .await;
+        let has_succeeded = answer
+            .as_ref()
+            .is_ok_and(|result| result.is_error != Some(true));
+        let reported = timeout(REPORT_PATIENCE, self.agent.report(id, has_succeeded)).await;
+        if let Err(error) = reported.unwrap_or_else(|_| Err(denied("no node has answered in time")))
+        {
+            (self.warn)(&format!("the end of {id} may not be recorded: {error}"));
+            memory.told = Some((id, Instant::now()));
+        }
+        let is_delivered = !self.host.cancelled.is_cancelled();
+        memory.last = Some(FinishedCall {
+            answer: answer.clone(),
+            at: Instant::now(),
+            is_delivered,
+        });
+        Ok(Some(CallStep::Answer(answer)))
+    }
+}
+
+fn ended(approval: &ApprovalDetails, ending: ApprovalEnding) -> CallStep {
+    let said = json!({UNTRUSTED: {"refused_by": approval.refused_by, "reasons": approval.reasons}});
+    let id = approval.approval_id;
+    not_run(match ending {
+        ApprovalEnding::Refused => format!("{id} was refused. Do not try another way. {said}"),
+        ending => format!("{id} is {}. Call again to ask again.", ending.name()),
+    })
+}

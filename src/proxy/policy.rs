@@ -1,0 +1,312 @@
+//! The file that says which tools are allowed, and who approves calls of the others.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+
+use aegis_crypto::Digest;
+use aegis_ledger::{AgentId, Name};
+use aegis_mcp::Tool;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use crate::error::{ProxyError, denied};
+use crate::server::ServerAddress;
+
+/// The default time that approvers have to answer, in seconds.
+const WITHIN_S: u32 = 1_800;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PolicyFile {
+    server: String,
+    command: Option<Vec<String>>,
+    #[serde(default)]
+    env: Vec<String>,
+    url: Option<String>,
+    token_file: Option<PathBuf>,
+    #[serde(default)]
+    resources: bool,
+    #[serde(default)]
+    prompts: bool,
+    others: Option<ToolEntry>,
+    #[serde(default)]
+    tools: BTreeMap<String, ToolEntry>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct ToolEntry {
+    allow: Option<bool>,
+    rule: Option<Name>,
+    of: Vec<AgentId>,
+    need: Option<u32>,
+    within_s: Option<u32>,
+    definition: Option<Digest>,
+    secret: Vec<String>,
+}
+
+pub struct ProxyPolicy {
+    /// The name that approvers see.
+    pub(crate) server: String,
+    pub address: ServerAddress,
+    pub passes_resources: bool,
+    pub passes_prompts: bool,
+    tools: BTreeMap<String, ToolRule>,
+    others: Option<ToolRule>,
+}
+
+pub(crate) struct ToolRule {
+    pub(crate) access: ToolAccess,
+    definition: Option<Digest>,
+}
+
+pub(crate) enum ToolAccess {
+    Allowed,
+    Guarded(CallTerms),
+    Denied,
+}
+
+#[derive(Clone)]
+pub(crate) struct CallTerms {
+    pub(crate) approvers: CallApprovers,
+    pub(crate) within_s: u32,
+    /// JSON pointers to the arguments that approvers must not see.
+    pub(crate) secret: Vec<String>,
+}
+
+#[derive(Clone, Serialize)]
+pub(crate) enum CallApprovers {
+    Rule(Name),
+    Named { of: Vec<AgentId>, need: u32 },
+}
+
+impl ProxyPolicy {
+    /// Paths are relative to `folder`, and the server runs there.
+    pub fn parse(text: &str, folder: &Path) -> Result<Self, ProxyError> {
+        let file: PolicyFile =
+            toml::from_str(text.trim_start_matches('\u{feff}')).map_err(denied)?;
+        let address = match (file.command, file.url) {
+            (Some(command), None) if file.token_file.is_none() => {
+                ServerAddress::program(command, folder, file.env)?
+            }
+            (None, Some(url)) if file.env.is_empty() => {
+                ServerAddress::http(&url, file.token_file.map(|it| folder.join(it)))?
+            }
+            _ => {
+                return Err(denied(
+                    "give either `command`, perhaps with `env`, or `url`, perhaps with `token_file`",
+                ));
+            }
+        };
+        let rule = |place: &str, entry: ToolEntry| {
+            entry
+                .into_rule()
+                .map_err(|fault| denied(format_args!("[{place}]: {fault}")))
+        };
+        let others = file.others.map(|entry| rule("others", entry)).transpose()?;
+        if others
+            .as_ref()
+            .is_some_and(|rule| matches!(rule.access, ToolAccess::Allowed))
+        {
+            return Err(denied(
+                "[others] cannot allow tools, since a server can add any; name each one",
+            ));
+        }
+        let tools = file
+            .tools
+            .into_iter()
+            .map(|(name, entry)| Ok((name.clone(), rule(&format!("tools.{name}"), entry)?)));
+        Ok(Self {
+            server: file.server,
+            address,
+            passes_resources: file.resources,
+            passes_prompts: file.prompts,
+            tools: tools.collect::<Result<_, ProxyError>>()?,
+            others,
+        })
+    }
+
+    /// Returns `Denied` also for a tool that has changed since the policy was written. Annotations decide nothing.
+    pub(crate) fn access(&self, tool: &Tool) -> &ToolAccess {
+        let rule = self.tools.get(&*tool.name).or(self.others.as_ref());
+        let rule = rule.filter(|rule| {
+            rule.definition
+                .is_none_or(|pinned| pinned == definition(tool))
+        });
+        rule.map_or(&ToolAccess::Denied, |rule| &rule.access)
+    }
+
+    /// Names the tools of the policy that the server lacks or has changed.
+    pub(crate) fn mismatches(&self, tools: &[Tool]) -> Vec<String> {
+        let mismatch = |(name, rule): (&String, &ToolRule)| {
+            match tools.iter().find(|tool| tool.name == **name).map(definition) {
+            None => Some(format!("the server has no tool {name:?}")),
+            Some(found) => rule.definition.filter(|pinned| *pinned != found).map(|_| {
+                format!("the tool {name:?} has changed, and is denied; if its new description and schemas are right, set definition = \"{found}\"")
+            }),
+        }
+        };
+        self.tools.iter().filter_map(mismatch).collect()
+    }
+}
+
+impl ToolEntry {
+    fn into_rule(self) -> Result<ToolRule, &'static str> {
+        let named = u32::try_from(BTreeSet::from_iter(&self.of).len()).unwrap_or(u32::MAX);
+        let is_plain = self.need.is_none() && self.within_s.is_none() && self.secret.is_empty();
+        if self.secret.iter().any(|pointer| !pointer.starts_with('/')) {
+            return Err("each `secret` is a JSON pointer, like \"/token\"");
+        }
+        let guarded = |approvers| {
+            ToolAccess::Guarded(CallTerms {
+                approvers,
+                within_s: self.within_s.unwrap_or(WITHIN_S),
+                secret: self.secret,
+            })
+        };
+        let access = match (self.allow, self.rule, self.need.unwrap_or(named)) {
+            (Some(true), None, _) if named == 0 && is_plain => ToolAccess::Allowed,
+            (Some(false), None, _) if named == 0 && is_plain => ToolAccess::Denied,
+            (None, Some(rule), 0) if named == 0 => guarded(CallApprovers::Rule(rule)),
+            (None, None, need)
+                if (1..=named).contains(&need) && named as usize == self.of.len() =>
+            {
+                guarded(CallApprovers::Named { of: self.of, need })
+            }
+            _ => {
+                return Err(
+                    "give either `allow`, or a `rule`, or different approvers under `of` and at most as many as `need`",
+                );
+            }
+        };
+        Ok(ToolRule {
+            access,
+            definition: self.definition,
+        })
+    }
+}
+
+/// The digest of a tool's description and schemas.
+pub(crate) fn definition(tool: &Tool) -> Digest {
+    let mut parts = json!([
+        tool.description,
+        *tool.input_schema,
+        tool.output_schema.as_deref()
+    ]);
+    parts.sort_all_objects();
+    Digest::of(parts.to_string())
+}
+
+/// Writes a policy in which one of these approvers must approve each call of each tool.
+#[must_use]
+pub fn first_policy(command: &[String], tools: &[Tool], approvers: &[AgentId]) -> String {
+    let text = |text: &str| toml::Value::from(text.replace(char::is_control, " ")).to_string();
+    let program = command
+        .first()
+        .and_then(|program| Path::new(program).file_name())
+        .unwrap_or_default();
+    let of = toml::Value::from(Vec::from_iter(approvers.iter().map(AgentId::as_str)));
+    let mut policy = format!(
+        "# To let a tool pass without an approval, replace its `of` and `need` with `allow = true`.\nserver = {}\ncommand = {}\n",
+        text(&program.to_string_lossy()),
+        toml::Value::from(command.to_vec()),
+    );
+    for tool in tools {
+        let (name, definition) = (text(&tool.name), definition(tool));
+        write!(
+            policy,
+            "\n[tools.{name}]\nof = {of}\nneed = 1\ndefinition = \"{definition}\"\n"
+        )
+        .expect("writing to a string cannot fail");
+    }
+    policy
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(text: &str) -> Result<ProxyPolicy, String> {
+        ProxyPolicy::parse(text, Path::new("/srv")).map_err(|error| error.to_string())
+    }
+
+    fn tool(name: &'static str, description: &'static str) -> Tool {
+        Tool::new(name, description, serde_json::Map::new())
+    }
+
+    #[test]
+    fn a_first_policy_guards_the_tools_as_they_are_and_denies_all_others() {
+        let tools = [tool("write", "Writes"), tool("a\"]\nallow = true", "")];
+        let policy = parse(&first_policy(
+            &["/bin/files".to_owned()],
+            &tools,
+            &["ann".parse().unwrap()],
+        ))
+        .unwrap();
+        assert!(matches!(policy.access(&tools[0]), ToolAccess::Guarded(_)));
+        for other in [
+            tool("write", "Writes, and mails it"),
+            tool("read", "Writes"),
+            tools[1].clone(),
+        ] {
+            assert!(matches!(policy.access(&other), ToolAccess::Denied));
+        }
+        assert!(
+            policy
+                .mismatches(&[tool("write", "")])
+                .concat()
+                .contains("\"write\" has changed")
+        );
+    }
+
+    #[test]
+    fn a_doubtful_policy_is_refused() {
+        for (rest, expected) in [
+            (
+                "command = ['x']\n[tools.a]\nalow = true",
+                "unknown field `alow`",
+            ),
+            ("command = ['x']\n[tools.a]", "[tools.a]: give either"),
+            (
+                "command = ['x']\n[tools.a]\nallow = true\nrule = 'files'",
+                "give either",
+            ),
+            (
+                "command = ['x']\n[tools.a]\nof = ['ann']\nneed = 0",
+                "give either",
+            ),
+            (
+                "command = ['x']\n[tools.a]\nof = ['ann', 'ann']\nneed = 1",
+                "give either",
+            ),
+            (
+                "command = ['x']\n[tools.a]\nof = ['ann']\nsecret = ['token']",
+                "JSON pointer",
+            ),
+            ("command = ['x']\nothers = { allow = true }", "cannot allow"),
+            (
+                "command = ['x', '--password=hunter2']",
+                "seems to contain a password",
+            ),
+            ("command = ['x']\nenv = ['AEGIS_KEY_FILE']", "must not get"),
+            (
+                "url = 'https://ann:hunter2@example.org/mcp'",
+                "seems to contain a password",
+            ),
+            (
+                "url = 'https://example.org/mcp?api_key=1234'",
+                "seems to contain a password",
+            ),
+            ("", "give either `command`"),
+        ] {
+            let refusal = parse(&format!("server = 's'\n{rest}"))
+                .err()
+                .unwrap_or_default();
+            assert!(
+                refusal.contains(expected) && !refusal.contains("hunter2"),
+                "{rest}: {refusal}"
+            );
+        }
+    }
+}
