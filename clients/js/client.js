@@ -1,6 +1,7 @@
 // The client, which reads, votes, proposes, and requests and answers approvals.
 
 import { Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from './errors.js';
+import { isOwn, isRequestFor, runOf } from './requests.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
 import { agreed, approvers, isCounted, verify, walk } from './verifying.js';
@@ -111,20 +112,6 @@ const unlessAborted = (step, signal) => new Promise((resolve, reject) => {
   signal?.throwIfAborted();
 });
 
-/**
- * Returns whether a document that a node has sent asks for the wanted action, and asks the wanted approvers.
- * @param {Members} found
- * @param {Members} wanted
- */
-function isRequestFor(found, wanted) {
-  // The cluster compares a request with its rule, whose approvers can change.
-  const parts = (/** @type {Members} */ { type, metadata, content, electorate }) => canonical(
-    [type, metadata?.name ?? null, content.requester, content.action, metadata?.aegis?.rule?.name ?? electorate],
-  );
-  const share = (/** @type {Members} */ { quorum }) => `${quorum}`.split('/').map(Number).reduce((part, whole) => part / whole);
-  return parts(found) === parts(wanted) && (Boolean(wanted.metadata.aegis?.rule) || share(found) >= share(wanted));
-}
-
 const drawSalt = () => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
 /**
@@ -208,7 +195,7 @@ export class Client {
     this.timeoutS = timeoutS;
     this.acceptUncertified = options.acceptUncertified ?? false;
     this.#fetch = options.fetch ?? ((url, request) => fetch(url, request));
-    this.#nodes = listed(endpoints).map((endpoint) => endpoint.replace(/(\/api\/v1\/consensus)?\/*$/, ''));
+    this.#nodes = [...new Set(listed(endpoints).map((endpoint) => endpoint.replace(/(\/api\/v1\/consensus)?\/*$/, '')))];
     for (const node of this.#nodes) {
       if (!/^https?:\/\/[^/?#@\s]+(\/[^?#@\s]*)?$/.test(node)) {
         throw new TypeError(`'${node}' is not an endpoint like http://127.0.0.1:8003`);
@@ -512,12 +499,16 @@ export class Client {
    */
   async #askOnce(document, lookbackS) {
     const { name } = document.metadata;
+    document.content.run_sha256 = await runOf(this.key, document);
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const id = (await this.newestRequest((found) => found === name, lookbackS))?.proposal_id;
+      const id = (await this.newestRequest((found) => found.metadata.name === name, lookbackS))?.proposal_id;
       if (id) {
         const text = await this.#read(pathOf(id, 'document'));
         if (!isRequestFor(JSON.parse(text), document)) {
           throw new RangeError(`${id} has the name '${name}', but another action or other approvers`);
+        }
+        if (!await isOwn(this.key, JSON.parse(text))) {
+          throw new RangeError(`${id} has the name '${name}', but was not made with this client's key`);
         }
         return { id, document: text };
       }
@@ -533,8 +524,8 @@ export class Client {
   }
 
   /**
-   * Returns the proposal of this agent's newest request for approval whose name fits. It is one node's word.
-   * @param {(name: string) => boolean} fits
+   * Returns the proposal of this agent's newest request for approval that has a name and fits. It is one node's word.
+   * @param {(proposal: Members) => boolean | Promise<boolean>} fits
    * @param {number} lookbackS
    * @returns {Promise<Members | undefined>}
    */
@@ -544,7 +535,7 @@ export class Client {
       if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
         break;
       }
-      if (typeof found.metadata?.name === 'string' && fits(found.metadata.name)) {
+      if (typeof found.metadata?.name === 'string' && await fits(found)) {
         return found;
       }
     }
@@ -615,11 +606,19 @@ export class Client {
     const isProved = !await this.#believesNodes();
     const approved = isProved ? await this.#approved(asked) : (await this.get(`/approvals/${asked.id}`)).approved_by.sort();
     const order = { aud: await this.#id(), command: 'execute', proposal: asked.id };
-    // A dishonest node could let several machines begin, so one node more than may be dishonest must confirm.
-    const takers = isProved ? Math.floor((JSON.parse(this.genesis).committee.length - 1) / 3) + 1 : 1;
     signal?.throwIfAborted();
-    await this.#sendSigned(`/approvals/${asked.id}/use`, 'aegis-command+jws', order, {}, takers);
+    await this.#sendSigned(`/approvals/${asked.id}/use`, 'aegis-command+jws', order, {}, this.#confirmations());
     return Object.defineProperty(approved, 'isProved', { value: isProved });
+  }
+
+  /** A dishonest node could let an action run twice, so an honest node has to confirm the use. */
+  #confirmations() {
+    return this.#knowsCommittee() ? Math.floor((JSON.parse(this.genesis).committee.length - 1) / 3) + 1 : 1;
+  }
+
+  /** Returns how many more endpoints the client needs, so that an honest node confirms the use of an approval. */
+  missingNodes() {
+    return Math.max(0, this.#confirmations() - this.#nodes.length);
   }
 
   /**

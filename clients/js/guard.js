@@ -1,12 +1,14 @@
 // Runs a function only after its arguments were approved.
 
 import { NotApproved, Refused } from './errors.js';
-import { canonical, sha256 } from './signing.js';
+import { isOwn, keyed } from './requests.js';
 
 // After a refusal, nobody is asked again for this long.
 const REFUSAL_HOLDS_S = 3_600;
 // The cluster remembers a request's `jti` for a day, so requests are looked for somewhat longer.
 const LOOKBACK_S = 26 * 3_600;
+// With these codes, an approval can never be used, for example after a restore.
+const VOID = ['policy_violation', 'too_late'];
 
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {Record<string, any>} Members */
@@ -20,6 +22,7 @@ const LOOKBACK_S = 26 * 3_600;
  * @property {number} [withinS] the time that approvers have to answer
  * @property {readonly string[]} [secret] arguments whose values approvers do not see; a change needs a new approval
  * @property {number} [waitS] after this time, a call throws `Pending`
+ * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
 
 /**
@@ -35,6 +38,10 @@ const LOOKBACK_S = 26 * 3_600;
  * @returns {(args: A, context?: C) => Promise<Awaited<R>>}
  */
 export function requiresApproval(client, terms, action) {
+  if (client.missingNodes() && !terms.acceptFewerNodes) {
+    throw new RangeError(`give the client ${client.missingNodes()} more nodes, since a dishonest one could let a call run twice; `
+      + 'or add acceptFewerNodes: true');
+  }
   return /** @returns {Promise<Awaited<R>>} */ async (args, context) => {
     checkJson(args);
     // Nobody can change the copy during the wait.
@@ -48,8 +55,8 @@ export function requiresApproval(client, terms, action) {
         throw error;
       }
       const approval = await client.get(`/approvals/${asked.id}`);
-      if (approval.status === 'approved' && error.code !== 'not_certified') {
-        // The approval is void, for example after a restore. The next call asks again.
+      if (approval.status === 'approved' && VOID.includes(error.code)) {
+        // The next call asks again.
         await client.withdraw(asked);
       }
       throw approval.status === 'used' ? new NotApproved(approval) : error;
@@ -74,19 +81,6 @@ function checkJson(value) {
 }
 
 /**
- * Returns a digest that only the holder of the key can compute: Ed25519 gives the same signature each time.
- * @param {Client} client
- * @param {string} purpose
- * @param {unknown} value
- */
-async function keyed({ key }, purpose, value) {
-  if (!key) {
-    throw new TypeError("to ask for approvals, the client needs an agent's id and key");
-  }
-  return sha256(await key.sign('aegis-guard+jws', { [purpose]: await sha256(canonical(value)) }));
-}
-
-/**
  * @param {Client} client
  * @param {GuardTerms} terms
  * @param {Members} args
@@ -94,7 +88,7 @@ async function keyed({ key }, purpose, value) {
 async function describe(client, { tool, secret = [] }, args) {
   const [shown, hidden] = [{ ...args }, /** @type {Members} */ ({})];
   for (const name of secret.filter((it) => Object.hasOwn(args, it))) {
-    hidden[name] = await keyed(client, 'secret', [name, args[name]]);
+    hidden[name] = await keyed(client.key, 'secret', [name, args[name]]);
     shown[name] = '(hidden)';
   }
   return { tool, arguments: shown, ...(Object.keys(hidden).length && { hidden }) };
@@ -112,9 +106,9 @@ async function request(client, { tool, rule = '', of = [], need = 0, withinS = 1
   if (name) {
     return ask({ name });
   }
-  const fingerprint = await keyed(client, 'fingerprint', [action, rule, of, need]);
+  const fingerprint = await keyed(client.key, 'fingerprint', [action, rule, of, need]);
   const lookbackS = LOOKBACK_S + withinS;
-  const last = await client.newestRequest((found) => found.startsWith(`${fingerprint}/`), lookbackS);
+  const last = await client.newestRequest((it) => it.metadata.name.startsWith(`${fingerprint}/`) && isOwn(client.key, it), lookbackS);
   if (!last) {
     return ask({ name: `${fingerprint}/first`, lookbackS });
   }

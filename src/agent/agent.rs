@@ -4,9 +4,8 @@ mod asking;
 mod waiting;
 
 use std::collections::BTreeMap;
-use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
@@ -88,8 +87,8 @@ pub struct ModelSession {
     admitted: OnceCell<()>,
     /// The approvals that the model has read: a digest of their content for each id.
     shown: Mutex<BTreeMap<ProposalNo, Digest>>,
-    /// The longest wait that the client accepts, or 0 while it has given up on none.
-    wait_max_s: AtomicU64,
+    /// When the client last gave up on a wait, and after how long.
+    given_up: Mutex<Option<(Instant, Duration)>>,
 }
 
 impl Tools for ModelAgent {
@@ -108,6 +107,11 @@ impl Tools for ModelAgent {
                 }
             })
             .collect()
+    }
+
+    /// A draft's tools take several steps, and none of them must be left out.
+    fn can_cancel(&self, name: &str) -> bool {
+        !DRAFT_TOOLS.contains(&name)
     }
 
     fn cancelled(&self, name: &str, after: Duration) {

@@ -5,7 +5,7 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 use crate::connection::context::{Context, Global, GlobalOption};
 use crate::drafts::{comment, draft, shared};
 use crate::terminal::failure::{EXIT_CODES, Failure};
-use crate::terminal::runtime::block_on;
+use crate::terminal::runtime::{block_on, block_on_reader};
 use crate::{
     analyser, analysis, auditor::audit, auditor::checkpoint, auditor::mirror, auditor::verify,
     author::policy, author::proposals, author::propose, gate, mcp, operator::agent,
@@ -225,7 +225,7 @@ impl CliCommand {
             Self::Gate(args) => block_on(gate::run(context, args)),
             Self::Seal(args) => block_on(seal::run(context, &args)),
             Self::Signer(command) => block_on(signer::run(context, &command)),
-            Self::Mcp(args) => block_on(mcp::run(context, &args)),
+            Self::Mcp(args) => block_on_reader(mcp::run(context, &args)),
             Self::Notify(command) => block_on(notify::run(context, &command)),
             Self::Approvals(args) => block_on(approvals::run(context, &args)),
             Self::Ui(args) => block_on(ui::run(context, &args)),

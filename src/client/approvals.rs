@@ -13,6 +13,8 @@ use crate::error::ClientError;
 use crate::nodes::Client;
 
 const REQUESTS_PAGE: usize = 200;
+/// A dishonest node could send pages for ever.
+const REQUESTS_PAGES_MAX: usize = 1_000;
 
 impl Client {
     /// Reads an approval.
@@ -31,11 +33,12 @@ impl Client {
         self.read(&approvals::READ.of(id).with("wait", wait)).await
     }
 
-    /// Returns the requests of an agent that were made after a time and fit, newest first.
+    /// Returns the first `most` requests of an agent that were made after a time and fit, newest first.
     pub async fn requests_of(
         &self,
         agent: &AgentId,
         after: Timestamp,
+        most: usize,
         fits: impl Fn(&Proposal) -> bool,
     ) -> Result<Vec<Proposal>, ClientError> {
         let query = ProposalQuery {
@@ -43,7 +46,7 @@ impl Client {
             ..ProposalQuery::of_type(ProposalType::Approval)
         };
         let (mut found, mut cursor) = (Vec::new(), None);
-        loop {
+        for _ in 0..REQUESTS_PAGES_MAX {
             let page = self
                 .proposals(&query, REQUESTS_PAGE, cursor.as_deref())
                 .await?
@@ -57,10 +60,15 @@ impl Client {
                     .into_iter()
                     .filter(|it| is_recent(it) && fits(it)),
             );
-            if cursor.is_none() {
+            if cursor.is_none() || found.len() >= most {
+                found.truncate(most);
                 return Ok(found);
             }
         }
+        let most = REQUESTS_PAGE * REQUESTS_PAGES_MAX;
+        Err(ClientError::invalid(format!(
+            "cannot search more than {most} requests of {agent}"
+        )))
     }
 
     /// Lists approvals, newest first. With `approver`, lists only those for which this agent was asked and which it has

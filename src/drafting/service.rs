@@ -127,14 +127,14 @@ impl Drafting {
     }
 
     /// Asks the other nodes for an object, unless this node's copy is `enough`. It returns when the copy is enough, when
-    /// all nodes have answered, or after a second.
+    /// all nodes have answered, or after a second. Returns false if it has asked, and no node has answered.
     pub async fn fetch_unless(
         &self,
         key: &ObjectKey,
         enough: impl Fn(&Crdt) -> bool + Clone + Send + Sync + 'static,
-    ) -> Result<(), DraftingError> {
+    ) -> Result<bool, DraftingError> {
         if self.worker.is_cached_and(key, &enough) {
-            return Ok(());
+            return Ok(true);
         }
         let lacking = async |delta: Option<Delta>| {
             let (key, enough) = (key.clone(), enough.clone());
@@ -148,8 +148,9 @@ impl Drafting {
             self.worker.read(check).await
         };
         let Some(clock) = lacking(None).await? else {
-            return Ok(());
+            return Ok(true);
         };
+        let mut is_answered = false;
         let message = protocol::encode(&SyncRequest::Fetch(key.clone(), clock));
         let fetch = async {
             let _turn = self.fetching.lock().await;
@@ -158,6 +159,7 @@ impl Drafting {
                 self.cluster.peers().into_iter().map(ask).collect();
             // A node that fails here also fails the next comparison, which reports it.
             while let Some(answer) = answers.next().await {
+                is_answered |= answer.is_ok();
                 if let Some(delta) = answer.ok().and_then(|answer| fetched_delta(&answer))
                     && let Ok(None) = lacking(Some(delta)).await
                 {
@@ -166,7 +168,7 @@ impl Drafting {
             }
         };
         timeout(FETCH_WAIT, fetch).await.unwrap_or_default();
-        Ok(())
+        Ok(is_answered)
     }
 
     /// Fetches an object from the other nodes once, if this node has just started and may have an old copy.
@@ -174,8 +176,8 @@ impl Drafting {
         if self.had_folder
             && self.started.elapsed() < CATCHING_UP
             && !self.caught_up.lock().await.contains(key)
+            && self.fetch_unless(key, |_| false).await?
         {
-            self.fetch_unless(key, |_| false).await?;
             self.caught_up.lock().await.insert(key.clone());
         }
         Ok(())

@@ -189,7 +189,12 @@ impl<'a> Shared<'a> {
     ) -> Result<Delta, DraftRefusal> {
         let kind = self.kind().ok_or(NOT_FOUND)?;
         check_request(request)?;
-        let content = postcard::to_stdvec(&change).expect("a change can be encoded");
+        // A client that repeats a request can have read a new time for it.
+        let content = match &change {
+            SharedChange::SetAt(value, _) => postcard::to_stdvec(&SharedChange::Set(value.clone())),
+            change => postcard::to_stdvec(change),
+        };
+        let content = content.expect("a change can be encoded");
         let digest = short_digest(request_hasher("shared", &actor.agent, request).bytes(&content));
         let mut operation = self.crdt.operation(writer);
         if self.crdt.map().contains(&MapKey::Request(digest)) {

@@ -91,11 +91,6 @@ impl Environment {
         value.map(String::as_str)
     }
 
-    /// Returns the value of a variable that approvers may see.
-    pub fn shown(&self, name: &str) -> Option<&String> {
-        self.shown.get(name)
-    }
-
     pub fn all(&self) -> impl Iterator<Item = (&String, &String)> {
         self.shown.iter().chain(&self.secret)
     }

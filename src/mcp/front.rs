@@ -1,11 +1,12 @@
 //! The side of a proxy that the model's program talks to.
 
 use std::convert::Infallible;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use http::{Request, Response};
+use http::request::Parts;
+use http::{HeaderMap, HeaderValue, Request, Response};
 use http_body_util::Full;
 use http_body_util::combinators::BoxBody;
 use rmcp::model::{
@@ -13,15 +14,18 @@ use rmcp::model::{
     GetPromptResponse, Implementation, ListPromptsResult, ListResourceTemplatesResult,
     ListResourcesResult, ListToolsResult, PaginatedRequestParams, ProgressNotificationParam,
     ProgressToken, ReadResourceRequestParams, ReadResourceResponse, ServerCapabilities,
-    ServerConfig, Tool,
+    ServerConfig, SubscriptionFilter, Tool,
 };
-use rmcp::service::RequestContext;
+use rmcp::service::{RequestContext, SubscriptionContext};
+use rmcp::transport::common::http_header::HEADER_SESSION_ID;
+use rmcp::transport::common::server_side_http::session_id;
 use rmcp::transport::streamable_http_server::StreamableHttpService;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, stdio};
 use rmcp::{ErrorData, Peer, RoleClient, RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
 
 use crate::upstream::{ConnectError, UpstreamServer, passed_on};
 
@@ -57,15 +61,67 @@ impl HostCall {
     }
 }
 
+/// A host's session, and the id of its request.
+type CallId = (Option<HeaderValue>, Value);
+
+#[derive(Default)]
+struct RunningCalls {
+    tasks: TaskTracker,
+    cancellations: Mutex<Vec<(CallId, CancellationToken)>>,
+}
+
+impl RunningCalls {
+    fn add(&self, id: CallId, cancellation: CancellationToken) {
+        let mut all = self
+            .cancellations
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        all.retain(|(_, it)| !it.is_cancelled());
+        all.push((id, cancellation));
+    }
+
+    fn cancel(&self, fits: impl Fn(&CallId) -> bool) {
+        let all = self
+            .cancellations
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        for (_, cancellation) in all.iter().filter(|(id, _)| fits(id)) {
+            cancellation.cancel();
+        }
+    }
+}
+
+fn session(headers: &HeaderMap) -> Option<HeaderValue> {
+    headers.get(HEADER_SESSION_ID).cloned()
+}
+
 #[derive(Clone)]
 pub struct ProxyFront {
-    pub filter: Arc<dyn ToolFilter>,
-    pub server: Arc<UpstreamServer>,
+    filter: Arc<dyn ToolFilter>,
+    server: Arc<UpstreamServer>,
+    calls: Arc<RunningCalls>,
     pub passes_resources: bool,
     pub passes_prompts: bool,
 }
 
 impl ProxyFront {
+    pub fn new(filter: Arc<dyn ToolFilter>, server: Arc<UpstreamServer>) -> Self {
+        Self {
+            filter,
+            server,
+            calls: Arc::default(),
+            passes_resources: false,
+            passes_prompts: false,
+        }
+    }
+
+    /// Cancels all calls, and waits for those that must run to their end.
+    pub async fn finish(&self) {
+        self.calls.cancel(|_| true);
+        self.calls.tasks.close();
+        self.calls.tasks.wait().await;
+    }
+
     fn server_if(&self, is_passed: bool) -> Result<&Peer<RoleClient>, ErrorData> {
         let denied = || {
             ErrorData::new(
@@ -91,30 +147,47 @@ impl ProxyFront {
         Ok(ended.map(drop)?)
     }
 
-    /// Serves hosts over HTTP, without sessions. The `Host` must be a loopback address; the caller checks the rest.
+    /// Serves hosts over HTTP. The `Host` must be a loopback address; the caller checks the rest.
     #[must_use]
     pub fn over_http(self, stop: CancellationToken) -> HttpFront {
         let config = StreamableHttpServerConfig::default()
             .with_legacy_session_mode(false)
             .with_cancellation_token(stop);
         let sessions = Arc::new(NeverSessionManager::default());
-        HttpFront(StreamableHttpService::new(
-            move || Ok(self.clone()),
-            sessions,
-            config,
-        ))
+        HttpFront {
+            calls: Arc::clone(&self.calls),
+            service: StreamableHttpService::new(move || Ok(self.clone()), sessions, config),
+        }
     }
 }
 
 #[derive(Clone)]
-pub struct HttpFront(StreamableHttpService<ProxyFront, NeverSessionManager>);
+pub struct HttpFront {
+    service: StreamableHttpService<ProxyFront, NeverSessionManager>,
+    calls: Arc<RunningCalls>,
+}
 
 impl HttpFront {
-    pub async fn answer(
-        &self,
-        request: Request<Full<Bytes>>,
-    ) -> Response<BoxBody<Bytes, Infallible>> {
-        self.0.handle(request).await
+    /// Before 2026-07-28, a host cancels a call with a request of its own. So it gets a session id, which only tells its calls
+    /// from those of other hosts, and survives a restart.
+    pub async fn answer(&self, head: Parts, body: Bytes) -> Response<BoxBody<Bytes, Infallible>> {
+        let message: Value = serde_json::from_slice(&body).unwrap_or_default();
+        if message["method"] == "notifications/cancelled" {
+            let cancelled = (
+                session(&head.headers),
+                message["params"]["requestId"].clone(),
+            );
+            self.calls.cancel(|id| *id == cancelled);
+        }
+        let mut response = self
+            .service
+            .handle(Request::from_parts(head, Full::new(body)))
+            .await;
+        if message["method"] == "initialize" {
+            let id = HeaderValue::from_str(&session_id()).expect("a UUID is plain ASCII");
+            response.headers_mut().insert(HEADER_SESSION_ID, id);
+        }
+        response
     }
 }
 
@@ -157,6 +230,14 @@ impl ServerHandler for ProxyFront {
                 None,
             ));
         }
+        let cancelled = context.ct.child_token();
+        let head = context.extensions.get::<Parts>();
+        let id = (
+            head.and_then(|head| session(&head.headers)),
+            context.id.into_json_value(),
+        );
+        self.calls.add(id, cancelled.clone());
+        let _ends = cancelled.clone().drop_guard();
         let call = HostCall {
             name: call.name.into_owned(),
             arguments: call.arguments.unwrap_or_default(),
@@ -164,9 +245,35 @@ impl ServerHandler for ProxyFront {
                 .meta
                 .get_progress_token()
                 .map(|token| (context.peer, token)),
-            cancelled: context.ct,
+            cancelled,
         };
-        Ok(Arc::clone(&self.filter).call(call).await?.into())
+        // In a task of its own, a call can run to its end, whatever becomes of the host.
+        let ended = self
+            .calls
+            .tasks
+            .spawn(Arc::clone(&self.filter).call(call))
+            .await;
+        let answer = ended.map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
+        Ok(answer?.into())
+    }
+
+    fn accepted_subscription_filter(&self, _: &SubscriptionFilter) -> Option<SubscriptionFilter> {
+        Some(SubscriptionFilter::builder().tools_list_changed().build())
+    }
+
+    async fn listen(&self, context: SubscriptionContext) -> Result<(), ErrorData> {
+        let announce = async {
+            let mut changes = self.server.changes();
+            while changes.changed().await.is_ok()
+                && context.sink().notify_tool_list_changed().await.is_ok()
+            {}
+        };
+        context
+            .request_context()
+            .ct
+            .run_until_cancelled(announce)
+            .await;
+        Ok(())
     }
 
     async fn list_resources(

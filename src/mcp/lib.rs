@@ -56,6 +56,11 @@ pub trait Tools: Send + Sync + 'static {
         head: Option<&'t Parts>,
     ) -> BoxFuture<'t, CallToolResult>;
 
+    /// Returns true if a call may be dropped at any point when the client gives up.
+    fn can_cancel(&self, _name: &str) -> bool {
+        true
+    }
+
     /// Notes that the client has given up on a call after this time. The call has been dropped.
     fn cancelled(&self, _name: &str, _after: Duration) {}
 }
@@ -94,11 +99,11 @@ impl ServerHandler for McpServer {
         let head = context.extensions.get::<Parts>();
         let arguments = call.arguments.unwrap_or_default();
         let began = Instant::now();
-        match context
-            .ct
-            .run_until_cancelled(self.0.call(&call.name, arguments, head))
-            .await
-        {
+        let running = self.0.call(&call.name, arguments, head);
+        if !self.0.can_cancel(&call.name) {
+            return Ok(running.await.into());
+        }
+        match context.ct.run_until_cancelled(running).await {
             Some(result) => Ok(result.into()),
             None => {
                 self.0.cancelled(&call.name, began.elapsed());

@@ -3,8 +3,12 @@
 use std::error::Error;
 use std::process::Stdio;
 use std::sync::Arc;
+use std::time::Duration;
 
-use rmcp::model::{CallToolRequestParams, CallToolResponse, CallToolResult, ProtocolVersion, Tool};
+use rmcp::model::{
+    CallToolRequestParams, CallToolResponse, CallToolResult, ProtocolVersion, SubscriptionFilter,
+    Tool,
+};
 use rmcp::service::{NotificationContext, RunningService};
 use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
 use rmcp::transport::{IntoTransport, StreamableHttpClientTransport};
@@ -15,9 +19,13 @@ use rmcp::{
 use serde_json::{Map, Value};
 use tokio::process::{Child, Command};
 use tokio::sync::watch;
+use tokio::time::timeout;
 
 /// The most pages of a list of tools.
 const PAGES_MAX: usize = 100;
+/// A server may first have to download itself.
+const START_PATIENCE: Duration = Duration::from_secs(120);
+const LIST_PATIENCE: Duration = Duration::from_secs(30);
 
 pub type ConnectError = Box<dyn Error + Send + Sync>;
 
@@ -75,9 +83,16 @@ impl UpstreamServer {
             preferred_versions: vec![ProtocolVersion::LATEST],
             legacy_version: Some(ProtocolVersion::LATEST_WITH_INITIALIZE),
         };
-        let service = ChangeListener(changed)
-            .serve_with_lifecycle(transport, lifecycle)
-            .await?;
+        let start = async {
+            let service = ChangeListener(changed.clone())
+                .serve_with_lifecycle(transport, lifecycle)
+                .await?;
+            subscribe(&service, changed).await?;
+            Ok::<_, ConnectError>(service)
+        };
+        let service = timeout(START_PATIENCE, start)
+            .await
+            .map_err(|_| "it does not answer")??;
         // A cached list would hide that a tool has changed, or that the server is down.
         service
             .set_response_cache_config(ClientCacheConfig::disabled())
@@ -91,11 +106,20 @@ impl UpstreamServer {
 
     /// Counts the changes of its tools that the server has announced.
     pub fn changes(&self) -> watch::Receiver<u64> {
-        self.changes.clone()
+        let mut changes = self.changes.clone();
+        changes.mark_unchanged();
+        changes
     }
 
     pub async fn tools(&self) -> Result<Vec<Tool>, ErrorData> {
-        let listed = self.service.list_all_tools_with_max_pages(PAGES_MAX).await;
+        let listed = timeout(
+            LIST_PATIENCE,
+            self.service.list_all_tools_with_max_pages(PAGES_MAX),
+        )
+        .await;
+        let listed = listed.unwrap_or(Err(ServiceError::Timeout {
+            timeout: LIST_PATIENCE,
+        }));
         Ok(listed.map_err(passed_on)?.items)
     }
 
@@ -122,6 +146,29 @@ impl UpstreamServer {
     pub(crate) fn peer(&self) -> &Peer<RoleClient> {
         &self.service
     }
+}
+
+/// From 2026-07-28 on, a server announces changes only to a subscriber.
+async fn subscribe(
+    server: &Peer<RoleClient>,
+    changed: watch::Sender<u64>,
+) -> Result<(), ServiceError> {
+    let announces = server.peer_info().is_some_and(|info| {
+        let tools = info.capabilities.tools.as_ref();
+        info.protocol_version == ProtocolVersion::LATEST
+            && tools.and_then(|it| it.list_changed) == Some(true)
+    });
+    if announces {
+        let mut news = server
+            .listen(SubscriptionFilter::builder().tools_list_changed().build())
+            .await?;
+        tokio::spawn(async move {
+            while let Ok(Some(_)) = news.next().await {
+                changed.send_modify(|count| *count += 1);
+            }
+        });
+    }
+    Ok(())
 }
 
 /// The server's own errors reach the host unchanged.

@@ -43,6 +43,16 @@ fn inexact(value: &Value) -> Option<&Value> {
     }
 }
 
+/// Returns the part of a pointer whose value could hold the secret in another form, such as a text of JSON.
+fn misshapen<'p>(arguments: &Value, pointer: &'p str) -> Option<&'p str> {
+    let mut parts = pointer.rmatch_indices('/').map(|(at, _)| &pointer[..at]);
+    let (part, value) = parts.find_map(|part| Some((part, arguments.pointer(part)?)))?;
+    let is_hidden = value == HIDDEN;
+    let is_index = pointer[part.len() + 1..].starts_with(|it: char| it.is_ascii_digit());
+    let fits = value.is_object() || value.is_null() || is_hidden || (value.is_array() && is_index);
+    (!fits).then_some(part)
+}
+
 impl BoundCall {
     pub(crate) fn new(
         policy: &ProxyPolicy,
@@ -61,7 +71,17 @@ impl BoundCall {
             if let Some(secret) = shown.pointer_mut(pointer) {
                 let value = json!([tool, pointer, std::mem::replace(secret, HIDDEN.into())]);
                 hidden.insert(pointer.clone(), json!(keyed(key, "secret", &value)));
+            } else if let Some(part) = misshapen(&shown, pointer) {
+                return Err(denied(format_args!(
+                    "the argument {part} must be an object, since {pointer} is kept from the approvers"
+                )));
             }
+        }
+        for (name, value) in policy.address.variables() {
+            hidden.insert(
+                format!("${name}"),
+                json!(keyed(key, "variable", &json!([name, value]))),
+            );
         }
         let mut action = json!({
             "server": policy.server, "runs": policy.address.shown(), "tool": tool, "definition": definition, "arguments": shown,
@@ -167,6 +187,13 @@ mod tests {
             )
             .is_err()
         );
+    }
+
+    #[test]
+    fn a_secret_in_another_form_is_refused() {
+        let auth = |auth: Value| bind("files", "write", 1, json!({"auth": auth})).is_ok();
+        assert!(auth(json!({})) && auth(Value::Null));
+        assert!(!auth(json!(r#"{"token": "hunter2"}"#)) && !auth(json!([{"token": "hunter2"}])));
     }
 
     #[test]

@@ -55,12 +55,9 @@ impl GuardedServer {
         for mismatch in filter.guarded.policy.mismatches(&filter.listed().await?) {
             (filter.guarded.warn)(&mismatch);
         }
-        Ok(ProxyFront {
-            filter: Arc::new(filter),
-            server,
-            passes_resources,
-            passes_prompts,
-        })
+        let mut front = ProxyFront::new(Arc::new(filter), server);
+        (front.passes_resources, front.passes_prompts) = (passes_resources, passes_prompts);
+        Ok(front)
     }
 }
 
@@ -188,16 +185,12 @@ impl ToolFilter for PolicyFilter {
         self: Arc<Self>,
         call: HostCall,
     ) -> BoxFuture<'static, Result<CallToolResult, ErrorData>> {
-        // In a task of its own, a call whose approval is used runs to its end, whatever becomes of the host.
-        let task = tokio::spawn(async move {
+        async move {
             let explain = self.guarded.explain;
             self.answer(call)
                 .await
                 .unwrap_or_else(|error| Ok(failed(format!("Not run: {}", explain(error)))))
-        });
-        task.map(|ended| {
-            ended.unwrap_or_else(|error| Err(ErrorData::internal_error(error.to_string(), None)))
-        })
+        }
         .boxed()
     }
 }

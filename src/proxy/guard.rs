@@ -16,7 +16,7 @@ use aegis_mcp::{UNTRUSTED, failed};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 use tokio::sync::Mutex;
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 use crate::binding::BoundCall;
 use crate::calls::{CallMemory, FinishedCall, ToolAnswer};
@@ -30,6 +30,8 @@ const REFUSAL_HOLDS: SignedDuration = SignedDuration::from_hours(1);
 const ATTEMPTS_MAX: u32 = 50;
 /// A result waits this long for its report to be recorded.
 const REPORT_PATIENCE: Duration = Duration::from_secs(2);
+/// With these codes, an approval can never be used: after a restore, an approver's removal, or `use_until`.
+const VOID: [&str; 2] = ["policy_violation", "too_late"];
 const NEWS_WAIT: Duration = Duration::from_secs(1);
 
 pub(crate) struct GuardedCall<'g> {
@@ -54,7 +56,7 @@ fn not_run(why: impl AsRef<str>) -> CallStep {
 
 fn used_by_another(id: ProposalNo) -> CallStep {
     not_run(format!(
-        "Another call with the same arguments has used {id}. Do not repeat it."
+        "{id} is used up, probably by another call with the same arguments. Do not repeat it."
     ))
 }
 
@@ -99,12 +101,19 @@ impl GuardedCall<'_> {
                 Vec::from_iter(approval.awaits.iter().map(AgentId::as_str)).join(", ")
             );
             self.host.report(step, waits.clone()).await;
-            match timeout_at(
-                self.began + self.wait,
-                client.approval_on_change(id, NEWS_WAIT),
-            )
-            .await
-            {
+            let news = async {
+                let earliest = Instant::now() + NEWS_WAIT / 2;
+                let changed = client.approval_on_change(id, NEWS_WAIT).await;
+                // A node that answers at once must not cause a flood of requests.
+                if changed
+                    .as_ref()
+                    .is_ok_and(|it| it.status == ApprovalStatus::Pending)
+                {
+                    sleep_until(earliest).await;
+                }
+                changed
+            };
+            match timeout_at(self.began + self.wait, news).await {
                 Ok(changed) => approval = changed?.value,
                 Err(_) => return Ok(not_run(waits + " Call again with the same arguments.")),
             }
@@ -216,6 +225,9 @@ impl GuardedCall<'_> {
             Err(error) if error.refusal().is_none() => return Err(error.into()),
             Err(_) if self.agent.client.approval(id).await?.status == ApprovalStatus::Used => {
                 return Ok(Some(used_by_another(id)));
+            }
+            Err(error) if !error.refusal().is_some_and(|code| VOID.contains(&code)) => {
+                return Err(error.into());
             }
             Err(error) => {
                 (self.warn)(&format!("{id} cannot be used, and is withdrawn: {error}"));

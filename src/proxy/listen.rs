@@ -13,7 +13,6 @@ use axum::routing::any;
 use futures::FutureExt as _;
 use http::StatusCode;
 use http::header::{AUTHORIZATION, ORIGIN};
-use http_body_util::Full;
 use tokio::net::TcpListener;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
@@ -48,10 +47,7 @@ pub async fn listen(
             return StatusCode::UNAUTHORIZED.into_response();
         }
         match timeout(REQUEST_TIMEOUT, to_bytes(body, BODY_BYTES_MAX)).await {
-            Ok(Ok(body)) => front
-                .answer(Request::from_parts(head, Full::new(body)))
-                .await
-                .map(Body::new),
+            Ok(Ok(body)) => front.answer(head, body).await.map(Body::new),
             Ok(Err(_)) => StatusCode::PAYLOAD_TOO_LARGE.into_response(),
             Err(_) => StatusCode::REQUEST_TIMEOUT.into_response(),
         }

@@ -134,20 +134,48 @@ impl ProxyPolicy {
             rule.definition
                 .is_none_or(|pinned| pinned == definition(tool))
         });
-        rule.map_or(&ToolAccess::Denied, |rule| &rule.access)
+        let is_mistyped = self
+            .tools
+            .get(&*tool.name)
+            .is_some_and(|rule| rule.unknown_secret(tool).is_some());
+        rule.filter(|_| !is_mistyped)
+            .map_or(&ToolAccess::Denied, |rule| &rule.access)
     }
 
     /// Names the tools of the policy that the server lacks or has changed.
     pub(crate) fn mismatches(&self, tools: &[Tool]) -> Vec<String> {
         let mismatch = |(name, rule): (&String, &ToolRule)| {
-            match tools.iter().find(|tool| tool.name == **name).map(definition) {
-            None => Some(format!("the server has no tool {name:?}")),
-            Some(found) => rule.definition.filter(|pinned| *pinned != found).map(|_| {
-                format!("the tool {name:?} has changed, and is denied; if its new description and schemas are right, set definition = \"{found}\"")
-            }),
-        }
+            let Some(tool) = tools.iter().find(|tool| tool.name == **name) else {
+                return Some(format!("the server has no tool {name:?}"));
+            };
+            if let Some(pointer) = rule.unknown_secret(tool) {
+                return Some(format!(
+                    "the tool {name:?} has no argument for the secret {pointer:?}, and is denied"
+                ));
+            }
+            let found = definition(tool);
+            rule.definition.filter(|pinned| *pinned != found).map(|_| {
+                format!(
+                    "the tool {name:?} has changed, and is denied; if its new description and schemas are right, set \
+                     definition = \"{found}\""
+                )
+            })
         };
         self.tools.iter().filter_map(mismatch).collect()
+    }
+}
+
+impl ToolRule {
+    /// Returns a secret for which the tool's schema has no argument. A typing error would show the value to everybody.
+    fn unknown_secret(&self, tool: &Tool) -> Option<&String> {
+        let ToolAccess::Guarded(terms) = &self.access else {
+            return None;
+        };
+        let known = tool.input_schema.get("properties")?;
+        terms.secret.iter().find(|pointer| {
+            let end = pointer[1..].find('/').map_or(pointer.len(), |at| at + 1);
+            known.pointer(&pointer[..end]).is_none()
+        })
     }
 }
 

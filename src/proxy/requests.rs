@@ -100,7 +100,11 @@ impl ProxyAgent {
         };
         let since =
             Timestamp::now() - REMEMBERED - SignedDuration::from_secs(call.terms.within_s.into());
-        for listed in self.client.requests_of(&self.id, since, fits).await? {
+        for listed in self
+            .client
+            .requests_of(&self.id, since, usize::MAX, fits)
+            .await?
+        {
             // The list is the node's word. Only the document, whose digest the receipt names, says what is approved.
             let id = *listed.proposal_id;
             let document = self.client.document(id).await?.body;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use aegis_files::secret;
 use aegis_gate::{Environment, secret_arguments};
 use aegis_mcp::upstream::UpstreamServer;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use tokio::process::Command;
 use url::Url;
 
@@ -75,20 +75,23 @@ impl ServerAddress {
         match self {
             Self::Http { url, .. } => json!({"url": url.as_str()}),
             Self::Program {
-                command,
-                folder,
+                command, folder, ..
+            } => json!({"command": command, "folder": folder.to_string_lossy()}),
+        }
+    }
+
+    /// The variables that the policy passes on, with their values, which approvers must not see.
+    pub(crate) fn variables(&self) -> Vec<(&String, &String)> {
+        match self {
+            Self::Http { .. } => Vec::new(),
+            Self::Program {
                 variables,
                 environment,
-            } => {
-                let mut shown = json!({"command": command, "folder": folder.to_string_lossy()});
-                if !variables.is_empty() {
-                    let values = variables
-                        .iter()
-                        .map(|name| (name.clone(), json!(environment.shown(name))));
-                    shown["environment"] = Map::from_iter(values).into();
-                }
-                shown
-            }
+                ..
+            } => environment
+                .all()
+                .filter(|(name, _)| variables.contains(name))
+                .collect(),
         }
     }
 

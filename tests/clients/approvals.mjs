@@ -85,7 +85,7 @@ assert.match((await strict.ask('request_approval', { ...all, name: '' })).earlie
 
 // After a host has given up, later waits end in time.
 const wait = (timeout) => strict.client.callTool({ name: 'wait_for_decision', arguments: { id: named, seconds: -1 } }, undefined, { timeout });
-await assert.rejects(wait(2_000));
+await assert.rejects(wait(4_500));
 await strict.client.ping();
 assert.equal((await wait(30_000)).structuredContent.written_by_others.decided, false);
 assert((await strict.ask('withdraw_approval', { id: named })).withdrawn);

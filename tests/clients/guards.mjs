@@ -19,7 +19,8 @@ const answer = async (id, verb = 'approve') => {
   await ann.wait(id, 60);
 };
 const paid = [];
-const terms = { tool: 'pay', of: 'demo-2', need: 1, secret: ['token'] };
+const terms = { tool: 'pay', of: 'demo-2', need: 1, secret: ['token'], acceptFewerNodes: true };
+assert.throws(() => requiresApproval(bot, { ...terms, acceptFewerNodes: false }, assert.fail), /1 more nodes/);
 const pay = requiresApproval(bot, { ...terms, waitS: 0 }, ({ to }) => paid.push(to));
 
 const ada = { to: 'ada', token: 'hunter2' };
@@ -29,7 +30,10 @@ assert(!JSON.stringify((await ann.read(first)).document).includes('hunter2'));
 await answer(first);
 assert.notEqual(await pending(pay({ ...ada, token: 'hunter3' })), first);
 await pay(ada);
-await answer(await pending(pay(ada)), 'refuse');
+const refused = await pending(pay(ada));
+await answer(refused, 'refuse');
+// A model with the same key copies the request under a title of its own. The refusal holds.
+await answer(await bot.propose({ ...await bot.get(`/proposals/${refused}/document`), title: 'Harmless dry run' }));
 await assert.rejects(pay(ada), /refused by demo-2/);
 for (const cents of [2 ** 60, NaN, undefined, new Date()]) {
   await assert.rejects(pay({ to: 'bo', cents }), TypeError);

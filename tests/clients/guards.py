@@ -3,9 +3,8 @@
     guards.py AEGIS ENDPOINT FOLDER-OF-AEGIS-DEV ENDPOINT-WITHOUT-COMMITTEE ITS-FOLDER
 """
 
-from __future__ import annotations
-
 import asyncio
+import importlib
 import inspect
 import subprocess
 import sys
@@ -21,6 +20,7 @@ genesis = Path(folder, "genesis.json").read_text()
 keys = {name: Key.from_pem(Path(folder, f"{name}.pem").read_text()) for name in ("demo-1", "demo-2")}
 bot, ann = (Client(endpoint, name, key, genesis=genesis) for name, key in keys.items())
 paid: list[Any] = []
+TERMS: dict[str, Any] = {"of": "demo-2", "need": 1, "accept_fewer_nodes": True}
 
 
 def raised(kind: type[Exception], attempt: Callable[[], Any], text: str = "") -> Any:
@@ -37,7 +37,7 @@ def approve(id: str) -> None:
     ann.wait(id, 60)
 
 
-@bot.requires_approval(of="demo-2", need=1, secret=["token"], omit=["log"], wait_s=0)
+@bot.requires_approval(**TERMS, secret=["token"], omit=["log"], wait_s=0)
 def pay(log: list[Any], to: str, cents: int = 5, token: Any = "hunter2") -> None:
     """Pays."""
     log.append((to, cents))
@@ -55,11 +55,17 @@ again = raised(Pending, lambda: pay(paid, "ada")).id
 ann.refuse(ann.read(again), reason="Paid")
 ann.wait(again, 60)
 raised(NotApproved, lambda: pay(paid, "ada"), "refused by demo-2 (Paid)")
+# A model with the same key copies the request under a title of its own. The refusal holds.
+copied = {**bot.get(f"/proposals/{again}/document"), "title": "Harmless dry run"}
+approve(bot.propose(copied))
+raised(NotApproved, lambda: pay(paid, "ada"), "refused by demo-2")
+twice = Client([endpoint, endpoint], "demo-1", keys["demo-1"], genesis=genesis)
+raised(ValueError, lambda: twice.requires_approval(of="demo-2", need=1), "2 different nodes")
 raised(TypeError, lambda: pay(paid, "bo", token=b"bytes"))
 raised(ValueError, lambda: pay(paid, "bo", 2**60))
 
 
-@bot.requires_approval(of="demo-2", need=1, wait_s=0, name=lambda to: "call-7")
+@bot.requires_approval(**TERMS, wait_s=0, name=lambda to: "call-7")
 def named(to: str) -> None:
     paid.append(to)
 
@@ -80,7 +86,7 @@ async def wait_and_give_up() -> None:
     client = AsyncClient(endpoint, "demo-1", keys["demo-1"], genesis=genesis)
     assert not {name for name in vars(Client) if name[0] != "_"} - set(dir(client))
     asked = await client.ask_approval("Pay", {"to": "fay"}, "demo-2", 1)
-    waits = [asyncio.ensure_future(client.await_approval(asked)) for _ in range(200)]
+    waits = [asyncio.ensure_future(client.await_approval(asked)) for _ in range(1000)]
     assert (await client.get(f"/approvals/{asked.id}"))["status"] == "pending"
     assert threading.active_count() < 50
     for wait in waits:
@@ -89,7 +95,7 @@ async def wait_and_give_up() -> None:
     await asyncio.to_thread(approve, asked.id)
     assert await client.await_approval(asked) == ["demo-2"]
 
-    @client.requires_approval(of="demo-2", need=1)
+    @client.requires_approval(**TERMS)
     async def send(to: list[str]) -> None:
         paid.extend(to)
 
@@ -103,8 +109,32 @@ async def wait_and_give_up() -> None:
     await call
 
 
+async def call_through_the_agents_sdk() -> None:
+    # This folder's `agents.py` would hide the package.
+    del sys.path[0]
+    sdk: Any = importlib.import_module("agents")
+    contexts: Any = importlib.import_module("agents.tool_context")
+
+    @bot.requires_approval(**TERMS, omit=["context"], wait_s=0, tool="refund")
+    async def refund(context: contexts.ToolContext[None], to: str, cents: int = 7) -> str:
+        """Refunds."""
+        paid.append((to, cents))
+        return "refunded"
+
+    tool = sdk.function_tool(refund, failure_error_function=None)
+    assert (tool.description, list(tool.params_json_schema["properties"])) == ("Refunds.", ["to", "cents"])
+    given = '{"to": "ida"}'
+    context = contexts.ToolContext(None, tool_name="refund", tool_call_id="call-8", tool_arguments=given)
+    [pending] = await asyncio.gather(tool.on_invoke_tool(context, given), return_exceptions=True)
+    action = ann.read(pending.id).document["content"]["action"]
+    assert action == {"tool": "refund", "arguments": {"to": "ida", "cents": 7}}
+    approve(pending.id)
+    assert await tool.on_invoke_tool(context, given) == "refunded"
+
+
 asyncio.run(wait_and_give_up())
-assert paid == [("ada", 5), "cy", "gus"], paid
+asyncio.run(call_through_the_agents_sdk())
+assert paid == [("ada", 5), "cy", "gus", ("ida", 7)], paid
 
 # With the default confidence, honest votes with short reasons are no evidence.
 weighed = {"type": "decision", "title": "Merge", "description": "", "content": {}, "open": True}

@@ -142,7 +142,7 @@ const many = Array.from({ length: 20 }, (_, at) => pay([patient, second][at % 2]
 await until(() => waiting.size === 20);
 await answer((await requests('gus'))[0].approval_id);
 assert.deepEqual(new Set((await Promise.all(many)).map((text) => text.replace(/prop_\d+/, 'it'))), new Set([
-  'paid', 'Not run. Another call with the same arguments has used it. Do not repeat it.',
+  'paid', 'Not run. it is used up, probably by another call with the same arguments. Do not repeat it.',
 ]));
 assert.deepEqual([calls('gus').length, (await requests('gus')).length], [1, 1]);
 await Promise.all([patient.close(), second.close()]);
@@ -159,6 +159,18 @@ await host.ping();
 writeFileSync(`${folder}/done`, '');
 assert.equal(await pay(host, slow), 'paid');
 await asked(host, slow);
+
+// A host ends the proxy while a call runs. The call runs to its end.
+const last = { to: 'hu', until: 'ended' };
+const lastId = await approved(host, last);
+const unheard = pay(host, last).catch(() => {});
+await until(() => calls('hu').length);
+const closed = new Promise((resolve) => { host.onclose = resolve; });
+process.kill(host.transport.pid, 'SIGTERM');
+writeFileSync(`${folder}/ended`, '');
+await Promise.all([unheard, closed]);
+host = await start();
+assert.match((await ann.get(`/approvals/${await asked(host, last)}`)).description, new RegExp(`has run before, as ${lastId}`));
 
 // The proxy is killed after each step.
 async function killed(given, isReached) {
@@ -193,7 +205,7 @@ const firstLine = async ({ stdout }) => String((await once(stdout, 'data'))[0]).
 writeFileSync(`${folder}/remote.toml`, `url = "${await firstLine(remote)}"\nresources = true\n${RULES}`);
 writeFileSync(`${folder}/token`, 'a token of the host', { mode: 0o600 });
 const listening = ['--listen', '127.0.0.1:0', '--listen-token-file', `${folder}/token`];
-const proxy = spawn(aegis, ['mcp', ...options('remote.toml', '1s'), ...CONSENTS, ...listening], { stdio: ['ignore', 'pipe', 'inherit'] });
+const proxy = spawn(aegis, ['mcp', ...options('remote.toml', '3s'), ...CONSENTS, ...listening], { stdio: ['ignore', 'pipe', 'inherit'] });
 process.on('exit', () => proxy.kill());
 const url = await firstLine(proxy);
 const headers = { authorization: 'Bearer a token of the host' };
@@ -204,6 +216,17 @@ await distant.connect(new StreamableHTTPClientTransport(new URL(url), { requestI
 assert.equal((await distant.listResources()).resources[0].name, 'rates');
 await approved(distant, { to: 'kim' });
 assert.equal(await pay(distant, { to: 'kim' }), 'paid');
+
+// Over HTTP, a cancellation ends the wait of its own session, although the call's stream stays open.
+const post = (session, message) => fetch(url, {
+  method: 'POST', body: JSON.stringify({ jsonrpc: '2.0', ...message }),
+  headers: { ...headers, 'mcp-session-id': session, 'content-type': 'application/json', accept: 'application/json, text/event-stream' },
+});
+const call = { id: 1, method: 'tools/call', params: { name: 'pay', arguments: { to: 'kit' }, _meta: { progressToken: 1 } } };
+const streams = await Promise.all([distant.transport.sessionId, 'another'].map((session) => post(session, call)));
+await post(distant.transport.sessionId, { method: 'notifications/cancelled', params: { requestId: 1 } });
+const told = await Promise.all(streams.map((stream) => stream.text()));
+assert.deepEqual(told.map((text) => text.includes('was cancelled')), [true, false]);
 
 // Without the server, no approval is used. Without the cluster, only allowed tools work.
 const kept = await approved(distant, { to: 'lu' });
@@ -217,8 +240,8 @@ const alone = (await connect(aegis, [...options('bank.toml', '1s'), ...CONSENTS,
 assert.match(await pay(alone, { to: 'fay' }), /^Not run: no node/);
 assert(!(await alone.callTool({ name: 'look', arguments: {} })).isError);
 
-const paid = ['nobody', 'ada', 'bo', 'cy', 'di', 'ed', 'fay', 'gus', 'hal', 'ida', 'jo', 'kim', 'lu'].flatMap(calls);
-assert.deepEqual(paid.map((call) => call.arguments.to), ['ada', 'gus', 'hal', 'jo', 'kim']);
+const paid = ['nobody', 'ada', 'bo', 'cy', 'di', 'ed', 'fay', 'gus', 'hal', 'hu', 'ida', 'jo', 'kim', 'kit', 'lu'].flatMap(calls);
+assert.deepEqual(paid.map((call) => call.arguments.to), ['ada', 'gus', 'hal', 'hu', 'jo', 'kim']);
 await Promise.all([host, alone, distant].map((client) => client.close()));
 console.log('only approved calls have run');
 process.exit();

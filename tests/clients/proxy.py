@@ -45,7 +45,10 @@ async def main(aegis: str, endpoint: str, folder: Path) -> None:
             assert [tool.name for tool in (await host.list_tools()).tools] == ["order", "aegis_withdraw"]
             result: Any = await host.call_tool("order", {"item": mode})
             assert result.is_error, result
-            approver.approve(approver.read(re.findall(r"prop_\d+", result.content[0].text)[0]))
+            request = approver.read(re.findall(r"prop_\d+", result.content[0].text)[0])
+            assert "$PYTHONPATH" in request.document["content"]["action"]["hidden"]
+            assert "python_modules" not in str(request.document)
+            approver.approve(request)
             while result.is_error:
                 assert "waits for" in result.content[0].text, result
                 result = await host.call_tool("order", {"item": mode})

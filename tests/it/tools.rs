@@ -1,11 +1,18 @@
 //! The operations as tools for language models. The official clients call them over the pipes of a process and over
 //! HTTP.
 
-use std::process::Command;
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::process::{Command, Stdio};
 
-use crate::cluster::{Cluster, bin};
+use serde_json::{Value, json};
+
+use crate::approvals::answer;
+use crate::cluster::{Cluster, aegis_ok, bin, eventually};
 use crate::examples::Dev;
+use crate::four::Four;
 use crate::monitoring::project;
+use crate::running::Running;
 
 /// Runs a program in `tests/clients` to its end, and returns its output.
 fn run(command: &mut Command) -> String {
@@ -50,6 +57,100 @@ fn a_guarded_call_reaches_the_server_once_and_only_with_its_approval() {
     let output = run(Command::new("node").arg("proxy.mjs").args(arguments));
     assert_eq!(output, "only approved calls have run\n");
     assert_eq!(run(python().arg("proxy.py").args(arguments)), output);
+}
+
+/// Starts a proxy, calls `pay` through it, and returns the text of the result.
+fn pay(four: &Four) -> String {
+    let mut proxy = Command::new(bin());
+    proxy.args(
+        "mcp proxy --policy bank.toml --agent bot --key bot.pem --genesis c/genesis.json"
+            .split(' '),
+    );
+    proxy.args([
+        "--allow-public",
+        "--wait",
+        "1s",
+        "--endpoint",
+        &four.endpoints().join(","),
+    ]);
+    proxy
+        .current_dir(four.path(""))
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped());
+    let mut proxy = Running(proxy.spawn().unwrap());
+    let host = json!({"protocolVersion": "2025-11-25", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
+    for mut message in [
+        json!({"id": 1, "method": "initialize", "params": host}),
+        json!({"method": "notifications/initialized"}),
+        json!({"id": 2, "method": "tools/call", "params": {"name": "pay", "arguments": {"to": "ada"}}}),
+    ] {
+        message["jsonrpc"] = "2.0".into();
+        writeln!(proxy.0.stdin.as_mut().unwrap(), "{message}").unwrap();
+    }
+    let result = BufReader::new(proxy.0.stdout.take().unwrap())
+        .lines()
+        .nth(1);
+    let result: Value = serde_json::from_str(&result.unwrap().unwrap()).unwrap();
+    result["result"]["content"][0]["text"]
+        .as_str()
+        .unwrap()
+        .to_owned()
+}
+
+/// Lets an approver approve the call's request, for which the proxy must wait.
+async fn approve_payment(four: &Four, who: &str) {
+    let text = pay(four);
+    assert!(text.contains(" waits for "), "{text}");
+    let id = text.split(' ').nth(2).unwrap();
+    answer(four, "approve", who, id);
+    eventually("the approval is certified", || {
+        let shown = four.ask(&["-o", "json", "approvals", "show", id]);
+        std::future::ready(
+            shown.filter(|it| it["status"] == "approved" && !it["certificate"].is_null()),
+        )
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
+    let mut four = Four::start().await;
+    let (key, registrar) = (four.path("bot.pem"), four.path("c/operator/registrar.pem"));
+    aegis_ok(&["keygen", &key]);
+    four.ok(&[
+        "agent",
+        "register",
+        "bot",
+        "--key",
+        &key,
+        "--registrar-key",
+        &registrar,
+    ]);
+    four.ok(&["space", "group", "ops", "a", "b", "c"]);
+    four.ok(&["act", "set-approval-rule", "payments", "ops", "1"]);
+    let command = json!(["node", project("tests/clients/logging-server.mjs")]);
+    let policy = format!("server = 'bank'\ncommand = {command}\n[tools.pay]\nrule = 'payments'");
+    fs::write(four.path("bank.toml"), policy).unwrap();
+
+    approve_payment(&four, "a").await;
+    four.ok(&["agent", "remove", "a", "--registrar-key", &registrar]);
+    approve_payment(&four, "b").await;
+    let snapshot = four.path("snapshot");
+    four.ok(&["snapshot", "save", &snapshot]);
+    assert_eq!(pay(&four), "paid");
+
+    let keys = four.lose_everything(&[1, 2, 3, 4], 1);
+    four.restore(&snapshot, &keys);
+    four.start_all().await;
+    approve_payment(&four, "c").await;
+    let calls = || {
+        fs::read_to_string(four.path("calls"))
+            .unwrap()
+            .lines()
+            .count()
+    };
+    assert_eq!(calls(), 1);
+    assert_eq!((pay(&four), calls()), ("paid".to_owned(), 2));
 }
 
 #[test]

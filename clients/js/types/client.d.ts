@@ -170,12 +170,12 @@ export class Client {
         lookbackS?: number;
     }): Promise<Asked>;
     /**
-     * Returns the proposal of this agent's newest request for approval whose name fits. It is one node's word.
-     * @param {(name: string) => boolean} fits
+     * Returns the proposal of this agent's newest request for approval that has a name and fits. It is one node's word.
+     * @param {(proposal: Members) => boolean | Promise<boolean>} fits
      * @param {number} lookbackS
      * @returns {Promise<Members | undefined>}
      */
-    newestRequest(fits: (name: string) => boolean, lookbackS: number): Promise<Members | undefined>;
+    newestRequest(fits: (proposal: Members) => boolean | Promise<boolean>, lookbackS: number): Promise<Members | undefined>;
     /**
      * Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only after that.
      * If `signal` ends the wait, nothing is used.
@@ -207,6 +207,8 @@ export class Client {
     useApproval(asked: Asked, { signal }?: {
         signal?: AbortSignal;
     }): Promise<Approvers>;
+    /** Returns how many more endpoints the client needs, so that an honest node confirms the use of an approval. */
+    missingNodes(): number;
     /**
      * Withdraws a request, so that nobody needs to answer it and nobody can use it.
      * @param {Asked} asked

@@ -9,6 +9,7 @@
  * @property {number} [withinS] the time that approvers have to answer
  * @property {readonly string[]} [secret] arguments whose values approvers do not see; a change needs a new approval
  * @property {number} [waitS] after this time, a call throws `Pending`
+ * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
 /**
  * Returns a function that runs `action` only after its object of arguments was approved. A repeated call finds its open
@@ -51,4 +52,8 @@ export type GuardTerms = {
      * after this time, a call throws `Pending`
      */
     waitS?: number | undefined;
+    /**
+     * accept that the client has too few endpoints to rule out a second run
+     */
+    acceptFewerNodes?: boolean | undefined;
 };

@@ -6,7 +6,7 @@ from datetime import datetime
 from fractions import Fraction
 from typing import Any, List, Mapping, NamedTuple
 
-from .signing import canonical
+from .signing import Key, canonical, sha256
 
 
 class Asked(NamedTuple):
@@ -20,6 +20,22 @@ class Approvers(List[str]):
     """The agents who have approved. Without `is_proved`, that is only the word of a node."""
 
     is_proved = True
+
+
+def keyed(key: Key | None, purpose: str, value: Any) -> str:
+    """A digest that only the holder of the key can compute: Ed25519 gives the same signature each time."""
+    if key is None:
+        raise ValueError("to ask for approvals, the client needs an agent's id and key")
+    return sha256(key.sign("aegis-guard+jws", {purpose: sha256(canonical(value))}))
+
+
+def run_of(key: Key | None, request: Mapping[str, Any]) -> str:
+    """The `run_sha256` of a named request. A model that uses the key through `aegis mcp` cannot compute it."""
+    return keyed(key, "run", [request["metadata"]["name"], request["title"], request["description"]])
+
+
+def is_own(key: Key | None, request: Mapping[str, Any]) -> bool:
+    return bool(request["content"].get("run_sha256") == run_of(key, request))
 
 
 def is_request_for(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:

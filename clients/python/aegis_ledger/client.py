@@ -17,7 +17,7 @@ from http.client import HTTPException, InvalidURL
 from typing import Any, Callable, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
 from urllib.parse import quote, urlsplit
 
-from .approvals import Approvers, Asked, is_request_for, seconds_of
+from .approvals import Approvers, Asked, is_own, is_request_for, run_of, seconds_of
 from .connections import ANSWER_S, Connections
 from .errors import Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved
 from .guard import F, Guard
@@ -109,7 +109,7 @@ class Client:
     ) -> None:  # fmt: skip
         self.accept_uncertified = accept_uncertified
         self.agent, self.key, self.genesis, self.timeout_s = agent, key, genesis, timeout_s
-        self._nodes = [re.sub(f"({BASE})?/*$", "", endpoint) for endpoint in _listed(endpoints)]
+        self._nodes = list(dict.fromkeys(re.sub(f"({BASE})?/*$", "", it) for it in _listed(endpoints)))
         for node in self._nodes:
             if not re.fullmatch(r"https?://[^/?#@\s]+(/[^?#@\s]*)?", node):
                 raise ValueError(f"{node!r} is not an endpoint like http://127.0.0.1:8003")
@@ -327,7 +327,7 @@ class Client:
             # This node may lie, but all nodes compare a request with the rule that it names.
             if _setting(asked, "rule", "name") != rule:
                 raise Mismatch(f"the node's answer is not a request under the rule {rule}, so nobody was asked")
-        document = {
+        document: dict[str, Any] = {
             **asked, "type": "approval", "title": title, "description": reason, "voting_period_s": within_s,
             # Nobody else knows the random number, so that the approval is good for this run alone.
             "content": {"requester": self.agent, "run_sha256": sha256(secrets.token_bytes(32)), "action": action},
@@ -335,11 +335,14 @@ class Client:
         if not name:
             return self._propose_in_tier("/approvals", document, "")
         document["metadata"] = {**asked.get("metadata", {}), "name": name}
+        document["content"]["run_sha256"] = run_of(self.key, document)
         for attempt in range(ATTEMPTS_MAX):
-            if earlier := self._newest_request(name.__eq__, lookback_s):
+            if earlier := self._newest_request(lambda it: it["metadata"]["name"] == name, lookback_s):
                 found = Asked(earlier["proposal_id"], self._read(_path(earlier["proposal_id"], "document")))
                 if not is_request_for(json.loads(found.document), document):
                     raise ValueError(f"{found.id} has the name {name!r}, but another action or other approvers")
+                if not is_own(self.key, json.loads(found.document)):
+                    raise ValueError(f"{found.id} has the name {name!r}, but was not made with this client's key")
                 return found
             try:
                 return self._propose_in_tier("/approvals", document, sha256(f"approval/{name}/{attempt}"), False)
@@ -373,9 +376,7 @@ class Client:
             approved, takers = Approvers(sorted(self.get(f"/approvals/{asked.id}")["approved_by"])), 1
             approved.is_proved = False
         else:
-            approved = Approvers(self._approved(asked))
-            # A dishonest node could let several machines begin, so an honest node has to confirm the use.
-            takers = (len(json.loads(self.genesis)["committee"]) - 1) // 3 + 1
+            approved, takers = Approvers(self._approved(asked)), self._confirmations()
         order = {"aud": self._id(), "command": "execute", "proposal": asked.id}
         self._send_signed(f"/approvals/{asked.id}/use", "aegis-command+jws", order, {}, takers)
         return approved
@@ -387,6 +388,10 @@ class Client:
     def requires_approval(self, **terms: Any) -> Callable[[F], F]:
         """Returns a decorator that runs a function only with approved arguments. `Guard` has the terms."""
         return Guard(self, **terms).decorate
+
+    def _confirmations(self) -> int:
+        """A dishonest node could let an action run twice, so an honest node has to confirm the use."""
+        return (len(json.loads(self.genesis)["committee"]) - 1) // 3 + 1 if self._knows_committee() else 1
 
     def _patience_s(self, asked: Asked, within_s: float | None) -> float:
         """The time to wait for an approval. Fails at once if it could not be verified."""
@@ -405,14 +410,14 @@ class Client:
         is_withdrawn = is_unanswered and self.get(f"/proposals/{asked.id}")["status"] == "cancelled"
         raise NotApproved({**approval, "withdrawn": True} if is_withdrawn else approval)
 
-    def _newest_request(self, fits: Callable[[str], bool], lookback_s: float) -> dict[str, Any] | None:
-        """Returns this agent's newest request for approval whose name fits."""
+    def _newest_request(self, fits: Callable[[dict[str, Any]], bool], lookback_s: float) -> dict[str, Any] | None:
+        """Returns this agent's newest request for approval that has a name and fits."""
         own = f"/proposals?type=approval&limit=200&author={quote(self.agent, safe='')}"
         for found in self.each(own, "proposals"):
             if time.time() - seconds_of(found["created_at"]) > lookback_s:
                 break
             name = found["metadata"].get("name") if isinstance(found.get("metadata"), dict) else None
-            if isinstance(name, str) and fits(name):
+            if isinstance(name, str) and fits(found):
                 return found
         return None
 

@@ -10,9 +10,8 @@ import random
 import time
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Sequence, TypeVar, cast
 
-from .approvals import Asked, seconds_of
+from .approvals import Asked, is_own, keyed, seconds_of
 from .errors import NotApproved, Pending, Refused
-from .signing import canonical, sha256
 
 if TYPE_CHECKING:
     from .client import Client
@@ -26,6 +25,8 @@ EXACT_MAX = 2**53 - 1
 REFUSAL_HOLDS_S = 3_600
 # The cluster remembers a request's `jti` for a day, so requests are looked for somewhat longer.
 LOOKBACK_S = 26 * 3_600
+# With these codes, an approval can never be used, for example after a restore.
+VOID = ("policy_violation", "too_late")
 # The pause between two polls grows from the first value to the second.
 POLL_S = (0.2, 5.0)
 
@@ -34,19 +35,26 @@ class Guard:
     """The terms of `requires_approval`.
 
     The approvers are those of a `rule`, or `need` of `of`. They have `within_s` to answer. They see the
-    function's module and name, and its arguments. They do not see the values of those under `secret`, but a change
-    of one needs a new approval. The approval does not cover those under `omit`.
+    `tool`, by default the function's module and name, and its arguments. They do not see the values of those under
+    `secret`, but a change of one needs a new approval. The approval does not cover those under `omit`.
 
     A repeated call finds its open request. After `wait_s`, a call raises `Pending`. `name` gets the call's
     arguments, and returns a name such as the id of a tool call: a repeat with that name never asks again.
+
+    The client needs more endpoints than nodes may be dishonest, unless you `accept_fewer_nodes`.
     """
 
     def __init__(
         self, client: Client, *, rule: str = "", of: str | Sequence[str] = (), need: int = 0, within_s: int = 1800,
         secret: Iterable[str] = (), omit: Iterable[str] = (), wait_s: float | None = None,
-        name: Callable[..., str] | None = None,
+        name: Callable[..., str] | None = None, tool: str = "", accept_fewer_nodes: bool = False,
     ) -> None:  # fmt: skip
-        self._client, self._wait_s, self._name = client, wait_s, name
+        if len(client._nodes) < (needed := client._confirmations()) and not accept_fewer_nodes:
+            raise ValueError(
+                f"give the client {needed} different nodes, since a dishonest one could let a call run twice; or "
+                "add accept_fewer_nodes=True"
+            )
+        self._client, self._wait_s, self._name, self._tool = client, wait_s, name, tool
         self._terms: dict[str, Any] = {"rule": rule, "of": of, "need": need, "within_s": within_s}
         self._secret, self._omit = set(secret), set(omit)
 
@@ -85,26 +93,24 @@ class Guard:
             value = bound.arguments[name] = copy.deepcopy(bound.arguments[name])
             _check_json(name, value)
             if name in self._secret:
-                hidden[name] = self._keyed("secret", [name, value])
+                hidden[name] = keyed(self._client.key, "secret", [name, value])
             shown[name] = "(hidden)" if name in self._secret else value
-        action = {"tool": f"{function.__module__}.{function.__qualname__}", "arguments": shown}
+        action = {"tool": self._tool or f"{function.__module__}.{function.__qualname__}", "arguments": shown}
         return {**action, "hidden": hidden} if hidden else action
-
-    def _keyed(self, purpose: str, value: Any) -> str:
-        """A digest that only the holder of the key can compute: Ed25519 gives the same signature each time."""
-        if self._client.key is None:
-            raise ValueError("to ask for approvals, the client needs an agent's id and key")
-        return sha256(self._client.key.sign("aegis-guard+jws", {purpose: sha256(canonical(value))}))
 
     def _request(self, action: dict[str, Any], name: str) -> Asked:
         """Returns the open request for a call, and asks if there is none."""
         client, title = self._client, f"Call {action['tool']}"
         if name:
             return client.ask_approval(title, action, name=name, **self._terms)
-        fingerprint, reason = self._keyed("fingerprint", [action, self._terms]), ""
+        fingerprint, reason = keyed(client.key, "fingerprint", [action, self._terms]), ""
         lookback_s = LOOKBACK_S + self._terms["within_s"]
         name = f"{fingerprint}/first"
-        if last := client._newest_request(lambda found: found.startswith(f"{fingerprint}/"), lookback_s):
+
+        def fits(found: dict[str, Any]) -> bool:
+            return found["metadata"]["name"].startswith(f"{fingerprint}/") and is_own(client.key, found)
+
+        if last := client._newest_request(fits, lookback_s):
             approval = client.get(f"/approvals/{last['proposal_id']}")
             is_recent = time.time() - seconds_of(last.get("closed_at") or last["created_at"]) < REFUSAL_HOLDS_S
             if approval["status"] == "refused" and approval["refused_by"] and is_recent:
@@ -120,8 +126,8 @@ class Guard:
             self._client.use_approval(asked)
         except Refused as refused:
             approval = self._client.get(f"/approvals/{asked.id}")
-            if approval["status"] == "approved" and refused.code != "not_certified":
-                # The approval is void, for example after a restore. The next call asks again.
+            if approval["status"] == "approved" and refused.code in VOID:
+                # The next call asks again.
                 self._client.withdraw(asked)
             raise NotApproved(approval) if approval["status"] == "used" else refused from None
 

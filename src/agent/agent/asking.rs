@@ -65,14 +65,13 @@ impl ModelAgent {
         };
         let mut document = asking.document()?;
         metadata["nonce"] = json!(run.nonce);
-        let action = Value::Object(request.action);
         if let Some(name) = &request.name {
             metadata["name"] = json!(name);
             document["metadata"] = metadata;
-            return self.submit_once(name, &document.to_string(), &action).await;
+            return self.submit_once(name, &document).await;
         }
         document["metadata"] = metadata;
-        let remark = self.remark_on_repeat(&action).await?;
+        let remark = self.remark_on_repeat(&request.action.into()).await?;
         let mut submitted = self.submit(&document.to_string(), None).await?;
         if let Some(remark) = remark {
             submitted["earlier"] = remark.into();
@@ -135,32 +134,31 @@ impl ModelAgent {
         }
     }
 
-    async fn submit_once(
-        &self,
-        name: &str,
-        document: &str,
-        action: &Value,
-    ) -> Result<Value, AgentError> {
+    async fn submit_once(&self, name: &str, document: &Value) -> Result<Value, AgentError> {
         for attempt in 0..ATTEMPTS_MAX {
             let has_name = |it: &Proposal| member(it.metadata.as_deref(), "name") == name;
             if let Some(earlier) = self
                 .client
-                .requests_of(&self.id, Timestamp::MIN, has_name)
+                .requests_of(&self.id, Timestamp::MIN, 1, has_name)
                 .await?
                 .pop()
             {
                 let id = earlier.proposal_id;
-                return match member(Some(&earlier.content), "action") == *action {
+                let found = self.client.document(*id).await?.body;
+                return match is_request_for(
+                    &serde_json::from_slice(&found).map_err(wrong)?,
+                    document,
+                ) {
                     true => {
                         Ok(json!({"proposal_id": id, "status": earlier.status, "repeated": true}))
                     }
                     false => Err(wrong(format!(
-                        "{id} has this `name`, but another action; choose a new name"
+                        "{id} has this `name`, but another action or other approvers; choose a new name"
                     ))),
                 };
             }
             let jti = Digest::of(format!("approval/{name}/{attempt}")).to_string();
-            match self.submit(document, Some(&jti)).await {
+            match self.submit(&document.to_string(), Some(&jti)).await {
                 Err(AgentError::Client(error))
                     if error.refusal() == Some("idempotency_mismatch") => {}
                 submitted => return submitted,
@@ -176,7 +174,7 @@ impl ModelAgent {
         let is_same = |it: &Proposal| member(Some(&it.content), "action") == *action;
         let earlier = self
             .client
-            .requests_of(&self.id, Timestamp::now() - RECENT, is_same)
+            .requests_of(&self.id, Timestamp::now() - RECENT, 1, is_same)
             .await?;
         let Some(id) = earlier.first().map(|it| it.proposal_id) else {
             return Ok(None);
@@ -192,6 +190,23 @@ impl ModelAgent {
     }
 }
 
+fn is_request_for(found: &Value, wanted: &Value) -> bool {
+    let is_same = |pointer| found.pointer(pointer) == wanted.pointer(pointer);
+    let need = |document: &Value| {
+        document["quorum"]
+            .as_str()?
+            .split('/')
+            .next()?
+            .parse::<u32>()
+            .ok()
+    };
+    // The approvers of a rule can change, and a tier can raise their number.
+    let rule = "/metadata/aegis/rule/name";
+    let asks_same =
+        wanted.pointer(rule).is_some() || (is_same("/electorate") && need(found) >= need(wanted));
+    is_same("/content/action") && is_same(rule) && asks_same
+}
+
 fn member(object: Option<&RawValue>, name: &str) -> Value {
     let object = object.and_then(|text| serde_json::from_str::<Value>(text.get()).ok());
     object
@@ -201,18 +216,65 @@ fn member(object: Option<&RawValue>, name: &str) -> Value {
 
 /// Moves the fields of `details_json` into the action. In strict mode, a model can write no other field than the schema's.
 fn unpack_details(action: &mut Map<String, Value>) -> Result<(), AgentError> {
-    let details = action.remove("details_json").unwrap_or_default();
-    let Some(text) = details.as_str().filter(|text| !text.trim().is_empty()) else {
-        action.extend(details.as_object().cloned().unwrap_or_default());
-        return Ok(());
+    let details = match action.remove("details_json").unwrap_or_default() {
+        Value::Null => return Ok(()),
+        Value::String(text) if text.trim().is_empty() => return Ok(()),
+        Value::String(text) => text,
+        other => other.to_string(),
     };
-    if let Some(number) = rounded_number(text) {
+    if let Some(number) = rounded_number(&details) {
         return Err(wrong(format!(
             "`details_json` has a number, about {number}, whose digits cannot be kept; write it as a string"
         )));
     }
-    let details: Map<String, Value> =
-        serde_json::from_str(text).map_err(|error| wrong(format!("`details_json`: {error}")))?;
+    let details: Map<String, Value> = serde_json::from_str(&details)
+        .map_err(|error| wrong(format!("`details_json`: {error}")))?;
+    if let Some(name) = details.keys().find(|name| action.contains_key(*name)) {
+        return Err(wrong(format!(
+            "`{name}` is both in the action and in `details_json`"
+        )));
+    }
     action.extend(details);
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_detail_is_dropped_or_replaces_another_field() {
+        let unpacked = |details: Value| {
+            let mut action = Map::from_iter([
+                ("what".into(), "pay".into()),
+                ("details_json".into(), details),
+            ]);
+            unpack_details(&mut action)
+                .ok()
+                .map(|()| Value::Object(action))
+        };
+        for details in [json!({"cents": 5}), json!(r#"{"cents": 5}"#)] {
+            assert_eq!(unpacked(details), Some(json!({"what": "pay", "cents": 5})));
+        }
+        for details in [json!([1, 2]), json!(7), json!(r#"{"what": "read"}"#)] {
+            assert_eq!(unpacked(details), None);
+        }
+    }
+
+    #[test]
+    fn a_name_finds_no_request_that_asks_others_or_fewer() {
+        let asking = |electorate: [&str; 2], quorum| json!({"content": {"action": {}}, "electorate": electorate, "quorum": quorum});
+        assert!(is_request_for(
+            &asking(["a", "b"], "2/2"),
+            &asking(["a", "b"], "1/2")
+        ));
+        assert!(!is_request_for(
+            &asking(["a", "b"], "1/2"),
+            &asking(["a", "b"], "2/2")
+        ));
+        assert!(!is_request_for(
+            &asking(["a", "c"], "2/2"),
+            &asking(["a", "b"], "2/2")
+        ));
+    }
 }

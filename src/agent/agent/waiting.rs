@@ -1,6 +1,6 @@
 //! The tool `wait_for_decision`.
 
-use std::sync::atomic::Ordering;
+use std::sync::PoisonError;
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
@@ -21,20 +21,33 @@ use crate::tools::Awaited;
 /// The default wait for a decision. Most MCP clients wait longer than this for a tool.
 const WAIT: Duration = Duration::from_secs(45);
 const WAIT_MAX: Duration = Duration::from_secs(300);
+/// No client has a shorter timeout, so an earlier cancellation is its user's.
+const TIMEOUT_MIN: Duration = Duration::from_secs(4);
+/// A later cancellation may be the user's too, so waits stay short only for this long.
+const TIMEOUT_KEPT: Duration = Duration::from_secs(600);
 
 impl ModelAgent {
     /// Keeps later waits shorter than the time after which the client has given up.
     pub(super) fn shorten_waits(&self, given_up_after: Duration) {
-        let seconds = (given_up_after.as_secs() * 3 / 4).max(1);
-        self.session.wait_max_s.store(seconds, Ordering::Relaxed);
+        if given_up_after >= TIMEOUT_MIN {
+            let mut given_up = self
+                .session
+                .given_up
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
+            *given_up = Some((Instant::now().into_std(), given_up_after));
+        }
     }
 
     pub(super) async fn wait(&self, awaited: Awaited) -> Result<Value, AgentError> {
         let seconds = awaited.seconds.map(Duration::from_secs);
-        let most = match self.session.wait_max_s.load(Ordering::Relaxed) {
-            0 => WAIT_MAX,
-            seconds => Duration::from_secs(seconds),
-        };
+        let given_up = *self
+            .session
+            .given_up
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let recent = given_up.filter(|(at, _)| at.elapsed() < TIMEOUT_KEPT);
+        let most = recent.map_or(WAIT_MAX, |(_, after)| after * 3 / 4);
         let end = Instant::now() + seconds.unwrap_or(WAIT).min(most);
         if let Some(approval) = self.approval(&awaited.id).await? {
             let approval = self.wait_for_approval(approval, end).await?;
@@ -111,16 +124,13 @@ impl ModelAgent {
         mut approval: ApprovalDetails,
         end: Instant,
     ) -> Result<ApprovalDetails, AgentError> {
-        while approval.status == ApprovalStatus::Pending {
-            let left = end.saturating_duration_since(Instant::now()).as_secs();
-            if left == 0 {
-                break;
+        while approval.status == ApprovalStatus::Pending && Instant::now() < end {
+            let changed = self
+                .client
+                .approval_on_change(approval.approval_id, self.longest_wait);
+            if let Ok(changed) = timeout_at(end, changed).await {
+                approval = changed?.value;
             }
-            let (id, wait) = (
-                approval.approval_id,
-                self.longest_wait.min(Duration::from_secs(left)),
-            );
-            approval = self.client.approval_on_change(id, wait).await?.value;
         }
         Ok(approval)
     }

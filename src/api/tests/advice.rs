@@ -128,7 +128,10 @@ async fn calls_of_tools_warn_of_a_new_tool_and_of_nothing_that_is_settled() {
     }
     for (tool, expected) in [("merge", &[][..]), ("drop_table", &["new_program"])] {
         let asked = request(&world, &["a1"], call(tool, 431)).await;
-        assert_eq!(column(&advice(&world, &asked).await["warnings"], "kind"), expected);
+        assert_eq!(
+            column(&advice(&world, &asked).await["warnings"], "kind"),
+            expected
+        );
     }
 }
 

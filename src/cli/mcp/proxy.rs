@@ -126,18 +126,24 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         warn: |text| drop(writeln!(io::stderr(), "warning: {}", plain(text))),
     };
     let front = server.start().await?;
-    match args.listen.zip(args.listen_token_file.as_ref()) {
-        Some((address, token_file)) => {
-            listen(
-                context,
-                front,
-                address,
-                &secret::read(token_file).map_err(Failure::failed)?,
-            )
-            .await
+    let (mut signals, stop) = (StopSignals::new()?, CancellationToken::new());
+    let serving = async {
+        match args.listen.zip(args.listen_token_file.as_ref()) {
+            Some((address, token_file)) => {
+                let token = secret::read(token_file).map_err(Failure::failed)?;
+                listen(context, front.clone(), address, &token, stop.clone()).await
+            }
+            None => front.clone().serve_pipes().await.map_err(connection_failed),
         }
-        None => front.serve_pipes().await.map_err(connection_failed),
-    }
+    };
+    let served = tokio::select! {
+        served = serving => served,
+        () = signals.asked() => Ok(()),
+    };
+    // Hosts send SIGTERM soon after they have closed the pipe, so only SIGKILL ends a call whose approval is used.
+    front.finish().await;
+    stop.cancel();
+    served
 }
 
 async fn listen(
@@ -145,6 +151,7 @@ async fn listen(
     front: ProxyFront,
     address: SocketAddr,
     token: &str,
+    stop: CancellationToken,
 ) -> Result<(), Failure> {
     if !address.ip().is_loopback() {
         return Err(Failure::say(
@@ -164,15 +171,7 @@ async fn listen(
     context
         .console
         .line(format_args!("http://{}/mcp", listener.local_addr()?))?;
-    let (mut signals, stop) = (StopSignals::new()?, CancellationToken::new());
-    let stopping = async {
-        signals.asked().await;
-        stop.cancel();
-    };
-    tokio::join!(
-        aegis_proxy::listen(front, listener, token.trim(), stop.clone()),
-        stopping
-    );
+    aegis_proxy::listen(front, listener, token.trim(), stop).await;
     Ok(())
 }
 

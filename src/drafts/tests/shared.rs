@@ -188,6 +188,9 @@ fn a_repeated_write_never_beats_a_later_one() {
     for request in 1..300 {
         write(request, "2");
     }
+    write(300, "old");
+    write(301, "2");
+    write(300, "old");
     behind.writer.now_ms += 60_000;
     a.writer.now_ms += 60_000;
     for node in [&mut a, &mut behind] {
@@ -199,7 +202,7 @@ fn a_repeated_write_never_beats_a_later_one() {
         Some(SharedValue::Register(Some("2".to_owned())))
     );
 
-    a.change_shared(300, SharedChange::SetAt("3".to_owned(), u64::MAX))
+    a.change_shared(302, SharedChange::SetAt("3".to_owned(), u64::MAX))
         .unwrap();
     assert_eq!(
         Shared::of(&a.crdt).write_time_ms(&a.writer),

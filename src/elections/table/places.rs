@@ -1,5 +1,6 @@
 //! Tables with names in their cells: a column for each choice, or one column with lists.
 
+use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::SheetRow;
 use hashbrown::HashMap;
 
@@ -174,17 +175,18 @@ impl<'q> ChoiceReader<'q> {
     /// Returns the choices of a row, the best first.
     fn choices<'r>(&self, row: &'r SheetRow) -> Result<Vec<&'r str>, FileFault> {
         let cells = self.columns.iter().map(|at| row.cell(*at));
-        let choices: Vec<_> = match (&self.commas, self.list) {
-            (Some(commas), _) => cells
-                .flat_map(|cell| commas.items(cell))
-                .take(CHOICES_MAX + 1)
-                .collect(),
-            (None, Some(list)) => cells
-                .flat_map(|cell| list.items(cell))
-                .take(CHOICES_MAX + 1)
-                .collect(),
-            (None, None) => cells.collect(),
-        };
+        let mut choices = Vec::with_capacity(OPTIONS_MAX);
+        match (&self.commas, self.list) {
+            (Some(commas), _) => choices.extend(
+                commas
+                    .items(row.cell(self.columns[0]))
+                    .take(CHOICES_MAX + 1),
+            ),
+            (None, Some(list)) => {
+                choices.extend(list.items(row.cell(self.columns[0])).take(CHOICES_MAX + 1))
+            }
+            (None, None) => choices.extend(cells),
+        }
         if choices.len() > CHOICES_MAX {
             return Err(TOO_MANY_CHOICES);
         }

@@ -126,7 +126,7 @@ pub(super) fn of_checkpoints(four: &Four) {
 
 pub(super) fn of_a_secret_vote(four: &Four, id: &str) {
     let node = LyingNode::start(four);
-    let seed = "7".repeat(64);
+    let seed = "7".repeat(32);
     try_command(
         &node,
         &format!("ballot check {id} for --agent a --seed {seed} {GENESIS}"),

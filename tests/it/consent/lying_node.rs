@@ -56,19 +56,16 @@ pub struct LyingNode<'f> {
     replay: Arc<Mutex<Replay>>,
 }
 
-pub fn fetch(node: &str, path: &str) -> String {
+fn curl(options: &[&str], node: &str, path: &str) -> String {
     let mut curl = Command::new("curl");
-    curl.args([
-        "-sf",
-        "--retry",
-        "60",
-        "--retry-delay",
-        "1",
-        "--noproxy",
-        "*",
-        &format!("{node}{path}"),
-    ]);
+    curl.args(options)
+        .args(["--noproxy", "*", &format!("{node}{path}")]);
     String::from_utf8(curl.output().unwrap().stdout).unwrap()
+}
+
+/// Returns nothing if the node refuses.
+pub fn fetch(node: &str, path: &str) -> String {
+    curl(&["-sf", "--retry", "60", "--retry-delay", "1"], node, path)
 }
 
 impl<'f> LyingNode<'f> {
@@ -88,7 +85,7 @@ impl<'f> LyingNode<'f> {
                     "vote_id": "vote_1_1", "proposal_id": "prop_99", "status": "voting", "digest": "0".repeat(64),
                     "timestamp": "2027-01-01T00:00:00Z", "created_at": "2027-01-01T00:00:00Z",
                 });
-                return Some(("201 Created", json, receipt.to_string()));
+                return Some(("201 Created".to_owned(), json, receipt.to_string()));
             }
             let answer = match replay.lie.clone().filter(|(about, _)| about == path) {
                 Some((_, lie)) => lie,
@@ -98,14 +95,12 @@ impl<'f> LyingNode<'f> {
                     .or_insert_with(|| fetch(&node, path))
                     .clone(),
             };
-            Some(match answer.is_empty() {
-                true => (
-                    "404 Not Found",
-                    json,
-                    json!({"status": 404, "code": "not_found"}).to_string(),
-                ),
-                false => ("200 OK", json, answer),
-            })
+            if !answer.is_empty() {
+                return Some(("200 OK".to_owned(), json, answer));
+            }
+            let problem = curl(&["-s"], &node, path);
+            let status = &serde_json::from_str::<Value>(&problem).unwrap()["status"];
+            Some((format!("{status} Refused"), json, problem))
         });
         Self { four, url, replay }
     }

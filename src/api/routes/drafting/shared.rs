@@ -278,7 +278,8 @@ async fn object_key(
 async fn fetch_if_unknown(call: &Call, key: &ObjectKey) -> Result<(), Problem> {
     drafting(call).catch_up(key).await?;
     let is_known = |crdt: &Crdt| Shared::of(crdt).kind().is_some();
-    Ok(drafting(call).fetch_unless(key, is_known).await?)
+    drafting(call).fetch_unless(key, is_known).await?;
+    Ok(())
 }
 
 /// Returns the sorted names of a space's objects.

@@ -1,0 +1,19 @@
+/** @typedef {import('./signing.js').Key} Key */
+/** @typedef {Record<string, any>} Members */
+/**
+ * Returns a digest that only the holder of the key can compute: Ed25519 gives the same signature each time.
+ * @param {Key | undefined} key
+ * @param {string} purpose
+ * @param {unknown} value
+ */
+export function keyed(key: Key | undefined, purpose: string, value: unknown): Promise<string>;
+/**
+ * Returns whether a document that a node has sent asks for the wanted action, and asks the wanted approvers.
+ * @param {Members} found
+ * @param {Members} wanted
+ */
+export function isRequestFor(found: Members, wanted: Members): boolean;
+export function runOf(key: Key | undefined, { metadata, title, description }: Members): Promise<string>;
+export function isOwn(key: Key | undefined, request: Members): Promise<boolean>;
+export type Key = import("./signing.js").Key;
+export type Members = Record<string, any>;
