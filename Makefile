@@ -20,9 +20,9 @@ SIMULATION := --bin aegis-guest --bin aegis-simulate
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py examples/*.py clients/python/*/*.py
+PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
-SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make
+SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make tests/kubernetes/up tests/kubernetes/run
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
 UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
 # The ports of the four demo nodes, for clients, other nodes and events.
@@ -50,6 +50,10 @@ upgrade-test: deps test-deps ## Upgrade a cluster from the version FROM=<commit>
 	@[ -n "$(FROM)" ] || { echo 'usage: make upgrade-test FROM=<commit>' >&2; exit 2; }
 	older=$$(scripts/older-binary "$(FROM)"); AEGIS_OLDER_BINARY=$$older cargo test $(DEV) --test cluster -- \
 	    upgrade:: erasures:: backups::freshness:: enrolment::released_versions
+
+.PHONY: kubernetes-test
+kubernetes-test: build ## As root, install the Helm chart on a real Kubernetes, and upgrade, damage and restore the cluster
+	state=$$(mktemp -d); tests/kubernetes/up "$$state/run" "$(AEGIS)" tests/kubernetes/run; rm -r "$$state"
 
 .PHONY: clean-data
 clean-data: ## Remove ./data, so that `make run` starts over
@@ -90,7 +94,7 @@ bundles: test-deps ## Write src/web/bundles from the scripts of the pages and th
 	scripts/bundles src/web/bundles
 
 .PHONY: lint
-lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and shell scripts; changes no file
+lint: deps test-deps chart-check ## Check formatting, and lint Rust, Python, JavaScript, shell scripts and the chart; changes no file
 	cargo fmt --all --check
 	cargo clippy $(LINT) --all-targets -- -D warnings
 	flake8 --max-line-length 115 $(PYTHON)
@@ -99,6 +103,10 @@ lint: deps test-deps ## Check formatting, and lint Rust, Python, JavaScript and 
 	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit
 	tests/clients/node_modules/.bin/tsc --project src/web
 	shellcheck $(filter-out $(UNCHECKED_SCRIPTS),$(SCRIPTS))
+
+.PHONY: chart-check
+chart-check: test-deps ## Lint the Helm chart, and check what it renders
+	PATH="$$PATH:$$(scripts/helm-folder "$(CARGO_TARGET_DIR)/helm")" /usr/bin/python3 -B tests/kubernetes/chart.py
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors

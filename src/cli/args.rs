@@ -33,6 +33,9 @@ pub(crate) enum CliCommand {
     Init(init::InitArgs),
     /// Run a node
     Serve(serve::ServeArgs),
+    /// Make a node's keys on its machine, and take its other files
+    #[command(subcommand)]
+    Folder(crate::operator::folder::FolderCommand),
     /// Run a test cluster in one process, with temporary data
     Dev(dev::DevArgs),
     /// Start four nodes here, replay real votes and certify the results
@@ -147,6 +150,7 @@ impl CliCommand {
         use GlobalOption::{Endpoint, Space, Stale, TokenFile};
         match self {
             Self::Serve(_)
+            | Self::Folder(_)
             | Self::Dev(_)
             | Self::Demo(_)
             | Self::Keygen(_)
@@ -201,7 +205,8 @@ impl CliCommand {
     pub(crate) fn run(self, context: &mut Context<'_>) -> Result<(), Failure> {
         match self {
             Self::Init(args) => init::run(context, &args),
-            Self::Serve(args) => serve::run(&args),
+            Self::Serve(args) => serve::run(context, &args),
+            Self::Folder(command) => crate::operator::folder::run(context, &command),
             Self::Dev(args) => dev::run(context, args),
             Self::Keygen(args) => keygen::run(context, &args),
             Self::Verify(args) => verify::run(context, &args),

@@ -48,7 +48,10 @@ pub(crate) const GROUPS: [(&str, &[&str]); 9] = [
             "analyser",
         ],
     ),
-    ("Do more with a cluster", &["committee", "autopilot"]),
+    (
+        "Do more with a cluster",
+        &["committee", "autopilot", "folder"],
+    ),
     (
         "Try and develop",
         &["dev", "demo", "count", "import", "bench", "completions"],

@@ -56,7 +56,7 @@ fn run(words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit 
     let words: Vec<OsString> = words.into_iter().collect();
     if let Some(mut line) = ServeLine::read(&words) {
         let context = Context::new(console, &mut line.global);
-        return carry_out(context, |_| serve::run(&line.serve));
+        return carry_out(context, |context| serve::run(context, &line.serve));
     }
     let mut args = match read(words) {
         Ok(args) => args,

@@ -179,6 +179,11 @@ pub(super) enum FileFault {
     )]
     UnclearLists { column: String },
     #[error(
+        "the commas in the column {column:?} can separate answers or belong to one; add --cells approvals for check boxes, \
+         or --cells choices if each cell is one answer"
+    )]
+    UnclearCommas { column: String },
+    #[error(
         "it is not clear which candidates {found:?} names; say it with --replace, with `|` between the names"
     )]
     SharedRank { found: String },

@@ -49,8 +49,8 @@ pub enum SecretError {
     },
     /// Other users may read or change the file.
     #[error(
-        "{} has mode {mode:04o}, so other users may read it; run: chmod 600 {}",
-        path.display(), path.display()
+        "{} has mode {mode:04o}, so other users may read it; run: chmod 600 {}{}",
+        path.display(), path.display(), mount_advice()
     )]
     TooOpen {
         path: PathBuf,
@@ -81,6 +81,13 @@ pub enum SecretError {
         /// The error of the operating system.
         source: io::Error,
     },
+}
+
+fn mount_advice() -> &'static str {
+    match env::var_os("KUBERNETES_SERVICE_HOST") {
+        Some(_) => "; if it comes from a Secret, set `defaultMode: 0440` and the pod's `fsGroup`",
+        None => "",
+    }
 }
 
 /// Reads a secret, unless other users may read it too.

@@ -21,6 +21,7 @@ use crate::limits::HttpLimits;
 use crate::listener::ConnectionCounts;
 use crate::problem::HttpRefusal;
 use crate::receive::receive;
+use crate::secure::Security;
 use crate::shares::LimitedResource;
 
 /// Routes, and how they are served. Each request has the client's address as an extension of the type
@@ -47,6 +48,12 @@ impl HttpService {
     // The code of an `async fn` would be compiled in the caller's crate, which may not be optimised.
     #[must_use]
     pub fn serve(self) -> BoxFuture<'static, ()> {
+        self.serve_with(None)
+    }
+
+    /// Like [`serve`](Self::serve), with TLS if there is `security`.
+    #[must_use]
+    pub fn serve_with(self, security: Option<Security>) -> BoxFuture<'static, ()> {
         let limits = HttpLimits {
             connections_max: self.connections_max,
             header_timeout: self.request_timeout,
@@ -77,7 +84,7 @@ impl HttpService {
             },
             limits,
             protocols: Protocols::new(&limits),
-            security: None,
+            security,
             trusted_proxies: self.trusted_proxies,
             refusal: Box::new(HttpRefusal::answer),
         };

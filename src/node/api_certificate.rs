@@ -15,6 +15,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
 use aegis_files::secret;
+use aegis_http::Security;
 use anyhow::{Context, Result, ensure};
 use rustls::ServerConfig;
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
@@ -23,10 +24,10 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use rustls::version::TLS13;
-use tokio::time::{MissedTickBehavior, interval};
 use x509_parser::parse_x509_certificate;
 use x509_parser::time::ASN1Time;
 
+use crate::changed_files::WatchedFiles;
 use crate::observe::metrics::gauges;
 use crate::observe::targets;
 
@@ -36,19 +37,14 @@ const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
 /// days before its end: 68 days before the end for a certificate from `aegis init`, and about a week for a public one.
 const LATE_PART: u32 = 12;
 const LATE_MAX: Duration = Duration::from_secs(90 * 86_400);
-/// The interval at which the certificate's files are checked for changes.
-const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-
-type ChangeTimes = [Option<SystemTime>; 2];
 
 /// The certificate and key for connections from clients.
 #[derive(Debug)]
 pub(crate) struct ApiCertificate {
-    node: u64,
     certificate: PathBuf,
     key: PathBuf,
-    /// The files had these modification times when the node started.
-    first_change: ChangeTimes,
+    /// The files as they were when the node started.
+    files: WatchedFiles,
     provider: Arc<CryptoProvider>,
     current: RwLock<Arc<CertifiedKey>>,
 }
@@ -65,14 +61,17 @@ impl ApiCertificate {
         let (api, peers) = (&config.api, &config.peers);
         let certificate = api.certificate.as_ref().unwrap_or(&peers.certificate);
         let key = api.key.as_ref().unwrap_or(&peers.key);
+        Self::at(certificate, key)
+    }
+
+    fn at(certificate: &Path, key: &Path) -> Result<Arc<Self>> {
         let provider = Arc::new(aws_lc_rs::default_provider());
-        let first_change = changed_at(certificate, key);
+        let files = WatchedFiles::new(&[certificate, key]);
         let current = read(certificate, key, &provider)?;
         Ok(Arc::new(Self {
-            node: config.node.id,
-            certificate: certificate.clone(),
-            key: key.clone(),
-            first_change,
+            certificate: certificate.to_owned(),
+            key: key.to_owned(),
+            files,
             provider,
             current: RwLock::new(current),
         }))
@@ -93,7 +92,7 @@ impl ApiCertificate {
     }
 
     /// Returns an alarm if the certificate should have been renewed by now.
-    pub(crate) fn alarm(&self) -> Option<Alarm> {
+    pub(crate) fn alarm(&self, node: u64) -> Option<Alarm> {
         let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
         let validity = validity(&current, &self.certificate).ok()?;
         is_late(&validity, SystemTime::now()).then(|| {
@@ -104,7 +103,7 @@ impl ApiCertificate {
             );
             Alarm::new("certificate_ends", problem).with_remedy(format!(
                 "renew it with {}, or find out why the program that renews it has not done so",
-                RemedyCommand::Renew { id: self.node }
+                RemedyCommand::Renew { id: node }
             ))
         })
     }
@@ -150,16 +149,9 @@ impl ApiCertificate {
     /// Reads the files again whenever they change. A certificate and its key may be replaced one after the other, so a
     /// pair that does not match is not an error yet.
     pub(crate) async fn follow(self: Arc<Self>) {
-        let mut ticks = interval(CHECK_INTERVAL);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut last_change = self.first_change;
+        let mut files = self.files.clone();
         loop {
-            ticks.tick().await;
-            let now = changed_at(&self.certificate, &self.key);
-            if now == last_change {
-                continue;
-            }
-            last_change = now;
+            files.changed().await;
             match self.successor() {
                 Ok(successor) => {
                     self.replace(successor);
@@ -186,8 +178,35 @@ impl ResolvesServerCert for ApiCertificate {
     }
 }
 
-fn changed_at(certificate: &Path, key: &Path) -> ChangeTimes {
-    [certificate, key].map(|path| fs::metadata(path).and_then(|found| found.modified()).ok())
+/// Serves another program than a node with this certificate, and with its successors. `warn` hears of those that are useless.
+pub fn follow_certificate(certificate: &Path, key: &Path, warn: fn(String)) -> Result<Security> {
+    let served = ApiCertificate::at(certificate, key)?;
+    let (tls, mut files) = (served.server_config()?, served.files.clone());
+    tokio::spawn(async move {
+        loop {
+            files.changed().await;
+            match served.successor() {
+                Ok(successor) => {
+                    *served
+                        .current
+                        .write()
+                        .unwrap_or_else(PoisonError::into_inner) = successor.key
+                }
+                Err(error) => warn(format!(
+                    "cannot use the changed certificate; the old one stays in use: {error:#}"
+                )),
+            }
+        }
+    });
+    Ok(Security {
+        tls,
+        plain_http: false,
+    })
+}
+
+/// Fails unless the certificate belongs to the key.
+pub(crate) fn check_pair(certificate: &Path, key: &Path) -> Result<()> {
+    ApiCertificate::at(certificate, key).map(drop)
 }
 
 fn read(certificate: &Path, key: &Path, provider: &CryptoProvider) -> Result<Arc<CertifiedKey>> {

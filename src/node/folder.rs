@@ -19,10 +19,12 @@
 //!     validator-<n>.pem         the keys of all seats, in a cluster of `aegis dev`
 //! ```
 
+mod archive;
 mod authority;
 mod certificates;
 mod error;
 mod new_store;
+mod own;
 mod plan;
 mod register;
 
@@ -39,9 +41,11 @@ use anyhow::Context as _;
 use zeroize::Zeroizing;
 
 use crate::offline::{RestoreResult, SavedMember};
+pub use archive::pack;
 use authority::Credential;
 use error::FolderResult;
 pub use error::{FolderError, HalfMadeFolder};
+pub use own::{NodeFolder, NodeKeys};
 pub use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
 pub use register::{NodeJob, RecordedNode, Register};
 
@@ -52,6 +56,12 @@ const OPERATOR: &str = "operator";
 /// The genesis document, and the certificate of the cluster's authority.
 pub const GENESIS: &str = "genesis.json";
 pub const AUTHORITY: &str = "ca.pem";
+/// The file beside a node's configuration with the number of its last restore. It outlives the data folder.
+pub const LAST_RESTORE: &str = "last-restore";
+/// The file beside a node's configuration with its incarnation, unless that is 0.
+pub const INCARNATION: &str = "incarnation";
+/// A new volume has this folder.
+const LOST_AND_FOUND: &str = "lost+found";
 /// The key of a node's seat, in the node's folder.
 pub const SEAT_KEY: &str = "seat-key.pem";
 
@@ -172,12 +182,14 @@ impl ClusterFolder {
             let made = RecordedNode {
                 api_address: node.api_address(),
                 peer_address: Some(node.peer_address()),
+                other_hosts: Vec::new(),
                 seat_key,
                 zone: node.zone.clone(),
                 job_without_vote: Some(node.job).filter(|job| *job != NodeJob::Voter),
                 is_gone: false,
             };
             register.nodes.insert(node.id, made);
+            register.rename(&node.names);
         }
         register.write(&self.operator())
     }
@@ -359,6 +371,7 @@ impl ClusterFolder {
             authority,
             admin_token: Digest::of(token.as_bytes()),
             plain_http: false,
+            names: Vec::new(),
             seat_keys,
         })
     }
@@ -376,12 +389,16 @@ impl ClusterFolder {
             secret::create_public(&path, authority.certificate.as_bytes())?;
             authority
         };
+        let Register {
+            plain_http, names, ..
+        } = self.register()?;
         Ok(NodeFolderInput {
             folder: self,
             genesis,
             authority,
             admin_token: self.admin_token_digest()?,
-            plain_http: self.register()?.plain_http,
+            plain_http,
+            names,
             seat_keys: Vec::new(),
         })
     }
@@ -394,6 +411,7 @@ struct NodeFolderInput<'r> {
     authority: Credential,
     admin_token: Digest,
     plain_http: bool,
+    names: Vec<String>,
     /// The seats in a new genesis document, each with its node and key. Empty for an existing cluster, where only the
     /// nodes have these keys.
     seat_keys: Vec<SeatKey>,
@@ -412,8 +430,13 @@ impl NodeFolderInput<'_> {
         founders: &[NodePlan],
         store: StoreFolder,
     ) -> FolderResult<()> {
-        let hosts = std::slice::from_ref(&node.host);
-        self.certify(dir, node.id, hosts)?;
+        let names = if node.names.is_empty() {
+            &self.names
+        } else {
+            &node.names
+        };
+        let hosts = [std::slice::from_ref(&node.host), names].concat();
+        self.certify(dir, node.id, &hosts, node.own_keys.as_ref())?;
         let config = node.config(self.admin_token, self.plain_http, founders);
         let config = config
             .to_toml()
@@ -431,11 +454,16 @@ impl NodeFolderInput<'_> {
             secret::create_public(&dir.join(name), text)?;
         }
         for SeatKey { seat, key, .. } in self.seat_keys.iter().filter(|key| key.node == node.id) {
-            secret::create(&dir.join(&seat.file), &key.to_pem())?;
+            if let Some(key) = key {
+                secret::create(&dir.join(&seat.file), &key.to_pem())?;
+            }
         }
         if let StoreFolder::Make { incarnation } = store {
             let cluster_id = self.genesis.cluster_id();
             new_store::create(&dir.join("store"), cluster_id, node.id, incarnation)?;
+            if incarnation > 0 {
+                secret::replace_public(&dir.join(INCARNATION), format!("{incarnation}\n"))?;
+            }
         }
         Ok(())
     }
@@ -443,7 +471,7 @@ impl NodeFolderInput<'_> {
 
 /// Runs `make` in a folder that is empty or new, and removes the results if it fails.
 fn in_new_folder<T>(dir: &Path, make: impl FnOnce() -> FolderResult<T>) -> FolderResult<T> {
-    let was_there = match fs::read_dir(dir).map(Iterator::count) {
+    let was_there = match entries(dir).map(|found| found.len()) {
         Ok(0) => true,
         Ok(_) => return Err(FolderError::Occupied(dir.to_owned())),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
@@ -467,13 +495,19 @@ fn in_new_folder<T>(dir: &Path, make: impl FnOnce() -> FolderResult<T>) -> Folde
     })
 }
 
+/// Lists a folder, without what the file system has put there.
+fn entries(dir: &Path) -> io::Result<Vec<fs::DirEntry>> {
+    let mut entries = fs::read_dir(dir)?.collect::<io::Result<Vec<_>>>()?;
+    entries.retain(|entry| entry.file_name() != LOST_AND_FOUND);
+    Ok(entries)
+}
+
 /// Removes everything in a folder, and the folder itself unless `stays` is set.
 fn remove(dir: &Path, stays: bool) -> io::Result<()> {
     if !stays {
         return fs::remove_dir_all(dir);
     }
-    for entry in fs::read_dir(dir)? {
-        let entry = entry?;
+    for entry in entries(dir)? {
         if entry.file_type()?.is_dir() {
             fs::remove_dir_all(entry.path())?;
         } else {
@@ -518,7 +552,12 @@ fn seats(nodes: &[NodePlan]) -> FolderResult<(Vec<GenesisSeat>, Vec<SeatKey>)> {
             _ => {
                 let key = SecretKey::generate().map_err(FolderError::other)?;
                 let (node, public_key) = (node.id, key.public().into());
-                keys.push(SeatKey { node, seat, key });
+                keys.push(SeatKey {
+                    node,
+                    seat,
+                    public: public_key,
+                    key: Some(key),
+                });
                 public_key
             }
         };

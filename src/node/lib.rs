@@ -15,6 +15,7 @@ mod admission;
 mod alarms;
 mod api_certificate;
 mod backend;
+mod changed_files;
 mod cleaning;
 pub mod cluster;
 mod comparison;
@@ -43,8 +44,11 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 mod validator_links;
+mod waiting;
 
 pub use admission::AdmissionControl;
+pub use api_certificate::follow_certificate;
 pub use process::{ReadyCallback, serve};
 pub use running::Node;
 pub use start::start;
+pub use waiting::answer_probes;

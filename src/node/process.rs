@@ -17,6 +17,7 @@ use crate::observe::traces::Traces;
 /// The number of files that a node has open besides its connections: tables, logs and connections
 /// to other nodes.
 const FILES_BESIDE_CONNECTIONS: u64 = 1_024;
+use crate::changed_files::WatchedFiles;
 
 /// Called once, when a node answers `/readyz` with 200. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
@@ -118,16 +119,20 @@ async fn run(
         drop(signal(ignored).context("cannot ignore a signal")?);
     }
     let metrics = aegis_api::metrics::install()?;
+    let peers = &config.peers;
+    let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
     let mut node = start(config, metrics, traces, edge, |admission| admission).await?;
     tokio::task::spawn_blocking(ready)
         .await
         .context("the task that reports the node's start panicked")?;
     let renewal = node.renewal.clone();
     let rotate = async {
-        while hangup.recv().await.is_some() {
-            reload(logs, &renewal);
+        loop {
+            tokio::select! {
+                Some(()) = hangup.recv() => reload(logs, &renewal),
+                () = certificates.changed() => renew(&renewal, "a file has changed"),
+            }
         }
-        std::future::pending::<()>().await;
     };
     tokio::select! {
         () = rotate => Ok(()),
@@ -146,14 +151,18 @@ fn reload(logs: &Logs, renewal: &Renewal) {
             "SIGHUP: cannot open the log file; lines still go to the old one"
         );
     }
+    renew(renewal, "SIGHUP");
+}
+
+fn renew(renewal: &Renewal, cause: &str) {
     match renewal.renew() {
         Ok(()) => {
-            tracing::info!(target: targets::PROCESS, "SIGHUP: reloaded the certificates")
+            tracing::info!(target: targets::PROCESS, "{cause}: reloaded the certificates")
         }
         Err(error) => tracing::error!(
             target: targets::PROCESS,
             error = format!("{error:#}"),
-            "SIGHUP: cannot use the certificates; the old ones stay in use"
+            "{cause}: cannot use the certificates; the old ones stay in use"
         ),
     }
 }

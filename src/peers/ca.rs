@@ -25,6 +25,7 @@ use rcgen::string::Ia5String;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
     Issuer, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType, SerialNumber,
+    SubjectPublicKeyInfo,
 };
 use rustls::pki_types::pem::{self, PemObject};
 use rustls::pki_types::{CertificateDer, DnsName};
@@ -178,13 +179,7 @@ impl Ca {
     /// Creates a key for `node`, and a certificate with which the node can be both client and server. Earlier
     /// certificates of the node stay valid.
     pub fn issue(&self, node: NodeId, hosts: &[HostName]) -> Result<NodeCertificate, CaError> {
-        let name = CertifiedName::Node(self.cluster_id, node);
-        let mut params = params(name, self.ends_after(NODE_VALIDITY))?;
-        params.extended_key_usages = vec![
-            ExtendedKeyUsagePurpose::ServerAuth,
-            ExtendedKeyUsagePurpose::ClientAuth,
-        ];
-        self.sign(params, hosts)
+        with_new_key(|key| self.certify_node(node, hosts, key))
     }
 
     /// Creates a key and a certificate for the API of `node`. Other nodes do not accept this certificate.
@@ -193,11 +188,37 @@ impl Ca {
         node: NodeId,
         hosts: &[HostName],
     ) -> Result<NodeCertificate, CaError> {
+        with_new_key(|key| self.certify_api(node, hosts, key))
+    }
+
+    /// Like [`issue`](Self::issue), for a key from [`public_key_of`].
+    pub fn certify_node(
+        &self,
+        node: NodeId,
+        hosts: &[HostName],
+        key: &str,
+    ) -> Result<String, CaError> {
+        let name = CertifiedName::Node(self.cluster_id, node);
+        let mut params = params(name, self.ends_after(NODE_VALIDITY))?;
+        params.extended_key_usages = vec![
+            ExtendedKeyUsagePurpose::ServerAuth,
+            ExtendedKeyUsagePurpose::ClientAuth,
+        ];
+        self.sign(params, hosts, key)
+    }
+
+    /// Like [`issue_for_clients`](Self::issue_for_clients), for a key from [`public_key_of`].
+    pub fn certify_api(
+        &self,
+        node: NodeId,
+        hosts: &[HostName],
+        key: &str,
+    ) -> Result<String, CaError> {
         let name = CertifiedName::Node(self.cluster_id, node);
         let mut params = params(name, self.ends_after(CLIENTS_VALIDITY))?;
         params.subject_alt_names.clear();
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-        self.sign(params, hosts)
+        self.sign(params, hosts, key)
     }
 
     /// Returns the end of the validity of a certificate that is created now. This is never after the end of the
@@ -210,13 +231,14 @@ impl Ca {
         &self,
         mut params: CertificateParams,
         hosts: &[HostName],
-    ) -> Result<NodeCertificate, CaError> {
+        key: &str,
+    ) -> Result<String, CaError> {
         if self.not_after <= now() {
             return Err(CaError::Expired {
                 not_after: self.not_after.into(),
             });
         }
-        let key = generate_key()?;
+        let key = SubjectPublicKeyInfo::from_pem(key)?;
         params.is_ca = IsCa::ExplicitNoCa;
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         params.use_authority_key_identifier_extension = true;
@@ -231,10 +253,7 @@ impl Ca {
             params.subject_alt_names.push(name.to_san()?);
         }
         let issuer = Issuer::from_ca_cert_pem(&self.certificate_pem, &*self.key)?;
-        Ok(NodeCertificate {
-            certificate_pem: params.signed_by(&*key, &issuer)?.pem(),
-            key_pem: Zeroizing::new(key.serialize_pem()),
-        })
+        Ok(params.signed_by(&key, &issuer)?.pem())
     }
 }
 
@@ -252,6 +271,26 @@ impl fmt::Debug for NodeCertificate {
             .field("certificate_pem", &self.certificate_pem)
             .finish_non_exhaustive()
     }
+}
+
+/// Creates a private key (PKCS #8) for a certificate, as PEM.
+pub fn new_key() -> Result<Zeroizing<String>, CaError> {
+    Ok(Zeroizing::new(generate_key()?.serialize_pem()))
+}
+
+/// Returns the public half of a private key, both as PEM.
+pub fn public_key_of(key_pem: &str) -> Result<String, CaError> {
+    Ok(Zeroizing::new(KeyPair::from_pem(key_pem)?).public_key_pem())
+}
+
+fn with_new_key(
+    certify: impl FnOnce(&str) -> Result<String, CaError>,
+) -> Result<NodeCertificate, CaError> {
+    let key_pem = new_key()?;
+    Ok(NodeCertificate {
+        certificate_pem: certify(&public_key_of(&key_pem)?)?,
+        key_pem,
+    })
 }
 
 /// Generates a key that is wiped from memory when it is dropped.

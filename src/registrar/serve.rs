@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_client::others::with_causes;
-use aegis_http::HttpService;
+use aegis_http::{HttpService, Security};
 use aegis_probes::ServiceHealth;
 use futures::FutureExt as _;
 use tokio::net::TcpListener;
@@ -21,6 +21,7 @@ impl RegistrarServer {
     pub async fn serve(
         self,
         listener: TcpListener,
+        security: Option<Security>,
         stop: impl Future<Output = ()> + Send + 'static,
         health: &ServiceHealth,
         note: impl Fn(String),
@@ -47,7 +48,7 @@ impl RegistrarServer {
             stop: stop.boxed(),
         };
         tokio::select! {
-            () = service.serve() => {}
+            () = service.serve_with(security) => {}
             () = registrar.watch_devices(&keys, &deletion, &note) => {}
             () = registrar.watch_invitees(&deletion, &note) => {}
             () = registrar.watch_addresses(&deletion, &note) => {}

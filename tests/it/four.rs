@@ -10,7 +10,7 @@ use tempfile::TempDir;
 use crate::cluster::{aegis_ok, bin, eventually};
 
 /// An address that the clusters of the other tests do not use.
-fn host() -> String {
+pub fn host() -> String {
     static NEXT: AtomicU8 = AtomicU8::new(1);
     let number = NEXT.fetch_add(1, Ordering::Relaxed);
     format!("127.{}.253.{number}", std::process::id() % 250 + 1)

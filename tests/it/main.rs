@@ -67,6 +67,7 @@ mod observed;
 mod one_key;
 mod operations;
 mod orders;
+mod own_keys;
 mod packages;
 mod packaging;
 mod pages;

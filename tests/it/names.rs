@@ -84,3 +84,22 @@ async fn the_voters_of_an_imported_election_are_forgotten() {
     .await;
     assert_eq!(cluster.cli_ok(&results), before);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_election_is_not_imported_if_no_opinion_would_change_its_result() {
+    let cluster = Cluster::start(1).await;
+    let file = crate::monitoring::project("tests/data/tables/no-opinion.csv");
+    let registrar = cluster.data().join("operator/registrar.pem");
+    let import = [
+        "import",
+        "election",
+        file.to_str().unwrap(),
+        "--method",
+        "condorcet",
+        "--registrar-key",
+        registrar.to_str().unwrap(),
+    ];
+    let refused = String::from_utf8(cluster.cli(&import).stderr).unwrap();
+    assert!(refused.contains("add --no-opinion-last"), "{refused}");
+    cluster.cli_ok(&[&import[..], &["--no-opinion-last"]].concat());
+}

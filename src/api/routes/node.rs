@@ -9,17 +9,32 @@ use aegis_answers::cluster::{LevelStatus, NodeSettings};
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::{ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
 use aegis_crypto::SeatNo;
-use aegis_ledger::{Status, query};
+use aegis_ledger::{SeatName, SeatRecord, Status, query};
 use bytes::Bytes;
 use http::StatusCode;
 use tokio::time::timeout;
 
 use crate::backend::Consistency;
+use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 
 /// How long to wait for the leader's view of the members. Only the leader knows their progress.
 const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
+
+fn silent_seats(call: &Call, seats: &[SeatRecord]) -> Vec<SeatName> {
+    let held = call
+        .backend()
+        .seats_by_node()
+        .into_iter()
+        .map(|(_, seat)| seat);
+    let held: BTreeSet<_> = held.collect();
+    let silent = (0..)
+        .map(SeatNo)
+        .zip(seats)
+        .filter(|(seat, _)| !held.contains(seat));
+    silent.map(|(_, seat)| seat.name.clone()).collect()
+}
 
 /// Read the status of the node and the cluster
 ///
@@ -47,15 +62,8 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         let standing = backend
             .seat()
             .filter(|standing| standing.epoch == record.epoch);
-        let held: BTreeSet<_> = backend
-            .seats_by_node()
-            .into_iter()
-            .map(|(_, seat)| seat)
-            .collect();
-        let seats = (0..).map(SeatNo).zip(&record.seats);
-        let silent = seats.filter(|(seat, _)| !held.contains(seat));
         CommitteeStatus {
-            silent_seats: silent.map(|(_, seat)| seat.name.clone()).collect(),
+            silent_seats: silent_seats(call, &record.seats),
             seats: Some(record.seats.len()),
             epoch: record.epoch,
             view: standing.as_ref().map(|standing| standing.view),
@@ -205,14 +213,40 @@ pub(crate) async fn livez(call: &Call) -> HandlerResult {
     path = aegis_answers::node::READYZ.template(),
     operation_id = "is_ready",
     tag = "health",
+    params(("seat" = Option<bool>, Query, description = "Also fail while a seat of the committee is silent and this node has none.")),
     responses(
         (status = 200, description = "The node is ready", body = NodeHealth),
         (status = 503, description = "The node is not ready", body = NodeHealth),
     ),
 )]
 pub(crate) async fn readyz(call: &Call) -> HandlerResult {
-    let parts = call.backend().readiness().await;
+    let mut parts = call.backend().readiness().await;
+    if call.query()?.flag("seat")? {
+        parts.extend(seat_check(call).await?);
+    }
     Ok(health_reply(call, parts))
+}
+
+/// A node with a seat passes while another one is down. So the nodes that are left stay ready.
+async fn seat_check(call: &Call) -> Result<Option<HealthPart>, Problem> {
+    let view = call.backend().view(Consistency::Stale).await?;
+    let committee = query::newest_committee(&*view.archive, call.backend().genesis())?;
+    Ok(committee.map(|record| {
+        let has_seat = call
+            .backend()
+            .seat()
+            .is_some_and(|seat| seat.epoch == record.epoch);
+        let (ok, detail) = match (has_seat, silent_seats(call, &record.seats).is_empty()) {
+            (true, _) => (true, "this node has a seat"),
+            (false, true) => (true, "other nodes have all seats"),
+            (false, false) => (false, "a seat is silent, and this node has none"),
+        };
+        HealthPart {
+            name: "seat".to_owned(),
+            ok,
+            detail: detail.to_owned(),
+        }
+    }))
 }
 
 /// Check everything that `/livez` and `/readyz` check

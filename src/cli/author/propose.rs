@@ -61,7 +61,7 @@ pub(crate) struct ProposeArgs {
 }
 
 /// The agent that proposes.
-#[derive(Clone, Debug, Args)]
+#[derive(Clone, Debug, Default, Args)]
 pub(crate) struct Author {
     /// Sign as this agent; by default the owner of the token acts, without a signature
     #[arg(long, value_name = "ID", env = "AEGIS_AGENT", requires = "key")]

@@ -14,6 +14,7 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
+use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
@@ -45,7 +46,7 @@ pub(crate) struct InitArgs {
     ///
     /// Run `aegis keygen seat-key.pem` on each node, so that no machine ever has the private keys of several seats.
     #[arg(long = "seat-public-key", value_name = "JWK", value_parser = parse_jwk, requires = "committee",
-          conflicts_with = "rebuild", hide_short_help = true)]
+          conflicts_with_all = ["rebuild", "through", "node_keys"], hide_short_help = true)]
     seat_public_keys: Vec<Jwk>,
     /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft; by
     /// default 1 with 3 voting nodes, else 0
@@ -108,13 +109,15 @@ pub(crate) struct InitArgs {
     /// Create a new key for the certificate authority of the cluster in DIR
     ///
     /// ca.pem then contains the old and the new certificate, and you can replace the nodes' certificates one by one.
-    #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild", "renew"])]
+    #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild", "renew", "through", "node_keys", "names"])]
     renew_authority: bool,
     /// For a restore by hand: create the configuration and the certificates of all nodes again
     ///
     /// `aegis snapshot restore` then creates their data folders. `aegis restore` does both.
-    #[arg(long, conflicts_with = "name")]
+    #[arg(long, conflicts_with_all = ["name", "through", "node_keys"])]
     rebuild: bool,
+    #[command(flatten)]
+    own: OwnKeysArgs,
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
@@ -144,10 +147,12 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         "keys",
         "--seat-public-key",
     )?;
+    args.own.complete(context, &mut plan)?;
 
     for (at, node) in plan.iter_mut().enumerate() {
         if args.committee {
-            let key = args.seat_public_keys.get(at).copied();
+            let own = node.own_keys.as_ref().map(|own| own.seat_key);
+            let key = own.or(args.seat_public_keys.get(at).copied());
             node.seating = key.map_or(NodeSeating::One, NodeSeating::WithKey);
         }
         node.zone = args.zones.get(at).cloned();
@@ -156,6 +161,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let (folder, cluster_id) = ClusterFolder::create(&args.dir, &args.name, count, &plan)?;
     let administrators = folder.administrator_keys(count);
     warn(context, &plan)?;
+    args.own.deliver_all(&folder, &plan)?;
     if context.wants_json() {
         let nodes: Vec<_> = plan
             .iter()
@@ -208,11 +214,14 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     files.extend(administrators.map(|other| (other, what)));
     let files = files.into_iter();
     let files = files.map(|(path, what)| (path, what.to_owned()));
-    let nodes = plan.iter().map(|node| {
-        let part = if node.is_witness() { ", a witness" } else { "" };
-        let what = format!("node {}{part}; copy it to {}", node.id, node.host);
-        (folder.node(node.id), what)
-    });
+    let nodes = plan
+        .iter()
+        .filter(|node| folder.node(node.id).exists())
+        .map(|node| {
+            let part = if node.is_witness() { ", a witness" } else { "" };
+            let what = format!("node {}{part}; copy it to {}", node.id, node.host);
+            (folder.node(node.id), what)
+        });
     let rows = files.chain(nodes);
     let rows: Vec<_> = rows
         .map(|(path, what)| (path.display().to_string(), what))
@@ -232,8 +241,11 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)))?;
     }
     console.line(
-        "\nEverybody who reaches a node can read the space `default` and the cluster's state, without a token.\n\
+        match args.own.through {
+            Some(_) => "\nUnless the nodes run with AEGIS__API__OPEN_READS=false, everybody who reaches one can read the space\n`default` and the cluster's state.",
+            None => "\nEverybody who reaches a node can read the space `default` and the cluster's state, without a token.\n\
          To prevent this, set `api.open_reads = false` in each node.toml before the address is public.",
+        }
     )?;
     show_start(context, &folder, &plan)
 }
@@ -245,12 +257,13 @@ pub(crate) fn show_start(
     plan: &[NodePlan],
 ) -> Result<(), Failure> {
     let console = &mut context.console;
-    console.line("\nStart each node on its machine:")?;
-    for node in plan {
-        console.line(format_args!(
-            "  aegis serve --config {}",
-            folder.node_config(node.id).display()
-        ))?;
+    let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
+    match starts.is_empty() {
+        true => console.line("\nAll nodes have their files, and those that wait start now.")?,
+        false => console.line(format_args!(
+            "\nStart each node on its machine:\n  {}",
+            starts.join("\n  ")
+        ))?,
     }
     let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
     console.line(format_args!(
@@ -258,6 +271,21 @@ pub(crate) fn show_start(
         endpoints.join(","),
         folder.admin_token().display(),
     ))
+}
+
+/// Returns `None` if the node's folder is delivered.
+fn start_command(folder: &ClusterFolder, node: &NodePlan) -> Option<String> {
+    let dir = Some(folder.node(node.id)).filter(|dir| dir.exists())?;
+    Some(match node.own_keys {
+        Some(_) => format!(
+            "tar -C {} -c . | aegis folder take && aegis serve",
+            dir.display()
+        ),
+        None => format!(
+            "aegis serve --config {}",
+            folder.node_config(node.id).display()
+        ),
+    })
 }
 
 /// Returns the size of the committee, or `None` if no node has a seat.
@@ -317,9 +345,23 @@ fn warn(context: &mut Context<'_>, plan: &[NodePlan]) -> Result<(), Failure> {
 }
 
 fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
-    let made = find(&args.dir)?.renew(id, &args.hosts)?;
+    let folder = find(&args.dir)?;
+    let hosts = folder.hosts_of(id, &args.hosts)?;
+    let own = args.own.read(
+        context,
+        0,
+        &hosts[0],
+        Some((folder.read_genesis()?.cluster_id(), id)),
+    )?;
+    let made = folder.renew(id, &hosts, &args.own.names, own.as_ref())?;
+    args.own.deliver(&made, &hosts[0])?;
     if context.wants_json() {
         return context.console.json(&json!({"id": id, "dir": made}));
+    }
+    if !made.exists() {
+        return context.console.line(format_args!(
+            "Node {id} has its new certificates, and uses them within ten seconds."
+        ));
     }
     context.console.line(format_args!(
         "Created certificates for node {id} in {}: node.pem for other nodes (valid ten years) and api.pem for\n\
@@ -368,6 +410,7 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             } else {
                 NodeSeating::None
             },
+            names: args.own.names.clone(),
             zone: old.facts.get(&node.id).and_then(|facts| facts.zone.clone()),
             ..node
         })

@@ -15,7 +15,7 @@ use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
 use aegis_ledger::{SeatName, Status};
-use aegis_node::folder::{RecordedNode, Register};
+use aegis_node::folder::{NodePlan, RecordedNode, Register};
 use clap::Args;
 use tokio::time::Instant;
 
@@ -53,6 +53,20 @@ pub(crate) struct ReplaceArgs {
     yes: bool,
     #[command(flatten)]
     author: Author,
+}
+
+impl ReplaceArgs {
+    pub(crate) fn confirmed(old: NodeNumber, new: &NodePlan, seat_key: Option<Jwk>) -> Self {
+        Self {
+            old,
+            new: NodeNumber(new.id),
+            peer_address: Some(new.peer_address()),
+            api_address: Some(new.api_address()),
+            seat_key,
+            yes: true,
+            author: Author::default(),
+        }
+    }
 }
 
 /// The next step.

@@ -24,6 +24,7 @@ use crate::connection::context::Context;
 use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::operator::init::show_start;
 use crate::operator::old_nodes::OldNodes;
+use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
 pub(super) use report::LOST_KEYS;
@@ -48,6 +49,8 @@ pub(crate) struct RestoreArgs {
     drafts: Option<PathBuf>,
     #[command(flatten)]
     kept: KeptNodes,
+    #[command(flatten)]
+    own: OwnKeysArgs,
 }
 
 /// The options for nodes whose files are all created anew.
@@ -74,7 +77,7 @@ struct NewNodes {
     #[arg(long, value_name = "PORT", default_value_t = 8003)]
     port: u16,
     /// A committee seat's private key, saved from its old node; repeat the option for every key that you have
-    #[arg(long = "seat-key", value_name = "FILE")]
+    #[arg(long = "seat-key", value_name = "FILE", conflicts_with_all = ["through", "node_keys"])]
     seat_keys: Vec<PathBuf>,
     /// The configuration of an old node, whose settings the new nodes get; by default they get those in the backup
     #[arg(long, value_name = "FILE", hide_short_help = true)]
@@ -86,7 +89,7 @@ struct NewNodes {
 struct KeptNodes {
     /// Create no nodes, but write a plan to this file, from which `aegis snapshot restore` creates the data folder of
     /// each old node on its own machine
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", conflicts_with = "OwnKeysArgs")]
     plan: Option<PathBuf>,
     /// The numbers of the plan's voting nodes; by default the plan has the nodes of the snapshot, or of --newer
     #[arg(
@@ -196,6 +199,8 @@ fn create_nodes(
         ..
     } = prepared;
     let mut new = Successors::plan(&args.new, &snapshot.members, &old.facts)?;
+    args.own.await_empty(context, &new.nodes)?;
+    args.own.complete(context, &mut new.nodes)?;
     let succession = Succession {
         old,
         members: &snapshot.members,
@@ -240,10 +245,12 @@ fn create_nodes(
     {
         settings.warn(warning);
     }
+    // The report must not get lost, so a failed delivery comes last.
+    let delivered = args.own.deliver_all(folder, nodes);
 
     if context.wants_json() {
         settings.show(context)?;
-        return context.console.json(&json!({
+        context.console.json(&json!({
             "cluster_id": snapshot.cluster_id,
             "incarnation": restored.incarnation,
             "index": restored.index,
@@ -261,7 +268,8 @@ fn create_nodes(
             "drafts": restored.drafts,
             "nodes": new.places,
             "settings": settings,
-        }));
+        }))?;
+        return delivered;
     }
     context.console.line(format_args!(
         "Restored {} up to index {} as incarnation {}, in {}.\n\
@@ -279,7 +287,8 @@ fn create_nodes(
     }
     console.line(new.text())?;
     settings.show(context)?;
-    show_start(context, folder, nodes)
+    show_start(context, folder, nodes)?;
+    delivered
 }
 
 /// Returns the members that the newer data shows, or else those of the snapshot.

@@ -1,13 +1,22 @@
 //! `aegis serve`: runs a node.
 
 use std::ffi::OsString;
+use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::time::Duration;
 
+use aegis_files::secret;
+use aegis_node::folder::NodeFolder;
 use clap::{Args, Parser};
+use futures::future::OptionFuture;
 
-use crate::connection::context::Global;
+use crate::connection::context::{Context, Global};
 use crate::connection::node_files::load_config;
 use crate::terminal::failure::Failure;
+use crate::terminal::runtime::block_on;
+use crate::terminal::stop::StopSignals;
+
+const POLL: Duration = Duration::from_millis(200);
 
 #[derive(Debug, Args)]
 pub(crate) struct ServeArgs {
@@ -19,6 +28,20 @@ pub(crate) struct ServeArgs {
         default_value = "node.toml"
     )]
     config: PathBuf,
+    /// Wait until the configuration exists, which `aegis init --through` or `aegis folder take` puts there
+    #[arg(long)]
+    wait: bool,
+    /// While the node waits, answer /livez at this address
+    #[arg(
+        long,
+        value_name = "ADDRESS",
+        requires = "wait",
+        hide_short_help = true
+    )]
+    wait_listen: Option<SocketAddr>,
+    /// Before a restore: if the node belongs to this incarnation, move its files but the seat's key to `abandoned-N`
+    #[arg(long, value_name = "N", requires = "wait", hide_short_help = true)]
+    abandon: Option<u64>,
 }
 
 /// The command line of a node. It has a parser of its own, because the one for all commands touches megabytes of code,
@@ -41,7 +64,44 @@ impl ServeLine {
     }
 }
 
-pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
+/// Returns false if the process is asked to stop first.
+async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<bool, Failure> {
+    let mut signals = StopSignals::new()?;
+    let probes = OptionFuture::from(args.wait_listen.map(aegis_node::answer_probes))
+        .await
+        .transpose()
+        .map_err(Failure::failed)?;
+    let waits = format_args!(
+        "Waiting for {}. On the operator's machine, run `aegis init --through`.",
+        args.config.display()
+    );
+    context.console.note(waits)?;
+    let arrival = async {
+        while !args.config.try_exists()? {
+            tokio::time::sleep(POLL).await;
+        }
+        Ok(true)
+    };
+    tokio::select! {
+        arrived = arrival => arrived,
+        () = signals.asked() => Ok(false),
+        Some(()) = OptionFuture::from(probes) => Ok(false),
+    }
+}
+
+pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Failure> {
+    if let Some(incarnation) = args.abandon
+        && let Some(old) = NodeFolder::at(secret::parent(&args.config))
+            .abandon(incarnation)
+            .map_err(Failure::failed)?
+    {
+        context
+            .console
+            .note(format_args!("Moved the node's files to {}.", old.display()))?;
+    }
+    if args.wait && !args.config.exists() && !block_on(wait_for_files(context, args))? {
+        return Ok(());
+    }
     aegis_node::serve(load_config(&args.config)?, Box::new(|| {})).map_err(Failure::failed)
 }
 

@@ -67,7 +67,13 @@ impl TrialRegistrar {
     pub(crate) async fn serve(self, stop: impl Future<Output = ()> + Send + 'static) {
         let Self { server, listener } = self;
         server
-            .serve(listener, stop, &ServiceHealth::default(), note_for_operator)
+            .serve(
+                listener,
+                None,
+                stop,
+                &ServiceHealth::default(),
+                note_for_operator,
+            )
             .await;
     }
 }

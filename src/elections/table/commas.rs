@@ -29,6 +29,21 @@ pub(super) fn goes_on(before: &str, after: &str) -> bool {
         || ["Jr", "Sr", "Inc", "Ltd"].contains(&after.trim_end_matches('.'))
 }
 
+/// Whether different answers have the same part after a comma, as those to check boxes do: `Ann, Cy` and `Ben, Cy`.
+pub(super) fn share_a_part(answers: &[String]) -> bool {
+    let mut later = BTreeSet::new();
+    let pairs = || {
+        answers
+            .iter()
+            .filter_map(|answer| answer.split_once(','))
+            .filter(|(first, rest)| !goes_on(first, rest.trim()))
+    };
+    pairs()
+        .flat_map(|(_, rest)| rest.split(','))
+        .any(|part| !later.insert(part.trim()))
+        || pairs().any(|(first, _)| later.contains(first.trim()))
+}
+
 fn insert(set: &mut BTreeSet<String>, part: &str) -> bool {
     !set.contains(part) && set.insert(part.to_owned())
 }

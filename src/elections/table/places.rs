@@ -5,7 +5,7 @@ use aegis_spreadsheets::SheetRow;
 use hashbrown::HashMap;
 
 use super::column::{Column, ColumnRole};
-use super::commas::{CommaParts, InnerCommas};
+use super::commas::{CommaParts, InnerCommas, share_a_part};
 use super::heading::{names_choice, rank};
 use super::lists::{ListMeaning, NameList};
 use super::questions::{CellReading, QuestionLayout, TableQuestion, unplaced};
@@ -67,6 +67,12 @@ pub(super) fn parse(
     });
     let candidates = NamedCandidates::read(&cells.collect::<Vec<_>>()).map_err(at_head)?;
     check_columns(table, question, voters, reader.list, &candidates).map_err(at_head)?;
+    let is_one_answer = reader.list.is_none() && question.columns.len() == 1;
+    if is_one_answer && table.options.cells.is_none() && share_a_part(&candidates.names) {
+        return Err(at_head(FileFault::UnclearCommas {
+            column: quoted(&question.name),
+        }));
+    }
     let meaning = meaning(table, question, reader.list);
     let mut ranks = Vec::new();
     table.ballots(|row| {

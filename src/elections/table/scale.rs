@@ -39,8 +39,20 @@ pub(super) fn asks_for_ratings(question: &str) -> bool {
 pub(super) fn speaks_of_scores(text: &str) -> bool {
     match direction(text) {
         Some(best) => best == BestNumber::Highest,
-        None => asks_for_ratings(text) || has_word(text, &POINT_WORDS),
+        None => {
+            asks_for_ratings(text) || has_word(text, &POINT_WORDS) || explains_a_higher_number(text)
+        }
     }
+}
+
+/// A text like `5 = sehr gut` gives a number a meaning, in words that need not be known here.
+fn explains_a_higher_number(text: &str) -> bool {
+    let tokens = tokens(&text[..text.floor_char_boundary(SEARCHED_BYTES_MAX)]);
+    tokens.windows(3).any(|it| {
+        it[0].parse().is_ok_and(|number: u8| number > 1)
+            && ["=", "is", "being", "means", "ist"].contains(&it[1])
+            && it[2].starts_with(char::is_alphabetic)
+    })
 }
 
 /// Returns the number in a cell like `1 (best)`, `2 - good` or `5 stars`.

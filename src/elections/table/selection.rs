@@ -106,10 +106,12 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
     }
     let best = best.ok_or(FileFault::NoLayout)?;
     let asks = |question: &TableQuestion| table.columns[question.columns[0]].asks();
-    let is_unmarked = matches!(rivals[0].1.columns[..], [_]) && !asks(rivals[0].1);
+    let is_single = rivals[0].1.columns.len() == 1;
+    let is_unmarked = is_single && !asks(rivals[0].1);
     rivals.retain(|(_, question)| match (best, question.certainty) {
         (Certainty::Possible, Certainty::Plain) => true,
         (Certainty::Plausible, Certainty::Plain) => asks(question),
+        (Certainty::Likely, Certainty::Plain) => is_single && asks(question),
         (Certainty::Plain, Certainty::Weak) => is_unmarked,
         (best, certainty) => certainty == best,
     });

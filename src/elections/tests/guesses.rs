@@ -29,6 +29,8 @@ fn words_about_the_best_number_decide_whether_numbers_are_ranks() {
         "Rank them (2 = first choice)",
         "Give 1 or 2 stars",
         "Punkte von 1 bis 2",
+        "Bewertung (2 = sehr gut)",
+        "Rank: 2 is your strongest preference",
     ] {
         assert_refused(&table(question), "--cells scores");
         assert_eq!(
@@ -349,4 +351,20 @@ fn no_candidate_is_lost_or_added_among_ticks() {
         it.cells = Some(CellContent::Scores)
     });
     assert!(judged.unwrap_err().contains("--transpose"));
+}
+
+#[test]
+fn a_first_choice_of_something_else_does_not_hide_a_question() {
+    assert_refused(
+        "First choice of meal,Who should be chair?\nFish,Ben\nFish,Ben\nVeg,Ann\n",
+        "--question",
+    );
+}
+
+#[test]
+fn answers_that_share_a_part_after_a_comma_can_be_check_boxes() {
+    let table = "Timestamp,Who?\n1/2/26 10:00:00,\"Ann, Cy\"\n1/2/26 10:01:00,\"Ann, Cy\"\n1/2/26 10:02:00,\"Ben, Cy\"\n";
+    assert_refused(table, "--cells approvals");
+    assert!(with_cells(table, CellContent::Choices).contains("2 Ann, Cy"));
+    assert!(with_cells(table, CellContent::Approvals).contains("2 Ann=Cy"));
 }

@@ -90,7 +90,7 @@ impl NodeAlarms {
         let view = self.store.view();
         alarms.extend(undecrypted::alarm(&view, &self.genesis, now).ok().flatten());
         alarms.extend(signing::alarms(&view, &self.genesis).unwrap_or_default());
-        alarms.extend(self.api_certificate.alarm());
+        alarms.extend(self.api_certificate.alarm(self.raft.id().get()));
         alarms.extend(self.distrusted_nodes());
         self.raised
             .lock()

@@ -34,24 +34,22 @@ pub(super) fn create(cluster_id: Digest, key: Option<&str>) -> Result<Credential
     })
 }
 
-pub(super) fn issue_certificate(
+/// Returns the certificate of a public key, both as PEM.
+pub(super) fn certify(
     authority: &Credential,
     node: u64,
     hosts: &[String],
     seen_by: SeenBy,
-) -> Result<Credential> {
+    key: &str,
+) -> Result<String> {
     let authority = Ca::from_pem(&authority.certificate, &authority.key)?;
     let node = NodeId::new(node).context("node ids start at 1")?;
     let hosts = hosts
         .iter()
         .map(|host| host.parse())
         .collect::<Result<Vec<HostName>, _>>()?;
-    let issued = match seen_by {
-        SeenBy::Nodes => authority.issue(node, &hosts),
-        SeenBy::Clients => authority.issue_for_clients(node, &hosts),
-    }?;
-    Ok(Credential {
-        certificate: issued.certificate_pem,
-        key: issued.key_pem,
-    })
+    Ok(match seen_by {
+        SeenBy::Nodes => authority.certify_node(node, &hosts, key),
+        SeenBy::Clients => authority.certify_api(node, &hosts, key),
+    }?)
 }

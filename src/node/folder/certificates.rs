@@ -3,26 +3,41 @@
 use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
+use aegis_peers::ca;
 
 use super::authority::{self, SeenBy};
 use super::error::{FolderError, FolderResult};
 use super::plan::{address, split_address};
 use super::register::RecordedNode;
-use super::{AUTHORITY, ClusterFolder, NodeFolderInput, in_new_folder};
+use super::{AUTHORITY, ClusterFolder, NodeFolderInput, NodeKeys, in_new_folder};
 
 /// The files of a node's TLS certificates and their keys.
-const FILES: [(SeenBy, &str, &str); 2] = [
+pub(super) const FILES: [(SeenBy, &str, &str); 2] = [
     (SeenBy::Nodes, "node.pem", "node-key.pem"),
     (SeenBy::Clients, "api.pem", "api-key.pem"),
 ];
 
 impl NodeFolderInput<'_> {
-    /// Creates a node's TLS certificates and their keys.
-    pub(super) fn certify(&self, dir: &Path, id: u64, hosts: &[String]) -> FolderResult<()> {
+    /// Creates a node's TLS certificates, and their keys unless the node has its `own`.
+    pub(super) fn certify(
+        &self,
+        dir: &Path,
+        id: u64,
+        hosts: &[String],
+        own: Option<&NodeKeys>,
+    ) -> FolderResult<()> {
         for (seen_by, certificate, key) in FILES {
-            let credential = authority::issue_certificate(&self.authority, id, hosts, seen_by)?;
-            secret::create_public(&dir.join(certificate), credential.certificate.as_bytes())?;
-            secret::create(&dir.join(key), &credential.key)?;
+            let public = match (own, seen_by) {
+                (Some(own), SeenBy::Nodes) => own.node_key.clone(),
+                (Some(own), SeenBy::Clients) => own.api_key.clone(),
+                (None, _) => {
+                    let private = ca::new_key().map_err(FolderError::other)?;
+                    secret::create(&dir.join(key), &private)?;
+                    ca::public_key_of(&private).map_err(FolderError::other)?
+                }
+            };
+            let text = authority::certify(&self.authority, id, hosts, seen_by, &public)?;
+            secret::create_public(&dir.join(certificate), text.as_bytes())?;
         }
         Ok(())
     }
@@ -61,30 +76,39 @@ impl ClusterFolder {
         Ok(self.authority())
     }
 
-    /// Creates new certificates and keys for a node, in a separate folder. The certificates name these hosts, or by
-    /// default the node's last host.
-    pub fn renew(&self, id: u64, hosts: &[String]) -> FolderResult<PathBuf> {
+    /// Returns these hosts, or by default the last ones of the node.
+    pub fn hosts_of(&self, id: u64, hosts: &[String]) -> FolderResult<Vec<String>> {
+        match (hosts, self.register()?.nodes.remove(&id)) {
+            ([], None) => Err(FolderError::UnknownHost {
+                dir: self.dir().to_owned(),
+                node: id,
+            }),
+            ([], Some(node)) => Ok([vec![node.host().to_owned()], node.other_hosts].concat()),
+            (hosts, _) => Ok(hosts.to_vec()),
+        }
+    }
+
+    /// Creates new certificates for a node, in a separate folder, and new keys unless it has its `own`. Any `names` replace
+    /// the names that all nodes share.
+    pub fn renew(
+        &self,
+        id: u64,
+        hosts: &[String],
+        names: &[String],
+        own: Option<&NodeKeys>,
+    ) -> FolderResult<PathBuf> {
         let roots = self.read_roots()?;
         let mut register = self.register()?;
-        let known = register.nodes.get_mut(&id);
-        let hosts = match (hosts, known) {
-            ([], None) => {
-                let dir = self.dir().to_owned();
-                return Err(FolderError::UnknownHost { dir, node: id });
-            }
-            ([], Some(node)) => vec![node.host().to_owned()],
-            (hosts, known) => {
-                if let (Some(node), Some(host)) = (known, hosts.first()) {
-                    node.move_to(host);
-                }
-                hosts.to_vec()
-            }
-        };
+        register.rename(names);
+        if let (Some(node), [host, others @ ..]) = (register.nodes.get_mut(&id), hosts) {
+            node.move_to(host);
+            node.other_hosts = others.to_vec();
+        }
         let dir = self.dir().join(format!("renewed-{id}"));
         in_new_folder(&dir, || {
             let authority = roots.authority.certificate.as_bytes();
             secret::create_public(&dir.join(AUTHORITY), authority)?;
-            roots.certify(&dir, id, &hosts)
+            roots.certify(&dir, id, &[hosts, &register.names].concat(), own)
         })?;
         register.write(&self.operator())?;
         Ok(dir)

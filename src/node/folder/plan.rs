@@ -7,8 +7,9 @@ use aegis_config::{Config, MemberConfig, NodeConfig, Settings};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::Level;
 
-use super::SEAT_KEY;
+use super::error::{FolderError, FolderResult};
 use super::register::NodeJob;
+use super::{NodeKeys, SEAT_KEY};
 use crate::offline::SavedMember;
 
 /// The number of seats of an `aegis dev` process: the fewest that tolerate a dishonest one.
@@ -61,13 +62,15 @@ pub(super) struct NewSeat {
 pub struct SeatKey {
     pub(super) node: u64,
     pub(super) seat: NewSeat,
-    pub(super) key: SecretKey,
+    pub(super) public: Jwk,
+    /// `None` if only the node has it.
+    pub(super) key: Option<SecretKey>,
 }
 
 impl SeatKey {
     /// Returns the node and the public key.
     pub fn public(&self) -> (u64, Jwk) {
-        (self.node, self.key.public().into())
+        (self.node, self.public)
     }
 
     pub fn seat_name(&self) -> &str {
@@ -76,9 +79,24 @@ impl SeatKey {
 
     /// The key of a node's one seat.
     pub fn of(node: u64, name: String, key: SecretKey) -> Self {
-        let file = SEAT_KEY.to_owned();
-        let seat = NewSeat { name, file };
-        Self { node, seat, key }
+        let public = key.public().into();
+        Self {
+            key: Some(key),
+            ..Self::held(node, name, public)
+        }
+    }
+
+    fn held(node: u64, name: String, public: Jwk) -> Self {
+        let seat = NewSeat {
+            name,
+            file: SEAT_KEY.to_owned(),
+        };
+        Self {
+            node,
+            seat,
+            public,
+            key: None,
+        }
     }
 }
 
@@ -97,6 +115,10 @@ pub struct NodePlan {
     pub zone: Option<String>,
     /// The settings that the node takes over from other nodes.
     pub settings: Settings,
+    /// Further names for the certificates. Without any, the node gets those in the register.
+    pub names: Vec<String>,
+    /// The keys that the node has made itself.
+    pub own_keys: Option<NodeKeys>,
 }
 
 impl NodePlan {
@@ -111,7 +133,22 @@ impl NodePlan {
             log_file: None,
             zone: None,
             settings: Settings::new(),
+            names: Vec::new(),
+            own_keys: None,
         }
+    }
+
+    /// Gives the node a seat, with its own key or else a new one.
+    pub fn take_seat(&mut self, name: String) -> FolderResult<SeatKey> {
+        self.seating = NodeSeating::One;
+        Ok(match &self.own_keys {
+            Some(own) => SeatKey::held(self.id, name, own.seat_key),
+            None => SeatKey::of(
+                self.id,
+                name,
+                SecretKey::generate().map_err(FolderError::other)?,
+            ),
+        })
     }
 
     /// Plans a node with the addresses of an existing one. Returns `None` if an address has no port.

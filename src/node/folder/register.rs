@@ -31,6 +31,9 @@ pub struct Register {
     /// Whether nodes also serve other machines over plain HTTP. Clusters of older versions do.
     #[serde(default = "served")]
     pub plain_http: bool,
+    /// Further names in the certificates of all nodes, such as that of a load balancer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub names: Vec<String>,
 }
 
 const fn served() -> bool {
@@ -44,6 +47,7 @@ impl Default for Register {
             restores: 0,
             nodes: BTreeMap::new(),
             plain_http: served(),
+            names: Vec::new(),
         }
     }
 }
@@ -56,6 +60,9 @@ pub struct RecordedNode {
     /// The address for other nodes.
     #[serde(default)]
     pub peer_address: Option<String>,
+    /// The hosts in the node's certificates, other than that of its addresses.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_hosts: Vec<String>,
     /// The public key for a committee seat. The private key is in the node's folder, even while the node has no seat.
     #[serde(default)]
     pub seat_key: Option<Jwk>,
@@ -109,6 +116,13 @@ impl NodeJob {
 }
 
 impl Register {
+    /// Replaces the further names, if there are any new ones.
+    pub(super) fn rename(&mut self, names: &[String]) {
+        if !names.is_empty() {
+            self.names = names.to_vec();
+        }
+    }
+
     /// Reads the register. Returns `None` if an older version created the cluster, which wrote no register.
     pub fn read(operator: &Path) -> FolderResult<Option<Self>> {
         let path = operator.join(FILE);

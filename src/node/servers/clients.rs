@@ -76,7 +76,7 @@ impl ClientServers {
     }
 }
 
-async fn listen(address: SocketAddr, key: &str) -> Result<TcpListener> {
+pub(crate) async fn listen(address: SocketAddr, key: &str) -> Result<TcpListener> {
     TcpListener::bind(listenable(address))
         .await
         .with_context(|| format!("cannot listen at {address}; check `{key}`"))

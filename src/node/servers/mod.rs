@@ -5,5 +5,5 @@ mod clients;
 mod peers;
 
 pub(crate) use address::listenable;
-pub(super) use clients::ClientServers;
+pub(super) use clients::{ClientServers, listen};
 pub(super) use peers::{NodeService, PeerListener};

@@ -29,9 +29,20 @@ pub(crate) struct EnrolmentServeArgs {
     /// The folder for pending requests; created if it does not exist
     #[arg(long, value_name = "FOLDER", default_value = "registrar")]
     dir: PathBuf,
-    /// The loopback address to listen on. For other machines, put an HTTPS proxy in front
+    /// The address to listen on. For other machines, put an HTTPS proxy in front, or add --certificate
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8010")]
     listen: SocketAddr,
+    /// The certificate with which the registrar serves HTTPS; it is read again when it changes
+    #[arg(long, value_name = "FILE", requires_all = ["certificate_key", "public_url"], hide_short_help = true)]
+    certificate: Option<PathBuf>,
+    /// The private key of --certificate
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "certificate",
+        hide_short_help = true
+    )]
+    certificate_key: Option<PathBuf>,
     /// The URL at which people's browsers reach the registrar
     #[arg(long, value_name = "URL")]
     public_url: Option<Url>,
@@ -114,12 +125,20 @@ fn parse_issuer(text: &str) -> Result<String, String> {
 
 impl EnrolmentServeArgs {
     pub(super) async fn serve(&self, context: &mut Context<'_>) -> Result<(), Failure> {
-        if !self.listen.ip().is_loopback() {
+        let files = self
+            .certificate
+            .as_deref()
+            .zip(self.certificate_key.as_deref());
+        let security = files.map(|(certificate, key)| {
+            aegis_node::follow_certificate(certificate, key, note_for_operator)
+        });
+        let security = security.transpose().map_err(Failure::failed)?;
+        if security.is_none() && !self.listen.ip().is_loopback() {
             return Err(Failure::say(
                 Exit::Usage,
                 "--listen must be a loopback address: the registrar sends tokens over plain HTTP",
             )
-            .advise("listen on 127.0.0.1, and put an HTTPS proxy in front"));
+            .advise("listen on 127.0.0.1, and put an HTTPS proxy in front; or add --certificate"));
         }
         let listener = TcpListener::bind(self.listen).await;
         let listener = listener.map_err(Failure::context(format!(
@@ -169,7 +188,13 @@ impl EnrolmentServeArgs {
         let stop = async move { stop.asked().await };
         supervision.mark_started();
         registrar
-            .serve(listener, stop, &supervision.health, note_for_operator)
+            .serve(
+                listener,
+                security,
+                stop,
+                &supervision.health,
+                note_for_operator,
+            )
             .await;
         Ok(())
     }

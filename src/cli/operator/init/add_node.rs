@@ -5,17 +5,20 @@ use std::collections::BTreeMap;
 use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
-use aegis_crypto::{Jwk, SecretKey};
+use aegis_crypto::Jwk;
+use aegis_ledger::Genesis;
 use aegis_node::folder::{
-    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, Register, SeatKey, StoreFolder,
+    ClusterFolder, NodeJob, NodePlan, Ports, Register, SEAT_KEY, SeatKey, StoreFolder,
 };
 use aegis_node::offline::SavedMember;
 use serde_json::json;
 
 use super::running::{self, NotAsked, RunningCluster};
-use super::{InitArgs, find, no_ports};
+use super::{InitArgs, find, no_ports, start_command};
 use crate::connection::context::Context;
+use crate::operator::cluster::{self, ClusterCommand};
 use crate::operator::old_nodes::OldNodes;
+use crate::operator::replace::ReplaceArgs;
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -42,6 +45,12 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         .or(nodes.unused_id())
         .ok_or_else(|| unknown_numbers(&folder))?;
     let (mut node, skipped) = nodes.place(id, args)?;
+    if args.own.through.is_some() {
+        check_delivery(&running, &skipped)?;
+    }
+    args.own
+        .complete(context, std::slice::from_mut(&mut node))?;
+    check_seat_key(&node, &register, &genesis)?;
     old.add_register(&register, |id, address| {
         nodes.member(id).is_none_or(|it| it.api_address == address)
     });
@@ -57,13 +66,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     }
 
     // The key is for a committee seat, which the agents can give to the node later.
-    let key = genesis.committee().map(|_| SecretKey::generate());
-    let key = key.transpose().map_err(Failure::failed)?;
-    let keys = Vec::from_iter(key.map(|key| SeatKey::of(id, node.name(), key)));
+    let key = genesis.committee().map(|_| node.take_seat(node.name()));
+    let keys = Vec::from_iter(key.transpose()?);
     let public: Vec<_> = keys.iter().map(SeatKey::public).collect();
-    if !keys.is_empty() {
-        node.seating = NodeSeating::One;
-    }
     let known = status.map_or(register.incarnation, |status| status.incarnation);
     let incarnation = args.incarnation.unwrap_or(known);
     let new = std::slice::from_ref(&node);
@@ -74,6 +79,13 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
             register.restores = register.restores.max(running.settings.restores());
         }
     })?;
+    if args.own.through.is_some() {
+        let join = join_command(&node, args.replaces);
+        context.console.note(format_args!(
+            "Created node {id}. If it has not joined when this command ends, run: {join}"
+        ))?;
+    }
+    args.own.deliver_all(&folder, new)?;
 
     for (owner, address) in skipped {
         context.console.note(format_args!(
@@ -96,6 +108,16 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
             "settings": settings,
         }));
     }
+    if let (Some(_), Ok(running)) = (&args.own.through, &running) {
+        settings.show(context)?;
+        let (endpoints, token_file) = running.access.clone();
+        context
+            .global
+            .ca_file
+            .get_or_insert_with(|| folder.authority());
+        (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
+        return join(context, &node, args.replaces, seat_key);
+    }
     let dir = folder.node(id);
     context.console.line(format_args!(
         "Created the files of node {id} in {}.",
@@ -115,6 +137,79 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     }
 }
 
+/// With an empty data folder, a node would not know what an old key has signed, and could contradict it.
+fn check_seat_key(node: &NodePlan, register: &Register, genesis: &Genesis) -> Result<(), Failure> {
+    let founders = genesis.seats().iter().map(|seat| seat.public_key);
+    let mut known = founders.chain(register.nodes.values().filter_map(|it| it.seat_key));
+    match node
+        .own_keys
+        .as_ref()
+        .is_some_and(|own| known.any(|key| key == own.seat_key))
+    {
+        true => Err(Failure::say(
+            Exit::Negative,
+            format_args!(
+                "{} has the seat key of an earlier node; nothing was changed",
+                node.host
+            ),
+        )
+        .advise(format_args!(
+            "delete {SEAT_KEY} in its folder, or give it a new volume"
+        ))),
+        false => Ok(()),
+    }
+}
+
+/// A node that gets its files through a command starts by itself, and joins at once.
+fn check_delivery(
+    running: &Result<RunningCluster, NotAsked>,
+    skipped: &[(u64, String)],
+) -> Result<(), Failure> {
+    match (
+        running.as_ref().is_ok_and(|it| it.reaches_leader),
+        skipped.first(),
+    ) {
+        (false, _) => Err(Failure::say(
+            Exit::Failed,
+            "no leader answers and accepts the token; nothing was changed",
+        )
+        .advise("name the leader with --endpoint")),
+        (_, Some((owner, address))) => {
+            let what = format_args!(
+                "{} belongs to node {owner}; nothing was changed",
+                plain(address)
+            );
+            Err(Failure::say(Exit::Usage, what)
+                .advise(format_args!("if that node is lost, add --replaces {owner}")))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn join(
+    context: &mut Context<'_>,
+    node: &NodePlan,
+    replaced: Option<u64>,
+    seat_key: Option<Jwk>,
+) -> Result<(), Failure> {
+    let (id, peer_address, api_address) =
+        (NodeNumber(node.id), node.peer_address(), node.api_address());
+    let Some(old) = replaced else {
+        let add = ClusterCommand::AddLearner {
+            id,
+            name: node.name(),
+            peer_address,
+            api_address,
+        };
+        return block_on(cluster::run(context, &add));
+    };
+    let replace = ReplaceArgs::confirmed(NodeNumber(old), node, seat_key);
+    block_on(cluster::run(
+        context,
+        &ClusterCommand::Replace(Box::new(replace)),
+    ))
+}
+
 fn check(args: &InitArgs) -> Result<(), Failure> {
     let is_placeholder = args.hosts.iter().any(|it| it == RemedyCommand::HOST)
         || args.zones.iter().any(|it| it == RemedyCommand::ZONE);
@@ -124,6 +219,8 @@ fn check(args: &InitArgs) -> Result<(), Failure> {
         _ if is_placeholder => {
             "HOST and ZONE are placeholders; replace them by the new node's host and zone"
         }
+        // A dishonest node could name a host of its own, whose keys would get a certificate.
+        (0, _) if args.own.through.is_some() => "--through needs the node's --host",
         _ if args.id.is_some() && args.id == args.replaces => {
             "a new node needs a number of its own"
         }
@@ -322,6 +419,23 @@ fn first_free(
     Err(no_ports(port))
 }
 
+fn join_command(node: &NodePlan, replaced: Option<u64>) -> String {
+    match replaced {
+        Some(old) => RemedyCommand::Replace {
+            old,
+            new: Some(node.id),
+        }
+        .line(),
+        None => format!(
+            "aegis cluster add-learner {} --name {} --peer-address {} --api-address {}",
+            node.id,
+            node.name(),
+            node.peer_address(),
+            node.api_address()
+        ),
+    }
+}
+
 fn next_steps(
     folder: &ClusterFolder,
     node: &NodePlan,
@@ -329,13 +443,9 @@ fn next_steps(
     seat_key: Option<Jwk>,
 ) -> String {
     let (id, name) = (node.id, node.name());
-    let add = format!(
-        "aegis cluster add-learner {id} --name {name} --peer-address {} --api-address {}",
-        node.peer_address(),
-        node.api_address()
-    );
+    let add = join_command(node, None);
     let join = match (replaced, node.job) {
-        (Some(old), _) => RemedyCommand::Replace { old, new: Some(id) }.line(),
+        (Some(_), _) => join_command(node, replaced),
         // A standby keeps its key for the seat of a node that it replaces.
         (None, NodeJob::Standby) => format!(
             "{add}\n\n`aegis autopilot` shows when the node is ready to replace a voting node."
@@ -355,9 +465,9 @@ fn next_steps(
         }
     };
     format!(
-        "\nCopy the node's folder to {}, start the node there, and add it to the cluster:\n  aegis serve --config {}\n  {join}",
+        "\nCopy the node's folder to {}, start the node there, and add it to the cluster:\n  {}\n  {join}",
         plain(&node.host),
-        folder.node_config(id).display(),
+        start_command(folder, node).unwrap_or_default(),
     )
 }
 

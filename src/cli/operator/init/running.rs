@@ -1,6 +1,7 @@
 //! Finds the running cluster that belongs to an operator's folder.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use aegis_answers::node::ClusterStatus;
 use aegis_client::readings::PATIENCE;
@@ -17,6 +18,9 @@ use crate::terminal::failure::Failure;
 pub(super) struct RunningCluster {
     pub(super) status: ClusterStatus,
     pub(super) settings: ClusterSettings,
+    pub(super) reaches_leader: bool,
+    /// The endpoints at which this cluster has answered, and the token that it has accepted.
+    pub(super) access: (Vec<String>, PathBuf),
 }
 
 /// The reason why a running cluster was not found.
@@ -77,7 +81,12 @@ pub(super) async fn ask(
         if let Some(best) = best(&statuses) {
             let settings = ClusterSettings::ask(&client.preferring(&best.raw.endpoint), best).await;
             let status = best.value.clone();
-            return Ok(Ok(RunningCluster { status, settings }));
+            return Ok(Ok(RunningCluster {
+                status,
+                settings,
+                reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
+                access: (endpoints, file.clone()),
+            }));
         }
     }
     Ok(Err(reason))

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_files::secret;
-use aegis_node::folder::ClusterFolder;
+use aegis_node::folder::{ClusterFolder, INCARNATION, LAST_RESTORE};
 use aegis_node::offline::{
     PlannedFiles, RestoreInput, RestoreResult, SavedMember, SnapshotSummary, follow_plan, restore,
     snapshot_summary,
@@ -19,9 +19,6 @@ use super::{drafts_to_restore, newest_members, report};
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::failure::{Exit, Failure};
-
-/// The file beside a node's configuration with the number of its last restore. It outlives the data folder.
-const LAST_RESTORE: &str = "last-restore";
 
 #[derive(Debug, Args)]
 pub(crate) struct InPlaceArgs {
@@ -295,8 +292,12 @@ fn last_restore(config: &Path) -> Result<u64, Failure> {
 
 /// Returns a warning if the file cannot be written. The configuration may be in a folder that only root can change.
 pub(super) fn record_restore(config: &Path, restored: &RestoreResult) -> Option<String> {
-    let path = config.with_file_name(LAST_RESTORE);
-    let error = secret::replace_public(&path, format!("{}\n", restored.restores)).err()?;
+    let write = |name, number: u64| {
+        secret::replace_public(&config.with_file_name(name), format!("{number}\n"))
+    };
+    let error = write(LAST_RESTORE, restored.restores)
+        .and_then(|()| write(INCARNATION, restored.incarnation))
+        .err()?;
     Some(format!(
         "{error}, so nothing keeps this node from using the same plan or numbers again"
     ))

@@ -25,6 +25,12 @@ pub(super) fn assign(
     nodes: &mut [NodePlan],
 ) -> Result<RestoredSeats, Failure> {
     let mut keys = seat_nodes(seats, read_keys(files)?, nodes)?;
+    for node in nodes.iter_mut() {
+        let own = node.own_keys.as_ref().map(|own| own.seat_key);
+        if let Some(seat) = seats.iter().find(|seat| Some(seat.public_key) == own) {
+            keys.push(node.take_seat(seat.name.to_string())?);
+        }
+    }
     let (kept, mut lost) = (keys.len(), Vec::new());
     if let Some(committee) = SeatCount::new(seats.len()) {
         let new = new_seat_keys(seats, committee, &keys, nodes)?;
@@ -35,9 +41,7 @@ pub(super) fn assign(
             .iter_mut()
             .filter(|node| node.is_standby() && !node.has_seat())
         {
-            let key = SecretKey::generate().map_err(Failure::failed)?;
-            node.seating = NodeSeating::One;
-            keys.push(SeatKey::of(node.id, node.name(), key));
+            keys.push(node.take_seat(node.name())?);
         }
     }
     Ok(RestoredSeats { keys, kept, lost })
@@ -98,9 +102,7 @@ fn new_seat_keys(
         let place = own.or_else(|| nodes.iter().position(is_free));
         // There may be fewer nodes than seats.
         if let Some(node) = place.and_then(|place| nodes.get_mut(place)) {
-            let key = SecretKey::generate().map_err(Failure::failed)?;
-            node.seating = NodeSeating::One;
-            keys.push(SeatKey::of(node.id, name, key));
+            keys.push(node.take_seat(name)?);
         }
     }
     Ok(keys)

@@ -1,0 +1,1 @@
+../../prometheus/mirror_alerts.yml

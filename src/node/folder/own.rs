@@ -1,0 +1,212 @@
+//! A node's folder on its own machine. The node makes its keys there, and takes the other files from the operator.
+//!
+//! Those files are useless without the keys. So a copy of them cannot give an empty disk an old identity.
+
+use std::fs::{self, File, TryLockError};
+use std::io::{ErrorKind, Read};
+use std::path::{Path, PathBuf};
+
+use aegis_config::Config;
+use aegis_crypto::{Digest, Jwk, SecretKey};
+use aegis_files::secret;
+use aegis_ledger::Genesis;
+use aegis_peers::{Credentials, ca};
+use anyhow::{Context as _, Result, bail, ensure};
+use serde::{Deserialize, Serialize};
+
+use super::certificates::FILES;
+use super::{AUTHORITY, GENESIS, INCARNATION, LAST_RESTORE, SEAT_KEY, archive, entries};
+use crate::api_certificate;
+
+const CONFIG: &str = "node.toml";
+const STORE: &str = "store";
+/// Files arrive in the first folder. It is renamed to the second once they are checked, and they leave that one by one.
+const INCOMING: &str = "incoming";
+const CHECKED: &str = "checked";
+
+/// The public keys of a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NodeKeys {
+    pub node_key: String,
+    pub api_key: String,
+    pub seat_key: Jwk,
+    /// The cluster and the node's number, unless the node still waits for its files.
+    pub member: Option<(Digest, u64)>,
+}
+
+pub struct NodeFolder(PathBuf);
+
+impl NodeFolder {
+    pub fn at(dir: &Path) -> Self {
+        Self(dir.to_owned())
+    }
+
+    /// Keeps other commands out of the folder until the file is closed.
+    fn lock(&self) -> Result<File> {
+        let locked = File::open(&self.0).and_then(|folder| folder.lock().map(|()| folder));
+        locked.with_context(|| format!("cannot use {}", self.0.display()))
+    }
+
+    /// Makes the keys that are missing.
+    pub fn keys(&self) -> Result<NodeKeys> {
+        let _lock = self.lock()?;
+        let [node_key, api_key] = FILES.map(|(_, _, name)| {
+            let path = self.0.join(name);
+            if !path.try_exists()? {
+                secret::replace(&path, &ca::new_key()?)?;
+            }
+            anyhow::Ok(ca::public_key_of(&secret::read_certificate_key(&path)?)?)
+        });
+        let seat = self.0.join(SEAT_KEY);
+        if !seat.try_exists()? {
+            secret::replace(&seat, &SecretKey::generate()?.to_pem())?;
+        }
+        Ok(NodeKeys {
+            node_key: node_key?,
+            api_key: api_key?,
+            seat_key: secret::read_key(&seat)?.public().into(),
+            member: member(&self.0)?,
+        })
+    }
+
+    /// Takes a node's files from a tar stream, and returns the node's number. After that, it takes only certificates.
+    pub fn take(&self, from: impl Read) -> Result<u64> {
+        let (_lock, incoming) = (self.lock()?, self.0.join(INCOMING));
+        self.install()?;
+        if incoming.try_exists()? {
+            fs::remove_dir_all(&incoming)?;
+        }
+        secret::create_folder(&incoming)?;
+        let checked = archive::unpack(from, &incoming).and_then(|()| self.check(&incoming));
+        match checked {
+            Ok(_) => fs::rename(&incoming, self.0.join(CHECKED))?,
+            Err(_) => fs::remove_dir_all(&incoming)?,
+        }
+        self.install()?;
+        checked
+    }
+
+    /// Moves the checked files into place, also after an interruption.
+    fn install(&self) -> Result<()> {
+        let checked = self.0.join(CHECKED);
+        if !checked.try_exists()? {
+            return Ok(());
+        }
+        let mut entries = entries(&checked)?;
+        // The node starts as soon as its configuration is there.
+        entries.sort_by_key(|entry| entry.file_name() == CONFIG);
+        for entry in entries {
+            let path = self.0.join(entry.file_name());
+            fs::rename(entry.path(), &path)?;
+            secret::sync_parent(&path)?;
+        }
+        Ok(fs::remove_dir_all(checked)?)
+    }
+
+    fn check(&self, incoming: &Path) -> Result<u64> {
+        let present = member(&self.0)?;
+        for entry in entries(incoming)? {
+            let name = &entry.file_name();
+            let is_certificate =
+                name == AUTHORITY || FILES.iter().any(|(_, certificate, _)| name == certificate);
+            match present {
+                Some((_, id)) => ensure!(
+                    is_certificate,
+                    "this is node {id} already, which takes only new certificates"
+                ),
+                None if name == SEAT_KEY || FILES.iter().any(|(.., key)| name == key) => {
+                    bail!("these files were not made for this node's keys")
+                }
+                None => ensure!(
+                    !self.0.join(name).try_exists()?,
+                    "{} exists already",
+                    self.0.join(name).display()
+                ),
+            }
+        }
+        let arrived = member(incoming)?.filter(|_| incoming.join(STORE).is_dir());
+        let (cluster, id) = present
+            .or(arrived)
+            .context("the archive is not a node's whole folder")?;
+        self.check_certificates(incoming, cluster, id)
+            .context("the certificates are not for this node and its keys")?;
+        Ok(id)
+    }
+
+    fn check_certificates(&self, incoming: &Path, cluster: Digest, id: u64) -> Result<()> {
+        let newest = |name| {
+            Some(incoming.join(name))
+                .filter(|path| path.exists())
+                .unwrap_or_else(|| self.0.join(name))
+        };
+        let [(_, node, node_key), (_, api, api_key)] = FILES;
+        let credentials = Credentials::from_pem(
+            &fs::read_to_string(newest(AUTHORITY))?,
+            &fs::read_to_string(newest(node))?,
+            &secret::read_certificate_key(&self.0.join(node_key))?,
+        )?;
+        let certified = (credentials.cluster_id().0, credentials.node_id().get());
+        ensure!(
+            certified == (*cluster.as_bytes(), id),
+            "they name another node or cluster"
+        );
+        api_certificate::check_pair(&newest(api), &self.0.join(api_key))
+    }
+
+    /// If the node belongs to this incarnation, moves its files but the seat's key into a folder, and returns that.
+    pub fn abandon(&self, incarnation: u64) -> Result<Option<PathBuf>> {
+        let (_lock, done) = (
+            self.lock()?,
+            self.0.join(format!("abandoned-{incarnation}")),
+        );
+        let (begun, store) = (done.with_extension("part"), self.0.join(STORE));
+        if !begun.try_exists()? {
+            if !self.0.join(CONFIG).try_exists()? || self.incarnation()? != incarnation {
+                return Ok(None);
+            }
+            ensure!(
+                store.is_dir(),
+                "the node's data is not in {}; move its files away yourself",
+                store.display()
+            );
+            let is_running = File::open(store.join("lock"))
+                .is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)));
+            ensure!(!is_running, "a node still runs in {}", self.0.display());
+            secret::create_folder(&begun)?;
+        }
+        let certificates = FILES
+            .into_iter()
+            .flat_map(|(_, certificate, key)| [certificate, key]);
+        for name in [CONFIG, STORE, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE]
+            .into_iter()
+            .chain(certificates)
+        {
+            if self.0.join(name).try_exists()? {
+                fs::rename(self.0.join(name), begun.join(name))?;
+            }
+        }
+        fs::rename(&begun, &done).with_context(|| format!("cannot create {}", done.display()))?;
+        secret::sync_parent(&done)?;
+        Ok(Some(done))
+    }
+
+    /// The data folder knows it too, but may be too damaged to open.
+    fn incarnation(&self) -> Result<u64> {
+        match fs::read_to_string(self.0.join(INCARNATION)) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
+            text => text?.trim().parse().context(INCARNATION),
+        }
+    }
+}
+
+/// Returns the cluster and the number of the node whose files are in a folder.
+fn member(dir: &Path) -> Result<Option<(Digest, u64)>> {
+    if !dir.join(CONFIG).try_exists()? {
+        return Ok(None);
+    }
+    let genesis = Genesis::parse(fs::read(dir.join(GENESIS)).context(GENESIS)?)?;
+    Ok(Some((
+        genesis.cluster_id(),
+        Config::load_file(&dir.join(CONFIG))?.node.id,
+    )))
+}
