@@ -1,6 +1,6 @@
 // Drafts, comments and shared state. Any node serves them, also without a Raft majority.
 
-import { Client } from './client.js';
+import { BaseClient } from './base.js';
 import { Refused } from './errors.js';
 import { sha256 } from './signing.js';
 
@@ -14,7 +14,7 @@ const PATHS_WITH_PASS = /\/api\/v1\/consensus\/(drafts|shared|proposals\/[^/]+\/
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {'title' | 'text' | 'options'} Field */
 /** @typedef {'g_counter' | 'pn_counter' | 'or_set' | 'lww_register'} SharedType */
-/** @typedef {ConstructorParameters<typeof Client>} ClientArguments */
+/** @typedef {ConstructorParameters<typeof BaseClient>} ClientArguments */
 /** @typedef {(url: string, request: RequestInit) => Promise<Response>} Fetch */
 
 /** Sends the requests of an agent with a draft pass, or with its token if it has no key. */
@@ -57,7 +57,7 @@ class Member {
       const pass = await key.sign('aegis-draft+jws', { aud: this.#cluster, sub: agent, iat, exp: iat + PASS_S, origin });
       return send(url, { ...request, headers: { ...request.headers, authorization: `DraftPass ${pass}` } });
     };
-    return new Client(endpoints, agent, key, { ...options, fetch: withPass });
+    return new BaseClient(endpoints, agent, key, { ...options, fetch: withPass });
   }
 
   /** @param {Request} request */

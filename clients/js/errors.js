@@ -74,7 +74,7 @@ export class Undecided extends AegisError {
   get name() { return 'Undecided'; }
 }
 
-/** The request `id` still waits for its approvers. It stays open. */
+/** The request `id` still waits for its approvers. It stays open. `name` is `Undecided`, which released programs expect. */
 export class Pending extends Undecided {
   /** @param {string} id */
   constructor(id) {

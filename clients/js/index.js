@@ -1,9 +1,9 @@
 // A client for Aegis clusters, which takes part in decisions and verifies them.
 
 /** @typedef {import('./client.js').Approvers} Approvers */
-/** @typedef {import('./client.js').Asked} Asked */
-/** @typedef {import('./client.js').Proposal} Proposal */
-/** @typedef {import('./client.js').Receipt} Receipt */
+/** @typedef {import('./base.js').Asked} Asked */
+/** @typedef {import('./base.js').Proposal} Proposal */
+/** @typedef {import('./base.js').Receipt} Receipt */
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {import('./verifying.js').Decision} Decision */
 

@@ -83,9 +83,9 @@ export async function checkJointKey({ id, record, confirmations }, key, cluster,
 /**
  * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, and the limit of choices
  * from the document. The ballot's digest covers both, so a node cannot exchange them.
- * @param {import('./client.js').Proposal} proposal
+ * @param {import('./base.js').Proposal} proposal
  * @param {string} voter
- * @param {import('./client.js').Answer} answer
+ * @param {import('./base.js').Answer} answer
  * @returns {Promise<EncryptedAnswer>}
  */
 export async function encryptAnswer({ id, document, terms, ballot }, voter, answer) {

@@ -108,10 +108,10 @@ fn errors_keep_their_names_in_a_minified_bundle() {
         const errors = Object.entries(aegis).filter(([name, value]) => value.prototype instanceof Error);
         for (const [name, Class] of errors) {
             Object.defineProperty(Class, 'name', { value: 'e' });
-            console.log(name === Class.prototype.name);
+            console.log(Class.prototype.name === (name === 'Pending' ? 'Undecided' : name));
         }";
     let output = run(Command::new("node").args(["--input-type", "module", "--eval", program]));
-    assert_eq!(output, "true\n".repeat(10));
+    assert_eq!(output, "true\n".repeat(11));
 }
 
 #[test]

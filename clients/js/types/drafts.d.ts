@@ -26,7 +26,7 @@ export class Drafts {
         periodS?: number;
     }): Promise<Members>;
     /** Lists the drafts of the agent's space. */
-    all(): Promise<import("./client.js").Members[]>;
+    all(): Promise<import("./base.js").Members[]>;
     /**
      * Reads a draft. With `after`, this waits some seconds for a change that this version lacks.
      * @param {string} id
@@ -151,7 +151,7 @@ export class SharedState {
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     } | undefined);
     /** Lists the names and types. */
-    all(): Promise<import("./client.js").Members[]>;
+    all(): Promise<import("./base.js").Members[]>;
     /**
      * Creates an object unless it exists, and returns its value.
      * @param {string} name
@@ -195,6 +195,6 @@ export type Members = Record<string, any>;
 export type Request = import("./errors.js").Request;
 export type Field = "title" | "text" | "options";
 export type SharedType = "g_counter" | "pn_counter" | "or_set" | "lww_register";
-export type ClientArguments = ConstructorParameters<typeof Client>;
+export type ClientArguments = ConstructorParameters<typeof BaseClient>;
 export type Fetch = (url: string, request: RequestInit) => Promise<Response>;
-import { Client } from './client.js';
+import { BaseClient } from './base.js';

@@ -45,7 +45,7 @@ export class Unanswered extends AegisError {
 /** There was no decision in time. */
 export class Undecided extends AegisError {
 }
-/** The request `id` still waits for its approvers. It stays open. */
+/** The request `id` still waits for its approvers. It stays open. `name` is `Undecided`, which released programs expect. */
 export class Pending extends Undecided {
     /** @param {string} id */
     constructor(id: string);

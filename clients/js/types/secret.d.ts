@@ -14,12 +14,12 @@ export function checkJointKey({ id, record, confirmations }: Record<string, any>
 /**
  * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, and the limit of choices
  * from the document. The ballot's digest covers both, so a node cannot exchange them.
- * @param {import('./client.js').Proposal} proposal
+ * @param {import('./base.js').Proposal} proposal
  * @param {string} voter
- * @param {import('./client.js').Answer} answer
+ * @param {import('./base.js').Answer} answer
  * @returns {Promise<EncryptedAnswer>}
  */
-export function encryptAnswer({ id, document, terms, ballot }: import("./client.js").Proposal, voter: string, answer: import("./client.js").Answer): Promise<EncryptedAnswer>;
+export function encryptAnswer({ id, document, terms, ballot }: import("./base.js").Proposal, voter: string, answer: import("./base.js").Answer): Promise<EncryptedAnswer>;
 /**
  * Encrypts the choices of a voter: one for each option, in the order of the options.
  *

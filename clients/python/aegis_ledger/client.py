@@ -316,6 +316,8 @@ class Client:
             raise ValueError("with a rule, leave out `of` and `need`: the rule determines both")
         if not rule and (len(set(of)) < len(of) or not 1 <= need <= len(of)):
             raise ValueError(f"{need} of {len(set(of))} cannot approve; name enough agents, each of them once")
+        # Raises for values that cannot be signed, before any node is asked.
+        canonical(action)
         if not self._believes_nodes():
             self._trusted()
             if not self._has_committee():

@@ -6,7 +6,7 @@ import { signingClient, untilAnswered } from './sending.js';
 
 /**
  * Removes an agent. This command has claims of its own instead of a document.
- * @param {import('../../../clients/js/client.js').Client} client
+ * @param {import('../../../clients/js/base.js').BaseClient} client
  * @param {string} agent
  */
 async function removeAgent(client, agent) {

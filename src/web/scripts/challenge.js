@@ -4,8 +4,8 @@
 import { Mismatch } from '../../../clients/js/errors.js';
 import { encryptAnswer } from '../../../clients/js/secret.js';
 
-/** @typedef {import('../../../clients/js/client.js').Answer} Answer */
-/** @typedef {import('../../../clients/js/client.js').Proposal} Proposal */
+/** @typedef {import('../../../clients/js/base.js').Answer} Answer */
+/** @typedef {import('../../../clients/js/base.js').Proposal} Proposal */
 /** @typedef {{ proposal: Proposal, voter: string }} Voting */
 /** @typedef {Voting & import('../../../clients/js/secret.js').EncryptedAnswer & { answer: Answer }} Prepared */
 

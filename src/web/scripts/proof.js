@@ -1,6 +1,6 @@
 // Verifies the certificate of a decision in the browser.
 
-import { Client } from '../../../clients/js/client.js';
+import { BaseClient } from '../../../clients/js/base.js';
 import { Inconclusive, Invalid, Refused, Undecided } from '../../../clients/js/errors.js';
 import { readIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
@@ -31,7 +31,7 @@ function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied
 async function verifyShown(proof) {
   const identity = await readIdentity();
   const genesis = identity?.genesis ?? await (await fetch('/api/v1/consensus/genesis')).text();
-  const client = new Client(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
+  const client = new BaseClient(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
   // The certificate has ended the hiding of the answers, so the page can name the winners now.
   if ('withheld' in proof.dataset && decision.result) {

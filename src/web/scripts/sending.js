@@ -1,6 +1,6 @@
 // Signs with the key of this browser, and sends until a node has answered.
 
-import { Client } from '../../../clients/js/client.js';
+import { BaseClient } from '../../../clients/js/base.js';
 import { Mismatch, Refused, Unanswered, Unserved } from '../../../clients/js/errors.js';
 import { Key } from '../../../clients/js/signing.js';
 import { readerIdentity } from './identity.js';
@@ -17,13 +17,13 @@ export async function signingClient(fetch = fetchWithPass) {
     return undefined;
   }
   const { agent, genesis, pair } = identity;
-  return new Client(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch });
+  return new BaseClient(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch });
 }
 
 /**
  * Repeats a request until a node has answered. Returns the answer, or shows in the form why there is none.
  * @param {HTMLFormElement} form
- * @param {Client} client
+ * @param {BaseClient} client
  * @param {() => Promise<any>} send
  * @returns {Promise<any>}
  */

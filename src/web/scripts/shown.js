@@ -3,7 +3,7 @@
 import { canonical } from '../../../clients/js/signing.js';
 import { showsMarkdown } from './markdown.js';
 
-/** @typedef {import('../../../clients/js/client.js').Proposal} Proposal */
+/** @typedef {import('../../../clients/js/base.js').Proposal} Proposal */
 
 // Pages replace control characters and invisible ones, except for those that shape a letter or an emoji. `invisible.rs`
 // has the same rules.

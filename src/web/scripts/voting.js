@@ -7,8 +7,8 @@ import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 import { differences } from './shown.js';
 
-/** @typedef {import('../../../clients/js/client.js').Answer} Answer */
-/** @typedef {import('../../../clients/js/client.js').Client} Client */
+/** @typedef {import('../../../clients/js/base.js').Answer} Answer */
+/** @typedef {import('../../../clients/js/base.js').BaseClient} BaseClient */
 
 /**
  * Returns the answer that the voter has entered, or `undefined` if there is none.
@@ -98,7 +98,7 @@ function summarise(form) {
 /**
  * Reads the proposal, and checks that the page shows it.
  * @param {HTMLFormElement} form
- * @param {Client} client
+ * @param {BaseClient} client
  */
 async function readShown(form, client) {
   const proposal = await client.read(form.dataset.proposal ?? '');

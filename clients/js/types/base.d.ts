@@ -1,0 +1,300 @@
+export const NEWS_S: 10;
+export const PAUSE_S: 0.5;
+export const NO_COMMITTEE: string;
+export function now(): number;
+export function sleep(seconds: number): Promise<any>;
+export function unlessAborted<T>(step: Promise<T>, signal?: AbortSignal): Promise<T>;
+/** The part of `Client` that pages need. */
+export class BaseClient {
+    /**
+     * @param {string | readonly string[]} endpoints
+     * @param {string} [agent]
+     * @param {Key} [key]
+     * @param {{
+     *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean,
+     *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
+     * }} [options]
+     */
+    constructor(endpoints: string | readonly string[], agent?: string, key?: Key, options?: {
+        genesis?: string;
+        token?: string;
+        timeoutS?: number;
+        acceptUncertified?: boolean;
+        fetch?: (url: string, options: RequestInit) => Promise<Response>;
+    });
+    /**
+     * @type {string[]}
+     * @protected
+     */
+    protected _nodes: string[];
+    agent: string;
+    key: import("./signing.js").Key | undefined;
+    genesis: string;
+    timeoutS: number;
+    acceptUncertified: boolean;
+    /**
+     * Reads a path of the API, for example `/status`. `/openapi.json` lists all paths.
+     * @param {string} path
+     * @returns {Promise<any>}
+     */
+    get(path: string): Promise<any>;
+    /**
+     * Reads all pages of a list. For `/proposals?status=voting`, for example, `member` is `proposals`.
+     * @param {string} path
+     * @param {string} member
+     * @returns {AsyncGenerator<Members>}
+     */
+    each(path: string, member: string): AsyncGenerator<Members>;
+    /**
+     * Reads an open proposal or approval, so that you can vote on it.
+     * @param {string} proposal
+     * @returns {Promise<Proposal>}
+     */
+    read(proposal: string): Promise<Proposal>;
+    /**
+     * Reads changes, warnings, precedents and forecasts for a proposal or an approval. It is one node's word.
+     * @param {string} proposal
+     * @returns {Promise<Members>}
+     */
+    advice(proposal: string): Promise<Members>;
+    /**
+     * Waits for the decision on a proposal, and verifies it. An approval can be appealed until `final_after`.
+     * @param {string} proposal
+     * @param {number} withinS
+     * @param {{ signal?: AbortSignal }} [options]
+     * @returns {Promise<Decision>}
+     */
+    wait(proposal: string, withinS: number, { signal }?: {
+        signal?: AbortSignal;
+    }): Promise<Decision>;
+    /**
+     * Returns whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
+     * The node's proof shows the first part. Only the bundle proves that the node hides no later vote.
+     * @param {string} vote
+     * @param {Decision} decision
+     * @returns {Promise<boolean>}
+     */
+    isCounted(vote: string, { statement }: Decision): Promise<boolean>;
+    /**
+     * Votes on a proposal, and returns the vote's id. If the policy allows it, you can vote again, and the last vote
+     * counts.
+     *
+     * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
+     * depending on the method (options with the same rank are in an array of their own); or the credits for each
+     * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
+     * reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or 0.99 in that case.
+     * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
+     * @overload
+     * @param {Proposal} proposal
+     * @param {Answer} answer
+     * @param {{ reason?: string, confidence?: number, secret?: false }} [options]
+     * @returns {Promise<string>}
+     */
+    vote(proposal: Proposal, answer: Answer, options?: {
+        reason?: string;
+        confidence?: number;
+        secret?: false;
+    } | undefined): Promise<string>;
+    /**
+     * Votes in a secret vote, and returns a receipt. The answer is sent encrypted or not at all, even if a dishonest node
+     * shows the vote as an open one.
+     * @overload
+     * @param {Proposal} proposal
+     * @param {Answer} answer
+     * @param {{ secret: true }} options
+     * @returns {Promise<Receipt>}
+     */
+    vote(proposal: Proposal, answer: Answer, options: {
+        secret: true;
+    }): Promise<Receipt>;
+    /**
+     * @overload
+     * @param {Proposal} proposal
+     * @param {Answer} answer
+     * @param {{ secret: boolean }} options
+     * @returns {Promise<string | Receipt>}
+     */
+    vote(proposal: Proposal, answer: Answer, options: {
+        secret: boolean;
+    }): Promise<string | Receipt>;
+    /**
+     * Casts a ballot that was encrypted before, and returns the vote's id. The voting page needs this to show the code
+     * first.
+     * @param {Proposal} proposal
+     * @param {string} encrypted
+     * @returns {Promise<string>}
+     */
+    voteEncrypted({ id, ballot }: Proposal, encrypted: string): Promise<string>;
+    /**
+     * Creates a proposal, and returns its id. `/openapi.json` describes the members as `ProposalRequest`.
+     *
+     * If you may have to call this again, for example after a crash, pass a `name`. All calls with this name within a
+     * day return the id of the same proposal.
+     *
+     * With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
+     *
+     * `expect` is the effect that you expect. A report on it is due `reviewInS` seconds after voting ends.
+     *
+     * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
+     *
+     * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
+     * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
+     * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
+     * @param {Members} document
+     * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
+     * @returns {Promise<string>}
+     */
+    propose(document: Members, { name, secret, exact, seats, choose, complete, tie, threshold, absent, holdS, expect, reviewInS, }?: {
+        name?: string;
+        secret?: boolean;
+        exact?: boolean;
+        expect?: string;
+        reviewInS?: number;
+    } & Counting): Promise<string>;
+    /**
+     * Signs a governance command, like `delegate`, and sends it. `/openapi.json` describes the members of each.
+     *
+     * `route` is its method and path, like `POST /delegations`. Members that are in the path belong into `inPath`.
+     * @param {string} command
+     * @param {string} route
+     * @param {Members} members
+     * @param {Members} [inPath]
+     * @returns {Promise<any>}
+     */
+    act(command: string, route: string, members: Members, inPath?: Members): Promise<any>;
+    /**
+     * Signs a step of a proposal, like `open` or `cancel`, and returns the proposal's new status.
+     * @param {string} proposal
+     * @param {string} step
+     * @returns {Promise<string>}
+     */
+    step(proposal: string, step: string): Promise<string>;
+    /**
+     * Sends a request again after `Unanswered`. It takes effect only once.
+     * @param {Request} request
+     * @returns {Promise<any>}
+     */
+    send(request: Request): Promise<any>;
+    /**
+     * Signs a body and sends it. Its `seq` must be higher than the last one of this key.
+     *
+     * If another program uses the same key, its `seq` may be higher. A request that is refused for its `seq` has no
+     * effect and never will, so the body is signed again. If there is no answer, only the same signed request may be
+     * sent again.
+     * @param {string} route a path, with a method before it if that is not POST
+     * @param {string} typ
+     * @param {Members} claims
+     * @param {Members} body
+     * @param {number} takers
+     * @returns {Promise<any>}
+     * @protected
+     */
+    protected _sendSigned(route: string, typ: string, claims: Members, body: Members, takers?: number): Promise<any>;
+    /**
+     * Returns the text of a document to sign. It names the space of its author if the author's id begins with one.
+     *
+     * It has a salt, so that nobody can guess its texts from its digest after they were erased.
+     * @param {Members} unsalted
+     * @protected
+     */
+    protected _written(unsalted: Members): Promise<string>;
+    /**
+     * The agent's space, or `undefined` for `default`.
+     * @returns {Promise<Members | undefined>}
+     * @protected
+     */
+    protected _space(): Promise<Members | undefined>;
+    /**
+     * Submits a document. If the cluster says that its tier needs more, adds that and submits it again.
+     * @param {string} path
+     * @param {Members} members
+     * @param {string} name
+     * @param {boolean} [finds]
+     * @returns {Promise<Asked>}
+     * @protected
+     */
+    protected _proposeInTier(path: string, members: Members, name: string, finds?: boolean): Promise<Asked>;
+    /**
+     * @param {string} path
+     * @param {string} document
+     * @param {string} name
+     * @param {boolean} [finds] whether to return an earlier proposal that has this name and this document
+     * @returns {Promise<string>}
+     * @protected
+     */
+    protected _propose(path: string, document: string, name: string, finds?: boolean): Promise<string>;
+    /**
+     * Returns the cluster's id.
+     * @protected
+     */
+    protected _id(): Promise<string>;
+    /** @protected */
+    protected _trusted(): string;
+    /**
+     * If the genesis document names a committee, no node can deny it.
+     * @protected
+     */
+    protected _hasCommittee(): Promise<boolean>;
+    /** @protected */
+    protected _believesNodes(): Promise<boolean>;
+    /** @protected */
+    protected _knowsCommittee(): boolean;
+    /**
+     * @param {string} path
+     * @protected
+     */
+    protected _read(path: string): Promise<string>;
+    #private;
+}
+export function listed(given: string | readonly string[]): string[];
+export function pathOf(proposal: string, part: string): string;
+export type Members = Record<string, any>;
+export type Request = import("./errors.js").Request;
+export type Key = import("./signing.js").Key;
+export type Decision = import("./verifying.js").Decision;
+export type Answer = string | (string | string[])[] | Record<string, number>;
+/**
+ * A proposal or an approval that was read. A vote applies to exactly this text and these terms.
+ */
+export type Proposal = {
+    id: string;
+    document: Members;
+    terms: Members;
+    ballot: Members;
+    salts?: boolean;
+};
+/**
+ * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.
+ */
+export type Receipt = {
+    id: string;
+    code: string;
+    note: string;
+};
+/**
+ * A request for approval, with the exact text that is to be approved.
+ */
+export type Asked = {
+    id: string;
+    document: string;
+};
+/**
+ * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
+ * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
+ * must reach.
+ */
+export type Counting = {
+    seats?: number | undefined;
+    choose?: number | undefined;
+    complete?: boolean | undefined;
+    tie?: "by_id" | "undecided" | undefined;
+    threshold?: string | number | undefined;
+    /**
+     * the share of a vote against that each missing vote counts as, like `'1/10'`
+     */
+    absent?: string | number | undefined;
+    /**
+     * approves the proposal as soon as it has been passing for so many seconds
+     */
+    holdS?: number | undefined;
+};
