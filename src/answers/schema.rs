@@ -108,6 +108,8 @@ choices! {
     StatusFilter: std::iter::once("active").chain(Status::ALL.map(Status::as_str));
     ApprovalFilter: ["pending", "approved", "refused", "used", "open", "all"];
     TypeFilter: LedgerProposalType::ALL.map(LedgerProposalType::as_str);
+    RoleFilter: aegis_ledger::Role::ALL.map(aegis_ledger::Role::as_str);
+    AgentTypeFilter: ["llm", "human", "oracle", "system"];
     CategoryFilter: LedgerCategory::ALL.map(LedgerCategory::as_str);
     Grouping: OutcomeGrouping::ALL.map(OutcomeGrouping::as_str);
     KeyType: ["OKP"];
@@ -116,13 +118,15 @@ choices! {
 
 /// The pattern of names that users choose: for agents, options, policies, groups and spaces.
 const PLAIN_NAME: &str = "^[A-Za-z0-9][A-Za-z0-9._:-]{0,63}$";
+const PLAIN_NAMES: &str = "^[A-Za-z0-9][A-Za-z0-9._:-]{0,63}(,[A-Za-z0-9][A-Za-z0-9._:-]{0,63})*$";
 
 texts! {
     SearchedKinds: "^(titles|texts|reasons|agents)(,(titles|texts|reasons|agents))*$", ["titles,reasons"];
     TimeFilter: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(Z|[+-][0-9]{2}:[0-9]{2})$", ["2027-01-01T00:00:00Z"];
     AgentId: PLAIN_NAME, ["alice"];
-    AgentIds: "^[A-Za-z0-9][A-Za-z0-9._:-]{0,63}(,[A-Za-z0-9][A-Za-z0-9._:-]{0,63})*$", ["alice,bob"];
+    AgentIds: PLAIN_NAMES, ["alice,bob"];
     Name: PLAIN_NAME, ["garden"];
+    Names: PLAIN_NAMES, ["garden,board"];
     ProposalId: "^prop_(0|[1-9][0-9]*)$", ["prop_12345"];
     SpaceId: "^[0-9a-f]{16}$", ["9f2c01d4e8a7b365"];
     Thumbprint: "^[A-Za-z0-9_-]{43}$", ["kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k"];

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
 use std::sync::Arc;
 
-use aegis_ledger::{AgentId, AgentRecord, Name};
+use aegis_ledger::{AgentId, AgentRecord, AgentType, Name, Role};
 
 pub(crate) use cache::Directories;
 pub use changes::AgentChanges;
@@ -31,6 +31,10 @@ struct DirectoryEntry {
     /// Contains every word by which a search can find the member.
     folded_with_id: String,
     groups: BTreeSet<Name>,
+    role: Role,
+    agent_type: AgentType,
+    may_vote: bool,
+    is_attested: bool,
     /// Removed members are not listed. But their votes stay, so their names must still be told apart from others.
     is_present: bool,
 }
@@ -45,6 +49,10 @@ impl DirectoryEntry {
             folded,
             id,
             groups: BTreeSet::new(),
+            role: Role::Member,
+            agent_type: AgentType::Human,
+            may_vote: true,
+            is_attested: false,
             is_present: true,
         }
     }
@@ -52,6 +60,10 @@ impl DirectoryEntry {
     fn of(record: AgentRecord, id_prefix: &str) -> Self {
         Self {
             is_present: !record.standing.is_final(),
+            role: record.role,
+            agent_type: record.agent_type,
+            may_vote: record.standing.may_vote() && record.role > Role::Reader,
+            is_attested: record.is_attested(),
             groups: record.groups,
             ..Self::new(record.id, &record.name, id_prefix)
         }
@@ -74,7 +86,30 @@ pub(crate) struct Directory {
 pub(crate) struct MemberFilter {
     /// Words of the name or of the distinction.
     pub(crate) words: Option<SearchPattern>,
-    pub(crate) group: Option<Name>,
+    /// A member must be in one of these, unless there are none.
+    pub(crate) groups: BTreeSet<Name>,
+    pub(crate) role: Option<Role>,
+    pub(crate) agent_type: Option<AgentType>,
+    pub(crate) may_vote: bool,
+    pub(crate) is_attested: bool,
+}
+
+impl MemberFilter {
+    /// Whether the members are exactly those of the space, or of one group.
+    fn is_indexed(&self) -> bool {
+        let has_traits =
+            self.role.is_some() || self.agent_type.is_some() || self.may_vote || self.is_attested;
+        self.words.is_none() && self.groups.len() <= 1 && !has_traits
+    }
+
+    /// Checks everything but the words.
+    fn admits(&self, entry: &DirectoryEntry) -> bool {
+        (self.groups.is_empty() || !self.groups.is_disjoint(&entry.groups))
+            && self.role.is_none_or(|role| role == entry.role)
+            && self.agent_type.is_none_or(|kind| kind == entry.agent_type)
+            && (entry.may_vote || !self.may_vote)
+            && (entry.is_attested || !self.is_attested)
+    }
 }
 
 impl Directory {
@@ -120,21 +155,25 @@ impl Directory {
         after: Option<&AgentId>,
         limit: usize,
     ) -> (usize, Vec<&AgentId>) {
-        let all = match &filter.group {
-            Some(group) => self.groups.get(group),
-            None => Some(&self.present),
+        let all = match filter.groups.first() {
+            Some(group) if filter.groups.len() == 1 => self.groups.get(group),
+            _ => Some(&self.present),
         };
         let after = after.map(|id| self.entries.get(id));
         let (Some(all), None | Some(Some(_))) = (all, after) else {
             return (0, Vec::new());
         };
         let after = after.flatten();
-        let Some(words) = &filter.words else {
+        if filter.is_indexed() {
             let first = after.map_or(Bound::Unbounded, Bound::Excluded);
             let page = all.range::<Arc<DirectoryEntry>, _>((first, Bound::Unbounded));
             return (all.len(), page.take(limit).map(|it| &it.id).collect());
-        };
-        let found: Vec<_> = all.iter().filter(|it| self.has_words(it, words)).collect();
+        }
+        let words = filter.words.as_ref();
+        let found = all.iter().filter(|it| filter.admits(it));
+        let found: Vec<_> = found
+            .filter(|it| words.is_none_or(|words| self.has_words(it, words)))
+            .collect();
         let first = after.map_or(0, |after| found.partition_point(|it| *it <= after));
         let page = found.iter().copied().skip(first).take(limit);
         (found.len(), page.map(|it| &it.id).collect())
@@ -169,7 +208,7 @@ mod tests {
     fn found(directory: &Directory, words: &str, after: Option<&str>) -> Vec<String> {
         let filter = MemberFilter {
             words: SearchPattern::parse(words).ok(),
-            group: None,
+            ..MemberFilter::default()
         };
         let after = after.map(|id| entry(id, "").id);
         let (_, members) = directory.members(&filter, after.as_ref(), 10);

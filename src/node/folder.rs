@@ -24,6 +24,7 @@ mod authority;
 mod certificates;
 mod error;
 mod new_store;
+mod node_keys;
 mod own;
 mod plan;
 mod register;
@@ -45,7 +46,8 @@ pub use archive::pack;
 use authority::Credential;
 use error::FolderResult;
 pub use error::{FolderError, HalfMadeFolder};
-pub use own::{NodeFolder, NodeKeys};
+pub use node_keys::NodeKeys;
+pub use own::NodeFolder;
 pub use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
 pub use register::{NodeJob, RecordedNode, Register};
 

@@ -16,6 +16,7 @@ mod page;
 mod pages;
 mod people;
 mod picker;
+mod policies;
 mod replacement;
 mod request;
 mod scripts;

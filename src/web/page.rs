@@ -6,10 +6,12 @@
 use std::sync::LazyLock;
 
 use askama::Template;
+use bytes::Bytes;
 
 use crate::invisible::visible;
 use crate::scripts::{Script, hash};
 
+const HTML: &str = "text/html; charset=utf-8";
 /// The places in a template's HTML for the style and the script. Texts of users cannot contain them, since templates
 /// escape `<`.
 const STYLE_PLACE: &str = "<style></style>";
@@ -50,7 +52,7 @@ pub struct HtmlPage {
     pub content_type: &'static str,
     /// The content security policy.
     pub policy: String,
-    pub body: String,
+    pub body: Bytes,
 }
 
 impl HtmlPage {
@@ -61,9 +63,7 @@ impl HtmlPage {
         script: Script,
         connects: Option<&str>,
     ) -> Self {
-        let html = template
-            .render()
-            .expect("templates only write to memory, and all their values can be shown");
+        let html = html_of(template);
         let (style, style_hash) = match script {
             Script::Drafting => (&*DRAFT_STYLE, &*DRAFT_STYLE_HASH),
             _ => (&*STYLE, &*STYLE_HASH),
@@ -75,7 +75,7 @@ impl HtmlPage {
         let look = look.map_or_else(String::new, |(style, _)| {
             format!(" 'sha256-{}'", hash(style))
         });
-        let html = visible(&html)
+        let html = html
             .replacen(STYLE_PLACE, &format!("<style>{style}</style>"), 1)
             .replacen(
                 SCRIPT_PLACE,
@@ -91,15 +91,14 @@ impl HtmlPage {
         );
         Self {
             status,
-            content_type: "text/html; charset=utf-8",
+            content_type: HTML,
             policy,
-            body: html,
+            body: html.into(),
         }
     }
 
     /// Renders a template that has a style, but no script and no form.
     pub(crate) fn without_script(status: u16, template: &impl Template) -> Self {
-        let page = Self::part(template);
         let style = format!("<style>{}</style>", *STYLE);
         Self {
             status,
@@ -108,40 +107,38 @@ impl HtmlPage {
                  frame-ancestors 'none'",
                 *STYLE_HASH
             ),
-            body: page.body.replacen(STYLE_PLACE, &style, 1),
-            ..page
+            ..Self::file(HTML, html_of(template).replacen(STYLE_PLACE, &style, 1))
         }
     }
 
     /// Renders a page without its style and script, for a script that only takes parts out of it.
     pub(crate) fn bare(template: &impl Template) -> Self {
-        let mut page = Self::part(template);
-        page.body = page.body.replacen(STYLE_PLACE, "", 1);
-        page
+        Self::file(HTML, html_of(template).replacen(STYLE_PLACE, "", 1))
     }
 
     /// Renders a part of a page. A script of the page inserts it.
     pub(crate) fn part(template: &impl Template) -> Self {
-        let html = template
-            .render()
-            .expect("templates only write to memory, and all their values can be shown");
-        Self {
-            status: 200,
-            content_type: "text/html; charset=utf-8",
-            policy: "default-src 'none'".to_owned(),
-            body: visible(&html),
-        }
+        Self::file(HTML, html_of(template))
     }
 
-    /// A file that the browser saves or shows as text.
     pub(crate) fn csv(body: String) -> Self {
+        Self::file("text/csv; charset=utf-8", body)
+    }
+
+    /// An answer in which nothing may run or be loaded.
+    pub(crate) fn file(content_type: &'static str, body: impl Into<Bytes>) -> Self {
         Self {
             status: 200,
-            content_type: "text/csv; charset=utf-8",
+            content_type,
             policy: "default-src 'none'".to_owned(),
-            body,
+            body: body.into(),
         }
     }
+}
+
+fn html_of(template: &impl Template) -> String {
+    let html = template.render();
+    visible(&html.expect("templates only write to memory, and all their values can be shown"))
 }
 
 #[cfg(test)]

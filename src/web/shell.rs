@@ -21,6 +21,8 @@ pub(crate) struct Shell {
     pub(crate) node: Option<NodeNumber>,
     /// Whether a committee certifies decisions.
     pub(crate) has_committee: bool,
+    /// The cluster's level, or the latest that this program knows if that is lower.
+    pub(crate) level: Level,
     /// Whether the cluster's level allows to erase texts.
     pub(crate) erases_texts: bool,
     /// Whether recurring votes can keep their local time at the cluster's level.
@@ -59,8 +61,12 @@ impl Shell {
         place: MenuPlace,
     ) -> Self {
         let level = status.and_then(|status| status.level.as_ref());
-        let has_level = |least: Level| level.is_some_and(|level| level.number >= least.number());
+        let level = level.map_or(Level::One, |it| {
+            Level::from_number(it.number).unwrap_or(Level::LATEST)
+        });
+        let has_level = |least: Level| level >= least;
         Self {
+            level,
             cluster: status
                 .map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
             node: status.map(|status| status.node_id),

@@ -154,6 +154,7 @@ follow() {
         cp /secure/cluster/genesis.json .
         for folder in /secure/cluster/node-*; do mv "$folder" "$machines/${folder##*-}"; done
         ;;
+    *" --through 'ssh "*) let_nodes_make_their_keys "$line" ;;
     'aegis config check '*) (on 1 $line) ;;
     'aegis serve '*)
         for id in 1 2 3 4; do start "$id"; done
@@ -337,6 +338,19 @@ use_a_plain_cluster() {
     for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote proposals; do
         run "aegis $words -h"
     done
+}
+
+# A script takes the place of ssh, which joins its arguments and gives them to a shell. The cluster is not used further.
+let_nodes_make_their_keys() {
+    mkdir -p /run/own/10.0.0.{1..3}
+    cat >/run/own/ssh <<'END'
+#!/bin/bash
+exec unshare --mount sh -c "mount --bind /run/own/${1#*@} /var/lib/aegis && ${*:2}"
+END
+    chmod +x /run/own/ssh
+    PATH=/run/own:$PATH run "${1/secure/run/own}"
+    for id in 1 2 3; do aegis config check "/run/own/10.0.0.$id/node.toml"; done
+    rm -r /run/own
 }
 
 exchange_authority() {

@@ -131,6 +131,7 @@ where
     tag = "governance",
     params(
         ("from" = inline(Option<schema::AgentId>), Query, description = "Only delegations by this agent"),
+        ("to" = inline(Option<schema::AgentId>), Query, description = "Only delegations to this agent. A page with a cursor can then be empty."),
         ("to_former_members" = Option<bool>, Query, description = "With `from`: list instead its delegations to agents that were removed, which no longer apply"),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
@@ -140,6 +141,7 @@ where
 pub(crate) async fn delegations(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let from = parameters.take_parsed("from", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let to = parameters.take_parsed("to", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let to_former_members = parameters.flag("to_former_members")?;
     let page = parameters.page::<DelegationKey>()?;
     let view = call.read(parameters.finish()?).await?;
@@ -147,7 +149,8 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
     if to_former_members {
         let from =
             from.ok_or_else(|| Problem::invalid_field("to_former_members", "it needs `from`"))?;
-        let ended = query::delegations_to_former_members(&*view.archive, &from)?;
+        let mut ended = query::delegations_to_former_members(&*view.archive, &from)?;
+        ended.retain(|it| to.as_ref().is_none_or(|to| it.to == *to));
         let delegations = ended.into_iter().map(Delegation::from).collect();
         return Ok(Reply::json(&DelegationList {
             delegations,
@@ -156,9 +159,18 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
         .at(index));
     }
     let after = page.after.map(|DelegationKey(key)| key);
-    let archive = &*view.archive;
-    let now = clock(archive)?;
-    let found = query::delegations(archive, from.as_ref(), now, after.as_deref(), page.limit)?;
+    let found = call.off_thread(view, move |archive| {
+        let (from, to, after) = (from.as_ref(), to.as_ref(), after.as_deref());
+        Ok(query::delegations(
+            archive,
+            from,
+            to,
+            clock(archive)?,
+            after,
+            page.limit,
+        )?)
+    });
+    let found = found.await?;
     let next = found.next.map(DelegationKey);
     let list_page = ListPage::fill(found.items, next, |(key, delegation)| {
         Ok((DelegationKey(key), Delegation::from(delegation)))

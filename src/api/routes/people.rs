@@ -30,7 +30,10 @@ use crate::server::reply::{HandlerResult, Reply};
     tag = "agents",
     params(
         ("q" = Option<String>, Query, description = "Only members whose names have words that begin with these. Upper and lower case and accents do not matter.", example = "ann"),
-        ("group" = inline(Option<schema::Name>), Query, description = "Only members of this group"),
+        ("group" = inline(Option<schema::Names>), Query, description = "Only members of this group, or of one of several that are separated by commas"),
+        ("role" = inline(Option<schema::RoleFilter>), Query, description = "Only members with this role"),
+        ("type" = inline(Option<schema::AgentTypeFilter>), Query, description = "Only agents of this type"),
+        ("may_vote" = Option<bool>, Query, description = "With `true`, only those who would be electors of a vote that opens now"),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
     ),
@@ -46,8 +49,20 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         Some(Ok(words)) => Some(words),
         Some(Err(error)) => return Err(Problem::invalid_query(format!("`q`: {error}"))),
     };
-    let group = parameters.take_parsed("group", "the name of a group", |name| name.parse().ok())?;
-    let filter = MemberFilter { words, group };
+    let groups = parameters.take_parsed("group", "the name of a group", |names| {
+        names.split(',').map(|name| name.parse().ok()).collect()
+    })?;
+    let may_vote = parameters.flag("may_vote")?;
+    let filter = MemberFilter {
+        words,
+        groups: groups.unwrap_or_default(),
+        role: parameters.take_parsed("role", "a role", |role| role.parse().ok())?,
+        agent_type: parameters.take_parsed("type", "a type of agent", |kind| {
+            serde_json::from_value(kind.into()).ok()
+        })?,
+        may_vote,
+        is_attested: may_vote && call.service().has_committee().await?,
+    };
     let page = parameters.page::<AgentId>()?;
     let read = move |members: &SpaceMembers<'_>| {
         let (total, mut ids) = members.directory(|directory| {

@@ -91,6 +91,7 @@ async fn current_votes(call: &Call, is_wanted: fn(&BallotRecord) -> bool) -> Han
     params(
         ("id" = String, Path, description = "The proposal's id"),
         ("agent" = inline(Option<schema::AgentId>), Query, description = "Only this agent. The list is empty if it has voted or may not vote."),
+        ("delegate" = inline(Option<schema::AgentId>), Query, description = "Only those for whom a ballot of this agent would count now, also through other delegates"),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
     ),
@@ -100,15 +101,17 @@ pub(crate) async fn non_voters(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
     let only = parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let delegate =
+        parameters.take_parsed("delegate", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let page = parameters.page::<AgentId>()?;
     let genesis = call.backend().genesis().clone();
     let read = move |archive: &dyn Archive| {
         let mut round = CurrentRound::read(archive, no)?;
         let Some(agent) = only else {
-            return Ok(round.non_voters(page.after, page.limit)?);
+            return Ok(round.non_voters(delegate.as_ref(), page.after, page.limit)?);
         };
         let found = match query::elector(archive, &genesis, no, &agent)? {
-            Ok((elector, _)) => round.non_voter(elector)?,
+            Ok((elector, _)) => round.non_voter(elector, delegate.as_ref())?,
             Err(_) => None,
         };
         Ok(NonVoterList {
@@ -172,6 +175,7 @@ impl<'a> CurrentRound<'a> {
 
     fn non_voters(
         &mut self,
+        delegate: Option<&AgentId>,
         mut after: Option<AgentId>,
         limit: usize,
     ) -> Result<NonVoterList, ArchiveError> {
@@ -184,7 +188,7 @@ impl<'a> CurrentRound<'a> {
                     break 'scan;
                 }
                 after = Some(elector.id.clone());
-                non_voters.extend(self.non_voter(elector)?);
+                non_voters.extend(self.non_voter(elector, delegate)?);
             }
             if electors.next.is_none() {
                 after = None;
@@ -197,7 +201,18 @@ impl<'a> CurrentRound<'a> {
         })
     }
 
-    fn non_voter(&mut self, elector: Elector) -> Result<Option<NonVoter>, ArchiveError> {
+    /// Returns `None` if the elector has voted, or if a ballot of `delegate` would not count for it.
+    fn non_voter(
+        &mut self,
+        elector: Elector,
+        delegate: Option<&AgentId>,
+    ) -> Result<Option<NonVoter>, ArchiveError> {
+        if let Some(id) = delegate
+            && (elector.id == *id
+                || self.nearest_voter(elector.delegate, delegate)?.as_ref() != delegate)
+        {
+            return Ok(None);
+        }
         if self.vote_of(&elector.id)?.is_some() {
             return Ok(None);
         }
@@ -210,25 +225,33 @@ impl<'a> CurrentRound<'a> {
             self.proposal.round,
             &elector.id,
         )?;
+        if departed.is_some() && delegate.is_some() {
+            return Ok(None);
+        }
         Ok(Some(NonVoter {
             counted_through: match departed {
                 Some(departed) => departed.counted_through,
-                None => self.nearest_voter(elector.delegate)?,
+                None => self.nearest_voter(elector.delegate, None)?,
             },
             may_vote: agent.standing.may_vote() && agent.role != Role::Reader,
             agent_id: elector.id,
         }))
     }
 
-    /// Follows a chain of delegations to the first delegate that has voted, as the count does.
-    fn nearest_voter(&mut self, mut next: Option<u32>) -> Result<Option<AgentId>, ArchiveError> {
+    /// Follows a chain of delegations to the first delegate that has voted, as the count does. `assumed` counts as
+    /// having voted.
+    fn nearest_voter(
+        &mut self,
+        mut next: Option<u32>,
+        assumed: Option<&AgentId>,
+    ) -> Result<Option<AgentId>, ArchiveError> {
         for _ in 0..HOPS_MAX {
             let Some(index) = next else { break };
             let Some(delegate) = query::electors(self.archive, self.proposal.no, index, 1)?.pop()
             else {
                 break;
             };
-            if self.vote_of(&delegate.id)?.is_some() {
+            if assumed == Some(&delegate.id) || self.vote_of(&delegate.id)?.is_some() {
                 return Ok(Some(delegate.id));
             }
             next = delegate.delegate;

@@ -70,8 +70,10 @@ impl Service {
             .verify(&bound.key.into())
             .map_err(|error| invalid(&error.to_string()))?;
         let read_access = self.read_access_of(&agent, &*view.archive)?;
+        // Only the holder of the key gets this far. `pass.js` looks for these words.
+        let removed = || invalid("its key belongs to a former member");
         Ok(ReadPass {
-            read_access: read_access.ok_or_else(unknown)?,
+            read_access: read_access.ok_or_else(removed)?,
             agent,
             origin: claims.origin,
             seconds_left: claims.exp.saturating_sub(now).min(PASS_SECONDS_MAX),

@@ -14,6 +14,7 @@ mod audit;
 mod bundle;
 mod certified;
 mod client;
+mod club;
 mod cluster;
 mod committee;
 mod contract;

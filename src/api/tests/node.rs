@@ -339,6 +339,9 @@ impl Backend for TestNode {
         let panic = self.faults.lock().unwrap().panic;
         assert!(!panic, "the test has requested this panic");
         let index = LogIndex(self.index());
+        let level = query::core(&self.state.lock().unwrap().tables)
+            .unwrap()
+            .level;
         NodeStatus {
             id: NodeNumber(1),
             name: "n1".to_owned(),
@@ -358,8 +361,8 @@ impl Backend for TestNode {
             is_contradicted: false,
             version: "0.0.0".to_owned(),
             level: LevelStanding {
-                number: 1,
-                known: 2,
+                number: level.number(),
+                known: Level::LATEST.number(),
                 kept_back: Vec::new(),
                 rises_in: None,
             },

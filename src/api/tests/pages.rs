@@ -18,7 +18,7 @@ const ORIGIN: &str = "https://board.example";
 const NOTHING: &str = "There is nothing here that you can see";
 
 /// Posts a read pass with some claims changed.
-async fn sign_in(world: &ApiWorld, key: u32, agent: &str, changes: Value) -> ServerReply {
+pub async fn sign_in(world: &ApiWorld, key: u32, agent: &str, changes: Value) -> ServerReply {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
     let now = now.as_secs();
     let mut claims = json!({
@@ -206,9 +206,13 @@ async fn the_page_of_a_large_electorate_is_small() {
 }
 
 /// The text of a page's main part, without its tags.
-async fn words(world: &ApiWorld, path: &str, cookie: &str) -> String {
+pub async fn words(world: &ApiWorld, path: &str, cookie: &str) -> String {
     let (status, html) = page(world, path, cookie).await;
     assert_eq!(status, 200, "{html}");
+    words_in(&html)
+}
+
+pub fn words_in(html: &str) -> String {
     let main = html.split_once("<main").unwrap().1;
     let tags = main.split_once("</main>").unwrap().0.split('<');
     let texts: Vec<_> = tags.map(|tag| tag.split_once('>').unwrap().1).collect();

@@ -33,6 +33,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
 use crate::terminal::table::TextTable;
 use founding::FoundArgs;
+pub(super) use founding::LOST_KEYS;
 
 /// The description of a change with `--abandon-keys`, which warns the voters.
 const ABANDONS_KEYS: &str = "A change of the committee that certifies decisions. After it, signers may be unable to \

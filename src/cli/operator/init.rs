@@ -13,6 +13,7 @@ use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
+use crate::operator::node_options::check_one_for_each;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::taken_settings::Succession;
@@ -465,22 +466,6 @@ fn find(dir: &Path) -> Result<ClusterFolder, Failure> {
 pub(crate) struct Size {
     pub(crate) voters: u64,
     pub(crate) witnesses: u64,
-}
-
-/// Refuses an option that is given for only some of the nodes, or too often.
-pub(crate) fn check_one_for_each(
-    nodes: &[NodePlan],
-    given: usize,
-    what: &str,
-    option: &str,
-) -> Result<(), Failure> {
-    let nodes = nodes.len();
-    if given == 0 || given == nodes {
-        return Ok(());
-    }
-    let what =
-        format_args!("there are {nodes} nodes and {given} {what}; give one {option} for each node");
-    Err(Failure::say(Exit::Usage, what))
 }
 
 /// Plans the nodes of a cluster. `hosts` has one host for all nodes, or one for each.

@@ -14,6 +14,7 @@ pub(crate) mod folder;
 pub(crate) mod init;
 pub(crate) mod look;
 pub(crate) mod membership;
+mod node_options;
 pub(crate) mod notify;
 pub(crate) mod old_nodes;
 mod own_keys;

@@ -14,7 +14,7 @@ use aegis_crypto::Digest;
 use aegis_node::folder::{ClusterFolder, NodeKeys, NodePlan, pack};
 use clap::Args;
 
-use super::init::check_one_for_each;
+use super::node_options::check_one_for_each;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};

@@ -27,7 +27,6 @@ use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
-pub(super) use report::LOST_KEYS;
 use seats::RestoredSeats;
 use successors::Successors;
 

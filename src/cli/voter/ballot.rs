@@ -93,7 +93,11 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
             answer::shown(&said, &labels)
         ))?;
     }
-    let repeated = match ballot.form.round {
+    let round = ballot.form.round;
+    context.console.note(format_args!(
+        "This code is for round {round}, which is the node's word."
+    ))?;
+    let repeated = match round {
         1 => "",
         _ => ", or the vote was repeated since",
     };

@@ -2,6 +2,7 @@
 
 mod counting;
 mod prepare;
+mod preview;
 mod settings;
 mod standing;
 mod threshold;

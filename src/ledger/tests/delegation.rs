@@ -683,7 +683,7 @@ fn a_delegation_applies_to_votes_that_open_before_its_end() {
     };
     let listed = |world: &World| {
         let now = LedgerTime(world.now);
-        let all = query::delegations(&world.tables, None, now, None, 10).unwrap();
+        let all = query::delegations(&world.tables, None, None, now, None, 10).unwrap();
         all.items.len()
     };
     assert_eq!((delegate_of(&mut world), listed(&world)), (id(2), 2));

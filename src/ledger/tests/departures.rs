@@ -147,7 +147,7 @@ fn a_removal_ends_the_delegations_from_and_to_the_member() {
         let mut world = world.at_least(Level::Seven);
         world.restart();
         let in_force =
-            query::delegations(&world.tables, None, LedgerTime(world.now), None, 10).unwrap();
+            query::delegations(&world.tables, None, None, LedgerTime(world.now), None, 10).unwrap();
         assert!(in_force.items.len() <= expected);
         assert_eq!(
             query::delegations_to_former_members(&world.tables, &id(1))

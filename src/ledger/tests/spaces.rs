@@ -669,7 +669,7 @@ fn a_list_of_delegations_skips_those_of_private_spaces() {
     board.act(agent(6), acts::Delegate { scope, to }).unwrap();
     let stranger = Visible::new(Box::new(board.world.tables.clone()), ReadAccess::default());
     let now = LedgerTime(board.world.now);
-    let found = query::delegations(&stranger, None, now, None, 10)
+    let found = query::delegations(&stranger, None, None, now, None, 10)
         .unwrap()
         .items;
     let found: Vec<_> = found.into_iter().map(|(_, it)| it.from).collect();

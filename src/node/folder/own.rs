@@ -7,15 +7,14 @@ use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
-use aegis_crypto::{Digest, Jwk, SecretKey};
+use aegis_crypto::{Digest, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::Genesis;
 use aegis_peers::{Credentials, ca};
 use anyhow::{Context as _, Result, bail, ensure};
-use serde::{Deserialize, Serialize};
 
 use super::certificates::FILES;
-use super::{AUTHORITY, GENESIS, INCARNATION, LAST_RESTORE, SEAT_KEY, archive, entries};
+use super::{AUTHORITY, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, archive, entries};
 use crate::api_certificate;
 
 const CONFIG: &str = "node.toml";
@@ -23,16 +22,6 @@ const STORE: &str = "store";
 /// Files arrive in the first folder. It is renamed to the second once they are checked, and they leave that one by one.
 const INCOMING: &str = "incoming";
 const CHECKED: &str = "checked";
-
-/// The public keys of a node.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct NodeKeys {
-    pub node_key: String,
-    pub api_key: String,
-    pub seat_key: Jwk,
-    /// The cluster and the node's number, unless the node still waits for its files.
-    pub member: Option<(Digest, u64)>,
-}
 
 pub struct NodeFolder(PathBuf);
 

@@ -39,6 +39,8 @@ struct HomePage {
     tasks: Vec<WaitingVote>,
     /// Open votes in which the reader has voted.
     changeable: Vec<WaitingVote>,
+    /// Open votes of the reader's space in which the reader does not take part.
+    others: Vec<ProposalRow>,
     appeals: WaitingAppeals,
     drafts: RecentDrafts,
     decided: Vec<ProposalRow>,
@@ -75,6 +77,22 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
     // Another round may be open.
     proposals.retain(|proposal| proposal.state.outcome.is_some());
     ProposalRow::read_all(api, proposals).await
+}
+
+/// The open votes of the reader's space that are not among `own`.
+async fn others(
+    api: &dyn Api,
+    shell: &Shell,
+    own: &[OpenVote],
+) -> Result<Vec<ProposalRow>, ApiError> {
+    let list = proposals::LIST.target().with("space", shell.space_name());
+    let list = list.with("status", Status::Voting.as_str());
+    let mut open = visible_items(api, list.with("limit", OPEN_SHOWN)).await?;
+    open.retain(|proposal| {
+        let is_own = |own: &OpenVote| own.proposal.proposal_id == proposal.proposal_id;
+        proposal.r#type != ProposalType::Approval && !own.iter().any(is_own)
+    });
+    ProposalRow::read_all(api, open).await
 }
 
 pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
@@ -124,6 +142,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         has_more,
         tasks: tasks.into_iter().map(task).collect(),
         changeable: changeable.into_iter().map(task).collect(),
+        others: match voter.is_some() && !has_more {
+            true => others(api, &shell, &open).await?,
+            false => Vec::new(),
+        },
         drafts: RecentDrafts::read(api, &shell).await?,
         decided: decided(api, &shell).await?,
         appeals,

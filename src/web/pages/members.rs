@@ -14,6 +14,7 @@ use crate::numbers::grouped;
 use crate::page::HtmlPage;
 use crate::people::Person;
 use crate::picker::{Picker, search_words};
+use crate::policies::SpacePolicies;
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -41,7 +42,7 @@ pub(super) async fn respond(
     match request.path.split('/').collect::<Vec<_>>()[..] {
         ["people"] => Picker::matches(api, &shell, request).await,
         ["delegate"] => delegating::page(api, shell, request).await,
-        ["invite"] => Ok(inviting::page(shell, request)),
+        ["invite"] => inviting::page(api, shell, request).await,
         [_, id] => member::page(api, shell, id).await,
         [_, id, "role"] => member::ask_about_role(api, shell, id, request).await,
         [_, id, "remove"] => member::ask_about_removal(api, shell, id).await,
@@ -92,6 +93,7 @@ struct MembersPage {
     members: Vec<NamedAgent>,
     has_groups: bool,
     has_weights: bool,
+    about_weights: Option<String>,
     groups: Vec<Group>,
     next: Option<String>,
     /// `None` unless the reader is a member of this space.
@@ -168,6 +170,13 @@ async fn list(
         (Some(own), None) => Some(OwnDelegations::read(api, &own.person.id).await?),
         _ => None,
     };
+    let weighted = members.iter().find(|member| member.weight != 1);
+    let about_weights = match weighted {
+        Some(member) => SpacePolicies::read(api, member.space.as_ref())
+            .await?
+            .about_weights(),
+        None => None,
+    };
     let page = MembersPage {
         count: match total {
             0 if selection.words.is_empty() => "There is nobody here that you can see.".to_owned(),
@@ -177,7 +186,8 @@ async fn list(
         },
         next: cursor.map(|cursor| selection.address(selection.group.as_ref(), Some(&cursor))),
         has_groups: members.iter().any(|member| !member.groups.is_empty()),
-        has_weights: members.iter().any(|member| member.weight != 1),
+        has_weights: weighted.is_some(),
+        about_weights,
         members,
         groups,
         selection,

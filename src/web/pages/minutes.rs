@@ -1,5 +1,7 @@
 //! The minutes: all decisions of a day or a period on one page, for printing.
 
+mod evidence;
+
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
 use aegis_ledger::{ProposalNo, ProposalType};
@@ -19,7 +21,9 @@ use crate::people::{Names, Person};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::shell::Shell;
+use evidence::{AuditEntry, Participants};
 
+pub(super) const BUNDLES: &str = "bundles.zip";
 /// The most decisions on a page.
 const SHOWN: usize = 50;
 /// The most pages of the list of decisions that are read to find those of a period.
@@ -37,6 +41,8 @@ struct MinutesPage {
     items: Vec<MinutesItem>,
     /// The address of the page with earlier decisions, if there may be any.
     earlier: Option<String>,
+    /// The address of the file with all bundles, if there are some and they fit into one.
+    bundles: Option<String>,
 }
 
 struct MinutesItem {
@@ -47,7 +53,9 @@ struct MinutesItem {
     headline: Headline,
     description: Description,
     count: CountView,
-    is_certified: bool,
+    participants: Participants,
+    /// `None` unless the result is certified.
+    entry: Option<AuditEntry>,
 }
 
 /// Whole days in the reader's time zone.
@@ -111,15 +119,14 @@ async fn closed_in(
     Ok((found, cursor))
 }
 
-pub(super) async fn page(
+/// Reads the decisions of a period, the first one first. Returns the cursor of earlier ones as well.
+async fn decided_in(
     api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
-    let period = Period::parse(request, Timestamp::now());
-    let space = listed_space(api, &mut shell, request).await?;
-    let cursor = request.parameter("cursor");
-    let (ids, cursor) = closed_in(api, space.as_deref(), &period, cursor).await?;
+    space: Option<&str>,
+    period: &Period,
+    cursor: Option<String>,
+) -> Result<(Vec<Proposal>, Option<String>), ApiError> {
+    let (ids, cursor) = closed_in(api, space, period, cursor).await?;
     let mut decided: Vec<Proposal> = Vec::new();
     for id in ids.into_iter().rev() {
         let proposal = read(api, proposals::READ.of(id).stale()).await?;
@@ -132,6 +139,36 @@ pub(super) async fn page(
             decided.push(proposal);
         }
     }
+    Ok((decided, cursor))
+}
+
+/// The page, or the file with the bundles of its decisions.
+pub(super) async fn page(
+    api: &dyn Api,
+    mut shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let period = Period::parse(request, Timestamp::now());
+    let space = listed_space(api, &mut shell, request).await?;
+    let first = request.parameter("cursor");
+    let (decided, cursor) = decided_in(api, space.as_deref(), &period, first.clone()).await?;
+    if request.path.ends_with(BUNDLES) {
+        return evidence::bundles(api, &decided).await;
+    }
+    let address = |path: &str, cursor: Option<&str>| {
+        let (from, to) = (period.from.to_string(), period.to.to_string());
+        let offset = period.offset.seconds().to_string();
+        let fields = [
+            ("space", space.as_deref()),
+            ("from", Some(&from)),
+            ("to", Some(&to)),
+            ("offset", Some(&offset)),
+            ("cursor", cursor),
+        ];
+        link(path, &fields)
+    };
+    let bundles = evidence::fit_into_one_file(&decided)
+        .then(|| address(&format!("/minutes/{BUNDLES}"), first.as_deref()));
     let names = Names::read(api, decided.iter().map(|proposal| &proposal.author)).await?;
     let mut items = Vec::new();
     for proposal in decided {
@@ -145,28 +182,19 @@ pub(super) async fn page(
             headline: Headline::new(&proposal, Some(&count)),
             description: Description::of(&proposal),
             count: CountView::read(api, &proposal, &count).await?,
-            is_certified: proposal.state.certified,
+            participants: Participants::read(api, &proposal).await?,
+            entry: AuditEntry::read(api, &proposal).await?,
             title: proposal.core.title,
         });
     }
-    let earlier = cursor.map(|cursor| {
-        let (from, to) = (period.from.to_string(), period.to.to_string());
-        let offset = period.offset.seconds().to_string();
-        let fields = [
-            ("space", space.as_deref()),
-            ("from", Some(&from)),
-            ("to", Some(&to)),
-            ("offset", Some(&offset)),
-            ("cursor", Some(&cursor)),
-        ];
-        link("/minutes", &fields)
-    });
+    let earlier = cursor.map(|cursor| address("/minutes", Some(&cursor)));
     let page = MinutesPage {
         shell,
         space,
         period,
         items,
         earlier,
+        bundles,
     };
     Ok(HtmlPage::render(200, &page, Script::Reading, None))
 }

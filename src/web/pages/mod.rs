@@ -64,7 +64,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => {
             MenuPlace::Decisions
         }
-        ("drafts", _) => MenuPlace::Decisions,
+        ("drafts", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
         ("look", None) => MenuPlace::Members,

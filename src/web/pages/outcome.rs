@@ -52,6 +52,15 @@ impl StateMark {
         Self { class, words }
     }
 
+    /// Like [`Self::of`], but a vote between options approves nothing.
+    fn of_proposal(proposal: &Proposal) -> Self {
+        let mut mark = Self::of(&proposal.status);
+        if !proposal.options().is_empty() {
+            mark.words = mark.words.replace("Approved", "Decided");
+        }
+        mark
+    }
+
     /// Names a status as members would. The steps after an approval are all "Approved" to them.
     pub(super) fn of(status: &Extensible<Status>) -> Self {
         match status.known() {
@@ -109,7 +118,7 @@ impl HtmlSafe for Headline {}
 impl Headline {
     /// `count` is `None` if voting never opened.
     pub(super) fn new(proposal: &Proposal, count: Option<&VoteCount>) -> Self {
-        let mut mark = StateMark::of(&proposal.status);
+        let mut mark = StateMark::of_proposal(proposal);
         let mut options = Vec::new();
         let is_appealed = proposal.status == Status::Appealed;
         if let Some((words, more)) = chosen(proposal, count) {
@@ -203,7 +212,7 @@ impl ProposalRow {
             rows.push(Self {
                 id: proposal.proposal_id.to_string(),
                 author: names.of(&proposal.author),
-                mark: StateMark::of(&proposal.status),
+                mark: StateMark::of_proposal(&proposal),
                 at: time_of(&proposal).map(|(word, time)| (word, time.into())),
                 summary: summary(&proposal, count.as_ref()),
                 title: proposal.core.title,

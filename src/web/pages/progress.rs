@@ -7,16 +7,20 @@ use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
 use aegis_crypto::Digest;
 use aegis_explain::standing::HoldProgress;
+use aegis_ledger::EarlyClose;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
+use serde::Deserialize;
 
 use super::live::{Live, PageStage, PartsFeed};
+use super::signed::parse;
 use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
 use crate::moment::{Moment, time_left};
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
+use crate::people::Person;
 
 /// While votes pour in, a page asks for its parts no more often than this.
 const PAUSE: Duration = Duration::from_millis(500);
@@ -50,6 +54,8 @@ pub(super) struct Turnout {
     /// The votes for and against. Empty for a vote between options.
     count: Vec<(&'static str, Figures)>,
     hold: Option<HoldProgress>,
+    /// If voting stays open only for those whose delegates have voted: these electors, or none in a large electorate.
+    pub(super) awaited: Option<Vec<Person>>,
 }
 
 /// A template escapes its own values.
@@ -94,7 +100,7 @@ impl TurnoutChart {
 }
 
 impl Turnout {
-    async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
+    async fn read(api: &dyn Api, proposal: &Proposal, voters: &Voters) -> Result<Self, ApiError> {
         let results = read(api, results::OF_PROPOSAL.of(proposal.proposal_id).stale()).await?;
         let (size, count) = (results.electorate_size, &results.results);
         let (voted, heads) = (count.total_votes, count.breakdown);
@@ -103,13 +109,19 @@ impl Turnout {
             ("Against", heads.against),
             ("Abstain", heads.abstain),
         ];
+        let is_complete = match voters.links_to_absent {
+            true => voted == size && count.delegated > 0,
+            false => voters.absent.is_empty() && !voters.represented.is_empty(),
+        };
+        let waits = is_complete && ends_with_last_ballot(api, proposal).await?;
         Ok(Self {
+            awaited: waits.then(|| voters.represented.clone()),
             heading: format!("{voted} of {size} have voted"),
             quorum: Figures::of(match count.quorum_required.saturating_sub(voted) {
                 0 => "Enough have voted.".to_owned(),
                 _ if !proposal.takes_ballots() => "Too few have voted.".to_owned(),
-                1 => "One more has to vote.".to_owned(),
-                missing => format!("{missing} more have to vote."),
+                1 => "One more is needed for a valid result.".to_owned(),
+                missing => format!("{missing} more are needed for a valid result."),
             }),
             quorum_required: count.quorum_required,
             chart: TurnoutChart::new(voted, size),
@@ -123,6 +135,19 @@ impl Turnout {
     }
 }
 
+/// Whether voting is open, and would end once every elector has a ballot of its own.
+async fn ends_with_last_ballot(api: &dyn Api, proposal: &Proposal) -> Result<bool, ApiError> {
+    #[derive(Deserialize)]
+    struct Closing {
+        early_close: EarlyClose,
+    }
+    if !proposal.takes_ballots() || HoldProgress::of(proposal, Timestamp::now()).is_some() {
+        return Ok(false);
+    }
+    let terms = read(api, proposals::TERMS.of(proposal.proposal_id).stale()).await?;
+    Ok(parse::<Closing>(&terms.policy)?.early_close != EarlyClose::Never)
+}
+
 impl VotingProgress {
     /// Reads the progress of a proposal whose voting has opened.
     pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
@@ -131,8 +156,8 @@ impl VotingProgress {
             Some(until) if is_open => time_left(until.timestamp(), Timestamp::now()),
             _ => "Voting has ended.".to_owned(),
         };
-        let turnout = Turnout::read(api, proposal).await?;
         let voters = Voters::read(api, proposal).await?;
+        let turnout = Turnout::read(api, proposal, &voters).await?;
         let stage = format!("{} {is_open}", proposal.state.round);
         let version = Digest::of(format!("{stage}{left}{turnout}{voters}")).to_string();
         let version: String = version.chars().take(16).collect();

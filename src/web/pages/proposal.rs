@@ -22,6 +22,7 @@ use super::markdown::Description;
 use super::progress::VotingProgress;
 use super::proposing::amounts_of;
 use super::signed::{SignedMembers, SignedTexts, parse};
+use super::voters::Represented;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::numbers::Figures;
@@ -53,6 +54,7 @@ struct ProposalPage {
     own_vote: Option<OwnVoteView>,
     /// The member who votes for the reader unless the reader votes.
     delegate: Option<Person>,
+    represented: Represented,
     ballot: Option<BallotView>,
     /// The reason why the reader cannot vote. `None` if there is a ballot.
     no_ballot: Option<NoBallot>,
@@ -118,6 +120,7 @@ pub(super) async fn page(
         advice: AdviceView::default(),
         own_vote: None,
         delegate: None,
+        represented: Represented::default(),
         ballot: None,
         no_ballot: None,
         progress: None,
@@ -232,6 +235,7 @@ impl ProposalPage {
             self.delegate = Some(Names::read(api, [delegate]).await?.of(delegate));
         }
         if !is_final {
+            self.represented = Represented::read(api, proposal, &reader).await?;
             let credits = elector.map_or(0, |elector| elector.credits);
             let view = BallotView::new(proposal, terms, credits, self.shell.signs);
             self.ballot = Some(view);

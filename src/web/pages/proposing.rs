@@ -9,6 +9,8 @@ mod copy;
 mod drafting;
 mod fields;
 pub(super) mod from_draft;
+mod quorum;
+mod refusals;
 mod settings;
 
 use aegis_answers::drafts::Draft;
@@ -24,13 +26,14 @@ use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::page::HtmlPage;
 use crate::people;
 use crate::picker::{Picker, PickerField};
+use crate::policies::SpacePolicies;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
 pub(super) use amounts::amounts_of;
 use amounts::{AmountField, AmountFields};
 pub(super) use copy::needs_run_off;
-use drafting::FieldError;
+use fields::FieldError;
 pub(super) use fields::ProposalFields;
 
 const WHO: PickerField = PickerField {
@@ -55,6 +58,8 @@ struct ProposePage {
     offers_secret: bool,
     /// Whether the cluster knows seats, limits and undecided ties.
     offers_seats: bool,
+    /// Whether a policy of the space has several rounds.
+    offers_rounds: bool,
     amounts: Vec<AmountField>,
     /// What the page's script does with the form when the page is loaded again: `change` or `check`. Empty if the form
     /// was never sent.
@@ -67,6 +72,7 @@ impl ProposePage {
             groups: fields.all("group").into_iter().map(str::to_owned).collect(),
             offers_secret: fields.get("results") == "secret",
             offers_seats: fields.has("tie"),
+            offers_rounds: fields.has("rounds"),
             shell,
             fields,
             errors: Vec::new(),
@@ -88,7 +94,10 @@ impl ProposePage {
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();
-        self.offers_seats = check::has_level(api, Level::Six).await?;
+        self.offers_seats = self.shell.level >= Level::Six;
+        self.offers_rounds |= SpacePolicies::read(api, self.shell.space())
+            .await?
+            .has_rounds();
         self.amounts = AmountFields::read(api, &self.shell).await?.list();
         if self.shell.has_committee {
             // The committee makes joint keys only if the cluster allows secret votes.
@@ -149,6 +158,13 @@ impl ProposePage {
     fn results(&self) -> Vec<(&'static str, &'static str)> {
         let offered = |(value, _): &(&str, &str)| self.offers_secret || *value != "secret";
         choices::RESULTS.iter().copied().filter(offered).collect()
+    }
+
+    const fn class_of_rounds(&self) -> &'static str {
+        match self.offers_rounds {
+            true => "short",
+            false => "short for-sides for-confidence",
+        }
     }
 
     fn periods(&self) -> Vec<(String, String)> {
@@ -276,7 +292,7 @@ mod tests {
             form: Some("title=A+new+roof&text=It+leaks&who=ben&group=board&results=secret"),
         };
         let page = crate::respond(&Leaderless, request).now_or_never();
-        let page = page.flatten().unwrap().body;
+        let page = String::from_utf8(page.flatten().unwrap().body.into()).unwrap();
         for kept in [
             "value=\"A new roof\"",
             "It leaks</textarea>",

@@ -14,10 +14,10 @@ use askama::filters::HtmlSafe;
 use super::answer::answer;
 use super::live::{Live, SELDOM};
 use super::text::shortened;
-use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::api::{Api, ApiError, read, read_if_known, read_if_visible};
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
-use crate::people::{Names, Person};
+use crate::people::{Names, Person, linked};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -38,9 +38,11 @@ pub(super) struct Voters {
     has_more_votes: bool,
     /// The electors for whom a delegate has voted, each with that delegate.
     delegated: Vec<(Person, Person)>,
-    absent: Vec<Person>,
+    /// Those of them who may still vote themselves.
+    pub(super) represented: Vec<Person>,
+    pub(super) absent: Vec<Person>,
     /// Whether the electorate is too large to list those who have not voted.
-    links_to_absent: bool,
+    pub(super) links_to_absent: bool,
 }
 
 /// A template escapes its own values.
@@ -144,6 +146,9 @@ impl Voters {
         let names = Names::read(api, ids).await?;
         for elector in page.non_voters {
             let person = names.of(&elector.agent_id);
+            if elector.may_vote && elector.counted_through.is_some() {
+                self.represented.push(person.clone());
+            }
             match elector.counted_through {
                 Some(delegate) => self.delegated.push((person, names.of(delegate))),
                 None if elector.may_vote || !self.is_open => self.absent.push(person),
@@ -151,8 +156,48 @@ impl Voters {
             }
         }
         self.delegated.sort();
+        self.represented.sort();
         self.absent.sort();
         Ok(page.next_cursor)
+    }
+}
+
+/// The electors for whom a ballot of the reader counts.
+#[derive(Default, Template)]
+#[template(
+    ext = "html",
+    source = r#"{% if !people.is_empty() %}<p><b>You also vote for {{ self::linked(people) }}{% if has_more %}, and maybe others{% endif %}</b>, unless they vote themselves.</p>
+{%- else if has_more %}<p>You also vote for members who have delegated to you, unless they vote themselves.</p>{% endif %}"#
+)]
+pub(super) struct Represented {
+    people: Vec<Person>,
+    /// Whether the list has ended before the last elector.
+    has_more: bool,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Represented {}
+
+impl Represented {
+    pub(super) async fn read(
+        api: &dyn Api,
+        proposal: &Proposal,
+        reader: &str,
+    ) -> Result<Self, ApiError> {
+        if proposal.state.secret {
+            return Ok(Self::default());
+        }
+        let list = votes::NON_VOTERS.of(proposal.proposal_id);
+        let list = list.with("delegate", reader).with("limit", LISTED_MAX);
+        let Some(page) = read_if_known(api, list.stale()).await? else {
+            return Ok(Self::default());
+        };
+        let ids = page.non_voters.iter().map(|it| &it.agent_id);
+        let names = Names::read(api, ids.clone()).await?;
+        let mut people: Vec<_> = ids.map(|id| names.of(id)).collect();
+        people.sort();
+        let has_more = page.next_cursor.is_some();
+        Ok(Self { people, has_more })
     }
 }
 

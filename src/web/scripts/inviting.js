@@ -81,6 +81,8 @@ function showPlan(preview, { understood, problems, problem_count: problemCount, 
   });
   showIf(preview, 'problems', problemCount);
   showIf(preview, 'people', people.length);
+  // The page has this part only if some votes ignore weights.
+  preview.querySelector('[data-if=weights]')?.toggleAttribute('hidden', !people.some((/** @type {any} */ it) => it.weight > 1));
   showIf(preview, 'more', people.length > PREVIEW_ROWS_MAX);
   showIf(preview, 'invites', !problemCount && counts.new + counts.invited);
 }

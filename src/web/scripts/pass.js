@@ -31,6 +31,9 @@ export async function signIn({ agent, cluster, pair }) {
   });
   const answer = await postJson('/sign-in', { pass });
   if (answer.status === 401) {
+    if ((await answer.text()).includes('a former member')) {
+      return 'removed';
+    }
     return isClockWrong(answer) ? 'clock' : 'unknown-key';
   }
   if (!answer.ok) {

@@ -12,3 +12,8 @@ for (const field of /** @type {NodeListOf<HTMLInputElement>} */ (document.queryS
     field.value = String(-60 * day.getTimezoneOffset());
   });
 }
+
+// Paper has no links, and only the browser knows the address of the site.
+for (const path of document.querySelectorAll('[data-address]')) {
+  path.prepend(location.origin);
+}

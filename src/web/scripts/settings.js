@@ -22,7 +22,7 @@ const SETTING_WORDS = {
     budget: 'Each voter has an equal share',
   },
   category: { significant: 'Significant', critical: 'Critical' },
-  'metadata/aegis/results': { at_end: 'Hidden until voting ends', secret: 'Secret for ever' },
+  'metadata/aegis/results': { at_end: 'Hidden until voting ends', secret: 'Secret' },
   'metadata/aegis/tie': { undecided: 'A tie decides nothing', by_id: 'The one listed first wins' },
   'metadata/aegis/complete': { true: 'Is spent by raising the shares' },
   open: { true: 'At once' },

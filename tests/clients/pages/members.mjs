@@ -31,6 +31,9 @@ await shown(owner, 'Jürgen Müller');
 await shown(owner, 'hidden or filtered rows');
 await examine(owner, 'invite-workbook');
 await button(owner, 'Back').click();
+await upload('Name;Weight\nAnn Lee;3\n');
+await shown(owner, 'Votes here do not use weights');
+await button(owner, 'Back').click();
 await upload(list);
 await button(owner, 'Invite').click();
 await shown(owner, 'Not joined yet: 3');
@@ -106,6 +109,8 @@ await button(ann, 'Let them vote for me').click();
 await shown(ann, 'Åsa Berg votes for you on everything');
 await ann.getByRole('link', { name: 'A new roof' }).waitFor();
 await examine(ann, 'members');
+await owner.goto(`${site}/members`);
+await shown(owner, /You also vote for Ann Lee.* on everything/);
 await owner.goto(`${site}/delegate?scope=all&to=${await ann.locator('html').getAttribute('data-reader')}`);
 await button(owner, 'Let them vote for me').click();
 await shown(owner, /accepted: Ann Lee.* has delegated to you; this would be a circle/);
@@ -153,4 +158,19 @@ await button(owner, 'Keep the texts').click();
 await shown(owner, 'An order was withdrawn.');
 await ann.goto(`${site}/members`);
 assert.deepEqual(await ann.getByRole('rowheader').allInnerTexts(), ['Ann Lee', 'Åsa Berg']);
+
+// A removed member is told so, a member can leave, and the last owner has to name another first.
+await namesake.goto(site);
+await shown(namesake, 'You are no longer a member');
+assert.doesNotMatch(await namesake.locator('main').innerText(), /recovery code/);
+for (const member of [owner, ann]) {
+  await member.goto(`${site}/members/${await member.locator('html').getAttribute('data-reader')}`);
+  await member.getByRole('link', { name: 'Leave the group' }).click();
+}
+await shown(owner, 'You are the only owner');
+await examine(owner, 'last-owner');
+await examine(ann, 'leave-question');
+await button(ann, 'Leave').click();
+await shown(ann, 'You are no longer a member');
+await examine(ann, 'left');
 await finish();

@@ -56,7 +56,7 @@ while (!(await committee()).joint_keys.ready);
 await page.goto(`${origin}/propose`);
 await page.getByLabel('Title').fill('A new treasurer');
 await page.getByText('More settings').click();
-await page.getByLabel('Who sees the answers?').selectOption('Secret for ever');
+await page.getByLabel('Who sees the answers?').selectOption('Secret');
 await page.getByRole('button', { name: 'Check' }).click();
 await page.getByRole('button', { name: 'Open voting' }).click();
 await page.getByLabel('Against').check();

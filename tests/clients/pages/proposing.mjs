@@ -73,7 +73,7 @@ await page.getByText('More settings').click();
 await field('When does voting open?').selectOption('At a time that I choose');
 await field('Voting opens').fill(`${saturday}T20:00`);
 await field('Who sees the answers?').selectOption('Hidden until voting ends');
-await field('How many must vote?').fill('75');
+await field('How many must vote?').fill('75 %');
 await check();
 await page.getByRole('link', { name: 'Line 3 of the options, “Bench 12.50”' }).click();
 assert(await field('Options').evaluate((options) => options === document.activeElement));
@@ -163,16 +163,17 @@ assert.equal(Date.parse(secondOpens), Date.parse(`${saturday}T${closesUtc}:00Z`)
 assert.match(await aegis('proposals', 'show', second), /vote 2 of 3, weekly in Europe\/Berlin time, since prop_\d+; cancelling it/);
 await repeating.close();
 
-// The rules refuse a second round. The author corrects that, and publishes a draft.
+// The cluster refuses a proposal that has passed the check. The author tries again, and publishes a draft.
 await returnToForm();
 await field('For or against').check();
 await field('When does voting open?').selectOption('When I open it');
-await field('How many rounds at most?').fill('2');
+assert(!await field('How many rounds at most?').isVisible());
 await check();
+const refusal = { status: 409, code: 'policy_violation', detail: 'you have too many open proposals' };
+await page.route('**/consensus/proposals', (route) => route.fulfill({ status: 409, json: refusal }), { times: 1 });
 await press('Publish it without opening');
 await page.getByText('This was not accepted').waitFor();
 await returnToForm();
-await field('How many rounds at most?').fill('');
 await check();
 const { id } = await signed('Publish it without opening');
 await page.getByRole('link', { name: 'Open voting' }).click();

@@ -15,10 +15,13 @@ use aegis_node::folder::administrator_keys;
 use clap::Args;
 
 use crate::connection::context::Context;
-use crate::operator::restore::LOST_KEYS;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
+
+/// The warning of a restore and of a founding in a cluster with signers.
+pub(crate) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
+    A Safe has no new owners: it pays only as long as a quorum of the seats have their old keys, so keep these.";
 
 #[derive(Debug, Args)]
 pub(crate) struct FoundArgs {

@@ -2,11 +2,8 @@
 
 use aegis_node::offline::{RestoreResult, SavedMember};
 
+use crate::operator::committee::LOST_KEYS;
 use crate::terminal::console::plain;
-
-/// The warning of a restore and of a founding in a cluster with signers.
-pub(crate) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
-    A Safe has no new owners: it pays only as long as a quorum of the seats have their old keys, so keep these.";
 
 /// Tells the operator what was ended after the snapshot, and from which number on new proposals and tokens are
 /// numbered.

@@ -7,7 +7,8 @@ use aegis_node::offline::SavedMember;
 use serde::Serialize;
 
 use super::NewNodes;
-use crate::operator::init::{Size, check_one_for_each, plan};
+use crate::operator::init::{Size, plan};
+use crate::operator::node_options::check_one_for_each;
 use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;

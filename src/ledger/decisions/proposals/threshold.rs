@@ -27,39 +27,16 @@ impl Ledger {
         document: &Document,
         policy: &Policy,
     ) -> Result<(), Refusal> {
-        if !self.protects_threshold_of(document) {
+        if !document.has_protected_threshold(self.core.level) {
             return Ok(());
         }
-        let (category, default) = (document.category, document.default_category());
+        let (asked, default) = (document.category, document.default_category());
         let of_default = self.policy_in(document.space.as_ref(), default);
         if default > Category::Standard && policy.share_needed() < of_default.share_needed() {
-            let asked = category;
             let reason = Reason::WeakerCategory { default, asked };
             return Err(Refusal::violation("category", reason));
         }
-        if !document.options.is_empty() {
-            let reason = Reason::OptionsInCategory(category);
-            return Err(Refusal::violation("options", reason));
-        }
-        let rules = OpeningRules::of(policy, document, self.core.level)?;
-        if rules.has_weaker_method_than(policy) {
-            return Err(weaker_method(category, rules.method));
-        }
-        if rules.leaves_more_to_arbiter_than(policy) {
-            let reason = Reason::ArbiterInCategory(category);
-            return Err(Refusal::violation("arbiter", reason));
-        }
-        if rules.threshold < policy.threshold {
-            let least = policy.threshold;
-            let reason = Reason::ThresholdOfCategory { category, least };
-            return Err(Refusal::violation("consensus_threshold", reason));
-        }
-        if rules.adds_majority_round_to(policy) {
-            let max = THRESHOLD_ROUNDS_MAX;
-            let reason = Reason::RoundsOfCategory { category, max };
-            return Err(Refusal::violation("max_rounds", reason));
-        }
-        Ok(())
+        document.check_threshold(policy, self.core.level)
     }
 
     /// Fails if the author has switched to or from quadratic voting, although the electors have different weights or
@@ -72,7 +49,10 @@ impl Ledger {
     ) -> Result<(), Refusal> {
         let method = document.method.unwrap_or(policy.method);
         let switches = (method == Method::Quadratic) != (policy.method == Method::Quadratic);
-        if !switches || method == Method::Unanimous || !self.protects_threshold_of(document) {
+        if !switches
+            || method == Method::Unanimous
+            || !document.has_protected_threshold(self.core.level)
+        {
             return Ok(());
         }
         let mut votes = electorate.electors.iter().map(|it| (it.power, it.credits));
@@ -81,10 +61,6 @@ impl Ledger {
             true => Ok(()),
             false => Err(weaker_method(document.category, method)),
         }
-    }
-
-    fn protects_threshold_of(&self, document: &Document) -> bool {
-        self.core.level.protects_thresholds() && document.category > Category::Standard
     }
 }
 
@@ -119,6 +95,38 @@ impl OpeningRules {
 }
 
 impl Document {
+    pub(super) fn has_protected_threshold(&self, level: Level) -> bool {
+        level.protects_thresholds() && self.category > Category::Standard
+    }
+
+    /// The part of [`Ledger::check_threshold`] that needs only the policy of the document's category.
+    pub(super) fn check_threshold(&self, policy: &Policy, level: Level) -> Result<(), Refusal> {
+        let category = self.category;
+        if !self.options.is_empty() {
+            let reason = Reason::OptionsInCategory(category);
+            return Err(Refusal::violation("options", reason));
+        }
+        let rules = OpeningRules::of(policy, self, level)?;
+        if rules.has_weaker_method_than(policy) {
+            return Err(weaker_method(category, rules.method));
+        }
+        if rules.leaves_more_to_arbiter_than(policy) {
+            let reason = Reason::ArbiterInCategory(category);
+            return Err(Refusal::violation("arbiter", reason));
+        }
+        if rules.threshold < policy.threshold {
+            let least = policy.threshold;
+            let reason = Reason::ThresholdOfCategory { category, least };
+            return Err(Refusal::violation("consensus_threshold", reason));
+        }
+        if rules.adds_majority_round_to(policy) {
+            let max = THRESHOLD_ROUNDS_MAX;
+            let reason = Reason::RoundsOfCategory { category, max };
+            return Err(Refusal::violation("max_rounds", reason));
+        }
+        Ok(())
+    }
+
     /// Returns true if the defaults of the author's method may be too weak for the category. A client then completes
     /// the document with [`Self::with_threshold_of`].
     #[must_use]

@@ -47,6 +47,7 @@ pub type KeyedPage<T> = Page<(Vec<u8>, T), Vec<u8>>;
 pub fn delegations(
     archive: &dyn Archive,
     of: Option<&AgentId>,
+    to: Option<&AgentId>,
     now: LedgerTime,
     after: Option<&[u8]>,
     limit: usize,
@@ -69,7 +70,7 @@ pub fn delegations(
         let item = Some((row_key.clone(), delegation));
         Ok((
             row_key,
-            item.filter(|(_, delegation)| delegation.is_valid_at(now)),
+            item.filter(|(_, it)| it.is_valid_at(now) && to.is_none_or(|to| it.to == *to)),
         ))
     })
 }
@@ -105,6 +106,7 @@ pub fn delegations_to_former_members(
     let every = delegations(
         archive,
         Some(of),
+        None,
         LedgerTime(0),
         None,
         super::ROWS_SCANNED_MAX,

@@ -456,7 +456,8 @@ impl Player {
         let electors = electorate.into_iter().flat_map(|all| all.electors);
         for elector in electors.filter(|elector| elector.delegate.is_some()) {
             let now = world.ledger.core().time;
-            let delegations = query::delegations(&world.tables, Some(&elector.id), now, None, 20);
+            let delegations =
+                query::delegations(&world.tables, Some(&elector.id), None, now, None, 20);
             let delegations = delegations.unwrap().items;
             assert!(!delegations.is_empty(), "{elector:?}");
             if delegations

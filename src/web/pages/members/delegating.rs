@@ -8,7 +8,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::acting_script;
-use crate::api::{Api, ApiError, read, visible_items};
+use crate::api::{Api, ApiError, read, read_if_known, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
@@ -18,6 +18,7 @@ use crate::scripts::Script;
 use crate::shell::Shell;
 
 pub(super) const OPEN_VOTES_SHOWN: usize = 30;
+const DELEGATORS_SHOWN: usize = 30;
 const DELEGATE: PickerField = PickerField {
     name: "to",
     legend: "Who votes for you?",
@@ -52,11 +53,8 @@ impl GivenDelegation {
             .target()
             .with("from", from)
             .with("to_former_members", true);
-        match visible_items(api, list).await {
-            // An older node does not know the parameter.
-            Err(error) if matches!(error.status, 400 | 422) => Ok(Vec::new()),
-            ended => Self::describe(api, ended?).await,
-        }
+        let ended = read_if_known(api, list).await?;
+        Self::describe(api, ended.map(|it| it.delegations).unwrap_or_default()).await
     }
 
     async fn describe(api: &dyn Api, given: Vec<Delegation>) -> Result<Vec<Self>, ApiError> {
@@ -75,6 +73,41 @@ fn subject(scope: &Extensible<DelegationScope>) -> String {
     match scope.to_string().split_once(':') {
         None => "everything".to_owned(),
         Some((_, name)) => format!("{} proposals", name.replace('_', " ")),
+    }
+}
+
+/// The members who have delegated to somebody, each with the proposals to which that applies.
+#[derive(Template)]
+#[template(
+    ext = "html",
+    source = r#"{% for (from, subject) in shown %}{% if !loop.first %}, {% endif %}{{ from.link() }} on {{ subject }}{% endfor %}
+{%- if has_more %}, and maybe others{% endif %}"#
+)]
+pub(super) struct Delegators {
+    shown: Vec<(Person, String)>,
+    has_more: bool,
+}
+
+/// A template escapes its own values.
+impl HtmlSafe for Delegators {}
+
+impl Delegators {
+    pub(super) async fn read(api: &dyn Api, delegate: &str) -> Result<Self, ApiError> {
+        let list = governance::DELEGATIONS.target().with("to", delegate);
+        let found = read_if_known(api, list.with("limit", DELEGATORS_SHOWN)).await?;
+        let has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
+        let found = found.map(|it| it.delegations).unwrap_or_default();
+        let names = Names::read(api, found.iter().map(|it| &it.from)).await?;
+        let shown = found
+            .iter()
+            .map(|it| (names.of(&it.from), subject(&it.scope)));
+        let mut shown: Vec<_> = shown.collect();
+        shown.sort();
+        Ok(Self { shown, has_more })
+    }
+
+    pub(super) const fn is_empty(&self) -> bool {
+        self.shown.is_empty()
     }
 }
 
@@ -122,8 +155,9 @@ impl UnansweredVotes {
     }
 }
 
-/// Who votes for the reader, and where nobody does.
+/// Who votes for the reader, where nobody does, and for whom the reader votes.
 pub(super) struct OwnDelegations {
+    pub(super) received: Delegators,
     pub(super) given: Vec<GivenDelegation>,
     pub(super) ended: Vec<GivenDelegation>,
     pub(super) open: UnansweredVotes,
@@ -136,7 +170,12 @@ impl OwnDelegations {
         let mut ended = GivenDelegation::read_ended(api, reader).await?;
         // Below level 7, a removal ends no delegation.
         ended.retain(|it| given.iter().all(|standing| standing.scope != it.scope));
-        Ok(Self { given, ended, open })
+        Ok(Self {
+            received: Delegators::read(api, reader).await?,
+            given,
+            ended,
+            open,
+        })
     }
 }
 

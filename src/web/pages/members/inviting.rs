@@ -8,6 +8,7 @@ use super::member::ShownMember;
 use crate::api::{Api, ApiError};
 use crate::page::HtmlPage;
 use crate::pages::joining::RegistrarAddress;
+use crate::policies::SpacePolicies;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -17,15 +18,28 @@ use crate::shell::Shell;
 struct InvitePage<'a> {
     shell: Shell,
     registrar: &'a str,
+    about_weights: Option<String>,
 }
 
-pub(super) fn page(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
     let RegistrarAddress { address, origin } = RegistrarAddress::named(request);
     let page = InvitePage {
+        about_weights: SpacePolicies::read(api, shell.space())
+            .await?
+            .about_weights(),
         shell,
         registrar: &address,
     };
-    HtmlPage::render(200, &page, Script::Inviting, origin.as_deref())
+    Ok(HtmlPage::render(
+        200,
+        &page,
+        Script::Inviting,
+        origin.as_deref(),
+    ))
 }
 
 #[derive(Template)]

@@ -3,19 +3,20 @@
 use aegis_answers::erasures::{self, Erasure, ErasureStatus};
 use aegis_answers::people::{self, Group, NamedAgent};
 use aegis_answers::votes::{self, OpenVote};
-use aegis_answers::{agents, governance, results, spaces};
+use aegis_answers::{agents, results};
 use aegis_explain::results::{percent, quorum_after_removal};
 use aegis_ledger::{Name, PowerSource, ProposalNo, Role, Standing};
 use askama::Template;
 
-use super::delegating::{GivenDelegation, OPEN_VOTES_SHOWN};
+use super::delegating::{Delegators, GivenDelegation, OPEN_VOTES_SHOWN};
 use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
-use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::api::{Api, ApiError, read, read_if_known};
 use crate::moment::Moment;
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
 use crate::people::{Person, groups};
+use crate::policies::SpacePolicies;
 use crate::request::{BrowserRequest, link};
 use crate::shell::Shell;
 
@@ -60,6 +61,24 @@ impl ShownMember {
         self.allows(Role::Owner) || (self.is_reader && self.allows(Role::Reader))
     }
 
+    /// Whether this is the reader, and no other owner could act in the reader's place.
+    async fn is_last_owner(&self, api: &dyn Api, shell: &Shell) -> Result<bool, ApiError> {
+        if !self.is_reader || !self.allows(Role::Owner) {
+            return Ok(false);
+        }
+        let list = people::LIST.target().with("space", shell.space_name());
+        let owners = read_if_known(api, list.with("role", Role::Owner).largest_pages()).await?;
+        let is_other = |owner: &NamedAgent| {
+            owner.agent_id != self.agent.agent_id
+                && owner.status.known().is_some_and(Standing::may_vote)
+        };
+        Ok(owners.is_some_and(|owners| !owners.people.iter().any(is_other)))
+    }
+
+    const fn pronoun(&self) -> &'static str {
+        if self.is_reader { "you" } else { "they" }
+    }
+
     pub(super) fn address(&self) -> String {
         format!("/members/{}", self.person.id)
     }
@@ -85,7 +104,9 @@ struct MemberPage {
     joined: Moment,
     history: InvitationHistory,
     reputation: Option<Figures>,
+    about_weights: Option<String>,
     delegations: Vec<GivenDelegation>,
+    delegators: Delegators,
     /// The groups of the space to which a manager can add the member.
     other_groups: Vec<Group>,
     /// The orders to erase the member's texts. `None` if the reader may not give one.
@@ -126,10 +147,13 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
         }
         false => None,
     };
+    let policies = SpacePolicies::read(api, space).await?;
     let page = MemberPage {
         joined: member.agent.registered_at.into(),
         history: InvitationHistory::read(api, id).await?,
-        reputation: reputation(api, &member.agent).await?,
+        reputation: reputation(api, &member.agent, &policies).await?,
+        about_weights: policies.about_weights(),
+        delegators: Delegators::read(api, id).await?,
         delegations: GivenDelegation::read_all(api, id).await?,
         other_groups,
         erasures,
@@ -146,20 +170,12 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
 
 /// A member's reputation, if it is the member's voting power in some votes. Elsewhere it would only mark those who have
 /// voted with the minority.
-async fn reputation(api: &dyn Api, member: &NamedAgent) -> Result<Option<Figures>, ApiError> {
-    let policies = read_if_visible(api, governance::POLICIES.target().stale()).await?;
-    let mut policies = policies.map(|found| found.policies).unwrap_or_default();
-    policies.retain(|found| found.policy.power == PowerSource::Reputation);
-    let chosen = match member.space.as_ref().filter(|_| !policies.is_empty()) {
-        Some(space) => read(api, spaces::READ.of(&space.name)).await?.policies,
-        None => std::collections::BTreeMap::new(),
-    };
-    let applies = policies.iter().any(|found| {
-        let mut categories = found.categories.iter();
-        chosen.values().any(|name| *name == found.policy.name)
-            || categories.any(|category| !chosen.contains_key(category))
-    });
-    if !applies {
+async fn reputation(
+    api: &dyn Api,
+    member: &NamedAgent,
+    policies: &SpacePolicies,
+) -> Result<Option<Figures>, ApiError> {
+    if policies.weighted_by(PowerSource::Reputation).is_empty() {
         return Ok(None);
     }
     let agent = read(api, agents::READ.of(&member.agent_id)).await?;
@@ -173,6 +189,7 @@ struct RoleQuestion {
     member: ShownMember,
     role: Role,
     allowed: &'static str,
+    is_last_owner: bool,
     awaiting: Vec<AwaitingVote>,
 }
 
@@ -190,6 +207,7 @@ pub(super) async fn ask_about_role(
     };
     let page = RoleQuestion {
         allowed: role_words(role).1,
+        is_last_owner: member.is_last_owner(api, &shell).await?,
         awaiting: match role {
             Role::Reader => AwaitingVote::read_newest(api, id).await?,
             _ => Vec::new(),
@@ -211,6 +229,7 @@ pub(super) async fn ask_about_role(
 struct RemovalQuestion {
     shell: Shell,
     member: ShownMember,
+    is_last_owner: bool,
     awaiting: Vec<AwaitingVote>,
 }
 
@@ -252,11 +271,11 @@ pub(super) async fn ask_about_removal(
     id: &str,
 ) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
-    // An owner who removed itself could leave the space without one.
-    if !member.allows(Role::Owner) || member.is_reader {
+    if !member.is_own_or_owned() {
         return page(api, shell, id).await;
     }
     let page = RemovalQuestion {
+        is_last_owner: member.is_last_owner(api, &shell).await?,
         awaiting: AwaitingVote::read_newest(api, id).await?,
         shell,
         member,

@@ -6,8 +6,7 @@ use aegis_explain::sums::split_sum;
 use aegis_ledger::{RequiredTier, TIER_AMOUNT_MAX, TierSet};
 use serde_json::{Map, Value};
 
-use super::drafting::FieldError;
-use super::fields::ProposalFields;
+use super::fields::{FieldError, ProposalFields};
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::numbers::written_sum;
 use crate::shell::Shell;

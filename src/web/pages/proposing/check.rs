@@ -2,26 +2,28 @@
 
 use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
-use aegis_answers::{governance, node, spaces};
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{SECRET_VOTE, rules, sentence, share_text, tier_text};
+use aegis_explain::{SECRET_VOTE, rules, sentence, tier_text};
 use aegis_ledger::{
     AgentId, AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
 };
 use askama::Template;
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::amounts::AmountFields;
 use super::choices::{KINDS, words};
-use super::drafting::FieldError;
-use super::fields::ProposalFields;
+use super::fields::{FieldError, ProposalFields};
+use super::quorum::{self, Electors};
+use super::refusals::Opening;
 use super::settings::{SettingRow, SettingRows, SettingValue};
-use crate::api::{Api, ApiError, read};
+use crate::api::{Api, ApiError};
 use crate::numbers::written_sum;
 use crate::page::HtmlPage;
 use crate::pages::markdown::Description;
 use crate::pages::signed::{DEPTH_MAX, SignedMembers, members};
 use crate::people::Names;
+use crate::policies::SpacePolicies;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
@@ -66,12 +68,22 @@ pub(super) async fn page(
     api: &dyn Api,
     shell: &Shell,
     fields: &ProposalFields,
-    draft: ProposalDraft,
+    mut draft: ProposalDraft,
     written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
-    if draft.settings.metadata().is_some() && !has_level(api, Level::Three).await? {
+    if draft.settings.metadata().is_some() && shell.level < Level::Three {
         let error = "A later start, hidden answers and repeated votes need a newer version of this cluster.";
         return Ok(Err(FieldError::general(error)));
+    }
+    let electors = match fields.has("quorum") {
+        true => Electors::count(api, shell, fields).await?,
+        false => None,
+    };
+    if let Some(people) = quorum::people_in(fields.get("quorum")) {
+        match quorum::share_of(people, electors) {
+            Ok(share) => draft.quorum = Some(share),
+            Err(error) => return Ok(Err(error)),
+        }
     }
     let mut document = draft.clone().into_document();
     if let Some(space) = shell.space() {
@@ -90,43 +102,32 @@ pub(super) async fn page(
         Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
     };
     let counting = parsed.counting();
-    if !counting.is_default() && !has_level(api, Level::Six).await? {
+    if !counting.is_default() && shell.level < Level::Six {
         let error = "These settings for the count need a newer version of this cluster.";
         return Ok(Err(FieldError::general(error)));
     }
-    if let Err(refusal) = counting.check(&parsed) {
-        return Ok(Err(FieldError::general(sentence(&refusal.to_string()))));
-    }
-    let policy = policy_of(api, shell, &parsed).await?;
-    if parsed
-        .quorum
-        .is_some_and(|asked| asked < policy.quorum_minimum)
-    {
-        let least = policy.quorum_minimum.ceil_of(100);
-        return Ok(Err(FieldError {
-            field: "quorum",
-            text: format!(
-                "You can only ask for more voters than the rules do. Enter {least} % or more, or nothing."
-            ),
-        }));
-    }
-    if parsed.method.is_none()
-        && counting
-            .threshold
-            .is_some_and(|asked| asked < policy.threshold)
-    {
-        return Ok(Err(FieldError {
-            field: "threshold",
-            text: format!(
-                "You can only ask for a larger share than the rules do, which is {}.",
-                share_text(policy.threshold)
-            ),
-        }));
-    }
+    let policies = SpacePolicies::read(api, shell.space()).await?;
+    let policy = policies.of(parsed.category).ok_or_else(|| ApiError {
+        status: 500,
+        code: "internal".to_owned(),
+        detail: "the node names no rules for this kind of proposal".to_owned(),
+    })?;
     let text = match parsed.may_need_threshold() {
-        true => parsed.with_threshold_of(&text, &policy),
+        true => parsed.with_threshold_of(&text, policy),
         false => text,
     };
+    let parsed = Document::read(&text).expect("a threshold and rounds of a policy are valid");
+    let opening = Opening {
+        document: &parsed,
+        text: &text,
+        policy,
+        level: shell.level,
+        at: draft.settings.opens_at.unwrap_or_else(Timestamp::now),
+        electors,
+    };
+    if let Err(error) = opening.check() {
+        return Ok(Err(error));
+    }
     let document: Value = serde_json::from_str(&text).expect("a document is JSON");
     let mut people = fields.all("who");
     if let Some(written_in) = written_in {
@@ -137,6 +138,8 @@ pub(super) async fn page(
     let mut settings = SettingRows {
         document: &document,
         is_own: shell.signs,
+        voters_needed: (electors.zip(parsed.quorum))
+            .map(|(electors, quorum)| electors.needed(quorum, policy)),
         rows: Vec::new(),
     };
     settings.amounts(amounts.list().into_iter().map(|field| field.path));
@@ -152,7 +155,7 @@ pub(super) async fn page(
         settings: settings.list(
             &names,
             shell.space(),
-            usual_rule(&policy, counting.threshold),
+            usual_rule(policy, counting.threshold),
         ),
         warning: is_secret.then(|| format!("This vote is {SECRET_VOTE}.")),
         tier: tier.map(|tier| tier_text(&tier, None)),
@@ -181,25 +184,6 @@ fn read_in_tier(text: String, tier: Option<&RequiredTier>) -> Result<(String, Do
         Some(tier) => read_in_tier(tier.complete(&text, &document), None),
         None => Ok((text, document)),
     }
-}
-
-pub(super) async fn has_level(api: &dyn Api, needed: Level) -> Result<bool, ApiError> {
-    let level = read(api, node::STATUS.target()).await?.level;
-    Ok(level.is_some_and(|level| level.number >= needed.number()))
-}
-
-async fn policy_of(api: &dyn Api, shell: &Shell, document: &Document) -> Result<Policy, ApiError> {
-    let space = match shell.space() {
-        Some(space) => Some(read(api, spaces::READ.of(&space.name)).await?),
-        None => None,
-    };
-    let policies = read(api, governance::POLICIES.target()).await?;
-    let policy = policies.into_policy_of(document.category, space.as_ref());
-    policy.ok_or_else(|| ApiError {
-        status: 500,
-        code: "internal".to_owned(),
-        detail: "the node names no rules for this kind of proposal".to_owned(),
-    })
 }
 
 /// Says how a policy decides a vote that has no method of its own.

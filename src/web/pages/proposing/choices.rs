@@ -54,7 +54,7 @@ pub(super) const CATEGORIES: Choices = &[
 pub(super) const RESULTS: Choices = &[
     ("", "Visible at once"),
     ("at_end", "Hidden until voting ends"),
-    ("secret", "Secret for ever"),
+    ("secret", "Secret"),
 ];
 
 pub(super) const STARTS: Choices = &[

@@ -11,28 +11,12 @@ use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
 use super::choices::{CATEGORIES, Choices, MAJORITIES, RANKINGS, UNTIL, words};
-use super::fields::{CHOSEN_MAX, ProposalFields};
+use super::fields::{CHOSEN_MAX, FieldError, ProposalFields};
+use super::quorum::people_in;
 
 pub(super) const TITLE_CHARS_MAX: usize = 200;
 /// The methods whose result follows from the sums of the ballots. No others can be secret.
 const SECRET_METHODS: [&str; 4] = ["simple_majority", "super_majority", "plurality", "approval"];
-
-/// Something that the author has to correct.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct FieldError {
-    /// The field to correct. Empty if the error is about the whole proposal.
-    pub(super) field: &'static str,
-    pub(super) text: String,
-}
-
-impl FieldError {
-    pub(super) fn general(text: impl Into<String>) -> Self {
-        Self {
-            field: "",
-            text: text.into(),
-        }
-    }
-}
 
 /// Builds a proposal. All errors are reported at once.
 pub(super) fn draft(
@@ -321,8 +305,10 @@ impl<'f> Drafter<'f> {
             let error = "A vote between options is always ordinary. Ask for or against instead.";
             self.refuse("category", error);
         }
-        let error = "Write how many must vote like 50 % or 2/3.";
-        self.draft.quorum = self.optional("quorum", share, error);
+        if people_in(self.fields.get("quorum")).is_none() {
+            let error = "Write how many must vote like 4 people, 50 % or 2/3.";
+            self.draft.quorum = self.optional("quorum", share, error);
+        }
         let error = "Write the rounds as a number, like 2.";
         self.draft.rounds = self.optional("rounds", |typed| typed.parse().ok(), error);
         let method = self.draft.method.clone();
@@ -462,7 +448,7 @@ mod tests {
     #[test]
     fn every_setting_reaches_the_document() {
         let form = "title=Tea&text=a%0D%0Ab&why=Thirst&period=86400&start=later&opens=2027-02-01T09:00&group=board\
-                    &people=yes&majority=confidence_weighted&threshold=3/4&category=significant&quorum=50&rounds=2\
+                    &people=yes&majority=confidence_weighted&threshold=3/4&category=significant&quorum=50%25&rounds=2\
                     &results=at_end&every=2&unit=weeks&times=5";
         let settings = json!({
             "opens_at": "2027-02-01T08:00:00Z", "results": "at_end", "repeats": {"every": {"weeks": 2}, "times": 5},
@@ -596,7 +582,7 @@ mod tests {
     #[test]
     fn all_errors_are_reported_at_once() {
         let form = "kind=ranking&options=a&period=until&closes=2026-01-01T00:00&who=ann&group=board&category=critical\
-                    &quorum=150&results=secret";
+                    &quorum=150%25&results=secret";
         let expected = [
             "title", "options", "closes", "electors", "category", "quorum", "results",
         ];

@@ -167,3 +167,20 @@ impl ProposalFields {
 fn instant_field(name: &str) -> String {
     format!("{name}-instant")
 }
+
+/// Something that the author has to correct.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct FieldError {
+    /// The field to correct. Empty if the error is about the whole proposal.
+    pub(super) field: &'static str,
+    pub(super) text: String,
+}
+
+impl FieldError {
+    pub(super) fn general(text: impl Into<String>) -> Self {
+        Self {
+            field: "",
+            text: text.into(),
+        }
+    }
+}

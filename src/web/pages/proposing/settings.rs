@@ -36,6 +36,8 @@ pub(super) struct SettingRows<'d> {
     pub(super) document: &'d Value,
     /// Whether this machine is the reader's own, and so has the reader's time zone.
     pub(super) is_own: bool,
+    /// The quorum as a number of people.
+    pub(super) voters_needed: Option<String>,
     pub(super) rows: Vec<SettingRow>,
 }
 
@@ -126,7 +128,11 @@ impl SettingRows<'_> {
         self.election();
         self.add_words("It needs, at least", "metadata/aegis/threshold", share);
         self.add_words("A side needs", "consensus_threshold", share);
-        self.add_words("Must vote, at least", "quorum", share);
+        if self.add_words("Must vote, at least", "quorum", share)
+            && let Some((row, needed)) = self.rows.last_mut().zip(self.voters_needed.as_ref())
+        {
+            row.note = format!("({needed})");
+        }
         self.add_words(
             "A missing vote counts against it as",
             "metadata/aegis/absent",
