@@ -3,7 +3,7 @@
 use std::io::{Cursor, Read as _};
 
 use aegis_crypto::Certificate;
-use aegis_ledger::{Level, Registration, Statement};
+use aegis_ledger::{Level, Registration, Statement, Step};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
@@ -271,4 +271,30 @@ async fn the_minutes_can_be_checked() {
         bundle,
         world.get("/proposals/prop_1/bundle").send().await.body
     );
+}
+
+#[tokio::test]
+async fn the_minutes_keep_the_answers_of_a_cancelled_hidden_vote_hidden() {
+    let world = ApiWorld::with_committee(4, 2).await;
+    world.at_least(Level::Seven);
+    let settings = json!({"open": true, "metadata": {"aegis": {"results": "at_end"}}});
+    let proposal = world.propose_with(settings).await;
+    world.cast(1, &proposal, "for").await;
+    world.take(&proposal, Step::Cancel).await.ok(200);
+    world.certify(1);
+    world.approve(&world.propose().await, 2).await;
+    world.certify(2);
+    let period = "?from=2020-01-01&to=2099-01-01";
+    let shown = words_for(&world, 2, &format!("/minutes{period}")).await;
+    assert!(
+        shown.contains("prop_2") && !shown.contains("prop_1"),
+        "{shown}"
+    );
+    let file = world
+        .get(&format!("//minutes/bundles.zip{period}"))
+        .send()
+        .await;
+    let archive = zip::ZipArchive::new(Cursor::new(file.body)).unwrap();
+    assert!(archive.index_for_name("prop_1.bundle").is_none());
+    assert!(archive.index_for_name("prop_2.bundle").is_some());
 }

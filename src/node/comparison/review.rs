@@ -13,7 +13,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use super::findings::Silence;
-use super::record::{Doubt, DoubtCause, TrustRecord, TrustedFacts};
+use super::record::{Doubt, DoubtCause, TablesDigest, TrustRecord, TrustedFacts};
 use super::survey::{Survey, Urgency};
 use super::{Comparisons, comparison_entry};
 use crate::observe::targets;
@@ -52,12 +52,15 @@ impl Reviewer {
         loop {
             sleep(self.interval.min(DUE_CHECK)).await;
             let last = self.comparisons.record.borrow().newest();
-            let age_ms = last.map(|last| self.clock.now_ms().abs_diff(last.at_ms));
-            let is_due = age_ms.is_none_or(|age_ms| Duration::from_millis(age_ms) >= self.interval);
+            let is_due = last.is_none_or(|last| self.age_of(last) >= self.interval);
             if is_due && self.raft.is_leader() && !self.comparisons.queue.is_busy() {
                 self.compare().await;
             }
         }
+    }
+
+    fn age_of(&self, digest: TablesDigest) -> Duration {
+        Duration::from_millis(self.clock.now_ms().abs_diff(digest.at_ms))
     }
 
     async fn compare(&self) {
@@ -160,7 +163,9 @@ impl Reviewer {
                     .findings()
                     .compared(&comparison, own_id, is_right);
                 let has = |state| comparison.nodes.iter().any(|node| node.state == state);
-                if has(ComparisonState::Hashing) {
+                // The leader can have its digest before its followers learn that the entry is committed.
+                let is_fresh = newest.is_some_and(|it| self.age_of(it) < LATER);
+                if has(ComparisonState::Hashing) || (is_fresh && has(ComparisonState::Behind)) {
                     NextStep::ReviewAfter(SOON)
                 } else if differs || has(ComparisonState::Behind) || has(ComparisonState::Silent) {
                     NextStep::ReviewAfter(LATER)

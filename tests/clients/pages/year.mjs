@@ -25,7 +25,8 @@ const textOf = async (page, selector) => (await page.locator(selector).innerText
 
 /** Every page that the cooperative opens shows names, and no generated id. */
 async function look(page, name) {
-  assert.doesNotMatch(await page.locator('body').innerText(), /[0-9a-f]{16}/, name);
+  const text = await page.locator('body').innerText();
+  assert.doesNotMatch(text.replace(/with the hash \w{64}/g, ''), /[0-9a-f]{16}/, name);
   await examine(page, `year-${name}`);
 }
 

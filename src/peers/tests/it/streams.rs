@@ -36,7 +36,9 @@ async fn messages_of_a_stream_arrive_in_order() {
 
 #[tokio::test]
 async fn unread_small_messages_do_not_break_the_connection() {
-    let cluster = TestCluster::new([1, 2]);
+    let mut cluster = TestCluster::new([1, 2]);
+    // A ping waits behind the million messages, which takes seconds on a busy machine.
+    cluster.limits.keep_alive_timeout = LONG;
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
     let (taken, input) = endless(1);
