@@ -120,6 +120,7 @@ impl SheetRow {
 
     /// Returns a cell without the spaces around it. A cell beyond the end of the row is empty.
     #[must_use]
+    #[inline]
     pub fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", content)
     }
@@ -172,7 +173,12 @@ fn reader(text: &[u8], separator: Option<u8>) -> Reader<&[u8]> {
 }
 
 /// Returns the text of a cell. The CSV parser leaves quotation marks that follow a space; they are removed here.
+#[inline]
 fn content(cell: &str) -> &str {
+    let ends = cell.as_bytes().first().zip(cell.as_bytes().last());
+    if ends.is_none_or(|(first, last)| first.is_ascii_graphic() && last.is_ascii_graphic()) {
+        return cell;
+    }
     let trimmed = cell.trim();
     let inner = trimmed.strip_prefix('"').filter(|_| !cell.starts_with('"'));
     let inner = inner.and_then(|inner| inner.strip_suffix('"'));

@@ -36,7 +36,8 @@ assert not [name for name in full if name.startswith("Secret/")]
 assert "secret" not in json.dumps(full["StatefulSet/aegis"])
 
 for rule, file in (("alerts", "alerts.yml"), ("mirror-alerts", "mirror_alerts.yml")):
-    assert full[f"PrometheusRule/aegis-{rule}"]["spec"] == yaml.safe_load((CONFIG / "prometheus" / file).read_text())
+    expected = yaml.safe_load((CONFIG / "prometheus" / file).read_text())
+    assert full[f"PrometheusRule/aegis-{rule}"]["spec"] == expected
 dashboards = {name: json.loads(text) for name, text in full["ConfigMap/aegis-dashboards"]["data"].items()}
 assert dashboards == {it.name: json.loads(it.read_text()) for it in CONFIG.glob("grafana/dashboards/*.json")}
 
