@@ -8,7 +8,7 @@ use super::column::{Column, ColumnRole};
 use super::commas::{CommaParts, InnerCommas, share_a_part};
 use super::heading::{names_choice, rank};
 use super::lists::{ListMeaning, NameList};
-use super::questions::{CellReading, QuestionLayout, TableQuestion, unplaced};
+use super::questions::{CellReading, Certainty, QuestionLayout, TableQuestion, unplaced};
 use super::spellings::{CellMeaning, NamedCandidates};
 use super::survey::ElectionTable;
 use super::voters::VoterColumns;
@@ -67,7 +67,10 @@ pub(super) fn parse(
     });
     let candidates = NamedCandidates::read(&cells.collect::<Vec<_>>()).map_err(at_head)?;
     check_columns(table, question, voters, reader.list, &candidates).map_err(at_head)?;
-    let is_one_answer = reader.list.is_none() && question.columns.len() == 1;
+    // Below a heading like `First choice`, a cell is one name, like `Lee, Ann`.
+    let is_one_answer = reader.list.is_none()
+        && question.columns.len() == 1
+        && question.certainty <= Certainty::Plain;
     if is_one_answer && table.options.cells.is_none() && share_a_part(&candidates.names) {
         return Err(at_head(FileFault::UnclearCommas {
             column: quoted(&question.name),

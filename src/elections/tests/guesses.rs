@@ -368,3 +368,12 @@ fn answers_that_share_a_part_after_a_comma_can_be_check_boxes() {
     assert!(with_cells(table, CellContent::Choices).contains("2 Ann, Cy"));
     assert!(with_cells(table, CellContent::Approvals).contains("2 Ann=Cy"));
 }
+
+#[test]
+fn first_choices_can_share_a_first_name_after_a_comma() {
+    for heading in ["First choice", "Choice 1"] {
+        let table = format!("{heading}\n\"Lee, Ann\"\n\"Park, Ann\"\n\"Lee, Ann\"\n");
+        let election = crate::parse(table.into_bytes(), &crate::ReadOptions::default());
+        assert!(election.is_ok(), "{heading}: {:?}", election.err());
+    }
+}
