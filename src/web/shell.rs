@@ -23,14 +23,6 @@ pub(crate) struct Shell {
     pub(crate) has_committee: bool,
     /// The cluster's level, or the latest that this program knows if that is lower.
     pub(crate) level: Level,
-    /// Whether the cluster's level allows to erase texts.
-    pub(crate) erases_texts: bool,
-    /// Whether recurring votes can keep their local time at the cluster's level.
-    pub(crate) has_time_zones: bool,
-    /// Whether the cluster's level allows looks.
-    pub(crate) has_looks: bool,
-    /// Whether, at the cluster's level, a member who cannot vote is not counted through a delegate either.
-    pub(crate) counts_departures: bool,
     /// The agent that reads, if it is known.
     pub(crate) reader: Option<String>,
     /// The name, role and space of the reader.
@@ -64,7 +56,6 @@ impl Shell {
         let level = level.map_or(Level::One, |it| {
             Level::from_number(it.number).unwrap_or(Level::LATEST)
         });
-        let has_level = |least: Level| level >= least;
         Self {
             level,
             cluster: status
@@ -72,16 +63,32 @@ impl Shell {
             node: status.map(|status| status.node_id),
             has_committee: status.is_some_and(|status| status.committee.is_some()),
             look: PageLook::default(),
-            erases_texts: has_level(Level::Four),
-            has_time_zones: has_level(Level::Six),
-            has_looks: has_level(Level::Six),
-            counts_departures: has_level(Level::Seven),
             reader: request.reader.map(str::to_owned),
             member: None,
             replacement: None,
             signs: request.signs,
             place,
         }
+    }
+
+    /// Whether the cluster's level allows to erase texts.
+    pub(crate) fn erases_texts(&self) -> bool {
+        self.level >= Level::Four
+    }
+
+    /// Whether recurring votes can keep their local time at the cluster's level.
+    pub(crate) fn has_time_zones(&self) -> bool {
+        self.level >= Level::Six
+    }
+
+    /// Whether the cluster's level allows looks.
+    pub(crate) fn has_looks(&self) -> bool {
+        self.level >= Level::Six
+    }
+
+    /// Whether, at the cluster's level, a member who cannot vote is not counted through a delegate either.
+    pub(crate) fn counts_departures(&self) -> bool {
+        self.level >= Level::Seven
     }
 
     /// The links of the header: address, name, and whether the page is this place.

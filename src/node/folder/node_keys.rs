@@ -1,4 +1,4 @@
-//! What a node that makes its own keys tells the operator.
+//! The output of `aegis folder keys`, from which the operator makes a node's certificates.
 
 use aegis_crypto::{Digest, Jwk};
 use serde::{Deserialize, Serialize};

@@ -27,7 +27,7 @@ pub(super) async fn page(
     let mut own = None;
     let space = shell
         .space()
-        .filter(|_| shell.has_looks && shell.has_role(Role::Owner));
+        .filter(|_| shell.has_looks() && shell.has_role(Role::Owner));
     if let Some(space) = space.map(|space| space.id.clone()) {
         // An owner has to see a change at once, even if another node has made it.
         let looks = read(api, looks::READ.of(&space)).await?;

@@ -211,7 +211,7 @@ pub(super) async fn page(
                     draft
                         .settings
                         .time_zone
-                        .take_if(|_| !page.shell.has_time_zones);
+                        .take_if(|_| !page.shell.has_time_zones());
                     match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref())
                         .await?
                     {

@@ -155,7 +155,7 @@ impl UnansweredVotes {
     }
 }
 
-/// Who votes for the reader, where nobody does, and for whom the reader votes.
+/// The delegations from and to the reader, and the open votes in which the reader has not voted.
 pub(super) struct OwnDelegations {
     pub(super) received: Delegators,
     pub(super) given: Vec<GivenDelegation>,

@@ -1,4 +1,4 @@
-//! What the minutes have so that a reader can check them: who took part, the hash of each closing, and the bundles.
+//! Reads the participants, the audit entries and the bundles with which a reader can check the minutes.
 
 use std::io::{Cursor, Write as _};
 

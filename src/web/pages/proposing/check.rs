@@ -112,11 +112,13 @@ pub(super) async fn page(
         code: "internal".to_owned(),
         detail: "the node names no rules for this kind of proposal".to_owned(),
     })?;
-    let text = match parsed.may_need_threshold() {
-        true => parsed.with_threshold_of(&text, policy),
-        false => text,
+    let (text, parsed) = match parsed.may_need_threshold() {
+        true => match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
+            Ok(read) => read,
+            Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
+        },
+        false => (text, parsed),
     };
-    let parsed = Document::read(&text).expect("a threshold and rounds of a policy are valid");
     let opening = Opening {
         document: &parsed,
         text: &text,
